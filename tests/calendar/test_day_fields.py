@@ -161,7 +161,8 @@ def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_m
     assert facts(DAY, "西樵镇", who="zhou") == {"人": "都有空"}, "three of a town are no reason"
     publish("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **invited)
     assert facts(DAY, "东一") == {"人": "!09:00–16:00 直联，3 人去；有 3 人没空"}
-    publish("樵西村", DAY, ends="40:00", **invited)
+    for ends in ("40:00", "24:30"):
+        publish("樵西村", DAY, ends=ends, **invited)
     assert facts(DAY + ONE_DAY, "东一") == {"人": "!有 3 人没空"}
 
 

@@ -114,8 +114,8 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
         ("上月", "东一", "02-28"),
         ("月初", "东一", "03-01"),
         ("月初", "东一", "03-02"),
-        ("当天", "东一", "03-14"),
-        ("当天", "东二", "04-30"),
+        ("那天", "东一", "03-14"),
+        ("那天", "东二", "04-30"),
         ("下月", "东一", "05-01"),
         ("别人的", "西一", "03-14"),
     ):
@@ -124,9 +124,9 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
     cancel_event(publish(day=date(2030, 3, 14)), "停办")
     old = repeat(**span)
     for rhythm, count, similar in (
-        (FIFTH, 4, [("当天", 2), ("月初", 1)]),
-        (RepeatRule(Repeat.MONTHLY_WEEKDAY, week=2), 4, [("当天", 2), ("月初", 1)]),
-        (THURSDAYS, 14, [("当天", 1)]),
+        (FIFTH, 4, [("那天", 2), ("月初", 1)]),
+        (RepeatRule(Repeat.MONTHLY_WEEKDAY, week=2), 4, [("那天", 2), ("月初", 1)]),
+        (THURSDAYS, 14, [("那天", 1)]),
     ):
         preview = preview_of(draw_series(rhythm=rhythm, **span), AUGUST, replaced=old)
         assert (preview.unit_count, preview.event_count, preview.similar_events) == (2, count, similar)

@@ -7,6 +7,7 @@ from functools import partial
 from sqlalchemy import select
 
 from tests.actions import plan_event
+from tests.calendar.answers import excuse
 from tests.calendar.conftest import at, coming_day_off, drawn_up, loaded
 from tests.calendar.pages.conftest import NEW, SOON
 from tests.cast import member, one
@@ -14,9 +15,10 @@ from tests.cast import unit as unit_named
 from xiqiao.calendar import event_views
 from xiqiao.calendar.date_format import event_time_text, short_day, time_text
 from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.guides import MonthlyGuide
 from xiqiao.calendar.models import Audience, EventState, Kind, Theme
 from xiqiao.calendar.queries import changes_of, hall_of
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.members.models import Standing
@@ -192,9 +194,8 @@ def test_one_plans_for_ones_own_units_only(visitor, ids):
 def test_what_is_already_over_is_entered_by_whoever_says_so(visitor, ids):
     feng, path = visitor("feng"), NEW.format(ids["east"])
     refusal = feng.fill_in(path, status=422, **event_said(ids, day=today() - ONE_DAY))
-    saved = feng.submit(refusal, path, status=303, is_past="y")
-    feng.post(f"{saved.location}/publication")
-    assert "可以把通知文字复制" not in feng.open(saved.location)
+    assert 'name="is_past"' in refusal
+    feng.submit(refusal, path, status=303, is_past="y")
 
 
 def test_a_holiday_is_asked_about_once_and_a_free_day_is_offered(visitor, ids, publish):
@@ -221,12 +222,29 @@ def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visit
         assert ('value="2030-03-16"' in page, page.form(path)["fields"]["starts"]) == (True, "8:00")
 
 
-def test_an_event_can_be_recorded_from_an_hour_before_it_begins(visitor, stored, monkeypatch):
+def test_an_event_can_be_recorded_from_an_hour_before_and_is_worth_telling_until_it_is_over(visitor, monkeypatch):
     feng = visitor("feng")
-    for clock, is_offered in (("13:29", False), ("13:30", True)):
+    for clock, shown in (
+        ("13:29", "复制到微信群"),
+        ("13:30", "复制到微信群 开始记录"),
+        ("15:59", "复制到微信群 开始记录"),
+        ("16:00", "开始记录 已结束"),
+    ):
+        path = f"/calendar/events/{plan_event(drawn_up(day=SOON)).id}"
+        db.session.commit()
         monkeypatch.setattr(event_views, "now", partial(at, SOON, clock))
-        page = feng.open(f"/calendar/events/{stored}")
-        assert ("开始记录" in page, "撤回发布" in page) == (is_offered, False)
+        feng.post(f"{path}/publication")
+        assert re.findall("复制到微信群|开始记录|已结束", feng.open(path).html) == shown.split()
+
+
+def test_planners_see_the_guide_of_the_events_month_and_that_the_lecturer_cannot_come(visitor, publish):
+    event = publish("东一", date(2030, 3, 15), lecturer=one(Lecturer, name="何炳坤"), wants_reply=True)
+    excuse(event, "何炳坤")
+    event.published_at -= ONE_DAY
+    db.session.add(MonthlyGuide(year=2030, month=3, topic="学雷锋", published_at=now(), changed_by_name=""))
+    db.session.commit()
+    page = visitor("feng").open(f"/calendar/events/{event.id}")
+    assert ("何炳坤不能来：外出务工" in page, "取用3月指引" in page, "撤回发布" in page) == (True, True, False)
 
 
 def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_closed(visitor, publish):

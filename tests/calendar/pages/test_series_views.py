@@ -144,9 +144,10 @@ def test_the_form_of_a_change_holds_the_series_as_it_is_also_for_many_branches(v
         assert attrgetter(*names)(one(Series, continues_id=series.id)) == before
 
 
-def test_a_series_whose_theme_ends_says_where_it_stands_still(visitor, repeat):
-    series = repeat("东一")
-    assert "年底，系列排到那时为止" not in visitor("feng").open(f"/calendar/series/{series.id}")
+def test_the_page_of_a_series_lists_no_past_event_and_says_where_its_theme_ends(visitor, repeat):
+    series = repeat("东一", since=date(2026, 3, 1))
+    page = visitor("feng").open(f"/calendar/series/{series.id}")
+    assert ("年底，系列排到那时为止" in page, f"/events/{events_of(series)[0].id}" in page) == (False, False)
     theme = db.session.get(Theme, series.theme_id)
     theme.until_year = today().year + 1
     db.session.commit()
