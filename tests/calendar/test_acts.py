@@ -31,8 +31,6 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.resources.models import Lecturer, Place
 
 DAY = later(today().replace(day=5), months=3)
-
-
 NEXT = DAY + ONE_DAY
 
 BRANCHES = ("东一", "东二", "西一")

@@ -235,6 +235,3 @@ def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(contex
     ):
         refusal = refusal_of(partial(day_fields.refuse_day_off, date.fromisoformat(day), is_meant=False))
         assert (text in refusal, bool(refusal)) == (True, bool(text)), day
-
-
-# -- planning

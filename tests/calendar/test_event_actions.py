@@ -33,8 +33,6 @@ from xiqiao.organisation.models import Ending
 from xiqiao.resources.models import Lecturer, Place, Route
 
 DAY = date(2026, 12, 5)
-
-
 SUNDAY = date(2026, 12, 6)
 
 
@@ -345,9 +343,6 @@ def test_the_workflow_is_this_table(draw_up):
                 is_changed,
                 is_changed and verb != "publish",
             )
-
-
-# -- words and warnings
 
 
 def test_an_edit_that_fixes_the_day_says_that_it_was_open(publish, draw_up):

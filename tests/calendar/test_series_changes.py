@@ -30,14 +30,8 @@ from xiqiao.jobs.worker import run_next_job
 
 NOVEMBER, YEAR_END = date(2026, 11, 1), date(2026, 12, 31)
 TWELFTH = RepeatRule(Repeat.MONTHLY_DAY, day=12)
-
-
 THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
-
-
 BOTH = {"unit": "樵东村", "units": ["东一", "东二"]}
-
-
 #: Too late to take back what was published at half past two.
 LATE = at(AUGUST, "16:00")
 

@@ -26,8 +26,6 @@ from xiqiao.resources.models import Lecturer, Place, Route
 from xiqiao.resources.uses import uses_of
 
 SOON = today() + timedelta(days=20)
-
-
 NOVEMBER = date(2026, 11, 1)
 
 
@@ -93,7 +91,9 @@ def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told
     ]
     assert told_of(coming)[-1] == "林素芬内容变更|承办、参加单位：东九 → 东一。原因：东九并入东一"
     assert (coming.version, coming.changed_at > coming.published_at) == (3, True)
-    assert one(Entry, act="calendar.handed_on").sentence.endswith(f"4 项活动移交{coming.unit.name}：批复")
+    assert one(Entry, act="calendar.handed_on", unit_path=coming.unit.path).sentence.endswith(
+        f"4 项活动移交{coming.unit.name}：批复"
+    )
     assert [row.unit.short_name for row in feeds] == ["东一", "西一"]
 
 
@@ -133,9 +133,6 @@ def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, pub
                 (f"{short_day(event.day)}的活动“{event.title}”{more}", f"/calendar/events/{event.id}")
                 for event, more in ((running, ""), (other, ""), (second, "等系列活动 2 次"))
             ]
-
-
-# -- places and lecturers
 
 
 def test_a_unit_that_moves_takes_its_calendar_along(eastern, publish, person):

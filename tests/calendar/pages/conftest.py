@@ -63,3 +63,8 @@ def ids(context):
 def stored(publish):
     """A published event of 东一, as its number."""
     return publish("东一", SOON, title="试验的主题党日").id
+
+
+def offered(page, name):
+    """Return the values of the boxes with this name."""
+    return " ".join(box["value"] for box in page.document.all("input") if box.get("name") == name)

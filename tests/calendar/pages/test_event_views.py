@@ -9,7 +9,7 @@ from sqlalchemy import select
 from tests.actions import plan_event
 from tests.calendar.answers import excuse
 from tests.calendar.conftest import at, coming_day_off, drawn_up, loaded
-from tests.calendar.pages.conftest import NEW, SOON
+from tests.calendar.pages.conftest import NEW, SOON, offered
 from tests.cast import member, one
 from tests.cast import unit as unit_named
 from xiqiao.calendar import event_views
@@ -42,10 +42,6 @@ def event_at(answer):
     return loaded(int(answer.location.rsplit("/")[-1]))
 
 
-def offered(page, name):
-    return [int(box["value"]) for box in page.document.all("input") if box.get("name") == name]
-
-
 def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all(visitor, ids):
     feng, hebo = visitor("feng"), visitor("hebo")
     path = feng.fill_in(NEW.format(ids["east"]), **event_said(ids)).location
@@ -62,7 +58,7 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
 
 
 def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids):
-    for unit, wants_reply, audience, neighbours in (("east", "y", [4, 15, 16], [5]), ("village", None, [3, 4, 5], [6])):
+    for unit, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", None, "3 4 5", "6")):
         page = visitor("wen").open(path := NEW.format(ids[unit]))
         assert list(map(page.form(path)["fields"].get, ("contact", "day", "wants_reply", "audience_units"))) == [
             "温家兴",
@@ -121,7 +117,7 @@ def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
         db.session.commit()
         feng.fill_in(f"/calendar/events/{event.id}/edit")
         assert event.version == 1, more
-    assert one(Kind, key="party_day").id not in offered(feng.open("/calendar/events/new"), "kinds")
+    assert str(one(Kind, key="party_day").id) not in offered(feng.open("/calendar/events/new"), "kinds").split()
 
 
 def test_branches_of_two_villages_hold_an_event_together(visitor, ids):

@@ -5,7 +5,8 @@ import re
 from tests.actions import plan_event
 from tests.calendar.conftest import drawn_up
 from tests.calendar.pages.conftest import SOON
-from tests.cast import one
+from tests.cast import member, one
+from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.resources.models import Lecturer, Place
@@ -34,5 +35,6 @@ def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visito
         ("培训", today() - ONE_DAY, {"place": place, "ends": "40:00"}),
     ):
         publish(day=day, title=title, **more)
+    publish("西一", SOON, place=place, audience_kind=Audience.INVITED, invitees=[member("区文杰")], starts="15:00")
     for path, titles in (("/places/8", ["培训", "大会"]), ("/lecturers/8", ["党课"])):
-        assert re.findall(r'/calendar/events/\d+">(\w+)</a>　东一', visitor("feng").open(path).html) == titles
+        assert re.findall(r'/calendar/events/\d+">(\w+)</a>　', visitor("feng").open(path).html) == titles

@@ -5,6 +5,7 @@ from datetime import date
 from operator import attrgetter
 
 from tests.calendar.conftest import events_of, unit_named
+from tests.calendar.pages.conftest import offered
 from tests.cast import one
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Audience, Theme
@@ -96,6 +97,17 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
     ):
         answer = feng.submit(page, path, status=422, **series_said(ids, **more))
         assert [sentence for sentence in sentences.split("|") if sentence not in answer] == [], more
+
+
+def test_a_unit_offers_all_its_branches_at_once_and_each_by_name_if_they_are_few(visitor, ids, monkeypatch):
+    for unit, most, units, audience in (
+        ("village", 2, "0 3 4 5", "3 4 5"),
+        ("village", 1, "0 3", "3 4 5"),
+        ("east", 2, "4", "4 15 16"),
+    ):
+        monkeypatch.setattr("xiqiao.calendar.series_forms.MOST_NAMED", most)
+        page = visitor("wen").open(f"/calendar/series/new?unit={ids[unit]}")
+        assert (offered(page, "units"), offered(page, "audience_units")) == (units, audience)
 
 
 def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visitor, repeat):
