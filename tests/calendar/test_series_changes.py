@@ -248,7 +248,7 @@ def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat)
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
     answer(events[-1], "罗耀祥", at=moment)
-    take_back_event(events[0], by=None, at=moment)
+    take_back_event(events[1], by=None, at=moment)
     before = list(map(texts_of, events)), dates_of(series)
     act = end(series, SEPTEMBER, at=moment)
     assert dates_of(series) == "12-07已取消", "answered"

@@ -302,7 +302,11 @@ class Sample(Model, Versioned):
     """样例站点: a fictitious station on which judges practise."""
 
     __tablename__ = "drill_sample"
-    __table_args__ = (UniqueConstraint("round_id", "name"), CheckConstraint("lacking >= 0", name="lacking_counted"))
+    __table_args__ = (
+        UniqueConstraint("round_id", "name"),
+        CheckConstraint("lacking >= 0", name="lacking_counted"),
+        NO_ID_REUSE,
+    )
 
     round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))
     name: Mapped[str] = mapped_column(String(60))

@@ -333,7 +333,7 @@ class Change(Labelled):
 class EventChange(Model):
     """Announced change of an event. Reminders, channels and copied texts show its `sentence`."""
 
-    __table_args__ = (Index("ix_event_change_event", "event_id", "id"), Index("ix_event_change_at", "at"))
+    __table_args__ = (Index("ix_event_change_event", "event_id", "id"), Index("ix_event_change_at", "at"), NO_ID_REUSE)
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id", ondelete="CASCADE"))
     what: Mapped[Change]
