@@ -263,6 +263,12 @@ def test_of_two_events_at_one_time_a_row_takes_that_of_its_kind():
     ]
 
 
+def test_a_row_takes_the_nearer_event_even_if_that_has_another_kind():
+    confirmed(plan("标题,日期,类别\n学习,2027-3-6,支委会\n学习,2027-3-5,党课"))
+    row = staged_rows(plan("标题,日期,类别\n学习,2027-3-5 9:00,支委会"))[0]
+    assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
+
+
 def test_the_heading_of_a_list_tells_the_kind_if_it_names_one_and_the_title_none():
     for heading, kind in (("支部委员会2027年党课", "党课"), ("2027年党课和主题党日", "群众性活动")):
         batch = plan(f"{heading}计划\n标题,日期,类别\n学习,3月5日,\n学习,3月5日,支委会\n主题党日,3月6日,")
@@ -292,7 +298,7 @@ def test_the_download_has_the_years_single_events_of_the_town_and_what_was_impor
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
     for short in ("西樵镇", "东一"):
-        publish(short, date(2029, 6, 1), title=f"{short}的")
+        publish(short, date(2029, 6, 1), title=f"{short}的").is_provisional = True
     monthly = publish("西樵镇", date(2029, 6, 2))
     monthly.series_id, monthly.nominal = repeat().id, monthly.day
     first, *others = importers()["events"].current_records(date(2029, 1, 1), person("lin"))

@@ -120,3 +120,10 @@ def test_a_parent_cell_may_only_repeat_the_village():
     same = ["新涌村党支部", "新涌党委", "新涌党总支"]
     others = ["新涌党支部", "新涌村联合党支部", "新河党委"]
     assert [name for name in same + others if is_same_unit("新涌村", name, FINDER)] == same
+
+
+def test_a_town_whose_short_name_is_no_place_is_not_cut_from_names():
+    places = units()
+    town = places["西樵镇"]
+    town.short_name = "党委"
+    assert short_name_of("镇党委办党支部", UnitKind.ORGAN_BRANCH, town, UnitFinder(places.values())) == "镇党委办"

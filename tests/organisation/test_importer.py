@@ -12,7 +12,7 @@ from tests.conftest import cases
 from tests.database import stored_rows
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.members.people import refused
-from tests.organisation.conftest import ago, branch, change, elect, group_of, logged
+from tests.organisation.conftest import ago, branch, change, elect, end, group_of, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -21,6 +21,7 @@ from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.organisation.models import Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.terms import terms_of
+from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -106,6 +107,7 @@ DERIVED = """
 樵西村联合党支部,樵西村,, | 新增 樵西村联合党支部 樵西村 经济社党支部 樵西村
 新湖两新联合党支部,新湖两新联合党支部,, | 新增 新湖两新联合党支部 新湖两新 两新组织党支部 西樵镇
 第一小组,西一,, | 新增 第一小组 第一小组 党小组 西一
+先锋岗,西一,, | 新增 先锋岗 先锋岗 党小组 西一
 西一第二小组,,, | 新增 西一第二小组 第二小组 党小组 西一
 新湖纺织公司党支部,,, | 新增 新湖纺织公司党支部 新湖纺织 两新组织党支部 西樵镇
 广州市新湖纺织有限公司党支部,,, | 冲突 广州市新湖纺织有限公司党支部 同一上级下已有单位使用简称“新湖纺织”，请另写一个简称。
@@ -118,6 +120,14 @@ def test_a_list_of_full_names_tells_parents_forms_and_new_names():
     assert [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")] == ["联合党支部", "党支部", "联合党支部"]
     full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
     assert full_names == ["中共西樵镇樵西村西一经济社支部第一小组", "西一第二小组"]
+
+
+def test_an_ended_unit_is_neither_matched_nor_taken_as_a_parent():
+    end(create_unit(UnitKind.VILLAGE, "新涌村党总支", "新涌村", unit("西樵镇")))
+    batch = take_in("全称,上级\n新涌村党总支,\n新一党支部,新涌村")
+    assert actions(batch) == [Action.NEW, Action.NEW]
+    confirmed(batch)
+    assert unit("新一").parent_id == one(Unit, short_name="新涌村", ended_on=None).id
 
 
 UNCLEAR = """

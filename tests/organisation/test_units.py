@@ -10,10 +10,11 @@ from tests.members.people import refused
 from tests.organisation.conftest import BASIS, ago, branch, change, group_of, logged, member_of, move
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.roll_queries import roll
 from xiqiao.organisation.models import BEGINNING, UnitForm, UnitKind, why_not_below, why_not_form
-from xiqiao.organisation.queries import find_units, state_on, states_of, unit_ids_below
+from xiqiao.organisation.queries import branches, find_units, state_on, states_of, unit_ids_below
 from xiqiao.organisation.units import create_unit, enable_units
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -71,8 +72,13 @@ def test_what_cannot_be_is_neither_founded_nor_the_result_of_a_change():
     refused("今天以后", change, unit("东二"), since=ago(-1), basis=BASIS)
     group_of(organ := unit("机关一支部"))
     refused("先撤销党小组", change, organ, form=UnitForm.GENERAL_BRANCH)
-    change(unit("东一"), form=UnitForm.JOINT_BRANCH)
-    assert states_of(unit("东一"))[0].form is UnitForm.JOINT_BRANCH
+
+
+def test_a_branch_with_groups_may_become_a_joint_one_and_still_has_members():
+    change(place := unit("东一"), form=UnitForm.JOINT_BRANCH)
+    assert states_of(place)[0].form is UnitForm.JOINT_BRANCH
+    assert (place.is_branch, unit("樵东村").is_branch) == (True, False)
+    assert place in db.session.scalars(branches()).all()
 
 
 def test_a_move_that_cannot_be_is_refused():
