@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal
 from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import Date, Enum, Integer, Text
@@ -312,6 +313,7 @@ class DecimalNumberField(DecimalField):
 
     widget = TextInput()
     keyboard = "decimal"
+    data: Decimal | None
 
     def process_formdata(self, valuelist: list[str]) -> None:
         super().process_formdata([plain_signs(text) for text in valuelist])
