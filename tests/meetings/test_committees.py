@@ -50,6 +50,8 @@ def test_a_committee_is_people_and_not_posts_and_on_the_day_of_换届_the_new_on
         db.session.add(Post(member=enrol(f"新委{name}", short="东二"), unit=branch, **post))
     assert seated_on([on, after, before]) == {before: 3, on: 2, after: 1}
     assert seated_on([on]) == {on: 2}
+    db.session.execute(update(Post).filter_by(member_id=member("东二委员1").id).values(until=None))
+    assert seated_on([on]) == {on: 3}, "a term that goes on counts beside the new ones"
     db.session.execute(update(Post).values(kind=PostKind.GROUP_LEADER))
     assert seated_on([on]) == {on: 0}
 
@@ -69,8 +71,11 @@ def test_a_branch_owes_committee_meetings_in_the_months_in_which_it_had_seven_fu
     void(confirmation)
     enter(newcomer, FactKind.CONFIRMED, f"{YEAR}-10-01").consent_on = None
     assert committee_days() == "0310-0919 1001-1231"
+    affiliation = update(Fact).filter_by(member_id=newcomer.id, kind=FactKind.AFFILIATION)
+    db.session.execute(affiliation.values(until=date(YEAR, 10, 1)))
+    assert committee_days() == "0310-0919 1001-1001"
     void(death)
-    db.session.execute(update(Fact).filter_by(member_id=newcomer.id, kind=FactKind.AFFILIATION).values(until=DAY))
+    db.session.execute(affiliation.values(until=DAY))
     assert committee_days() == "0310-1231", "who left before 转正 never counted"
 
 

@@ -121,7 +121,7 @@ def test_an_election_stores_the_result_of_each_candidate(meeting):
     stood = [
         CandidateResult("甲", 5, 1, 1),
         CandidateResult("乙", 6, None, 1),
-        CandidateResult("丙", 7),
+        CandidateResult("丙同志", 7),
         CandidateResult("丁", 1),
     ]
     assert "发出和收回" in refusal(taken, meeting, "election", seats=4, candidates=stood[2:], invalid=1)

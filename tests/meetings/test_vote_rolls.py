@@ -35,6 +35,7 @@ def line(number, facts=FULL, presence=Presence.PRESENT, **more):
 
 PROBATIONARY = (here(), joined("2026-01-01"))
 HOSTED = (here(unit=OTHER), joined(), confirmed(), fact(K.HOSTED, "2026-01-01", unit=HERE))
+ABSENTEE = line(3, presence=Presence.ABSENT)
 
 # who is on the roll, 应到会有表决权, 应到会有选举权, source
 RIGHTS = [
@@ -93,16 +94,18 @@ def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_
 @pytest.mark.parametrize(
     ("lines", "decision", "has_changed"),
     [
-        ([line(1), line(2, PROBATIONARY, Presence.ABSENT)], "resolution", False),
-        ([line(1), line(2, PROBATIONARY, Presence.ABSENT)], "village_members", True),
-        ([line(1), line(2, FULL, Presence.ABSENT)], "resolution", True),
-        ([line(3)], "resolution", True),
+        ([line(1), line(2, PROBATIONARY, Presence.ABSENT), ABSENTEE], "resolution", False),
+        ([line(1), line(2, PROBATIONARY, Presence.ABSENT), ABSENTEE], "village_members", True),
+        ([line(1), line(2, FULL, Presence.ABSENT), ABSENTEE], "resolution", True),
+        ([line(1)], "resolution", True),
+        ([line(3)], "village_consultation", False),
+        ([line(1, presence=Presence.ABSENT), line(3)], "resolution", True),
         ([line(1, presence=None)], "resolution", True),
-        ([line(1, left_minute=1200)], "resolution", True),
+        ([line(1, left_minute=1200), ABSENTEE], "resolution", True),
     ],
 )
 def test_a_change_of_what_the_rule_looks_at_is_noticed_and_no_other(lines, decision, has_changed):
     rule = RULES[decision]
-    roll = draw_roll([line(1), line(2, PROBATIONARY)], rule, 1200)
+    roll = draw_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
     vote = Vote(rule=DecisionRule("", "", rule.lines, DAY, "").as_json(), roll=roll.as_json(), minute=1200)
     assert is_changed(vote, SimpleNamespace(attendance=lines)) is has_changed

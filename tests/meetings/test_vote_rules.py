@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from tests.meetings.test_voting import RULES
 from tests.meetings.votes import polled, refusal
-from tests.members.people import probationer
+from tests.members.people import enrol, probationer
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.notation import ShareKind, Threshold, VotingRuleKind, parse_rule
 from xiqiao.meetings.votes.rules import decisions_at, usual_decisions
@@ -140,6 +140,7 @@ def test_only_a_dismissal_may_come_before_the_day_on_which_the_probation_ends(st
     for member_id, decision, words in (
         (early, "extension", "is_early: 麦小穗的预备期到2026年6月2日才满。"),
         (due, "extension", "党小组会不能决定"),
+        (enrol("麦小谷", joined="", confirmed="").id, "confirmation", "党小组会不能决定"),
         (early, "dismissal", "党小组会不能决定"),
     ):
         assert words in refusal(take_vote, meeting, **polled(decision, member_id=member_id), by=None)
