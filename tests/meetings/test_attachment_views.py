@@ -175,6 +175,10 @@ def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_ta
     feng.open(path.replace("/versions/1/", "/versions/2/"), status=404)
     later = in_db(lambda: with_pages(loaded(key), "后来的.jpg").files[-1].file_id)
     feng.open(f"/meetings/{key}/versions/1/files/{later}", status=404)
+    for is_criticism, status in ((False, 200), (True, 403)):
+        with in_db:
+            loaded(key).sitting.items[-1].is_criticism = is_criticism
+        assert visitor("liang").client.get(path).status_code == status, "criticism that is marked later counts too"
 
 
 def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(visitor, record, in_db):

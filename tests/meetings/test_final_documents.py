@@ -6,10 +6,11 @@ from sqlalchemy.exc import DBAPIError
 
 from tests.actions import confirm, reopen
 from tests.meetings.conftest import loaded
+from tests.meetings.duties import final
 from tests.meetings.ready import finalised
 from tests.meetings.test_external_record_views import brief, save
 from tests.meetings.test_papers import name_of, words_of
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.files.settings import DOCX
 from xiqiao.files.store import store_unlogged
@@ -34,6 +35,11 @@ def test_a_record_that_is_kept_elsewhere_has_no_file_of_its_version(visitor, in_
     address, feng = f"/meetings/{in_db(lambda: save(brief()).id)}", visitor("feng")
     feng.open(f"{address}/versions/1/record.docx", status=404)
     assert "版" not in name_of(feng.client.get(f"{address}/documents/record.docx"))
+
+
+def test_a_settled_record_without_kind_and_version_has_the_built_in_form(visitor, hold):
+    key = hold(final, "东一", today(), "none")
+    assert "主持人（签字）" in words_of(visitor("feng").client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
 def test_a_stored_document_is_served_for_its_version_unless_it_has_criticism_that_the_reader_may_not_read(

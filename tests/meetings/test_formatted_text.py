@@ -65,6 +65,7 @@ def test_the_depth_in_a_list_counts_from_its_outermost_item():
 
 def test_a_table_is_divided_by_tabs_where_it_was_pasted_as_plain_text_and_short_rows_are_filled():
     assert cells(" [表格]\n项目\t金额｜元\t备注\n \n合计\n[/表格] ") == [["项目", "金额｜元", "备注"], ["合计", "", ""]]
+    assert cells("[表格]\n支出\n水泥｜两吨\n[/表格]") == [["支出", ""], ["水泥", "两吨"]]
     assert cells(f"[表格]\n{'｜' * 59}\n[/表格]") == [[""] * 60]
 
 

@@ -301,6 +301,7 @@ def test_the_first_six_photographs_have_a_sheet_of_their_own():
     _, paper = record_papers(varied(files=files), "草稿")
     captions = [picture.words for picture in paper.blocks[0].rows]
     assert (paper.title, paper.mark, captions) == ("会议照片", "草稿", ["", *"甲乙丙丁戊"])
+    assert record_papers(varied(files=files, kinds=WITH_LECTURE))[-1].title == "活动照片"
 
 
 def test_two_tables_never_touch_since_word_would_make_one_of_them():

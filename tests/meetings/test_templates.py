@@ -207,12 +207,14 @@ def test_a_record_of_two_kinds_follows_the_template_of_the_kind_that_is_chosen(v
         template_added("另有{{ 一并召开 }}。", kind="party_day", is_used=True)
         for kind in ("members_meeting", "party_day"):
             template_added("请签到：{{ 会议类别 }}", kind=kind, document=DocumentKind.SIGN_IN, is_used=True)
-        for is_used in (True, True, False):
-            template_added(is_used=is_used)
+        for _ in range(2):
+            template_added(is_used=True)
         _, first = uses_of(1, DocumentKind.RECORD)
         assert templates_at(first.began_at, kinds_of("members_meeting"))[1, DocumentKind.RECORD].number == 1
-    assert "不在用" in visitor("zhou").post("/meetings/templates/versions/4/withdrawal")
-    assert re.search("现在用第 2 版.*第 3 版.*第 2 版 在用.*第 1 版", visitor("zhou").open(PAGE).words)
+    clerk = visitor("zhou")
+    assert "不在用" in clerk.post("/meetings/templates/versions/4/withdrawal")
+    clerk.fill_in(PAGE, file=(io.BytesIO(word("{{ 地点 }}")), "表样.docx"))
+    assert re.search("还没有启用.*现在用第 2 版.*第 3 版.*第 2 版 在用.*第 1 版", clerk.open(PAGE).words)
     links = re.findall(
         r'/((?:record|minutes|sign-in).docx[^"]*)"[^>]*>([^<]+)', feng.open(f"/meetings/{key}/documents").html
     )
@@ -249,7 +251,7 @@ def test_bold_words_keep_their_form_in_a_template(name):
 def test_whole_marks_of_a_table_become_one_as_wide_as_its_place():
     lines = ["决议：[表格]", "\t金额", "路\t100", "[/表格]", "[表格]", "[/表格]", "[表格]", "没有结尾"]
     document = Document(io.BytesIO(word(*lines, rows=[["", ""]])))
-    for line in ("[表格]", "甲｜乙", "[/表格]"):
+    for line in ("[表格]", "甲｜乙", "[/表格]", "[表格]"):
         document.tables[0].cell(0, 0).add_paragraph(line)
     document.save(content := io.BytesIO())
     document = Document(io.BytesIO(apply_marks(content.getvalue())))
@@ -258,7 +260,7 @@ def test_whole_marks_of_a_table_become_one_as_wide_as_its_place():
     assert table._tbl.getprevious().text == "决议："
     assert [cell.text for cell in table._cells] == ["", "金额", "路", "100"]
     cell = outer.cell(0, 0)
-    assert (cell.text, "tblBorders" in table._tbl.xml) == ("\n", True)
+    assert (cell.text, "tblBorders" in table._tbl.xml) == ("\n\n[表格]", True)
     assert [round(sum(column.width.mm for column in each.columns)) for each in (table, *cell.tables)] == [156, 72]
 
 
