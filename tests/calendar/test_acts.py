@@ -255,16 +255,12 @@ def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds
     hall, lecturer = hall_of(unit_named("东一")), one(Lecturer, name="何炳坤")
     roofless, silent = (
         publish("东一", DAY, place=hall, lecturer=one(Lecturer, id=2)),
-        publish("西一", DAY - ONE_DAY, lecturer=lecturer),
+        publish("西一", DAY - ONE_DAY, place=one(Place, id=2), lecturer=lecturer),
     )
     publish("东二", DAY, title="六天的", place=hall, lecturer=lecturer, ends="136:00")
     act = act_on([roofless, silent, unbooked := publish("东一", DAY, place_words="")])
-    assert (roofless.place_label, roofless.lecturer_id, silent.place_label, silent.lecturer) == (
-        "",
-        2,
-        "东一党群服务站",
-        None,
-    )
+    assert (roofless.place_label, roofless.lecturer_id, silent.place_id, silent.lecturer) == ("", 2, 2, None)
+    assert silent.place_words == "东一党群服务站"
     assert all_of(act, ActEventState.DONE) == [
         (roofless.id, f"地点待定：{hall.name}那时有“六天的”"),
         (silent.id, "讲师待定：何炳坤那时有“六天的”"),

@@ -153,13 +153,15 @@ def test_a_publication_is_taken_back_for_half_an_hour_unless_somebody_has_respon
 
 def test_what_is_not_ready_is_not_published(draw_up):
     hall, route, lecturer = one(Place, id=1), one(Route, id=1), one(Lecturer, id=1)
-    hall.opened_on = SUNDAY
+    new_hall = one(Place, id=2)
+    hall.opened_on = new_hall.opened_on = SUNDAY
     for resource, day in ((hall, SUNDAY), (route, DAY), (lecturer, DAY)):
         resource.closed_on, resource.closing_reason = day, "停用"
     for day, more, sentence in (
         (DAY, {"theme": "游红色西樵", "teaching": "  "}, "要写明教学内容"),
         (DAY, {"audience_kind": Audience.INVITED}, "还没有写明邀请谁"),
         (DAY, {"place": hall}, "那天还没有启用"),
+        (DAY, {"place": new_hall}, "那天还没有启用"),
         (SUNDAY, {"place": hall, "route": route}, f"“{route.name}”只用到{short_day(DAY)}"),
         (SUNDAY, {"lecturer": lecturer}, "“何炳坤”只用到"),
     ):

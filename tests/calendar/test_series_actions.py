@@ -172,6 +172,17 @@ def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_ev
         repeat(place=hall, since=YEAR_END)
 
 
+def test_a_series_whose_place_has_closed_goes_on_as_drafts_if_all_its_events_were_cancelled(repeat):
+    hall = hall_of(unit_named("东一"))
+    series = repeat(place=hall)
+    for event in events_of(series):
+        cancel_event(event, "装修")
+    hall.closed_on, hall.closing_reason = AUGUST, "装修"
+    extend_series(series, date(2026, 10, 20), now())
+    newest = events_of(series)[-1]
+    assert (newest.state, newest.place) == (EventState.DRAFT, hall)
+
+
 def test_a_series_with_an_end_is_planned_up_to_it_and_no_further(repeat):
     series = repeat(until=date(2027, 9, 2), rhythm=THURSDAYS)
     assert series.id in due_series(YEAR_END)

@@ -117,7 +117,7 @@ def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers
 
 def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_not_come_back(visitor, publish):
     hall, lin = hall_of(unit_named("东一")), visitor("lin")
-    events = roofless, edited, open_day = [publish(unit, SOON) for unit in ("东一", "东二", "西一")]
+    events = roofless, edited, _, open_day = [publish(unit, SOON) for unit in ("东一", "东二", "东二", "西一")]
     roofless.place, open_day.is_provisional = hall, True
     publish("东二", SOON + ONE_DAY, place=hall)
     done = lin.fill_in(
@@ -131,4 +131,6 @@ def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_n
     edited.place_words = "祠堂"
     db.session.commit()
     lin.post(f"{done}/taking-back")
-    assert re.search("撤回时没有动 1 项 东一 .* 只改回一部分 1 项 东二 ", lin.open(done).words)
+    assert re.search(
+        "已撤回，1 项和原来一样。.*撤回时没有动 1 项 东一 .* 只改回一部分 1 项 东二 ", lin.open(done).words
+    )

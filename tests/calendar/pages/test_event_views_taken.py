@@ -15,7 +15,7 @@ from xiqiao.resources.models import Lecturer, Place
 def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_those_who_may_read_it(visitor, publish):
     hall, lecturer = one(Place, name="机关党员活动室"), one(Lecturer, name="温家兴")
     event = publish("东一", SOON, place=hall, lecturer=lecturer)
-    plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))
+    unpublished = plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))
     for starts, ends in (("13:00", "14:30"), ("13:00", "14:31"), ("16:00", "17:00")):
         publish("西一", SOON, lecturer=lecturer, place=one(Place, id=11), starts=starts, ends=ends, title="党课")
     for login, draft in (("feng", ""), ("wen", " 东二《未定》 ，")):
@@ -24,6 +24,8 @@ def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_t
             ("温家兴", " 西一《党课》 ，", "14:31"),
             ("机关党员活动室", draft, "17:00"),
         ]
+    page = visitor("wen").open(f"/calendar/events/{unpublished.id}")
+    assert re.findall(r"注意 (\w+)这个时间", page.words) == ["机关党员活动室"], "it has no lecturer"
 
 
 def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visitor, publish):

@@ -38,11 +38,17 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     event = events_of(repeat("樵东村", units=["东一"], window_days=3, since=today() + 9 * ONE_DAY))[0]
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{event.id}"
     said, far = {"reason": "出差", "is_off": "y"}, event.window_until + ONE_DAY
-    for form in (f"{path}/move", f"{path}/edit", f"/calendar/acts/new/move?chosen={event.id}"):
+    together = f"/calendar/acts/new/move?chosen={event.id}"
+    for form in (f"{path}/move", f"{path}/edit", together):
         for day in (event.window_since - ONE_DAY, far):
             assert "与安排的单位商量" in feng.fill_in(form, status=422, day=day, **said)
-    for planner, day in ((feng, event.window_since), (feng, event.window_until), (wen, far)):
-        planner.fill_in(f"{path}/move", day=day, **said)
+    for planner, form, day in (
+        (feng, f"{path}/move", event.window_since),
+        (feng, together, event.window_until),
+        (wen, f"{path}/move", far),
+    ):
+        planner.fill_in(form, day=day, **said)
+        assert event.day == day
     feng.fill_in(f"{path}/edit", place_words="祠堂")  # which the branch may choose on any day
     assert re.search("改期 .*每月主题党日，现在是.*只改这一次。", feng.open(f"{path}/move").words)
     assert ("看整个系列" in feng.open(path), "看整个系列" in wen.open(path)) == (False, True)
