@@ -110,10 +110,12 @@ def test_what_repeats_and_is_open_to_all_is_ones_own_once_one_has_signed_up_or_s
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
         audience_kind=Audience.OPEN,
+        capacity=1,
         lecturer=one(Lecturer, name="温家兴"),
     )
     event, next_event = events_of(series)
-    enter(event, "何炳坤")
+    enter(event, "李丽华")
+    enter(event, "何炳坤")  # in the queue
     enter(next_event, "麦小苗")
     assert [own_ids(name) for name in ("何炳坤", "温家兴", "麦小苗")] == [[event.id], [event.id], []]
     leave(event, "何炳坤")

@@ -88,6 +88,8 @@ def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothi
     closed = publish(**invited("何炳坤"))
     paper = words_of(closed)
     assert (paper[1], paper[-3], poster_url(closed)) == ("受邀人员：", "三、参加人员：受邀人员 1 人", "")
+    cancel_event(closed, "台风")
+    assert words_of(closed)[-3] == "二、原定地点：东一党群服务站", "without a contact"
 
 
 def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():

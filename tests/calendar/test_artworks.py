@@ -95,6 +95,7 @@ def test_what_is_no_work_is_refused_and_ones_own_can_be_changed(visitor, in_db):
     assert "其他内容都还在；文件请重新选" in refusal
     hebo.fill_in(SEND, **POEM)
     edit = EVENT + "/artworks/1/edit"
+    assert "请写上作品" in hebo.fill_in(edit, status=422, text="")
     with_picture = {"text": "塘边月色", "upload": (io.BytesIO(photograph("red")), "月色.jpg")}
     hebo.fill_in(edit, **with_picture)
     assert "塘边月色" in hebo.open(EVENT)
@@ -110,6 +111,7 @@ def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor, in
     in_db(lambda: setattr(db.session.get(Event, 2), "artworks_until", today()))
     assert "关树根" not in feng.open("/calendar/events/2")
     assert feng.open(SEND).form(SEND)["fields"]["author"] == "冯月好"
+    assert "author" not in visitor("jie").open(SEND).form(SEND)["fields"], "he plans for another village"
     feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 

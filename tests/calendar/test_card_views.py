@@ -10,7 +10,7 @@ from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import enter, excuse, logged, member, replies
 from tests.calendar.conftest import drawn_up, invited, loaded, published, soon
 from tests.calendar.test_reminders import hush, put_off
-from tests.cast import account
+from tests.cast import account, one
 from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.import_rows import UID_PREFIX
@@ -18,6 +18,7 @@ from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
+from xiqiao.resources.models import Lecturer
 
 HOLDER = "罗耀祥"
 #: HTML and style sheet of the card's page, compressed.
@@ -71,6 +72,14 @@ def test_drafts_and_what_is_of_others_are_not_there(card, nobody, in_db):
         nobody.open(f"{card}/events/{key}", status=404)
         for verb in ("reply", "sign-up", "withdrawal"):
             nobody.post(f"{card}/events/{key}/{verb}", answer="attend", status=404)
+
+
+def test_a_lecturer_opens_the_lecture_at_another_branch(card, nobody, in_db):
+    with in_db:
+        lecturer = one(Lecturer, name="程晓岚")
+        lecturer.member_id = member(HOLDER).id
+        key = published("西一", title="村史", lecturer=lecturer).id
+    assert "村史" in nobody.open(f"{card}/events/{key}")
 
 
 def test_nothing_of_other_people_stands_on_its_pages(card, nobody, in_db):

@@ -215,7 +215,15 @@ def test_what_does_not_concern_the_whole_town_or_is_for_invited_people_stays_ins
     for unit, more in (("东一", {}), ("樵东村", {}), ("西樵镇", invited("何炳坤") | {"audience": ["西樵镇"]})):
         publish(unit, soon(1), **more)
         call_off(publish(unit, soon(9), **more), clock())
+        put_off(publish(unit, soon(9), **more), at(soon(11)), at(soon(-1)))
     assert (jobs(AT_ONCE), digest_text(today(), clock())) == ([], "")
+
+
+def test_nothing_is_sent_where_all_that_waited_is_past(group, town, clock):
+    call_off(town(soon(1)), clock())
+    clock.set(10, days=2)
+    work()
+    assert (group.sent, len(jobs(AT_ONCE, JobState.DONE))) == ([], 1)
 
 
 def test_after_a_standstill_nobody_is_told_of_what_is_past(group, town, clock):
@@ -258,7 +266,7 @@ def test_there_is_one_a_day_however_often_the_worker_starts(group, town, clock):
     for days in (2, 3):
         town(soon(days))
         ensure_digest()
-    for days in (1, 1, 2):
+    for days in (1, 1, 2, 3):  # on the last day there is nothing to tell
         clock.set(8, days=days)
         work()
         assert jobs(DIGEST) == [at(soon(days + 1), "8:00")]

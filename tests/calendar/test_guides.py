@@ -87,6 +87,9 @@ def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up,
     ):
         with pytest.raises(RuleBroken, match=why):
             take_guide(refused, text, by=person("feng"), at=now())
+    publish_guide(july := write(2029, 7, topic="庆七一"), by=account("lin"), at=now())
+    take_guide(event, july, by=person("feng"), at=now())  # as after a move to that month
+    assert re.findall("本月主题：(.+)", event.content) == ["学党史、办实事", "庆七一"]
 
 
 def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor, in_db):

@@ -238,6 +238,8 @@ def test_a_school_without_an_account_is_a_guest_for_whom_nobody_of_ours_is_told(
     assert zhou.open(NEW).form(NEW)["fields"]["place_words"] == "", "the office has no hall"
     assert "请写明是哪个单位请的。" in ask(zhou, CHENG, place_words="礼堂", status=422)
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
+    edit = lecture_path(event, "edit")
+    assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
     zhou.fill_in(event, lecture_path(event, "acceptance"))
 
     assert in_db(lambda: (behind(event).layer, audience_text(behind(event)))) == (Layer.TOWN, "西樵中学")

@@ -5,7 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from tests.calendar.conftest import soon
+from tests.actions import plan_event, publish_event
+from tests.calendar.conftest import drawn_up, soon
 from tests.calendar.test_reminders import call_off, hush, put_off
 from tests.cast import account, member, one
 from xiqiao.accounts.cards import issue_card
@@ -31,7 +32,10 @@ def actions(in_db):
 def test_one_button_marks_as_seen_what_the_page_showed_and_every_page_has_the_last_count(
     actions, hold, visitor, statements
 ):
-    hold()
+    with actions:
+        moment = now()
+        for days in (8, 9):  # published together, they count as one
+            publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
     person = visitor("hebo")
     assert 'class="count"' not in person.open("/me")
     assert '<span class="count">1' in person.open("/calendar")

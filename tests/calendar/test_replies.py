@@ -96,6 +96,9 @@ def test_a_meeting_of_the_committee_is_answered_by_its_members(publish):
     post = one(Post, member_id=member("李丽华").id)
     post.until, post.left_basis = soon(1), "换届"
     assert names(expected_people(event)) == ["罗耀祥", "温家兴"]
+    post.unit_id, post.member_id, post.until = unit_named("东二").id, member("谭永福").id, None
+    joint = publish(kinds=("committee_meeting",), audience=["东一", "东二"])
+    assert {"谭永福", "罗耀祥"} <= set(names(expected_people(joint)))
 
 
 def test_those_who_were_invited_answer_and_nobody_else_and_nobody_waits_for_the_dead(publish):

@@ -52,6 +52,8 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     assert theme == one(Theme, **values, needs_teaching=True)
     assert logged(theme.id, "theme") == ["周小敏：维护了主题 学榜样"]
     assert ["学榜样" in zhou.open(f"/calendar/year/{year}") for year in (2025, 2026, 2027)] == [False, True, False]
+    zhou.fill_in(f"/calendar/themes/{theme.id}", since_year=2020, until_year="2021")
+    assert "学榜样 2020年至2021年" in zhou.open("/calendar/themes").words
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)
     assert "早于开始的年份" in zhou.fill_in(path, status=422, **{**values, "name": "x", "until_year": "2025"})
     old = f"/calendar/themes/{ids['theme_id']}"

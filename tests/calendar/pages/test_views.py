@@ -91,6 +91,11 @@ def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones
     assert re.findall(r'"turn-to" href="([^?]+)', page.html) == ["/calendar/month/2030/2", "/calendar/month/2030/4"]
 
 
+def test_the_next_month_keeps_the_chosen_scope_and_theme(visitor):
+    page = visitor("hebo").open("/calendar/month/2030/3?scope=village&theme=1")
+    assert "/calendar/month/2030/4?scope=village&amp;theme=1" in page.html
+
+
 def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_it_ended(visitor, spring, monkeypatch):
     for most, days, count, next_day in ((30, "2.25 2.28 3.1 3.31", 4, "04-01"), (2, "2.25 2.28", 2, "03-01")):
         monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", most)
@@ -105,6 +110,8 @@ def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for
     hebo = visitor("hebo")
     for path, days in {"year/2030": "1 1 2 2", "year/2030?scope=branch": "2 2", "month/2030/12/text": "2"}.items():
         assert days_in(hebo.open(f"/calendar/{path}").html) == days, path
+    publish("樵西村", date(2030, 12, 30), title="第3项", kinds=("outreach",), **invited("罗耀祥"))
+    assert days_in(hebo.open("/calendar/month/2030/12/text?scope=town").html) == "3 2", "everybody may know of 直联"
     assert (
         "【2030年11月活动安排】樵东村 没有安排活动。" in hebo.open("/calendar/month/2030/11/text?scope=village").words
     )
