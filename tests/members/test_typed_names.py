@@ -40,7 +40,7 @@ def test_whoever_is_not_known_is_named_without_the_number(context):
     former_member.name = FENG
     assert names_of([member(MAI), *members_named(FENG, "names")]) == f"{MAI}\n{FENG}", "who left is no namesake"
     former_member.name = "何炳坤"
-    assert members_named("何炳坤", "names", former_members=[former_member]) == [former_member]
+    assert members_named("何炳坤", "names", already_chosen=[former_member]) == [former_member]
     former_member.standing = Standing.GUEST
     assert members_named("何炳坤", "names") == [former_member], "a guest is known too"
 
@@ -69,3 +69,18 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     assert members_named(names_of([namesake]), "names") == [namesake]
     assert members_named(MAI, "names") == people[1:]
     assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, people[1]]
+
+
+def test_a_name_with_a_note_is_never_taken_for_a_namesake(context):
+    elder, other = member("何炳坤"), member("关树根")
+    elder.name = f"{FENG}（大）"
+    for text in ("冯 月 好（大）", f"{FENG}（ 大 ）", f"{FENG}同志（大）", elder.display_name):
+        assert members_named(text, "names") == [elder], text
+    assert members_named(f"#接龙\n联系人：{elder.name}\n1. {MAI}", "names") == [member(MAI)]
+    other.name = elder.name
+    with pytest.raises(RuleBroken, match="同名的有 2 人"):
+        members_named(elder.name, "names")
+    people = [other, elder, member(MAI)]
+    assert set(members_named(names_of(people), "names")) == set(people)
+    other.name = f"{FENG}（1950-01）"
+    assert members_named(other.name, "names") == [other], "a note may look like a month of birth"

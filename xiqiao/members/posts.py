@@ -117,7 +117,7 @@ def enter_term(
     refuse_ended(unit)
     holders = [post.member for post in posts_held(unit.id, today())]
     elected = {
-        kind: members_named(text, field=kind.value, former_members=holders, condition=is_eligible(unit))
+        kind: members_named(text, field=kind.value, already_chosen=holders, condition=is_eligible(unit))
         for kind, text in names.items()
     }
     begin_term(unit, began_on=began_on, due_on=due_on, basis=basis, by=by)
