@@ -131,7 +131,7 @@ def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
     assert one(Post, basis="88号").member_id == member("冯月好").id
     assert one(Post, left_basis="88号").until == date(2026, 11, 30)
     one(Post, kind="committee_member", since=today()).until = today()
-    assert PostsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经登记免职。"]
+    assert PostsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经登记免职或撤销任职。"]
     names = {post["name"] for post in PostsImporter().current_records(today(), None)}
     assert ("黄国权" in names, "郭美玲" in names) == (True, False)
     assert date(2026, 12, 1) in [post["since"] for post in PostsImporter().current_records(today(), None)]

@@ -220,7 +220,7 @@ class PostsImporter(ListImporter):
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         posts = load_records(traces, select(Post).where(Post.until.is_(None)))
-        return [f"{trace['title']}：已经登记免职。" for trace in traces if trace["id"] not in posts]
+        return [f"{trace['title']}：已经登记免职或撤销任职。" for trace in traces if trace["id"] not in posts]
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         for post_ids in split_keys([trace["id"] for trace in traces]):
