@@ -14,7 +14,7 @@ from xiqiao.core.db import db
 from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.importers import Action
 from xiqiao.imports.preview import count_groups
-from xiqiao.members.import_matches import FOUND, FOUND_GROUPS, LEAVE_OUT
+from xiqiao.members.import_matches import CREATE, LEAVE_OUT, WHETHER_TO_CREATE
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit
 
@@ -76,11 +76,11 @@ class TestWhereSomebodyBelongs:
 
     def test_groups_that_are_not_there_yet_are_founded_with_the_roster(self, take_in_list, read_again, office):
         batch = take_in_list("unknown-party-group")
-        assert batch.questions == {FOUND_GROUPS: [FOUND, LEAVE_OUT]}
-        batch = read_again(batch, units={FOUND_GROUPS: LEAVE_OUT})
+        assert batch.questions == {WHETHER_TO_CREATE: [CREATE, LEAVE_OUT]}
+        batch = read_again(batch, units={WHETHER_TO_CREATE: LEAVE_OUT})
         assert "先不编组" in staged_rows(batch)[0].changed["请核对"][1]
         assert count_groups(batch)["look"]
-        batch = read_again(batch, units={FOUND_GROUPS: FOUND})
+        batch = read_again(batch, units={WHETHER_TO_CREATE: CREATE})
         assert batch.questions == {}
         import_all(batch, office)
         group = unit("第一党小组")

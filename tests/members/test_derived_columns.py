@@ -9,11 +9,11 @@ from tests.cast import unit
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.members.derived_columns import refresh_derived_columns, update_derived_columns
+from xiqiao.members.derived_columns import catch_up_derived_columns, update_derived_columns
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Member, Standing
-from xiqiao.members.settings import LOOKED_BACK
+from xiqiao.members.settings import NIGHTLY_LOOK_BACK
 from xiqiao.operations.nightly import nightly
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
@@ -38,7 +38,7 @@ def test_what_lasts_until_a_day_ends_the_day_after(statements):
     db.session.flush()
     people = [suspended, grouped, moved, guest]
     versions = [member.version for member in people]
-    refresh_derived_columns(LAST)
+    catch_up_derived_columns(LAST)
     branch_id = unit("西一").id
     full = Standing.FULL, branch_id, None
     assert [*map(columns, people)] == [
@@ -48,7 +48,7 @@ def test_what_lasts_until_a_day_ends_the_day_after(statements):
         (Standing.GUEST, branch_id, None),
     ]
     with statements() as queries:
-        assert refresh_derived_columns(NEXT) == 4
+        assert catch_up_derived_columns(NEXT) == 4
     assert len([query for query in queries if query.startswith("SELECT")]) <= 4
     assert [*map(columns, people)] == [full, full, *[(Standing.MOVED_OUT, branch_id, None)] * 2]
     assert [member.version for member in people] == versions
@@ -60,7 +60,7 @@ def test_what_lasts_until_a_day_ends_the_day_after(statements):
 
 def test_the_night_mends_all_that_ended_while_the_worker_stood_still():
     member = enrol("莫停籍")
-    enter(member, K.SUSPENDED, "2025-06-01", until=str(today() - LOOKED_BACK))
+    enter(member, K.SUSPENDED, "2025-06-01", until=str(today() - NIGHTLY_LOOK_BACK))
     member.standing = Standing.SUSPENDED  # as it was drawn while the suspension lasted
     db.session.commit()
     nightly()

@@ -16,7 +16,7 @@ from xiqiao.imports.importers import Action
 from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.facts import FactKind
-from xiqiao.members.import_matches import FOUND, FOUND_GROUPS
+from xiqiao.members.import_matches import CREATE, WHETHER_TO_CREATE
 from xiqiao.members.import_posts import PostsImporter, read_post
 from xiqiao.members.importer import departures_to_enter
 from xiqiao.members.models import Fact, Member, Post
@@ -106,7 +106,7 @@ def test_members_of_other_bodies_do_not_join_the_committee(title):
 def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
     previewed("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
     batch = previewed(GROUPS, "members")
-    read_with_answers(batch, {}, {FOUND_GROUPS: FOUND}, at=now())
+    read_with_answers(batch, {}, {WHETHER_TO_CREATE: CREATE}, at=now())
     confirm(batch := read_now(batch), by=account("lin"), at=now())
     enter(member("潘秀珍"), FactKind.DIED, str(today()))
     assert one(Member, name="何炳坤", group_id=unit("第一小组").id)

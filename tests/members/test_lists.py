@@ -14,8 +14,8 @@ from xiqiao.members.dated_conditions import is_full, is_in_party
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.lists import (
-    fifty_years,
     filtered_members,
+    medal_candidates,
     on_probation,
     party_birthdays,
     probations_ending,
@@ -23,7 +23,8 @@ from xiqiao.members.lists import (
 )
 from xiqiao.members.models import Member
 from xiqiao.members.party_age import how_counted
-from xiqiao.members.visits import make_visit, members_to_visit, plan_visit, visit_days_of
+from xiqiao.members.visit_queries import members_to_visit, visit_days_of
+from xiqiao.members.visits import make_visit, plan_visit
 
 EVERYBODY = select(Member).order_by(Member.id)
 D = date.fromisoformat
@@ -95,8 +96,8 @@ def test_candidates_are_listed_in_their_year_and_not_before_nor_twice(context):
     people = {f"莫{number}": case for number, case in zip("甲乙丙丁戊己庚辛壬癸子丑", CANDIDATES, strict=True)}
     for name, (joined, confirmed, _) in people.items():
         enrol(name, birth="1945-01", joined=joined, confirmed=confirmed)
-    new = {each: names(fifty_years(EVERYBODY, each, with_earlier=False)) for each in range(2015, 2031)}
-    with_earlier = {each: names(fifty_years(EVERYBODY, each, with_earlier=True)) for each in range(2020, 2031)}
+    new = {each: names(medal_candidates(EVERYBODY, each, with_earlier=False)) for each in range(2015, 2031)}
+    with_earlier = {each: names(medal_candidates(EVERYBODY, each, with_earlier=True)) for each in range(2020, 2031)}
     for name, (*case, year) in people.items():
         years = [each for each, names_found in new.items() if name in names_found]
         assert years == ([year] if year >= 2020 else []), case  # before 2020 there is no 组织关系 here
@@ -115,10 +116,10 @@ def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context
     ]:
         name = f"莫{kind.value}{since}"
         enter(enrol(name, **old), kind, since)
-        assert (name in names(fifty_years(EVERYBODY, 2026, with_earlier=False))) is is_listed, name
+        assert (name in names(medal_candidates(EVERYBODY, 2026, with_earlier=False))) is is_listed, name
     gone = enrol("莫走", **old)
     transfer_member(gone, None, since=D("2026-06-01"), destination="顺德", basis="介绍信", by=None, at=now())
-    assert "莫走" not in names(fifty_years(EVERYBODY, 2026, with_earlier=False))
+    assert "莫走" not in names(medal_candidates(EVERYBODY, 2026, with_earlier=False))
 
 
 @pytest.mark.parametrize(

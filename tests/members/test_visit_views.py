@@ -16,7 +16,8 @@ from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Visit
-from xiqiao.members.visits import is_writer, make_visits, open_visits, plan_visits
+from xiqiao.members.visit_queries import open_visits
+from xiqiao.members.visits import is_writer, make_visits, plan_visits
 from xiqiao.organisation.mergers import end_unit
 
 LIST = "/lists/to-visit"

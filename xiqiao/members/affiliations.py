@@ -1,4 +1,4 @@
-"""Actions that enter members into the register, correct them and move them between branches and groups."""
+"""Actions that enrol a member, edit the personal data, and move members between branches (转接) and groups (编组)."""
 
 from collections.abc import Collection, Iterable
 from datetime import date, datetime
@@ -18,7 +18,7 @@ from xiqiao.core.taking_back import guard_undo
 from xiqiao.core.text import day
 from xiqiao.members.fact_changes import add_fact, checked_change, end_at, new_fact, refuse_fact, refuse_unless_office
 from xiqiao.members.fact_queries import facts_of
-from xiqiao.members.facts import OVER, FactKind, is_in_force, valid_facts
+from xiqiao.members.facts import ENDED_FOR_GOOD, FactKind, is_in_force, valid_facts
 from xiqiao.members.models import Member, Post, Sex, Standing
 from xiqiao.members.name_conditions import has_name
 from xiqiao.organisation.models import Unit
@@ -65,6 +65,7 @@ def enrol_member(
     refuse_ended(branch)
     _refuse_namesake(name, birth, by=by)
     _refuse_future_dates(entered_on, joined=joined, confirmed=confirmed)
+    # The standing is a placeholder, which `checked_change` replaces by the derived one.
     member = Member(
         name=name, sex=sex, birth=birth, phone=phone, note=note, standing=Standing.PROBATIONARY, branch=branch
     )
@@ -151,7 +152,14 @@ def transfer_member(
     reason = f"转接到{to.name if to else destination}"
     with checked_change(member, by=by, at=at):
         leave_branch(
-            member, to, since=since, reason=reason, ending=ENDED_BY_TRANSFER, basis="" if to else basis, by=by, at=at
+            member,
+            to,
+            since=since,
+            reason=reason,
+            also_ending=ENDED_BY_TRANSFER,
+            basis="" if to else basis,
+            by=by,
+            at=at,
         )
         if to is not None:
             fact = new_fact(member, FactKind.AFFILIATION, since, unit=to, basis=basis, by=by, at=at)
@@ -163,7 +171,7 @@ def transfer_member(
         "member.moved",
         by=by,
         about=member.reference,
-        unit_path=to.path if to else "-",
+        unit_path=to.path if to else "-",  # outside the town the entry belongs to no unit
         old=old_name,
         new=to.name if to else f"镇外（{destination}）",
         since=day(since),
@@ -173,7 +181,11 @@ def transfer_member(
 
 def _refuse_transfer(member: Member, to: Unit | None, since: date) -> None:
     """Refuse an impossible transfer. Only the facts of that day count, since a former member may come back."""
-    facts = [fact for fact in valid_facts(facts_of(member.id), FactKind.AFFILIATION, *OVER) if is_in_force(fact, since)]
+    facts = [
+        fact
+        for fact in valid_facts(facts_of(member.id), FactKind.AFFILIATION, *ENDED_FOR_GOOD)
+        if is_in_force(fact, since)
+    ]
     for fact in facts:
         if fact.kind is not FactKind.AFFILIATION:
             raise RuleBroken(f"{member.name}已于{day(fact.since)}{fact.kind.label}，不能转接组织关系。", "since")
@@ -189,21 +201,25 @@ def leave_branch(
     *,
     since: date,
     reason: str,
-    ending: Collection[FactKind] = (),
+    also_ending: Collection[FactKind],
     basis: str = "",
     by: Person | None,
     at: datetime,
 ) -> None:
-    """End the facts of the kinds in `ending`, 不计入应到, and a stay as 流动党员 at the new branch.
+    """End the facts that do not outlast a move to the branch `to`, or out of the town if `to` is None.
 
-    不计入应到 ends because the old branch approved it; the new branch may approve it again
-    (docs/rules.md#members-left-out). `basis` is the document with which the member leaves the town.
+    These are the kinds in `also_ending`, 不计入应到, and a stay as 流动党员 at the new branch. 不计入应到 ends because
+    the old branch approved it; the new one may approve it again (docs/rules.md#members-left-out). `basis` is the
+    document with which the member leaves the town.
+
+    Raises RuleBroken if a fact in `also_ending` begins on `since` or later. Any other such fact is withdrawn.
     """
-    for fact in valid_facts(facts_of(member.id), *ending, FactKind.LEFT_OUT, FactKind.HOSTED):
-        is_elsewhere = fact.kind is FactKind.HOSTED and (to is None or fact.unit_id != to.id)
-        if is_elsewhere or (fact.until is not None and fact.until < since):
+    for fact in valid_facts(facts_of(member.id), *also_ending, FactKind.LEFT_OUT, FactKind.HOSTED):
+        is_guest_elsewhere = fact.kind is FactKind.HOSTED and (to is None or fact.unit_id != to.id)
+        has_ended = fact.until is not None and fact.until < since
+        if is_guest_elsewhere or has_ended:
             continue
-        if fact.kind in ending and fact.since >= since:
+        if fact.kind in also_ending and fact.since >= since:
             too_early = f"“{fact.kind.label}”{day(fact.since)}才开始，日期要在它之后。"
             raise RuleBroken(f"{too_early}那一条登记错了的，请在“经历”里撤回。", "since")
         left_basis = basis if fact.kind is FactKind.AFFILIATION else ""

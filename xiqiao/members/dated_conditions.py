@@ -15,7 +15,10 @@ from xiqiao.members.models import Fact, Member
 
 
 def is_in_force_on(on: Any, *kinds: FactKind) -> ColumnElement[bool]:
-    """SQL: facts of these kinds that are in force on a day. `on` may be a date or a column."""
+    """SQL: facts of these kinds that are in force on a day. `on` may be a date or a column.
+
+    Pass at least one kind: unlike in `facts.valid_facts`, no kind matches no fact.
+    """
     has_not_ended = or_(Fact.until.is_(None), Fact.until >= on)
     return and_(Fact.kind.in_(kinds), Fact.superseded_at.is_(None), Fact.since <= on, has_not_ended)
 
@@ -26,7 +29,10 @@ def has_fact(on: date, *kinds: FactKind) -> ColumnElement[bool]:
 
 
 def belongs_to(unit_ids: Any, on: date, kind: FactKind = FactKind.AFFILIATION) -> ColumnElement[bool]:
-    """SQL: members who had a fact of this kind, by default the 组织关系, at one of these units on that day."""
+    """SQL: members who had a fact of this kind, by default the 组织关系, at one of these units on that day.
+
+    `unit_ids` is a collection of ids or a subquery.
+    """
     return Member.id.in_(select(Fact.member_id).where(is_in_force_on(on, kind), Fact.unit_id.in_(unit_ids)))
 
 

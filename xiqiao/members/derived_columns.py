@@ -1,7 +1,7 @@
 """Columns of a member that repeat today's facts, so that lists are fast: standing, branch, group and dates.
 
-`update_derived_columns` runs after each change of the facts. The nightly job runs it too, because some facts begin or
-end on a later day, such as a suspension with an end.
+`update_derived_columns` runs after each change of the facts. `catch_up_derived_columns` runs each night, because
+some facts begin or end on a later day, such as a suspension with an end.
 """
 
 from collections.abc import Sequence
@@ -12,10 +12,10 @@ from sqlalchemy import and_, or_, select
 from xiqiao.core.db import db
 from xiqiao.imports.importers import split_keys
 from xiqiao.members.fact_queries import facts_by_member
-from xiqiao.members.facts import ENDED, ON_ROLL, SHARED, FactKind, FactLike, day_of, fact_in_force, valid_facts
+from xiqiao.members.facts import ENDED, GUEST_STAYS, ON_ROLL, FactKind, FactLike, day_of, fact_in_force, valid_facts
 from xiqiao.members.models import Fact, Member, Standing
 from xiqiao.members.party_age import party_age_start
-from xiqiao.members.settings import LOOKED_BACK
+from xiqiao.members.settings import NIGHTLY_LOOK_BACK
 
 #: Facts from which the columns are derived.
 SOURCES = (*ON_ROLL, FactKind.GROUP, FactKind.JOINED, FactKind.CONFIRMED, *ENDED)
@@ -56,13 +56,13 @@ def _standing_on(member: Member, facts: Sequence[FactLike], on: date) -> Standin
         if fact_in_force(facts, kind, on) is not None:
             return Standing(kind.value)  # both enums have the same value for it
     if fact_in_force(facts, FactKind.AFFILIATION, on) is None:
-        is_guest = any(fact_in_force(facts, kind, on) for kind in SHARED)
+        is_guest = any(fact_in_force(facts, kind, on) for kind in GUEST_STAYS)
         return Standing.GUEST if is_guest else Standing.MOVED_OUT
     is_full = member.party_age_from is not None and member.party_age_from.first <= on
     return Standing.FULL if is_full else Standing.PROBATIONARY
 
 
-def refresh_derived_columns(on: date) -> int:
+def catch_up_derived_columns(on: date) -> int:
     """Update the members with a fact that began or ended recently, and return how many changed. Does not commit.
 
     Versions are not bumped, because no form edits these columns.
@@ -78,9 +78,9 @@ def refresh_derived_columns(on: date) -> int:
 
 
 def _changed_lately(on: date) -> list[int]:
-    """Return the ids of members with a fact that began or ended within `LOOKED_BACK`."""
-    has_ended = and_(Fact.until < on, Fact.until >= on - LOOKED_BACK)
-    has_begun = and_(Fact.since <= on, Fact.since > on - LOOKED_BACK)
+    """Return the ids of members with a fact that began or ended within `NIGHTLY_LOOK_BACK`."""
+    has_ended = and_(Fact.until < on, Fact.until >= on - NIGHTLY_LOOK_BACK)
+    has_begun = and_(Fact.since <= on, Fact.since > on - NIGHTLY_LOOK_BACK)
     member_ids = select(Fact.member_id).where(
         Fact.kind.in_(SOURCES), Fact.superseded_at.is_(None), or_(has_ended, has_begun)
     )

@@ -18,22 +18,22 @@ from xiqiao.members.lists import on_probation, probations_ending
 from xiqiao.members.models import PRESENT, Member, Post, Standing, Visit
 from xiqiao.members.queries import posts_on, visible_members
 from xiqiao.members.settings import VISIT_NOTICE
-from xiqiao.members.visits import open_visits
+from xiqiao.members.visit_queries import open_visits
 from xiqiao.organisation.queries import is_inside
 from xiqiao.rulebook.queries import in_force
 
 
-def _visits_due(account: Person, until: date) -> Select[Visit]:
+def _visits_due(person: Person, until: date) -> Select[Visit]:
     """Select the open visits of the person's own units, and other visible ones planned under the person's name."""
-    is_of_branch = Visit.member.has(Member.branch_id.in_(account.own_units(*LOCAL)))
-    is_own = or_(is_of_branch, Visit.planned_by_name == account.name)
-    visits = open_visits(account).where(Visit.planned_for <= until, is_own)
+    is_of_branch = Visit.member.has(Member.branch_id.in_(person.own_units(*LOCAL)))
+    is_own = or_(is_of_branch, Visit.planned_by_name == person.name)
+    visits = open_visits(person).where(Visit.planned_for <= until, is_own)
     return visits.order_by(None).order_by(Visit.planned_for, Visit.id)
 
 
-def _visit_items(account: Person) -> Iterator[TodoItem]:
-    visits = db.session.scalars(_visits_due(account, _notice_until(today()))).all()
-    # The desk calls this only if `_visits_due` finds a row.
+def _visit_items(person: Person) -> Iterator[TodoItem]:
+    """Yield one item for all due visits. The desk calls this only if `_visits_due` finds at least one."""
+    visits = db.session.scalars(_visits_due(person, _notice_until(today()))).all()
     names = first_five(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
     yield organisation_todo(
@@ -47,12 +47,13 @@ def _notice_until(on: date) -> date:
 
 
 @built_once
-def _probationers(account: Person, _on: date) -> Select[Member]:
-    return on_probation(visible_members(account))
+def _probationers(person: Person, _on: date) -> Select[Member]:
+    """Select the visible 预备党员. The day is unused; the desk passes it to every query."""
+    return on_probation(visible_members(person))
 
 
-def _probation_items(account: Person) -> Iterator[TodoItem]:
-    if probations := probations_ending(_probationers(account, today()), today()):
+def _probation_items(person: Person) -> Iterator[TodoItem]:
+    if probations := probations_ending(_probationers(person, today()), today()):
         title = f"{len(probations)} 名预备党员预备期将满或已满"
         names = first_five(probation.member.name for probation in probations)
         detail = f"{names}：由支部党员大会讨论转正"
@@ -61,14 +62,14 @@ def _probation_items(account: Person) -> Iterator[TodoItem]:
         )
 
 
-def _posts_of_former_members(account: Person, on: date) -> Select[Post]:
+def _posts_of_former_members(person: Person, on: date) -> Select[Post]:
     """Select the posts whose holders left the town or the Party, or died."""
     has_left = Post.member.has(Member.standing.not_in((*PRESENT, Standing.GUEST)))
-    return posts_on(on).where(has_left, Post.unit.has(is_inside(account.reach(*BRANCH))))
+    return posts_on(on).where(has_left, Post.unit.has(is_inside(person.reach(*BRANCH))))
 
 
-def _post_items(account: Person) -> Iterator[TodoItem]:
-    for post in db.session.scalars(_posts_of_former_members(account, today()).options(joinedload(Post.unit))):
+def _post_items(person: Person) -> Iterator[TodoItem]:
+    for post in db.session.scalars(_posts_of_former_members(person, today()).options(joinedload(Post.unit))):
         title = f"{post.member.name}{post.member.standing.label}，还登记着{post.kind.label}"
         yield organisation_todo(
             title, detail=post.unit.short_name, action="登记免职", url=url_for("post.leave", post_id=post.id)

@@ -1,4 +1,4 @@
-"""Enter, end, correct and withdraw the dated facts of a member.
+"""Actions that enter, end, correct and withdraw the dated facts of a member, with their checks and log entries.
 
 A stored fact is never edited. It is marked as superseded, with a reason, and a new fact replaces it.
 """
@@ -16,7 +16,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
 from xiqiao.members.derived_columns import update_derived_columns
-from xiqiao.members.fact_queries import facts_of, parents_of
+from xiqiao.members.fact_queries import branches_of_groups, facts_of
 from xiqiao.members.facts import (
     FactKind,
     contradictions,
@@ -82,7 +82,7 @@ def span_text(fact: Fact) -> str:
 
 
 def copy_of(fact: Fact, *, until: date | None, since: date | None = None, by: Person | None, at: datetime) -> Fact:
-    """Copy a fact with another end, or another beginning."""
+    """Return an unsaved copy of a fact with the end `until`. It keeps the beginning unless `since` is given."""
     return Fact(
         member_id=fact.member_id,
         kind=fact.kind,
@@ -128,7 +128,7 @@ def end_at(fact: Fact, last_day: date, reason: str, *, basis: str = "", by: Pers
 def limit_groups_to_branch(member: Member, reason: str, *, by: Person | None, at: datetime) -> None:
     """Keep a 党小组 only for the days on which the 组织关系 is at its branch."""
     facts = valid_facts(facts_of(member.id), FactKind.AFFILIATION, FactKind.GROUP)
-    parents = parents_of(facts)
+    parents = branches_of_groups(facts)
     for group in valid_facts(facts, FactKind.GROUP):
         spans = covered_days(group, facts, parents.get(group.unit_id or 0, ()))
         if spans != [(group.since, group.until)]:
@@ -138,22 +138,23 @@ def limit_groups_to_branch(member: Member, reason: str, *, by: Person | None, at
 
 @contextmanager
 def checked_change(
-    member: Member, *, by: Person | None, at: datetime, reason_to_move_groups: str = ""
+    member: Member, *, by: Person | None, at: datetime, reason_to_cut_groups: str = ""
 ) -> Iterator[None]:
     """Refuse any contradiction that the `with` block adds to the facts, and then update the derived columns.
 
-    If `reason_to_move_groups` is given, each stay in a 党小组 is first cut to the days at the branch of that group.
+    A stay in a 党小组 on days when the member is at another branch is such a contradiction. With a
+    `reason_to_cut_groups` that stay is shortened instead, and superseded with this reason.
     """
     facts = facts_of(member.id)
-    old_contradictions = [*contradictions(facts, member.birth), *groups_not_covered(facts, parents_of(facts))]
+    old_contradictions = [*contradictions(facts, member.birth), *groups_not_covered(facts, branches_of_groups(facts))]
     yield
     with db.session.no_autoflush:  # else the database would refuse an overlap first, without a sentence
         new_facts = [fact for fact in db.session.new if isinstance(fact, Fact) and fact.member_id == member.id]
         refuse(why_worse(old_contradictions, contradictions([*facts_of(member.id), *new_facts], member.birth)))
-    if reason_to_move_groups:
-        limit_groups_to_branch(member, reason_to_move_groups, by=by, at=at)
+    if reason_to_cut_groups:
+        limit_groups_to_branch(member, reason_to_cut_groups, by=by, at=at)
     facts = facts_of(member.id)
-    refuse(why_worse(old_contradictions, groups_not_covered(facts, parents_of(facts))))
+    refuse(why_worse(old_contradictions, groups_not_covered(facts, branches_of_groups(facts))))
     update_derived_columns(member, facts, local(at).date())
     db.session.flush()
 
@@ -177,7 +178,7 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
         "member.fact_added",
         by=by,
         about=member.reference,
-        unit_path=unit.path if unit else "-",
+        unit_path=unit.path if unit else "-",  # a fact without a unit is logged under none
         fact=fact_text(fact),
         since=day(fact.since),
         until=day(fact.until) if fact.until else "长期",
@@ -224,9 +225,9 @@ def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, b
 
 def _needs_office(member: Member, fact: Fact, correction: Fact, *, year: int) -> bool:
     """Return whether a correction changes the branch, the start at a former branch, or a departure before `year`."""
-    if correction.unit_id != fact.unit_id or (fact.unit_id != member.branch_id and correction.since != fact.since):
-        return True
-    return correction.until != fact.until and (correction.until or date.max) < eve(date(year, 1, 1))
+    changes_former_start = fact.unit_id != member.branch_id and correction.since != fact.since
+    leaves_before_year = correction.until != fact.until and (correction.until or date.max) < eve(date(year, 1, 1))
+    return correction.unit_id != fact.unit_id or changes_former_start or leaves_before_year
 
 
 def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: datetime) -> None:
@@ -239,7 +240,8 @@ def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: da
     same_kind = valid_facts(facts_of(member.id), fact.kind)
     if fact.kind is FactKind.JOINED and len(same_kind) == 1:
         raise RuleBroken("“加入党组织”不能撤回，只能更正日期。")
-    if fact.superseded_at is None and fact.kind in (FactKind.AFFILIATION, FactKind.GROUP) and fact is not same_kind[-1]:
+    must_be_latest = fact.superseded_at is None and fact.kind in (FactKind.AFFILIATION, FactKind.GROUP)
+    if must_be_latest and fact is not same_kind[-1]:
         raise RuleBroken(f"后面还有{day(same_kind[-1].since)}起的{fact_text(same_kind[-1])}，请先撤回那一条。")
     has_left = fact.kind is FactKind.AFFILIATION and fact.until
     is_transfer = fact.kind is FactKind.AFFILIATION and not has_left and len(same_kind) > 1
@@ -250,12 +252,16 @@ def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: da
 
 
 def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *, by: Person, at: datetime) -> None:
-    """Supersede a fact. Withdrawing the fact, or the end of a 组织关系, reopens the facts that ended with it."""
+    """Supersede a fact by its correction, or withdraw it if `correction` is None, and log the change.
+
+    Withdrawing the fact, or removing the end of a 组织关系, reopens the facts that were ended at the same moment.
+    """
     is_affiliation = fact.kind is FactKind.AFFILIATION
-    with checked_change(member, by=by, at=at, reason_to_move_groups=reason if is_affiliation else ""):
+    with checked_change(member, by=by, at=at, reason_to_cut_groups=reason if is_affiliation else ""):
         supersede(fact, reason, *filter(None, [correction]), at=at)
-        if correction is None or (is_affiliation and fact.until and correction.until is None):
-            ended_at = _first_entered_at(fact, is_end=correction is not None)
+        removes_departure = is_affiliation and fact.until and correction and correction.until is None
+        if correction is None or removes_departure:
+            ended_at = _first_entered_at(fact, of_its_end=correction is not None)
             kinds = ENDED_WITH_AFFILIATION if is_affiliation else (fact.kind,)
             _reopen(correction or fact, ended_at, kinds=kinds, reason=reason, by=by, at=at)
     member.bump()
@@ -270,11 +276,14 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
     )
 
 
-def _first_entered_at(fact: Fact, *, is_end: bool) -> datetime:
-    """Return when the fact was first entered, before any correction; with `is_end`, when its end was first entered."""
+def _first_entered_at(fact: Fact, *, of_its_end: bool) -> datetime:
+    """Follow the corrections of a fact backwards, and return when it was first entered.
+
+    With `of_its_end`, stop at the version that first had an end.
+    """
     while fact.replaces_id:
         previous = db.session.get_one(Fact, fact.replaces_id)
-        if is_end and previous.until is None:
+        if of_its_end and previous.until is None:
             break
         fact = previous
     return fact.entered_at
@@ -303,7 +312,7 @@ def _reopen(
         if ended_copy and ended_copy.superseded_at:
             continue
         reopened = copy_of(ended_fact, until=until, by=by, at=at)
-        if ended_copy is None:
+        if ended_copy is None:  # the fact was withdrawn, not shortened
             reopened.replaces_id = ended_fact.id
             db.session.add(reopened)
         else:

@@ -1,4 +1,4 @@
-"""Queries of the dated facts of members."""
+"""Queries of the dated facts of members, and of what depends on them: a withdrawn enrolment, a group's branches."""
 
 from collections.abc import Collection, Mapping
 
@@ -34,8 +34,8 @@ def standing_text(member: Member) -> str:
     return member.standing.label if valid_facts(facts_of(member.id), *ON_ROLL) else "登记有误"
 
 
-def parents_of(facts: Collection[Fact]) -> Mapping[int, Collection[int]]:
-    """Return all former and present branches of each 党小组 among the facts."""
+def branches_of_groups(facts: Collection[Fact]) -> Mapping[int, Collection[int]]:
+    """Return the ids of all former and present branches, by the id of each 党小组 among the facts."""
     group_ids = {fact.unit_id for fact in facts if fact.kind is FactKind.GROUP and fact.unit_id is not None}
     states = select(UnitState.unit_id, UnitState.parent_id).where(UnitState.unit_id.in_(group_ids))
     return grouped_rows(db.session.execute(states)) if group_ids else {}

@@ -34,9 +34,9 @@ class FactKind(Labelled):
 
 
 #: Facts that end the membership for good. Such a person is not moved when their unit is dissolved.
-OVER = (FactKind.DIED, FactKind.LEFT_PARTY)
-#: Facts that end the membership: from the first day of such a fact, the person is in no count.
-ENDED = (*OVER, FactKind.SUSPENDED)
+ENDED_FOR_GOOD = (FactKind.DIED, FactKind.LEFT_PARTY)
+#: Facts that end or suspend the membership: from the first day of such a fact, the person is in no count.
+ENDED = (*ENDED_FOR_GOOD, FactKind.SUSPENDED)
 #: Facts that put a person on the roll of a unit: 组织关系, or taking part as a guest.
 ON_ROLL = (FactKind.AFFILIATION, FactKind.HOSTED, FactKind.PARTICIPATION)
 #: Facts that a meeting or a higher unit decides. For meetings they count from that decision, not from `since`.
@@ -45,11 +45,11 @@ DECIDED = (
     FactKind.LEFT_PARTY,
 )  # fmt: skip
 #: Facts about a stay at a unit.
-PLACING = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.PARTICIPATION, FactKind.HOSTED)
+STAYS = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that happen once in a life and do not end.
 ONCE = (FactKind.JOINED, FactKind.CONFIRMED, FactKind.DIED, FactKind.LEFT_PARTY)
 #: Stays as a guest. A member may have them at several units at once.
-SHARED = (FactKind.PARTICIPATION, FactKind.HOSTED)
+GUEST_STAYS = (FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that cannot begin before 入党, with the label of their date.
 AFTER_JOINING = {FactKind.CONFIRMED: "转正日期", FactKind.AFFILIATION: "组织关系的开始日期"}
 
@@ -104,7 +104,10 @@ def is_in_force(fact: FactLike, on: date) -> bool:
 def fact_in_force(
     facts: Iterable[FactLike], kind: FactKind, on: date, unit_ids: Collection[int] | None = None
 ) -> FactLike | None:
-    """Return the fact of this kind that is true on that day, at one of these units if any are given."""
+    """Return the fact of this kind that is true on that day, at one of these units if any are given.
+
+    Superseded facts are not skipped, so that `rolls` can read an earlier state. Filter with `valid_facts` first.
+    """
     for fact in facts:
         if fact.kind is kind and is_in_force(fact, on) and (unit_ids is None or fact.unit_id in unit_ids):
             return fact
@@ -117,7 +120,7 @@ def first_day(fact: FactLike) -> PartialDate:
 
 
 def day_of(facts: Iterable[FactLike], kind: FactKind) -> PartialDate | None:
-    """Return the day of a fact that happens once; None if it is not entered."""
+    """Return the day of a fact that happens once, or None. Like `fact_in_force`, it does not skip superseded facts."""
     return next((first_day(fact) for fact in facts if fact.kind is kind), None)
 
 
@@ -133,7 +136,7 @@ def decided_on(fact: FactLike) -> date | None:
 
 
 def is_pending(fact: FactLike, on: date, decided_by: date) -> bool:
-    """Return whether a fact that has begun by that day was decided only after `decided_by`."""
+    """Return whether a fact needs a decision and has begun by `on`, but was decided only after `decided_by`."""
     return fact.kind in DECIDED and fact.since <= on and (decided_on(fact) or fact.since) > decided_by
 
 
@@ -191,7 +194,7 @@ def covered_days(
 
 def _overlaps(facts: list[FactLike]) -> Iterator[Contradiction]:
     """Yield a contradiction for each fact that repeats or overlaps the previous one. The facts must be sorted."""
-    series = grouped_rows(((fact.kind, fact.unit_id if fact.kind in SHARED else None), fact) for fact in facts)
+    series = grouped_rows(((fact.kind, fact.unit_id if fact.kind in GUEST_STAYS else None), fact) for fact in facts)
     for (kind, _), exclusive_facts in series.items():
         for previous, current in pairwise(exclusive_facts):
             if kind in ONCE:
@@ -213,14 +216,13 @@ def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[C
         if joined and kind in AFTER_JOINING and not _may_follow(fact, joined.first):
             sentence = f"{AFTER_JOINING[kind]}（{day(fact.since)}）早于入党日期（{day(joined.first)}）。"
             yield Contradiction(("before_joining", kind), sentence)
-        # A death without a known day may lie at the end of its month. A merger moves the dead too.
-        if died and str(fact.since)[: len(died.iso)] > died.iso and kind not in PLACING:
+        # Compare only as exactly as the death is known: without a day it may lie at the end of its month.
+        is_after_death = died and fact.since.isoformat()[: len(died.iso)] > died.iso
+        if is_after_death and kind not in STAYS:  # a merger may have moved the member before the death was entered
             sentence = f"已登记{died}去世，之后不能有“{kind.label}”（{day(fact.since)}）。"
             yield Contradiction(("after_death", kind), sentence)
 
 
 def _may_follow(fact: FactLike, previous_day: date) -> bool:
     """Return whether the fact may begin on that day or later. A fact without a known day may begin all month."""
-    if fact.is_rough:
-        return (fact.since.year, fact.since.month) >= (previous_day.year, previous_day.month)
-    return fact.since >= previous_day
+    return fact.since >= (previous_day.replace(day=1) if fact.is_rough else previous_day)

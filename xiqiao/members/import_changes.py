@@ -37,10 +37,12 @@ class RowComparison:
         self.branch = branch
         self.group = group
         self.member = member
+        #: Stored values by the keys of `COMPARED`; all None for a new member.
         self.old = _stored_values(member) if member else dict.fromkeys(COMPARED)
         values = {**row.values, **_new_dates(row, self.old), "group": group.id if group else None}
         self.joined = parse_date(values["joined"] or self.old["joined"])
         self.confirmed = parse_date(values["confirmed"] or self.old["confirmed"])
+        # A known 预备党员 gets no estimated 转正 unless the roster says 正式.
         may_estimate = not self.confirmed and (member is None or row.values.get("standing") == "full")
         #: Estimated month of 转正, if neither the row nor the register has a date.
         self.estimate = _estimated_confirmation(row, self.joined, on) if may_estimate else None
@@ -48,10 +50,17 @@ class RowComparison:
             self.confirmed = self.estimate
             values["confirmed"] = self.estimate.iso
         self.is_full = party_age_start(self.joined, self.confirmed) is not None
+        #: Values of the row that differ from the stored ones. An empty cell changes nothing.
         self.new = {key: values[key] for key in COMPARED if values.get(key) not in (None, "", self.old[key])}
         self.plan = self._plan(since=max(on, self.joined.first) if self.joined else on)
 
     def _plan(self, since: date) -> dict[str, Any]:
+        """Return the plan, which the batch stores as JSON and `import_rows` carries out.
+
+        Every plan has the changed values in "new", and in "since" the first day of new stays. That of a known member
+        has "version" and "old"; that of a new one has "name", "note" and "branch_id". "founds" is a group to create,
+        and "how_counted" the words that are added to the basis of an estimated 转正.
+        """
         plan: dict[str, Any] = {"new": self.new, "since": since.isoformat()}
         values = self.row.values
         if self.member:
@@ -71,7 +80,7 @@ class RowComparison:
         return plan
 
     def why_refused(self) -> str:
-        """Return why the row is refused: its dates are impossible, or do not show whether the member is 正式."""
+        """Return why the row is refused, or "": its dates are impossible, or do not show whether the member is 正式."""
         if not self.member:
             for contradiction in contradictions(facts_planned(self.plan), date_of(self.row, "birth")):
                 return contradiction.sentence
@@ -139,24 +148,24 @@ def _value_text(key: str, value: Any, units: Mapping[int, Unit]) -> str:
 
 
 def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> PartialDate | None:
-    """Return the month in which 预备期 ended, if the member must be 正式 by now; else None.
-
-    If the roster has only a year, the earliest possible month is returned.
-    """
+    """Return the month of 转正 for a row that has at most its year; None if the member may be 预备 or needs no 转正."""
     if row.values.get("standing") == "probationary" or (joined and not period_of(joined).has_probation):
         return None
     if year := year_alone(row.values.get("confirmed")):
+        # A 预备期 of one year ends in the month of joining. For a later year no month is more likely than another.
         month = PartialDate(year, joined.month if joined and year <= joined.year + 1 else 1)
         if month.first <= on:
             return month
-        if joined is None or year <= joined.year + 2:  # 预备期 lasts two years at most, so a later year is a typo
+        # That month is still to come. 预备期 lasts two years at most, so a later year is a typo, and is ignored.
+        if joined is None or year <= joined.year + 2:
             return None
+    # Else estimate from 入党: the earliest end of the usual 预备期, provided that even the latest end has passed.
     earliest_joined = latest_joined = joined
     if joined is None and (year := year_alone(row.values.get("joined"))):
         earliest_joined = PartialDate(year, 1)
         latest_joined = PartialDate(year, 12)
         if not period_of(earliest_joined).has_probation:
-            return earliest_joined
+            return earliest_joined  # a bare year is not stored as 入党, so only a 转正 makes the member 正式
     earliest_end = probation_ends(earliest_joined, extended_until=None)
     latest_end = probation_ends(latest_joined, extended_until=None)
     if earliest_end is None or latest_end is None or latest_end >= on:

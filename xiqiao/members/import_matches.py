@@ -18,14 +18,7 @@ from xiqiao.imports.names import name_alone, remove_remarks
 from xiqiao.imports.rows import Row
 from xiqiao.imports.sentences import LEFT_OUT_SENTENCES, FindingKind
 from xiqiao.members.import_changes import DATES, NO_CONFIRMATION, SEX_LABEL, RowComparison
-from xiqiao.members.import_people import (
-    KnownMember,
-    NameRegister,
-    date_of,
-    is_group,
-    known_members,
-    may_be_same_month,
-)
+from xiqiao.members.import_people import KnownMember, NameRegister, date_of, is_group, known_members, may_be_same_month
 from xiqiao.members.models import PRESENT
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.unit_names import FoundUnits
@@ -40,8 +33,8 @@ WHEN_CONFIRMED = "入党已满一年、表里没有转正日期的人，转正�
 A_YEAR_LATER = "按入党满一年算，只记年月"
 NOT_YET_IN = "先不收这些人"
 #: Question about groups that the branches of a roster do not have.
-FOUND_GROUPS = "名册里有还没有设立的党小组，要一起设立吗？"
-FOUND = "设立"
+WHETHER_TO_CREATE = "名册里有还没有设立的党小组，要一起设立吗？"
+CREATE = "设立"
 LEAVE_OUT = "不设立，先不编组"
 #: Answers to the question about a near match. The import never changes the stored name.
 IS_SAME = "是同一个人"
@@ -104,18 +97,19 @@ class Roster(NameRegister[KnownMember]):
         return ""
 
     def _group(self, row: Row, branch: Unit) -> tuple[Unit | None, dict[str, list[str]]]:
-        """Return the group of a row, and the question whether to found it if it is unknown."""
+        """Return the group of a row, and the question whether to create it if it is unknown."""
         name = str(row.values.get("group") or "")
         if not name:
             return None, {}
         match = self.units.find(name, is_group, below=branch)
         if match.units:
             return match.unit, {}
-        if FOUND_GROUPS not in row.answers:
-            return None, {FOUND_GROUPS: [FOUND, LEAVE_OUT]}
-        return self._to_be_founded(name, branch) if row.answers[FOUND_GROUPS] == FOUND else None, {}
+        if WHETHER_TO_CREATE not in row.answers:
+            return None, {WHETHER_TO_CREATE: [CREATE, LEAVE_OUT]}
+        group = self._planned_group(name, branch) if row.answers[WHETHER_TO_CREATE] == CREATE else None
+        return group, {}
 
-    def _to_be_founded(self, name: str, branch: Unit) -> Unit:
+    def _planned_group(self, name: str, branch: Unit) -> Unit:
         """Return a new group with a negative id, which `RosterWriting` replaces when it writes the roster."""
         temporary_id = min(0, *self.units.by_id) - 1
         group = Unit(
@@ -165,7 +159,9 @@ class Roster(NameRegister[KnownMember]):
         namesakes = self.namesakes(row)
         name = str(row.values["name"])
         in_branch = [member for member in namesakes if member.branch_id == branch.id and member.standing in PRESENT]
+        # Prefer the member whose note in brackets is the same too: 李明（大）.
         in_branch = [member for member in in_branch if unspaced(member.name) == unspaced(name)] or in_branch
+        # A member without a stored birth fits any row, so a namesake whose birth fits too is as likely.
         has_namesake_by_birth = date_of(row, "birth") is not None and any(member.birth for member in namesakes)
         if len(in_branch) > 1 or (in_branch and in_branch[0].birth is None and has_namesake_by_birth):
             self.mentioned_ids.update(member.id for member in in_branch)

@@ -1,4 +1,7 @@
-"""Find the members whom the rows of a list name, for the imports of the roster, of posts and of accounts."""
+"""Identify the people in the rows of an imported list: by name, by the dates of the row, and by unit.
+
+The imports of the roster, of posts and of accounts share these indexes and readers.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -19,7 +22,7 @@ from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.models import Unit, UnitKind
 
-#: Row of `known_members`.
+#: Database row of `known_members`. Plain `Row` is a row of the imported list.
 KnownMember = sqlalchemy.Row[Any]
 M = TypeVar("M", Member, KnownMember)
 
@@ -71,10 +74,12 @@ class PeopleRegister(NameRegister[Member]):
 
 
 def is_member_of(member: Member, unit: Unit) -> bool:
+    """Return whether the member is in this 党小组, or at this branch or one below this unit."""
     return member.group_id == unit.id or (member.branch is not None and unit.contains(member.branch))
 
 
 def is_group(unit: Unit) -> bool:
+    """Return whether the unit is a 党小组. The imports pass this test when they look up a unit by its name."""
     return unit.kind is UnitKind.PARTY_GROUP
 
 
@@ -90,11 +95,7 @@ def date_of(row: Row, key: str) -> PartialDate | None:
 @lru_cache(maxsize=20_000)  # thousands of rows share a few thousand days
 def parse_date(text: Any) -> PartialDate | None:
     """Parse a date of a row; None without one, or for a year alone (`year_alone`)."""
-    return (
-        PartialDate.parse(text)
-        if isinstance(text, str) and text and not date_cells.YEAR_ALONE.fullmatch(text)
-        else None
-    )
+    return PartialDate.parse(text) if isinstance(text, str) and text and year_alone(text) is None else None
 
 
 def year_alone(text: Any) -> int | None:

@@ -36,26 +36,30 @@ POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | 
 }
 #: Name of the unit before a post, which is dropped: 党支部组织委员.
 UNIT_PREFIX = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|支委会|党组织)(委员会)?(?=.)")
-#: Words for people without a post.
+#: Words for people without a post: 无职务 and 无职党员, or 党员 with at most its kind.
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
-#: Posts of the 村（居）委会, which lists of 村“两委” contain too.
+#: Posts of the 村（居）委会, which lists of 村“两委” contain too: 村委会主任 and 社区委员, or 主任 alone.
 VILLAGE_POST = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
-#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 工会委员 are not Party posts;
-#: 原委员 and 候补委员 hold none.
+#: Titles that are read as plain 委员.
 ON_COMMITTEE = re.compile(
-    r"(支委(会?委员)?|(?![原非]|前任|曾任|候补|[监社纪]委|团[委支总]|共青团|政协|工会|妇联)[^村居业]{0,4}委员)"
+    r"支委(会?委员)?"  # 支委, 支委委员, 支委会委员
+    r"|(?![原非]|前任|曾任|候补"  # any other 委员, but not a former or alternate one,
+    r"|[监社纪]委|团[委支总]|共青团|政协|工会|妇联)"  # nor one of another body,
+    r"[^村居业]{0,4}委员"  # nor one of the village, the residents or the owners: 青年委员, 统战委员
 )
+#: Words that are dropped from a normalised title: the 委员 of 委员（组织）, and the 兼 of 书记（兼）.
+AROUND_POST = re.compile(r"^(支部?)?委员?(?=..)|兼任?$")
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
 
 def read_post(cell: Any) -> cells.Value:
-    """Read one post; None without any."""
+    """Return the value of the `PostKind` in a cell, or None for no post. A post of the village raises LeftOut."""
     title = normalised_name(cells.text_of(cell))
     if not title or title in cells.NOTHING or NO_POST.fullmatch(title):
         return None
     if VILLAGE_POST.fullmatch(title):
         raise cells.LeftOut("村（居）委会的职务不在这里登记，没有读入。")
-    bare_title = re.sub(r"^(支部?)?委员?(?=..)|兼任?$", "", UNIT_PREFIX.sub("", title))  # 委员（组织）, 书记（兼）
+    bare_title = AROUND_POST.sub("", UNIT_PREFIX.sub("", title))
     for word in (title, bare_title, f"{bare_title}委员"):
         if word in POST_BY_LABEL:
             return POST_BY_LABEL[word]
@@ -77,6 +81,7 @@ class PostRegister(PeopleRegister):
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         kind = PostKind(str(row.values["post"]))
+        # A list names the branch of a 党小组组长, so the group is still to be found.
         leads_group = kind is PostKind.GROUP_LEADER and unit.is_branch
         if not leads_group and kind not in post_kinds_for(unit):
             return conflict(row, f"{unit.short_name}没有“{kind.label}”这个职务。")
@@ -116,6 +121,7 @@ class PostRegister(PeopleRegister):
         overlapping = [post for post in posts if post.until is None or post.until >= since]
         conflicting = [post for post in overlapping if kind in SINGLE or post.member_id == member.id]
         predecessor = conflicting[0] if conflicting else None
+        # A row replaces one holder at most.
         if predecessor and (len(conflicting) > 1 or not _can_replace(predecessor, since)):
             return conflict(row, f"{predecessor.member.name}在这段时间任{kind.label}，请先登记免职，或核对任职日期。")
         title = f"{unit.short_name}{kind.label}"

@@ -1,4 +1,7 @@
-"""Write an imported roster: new members with their facts, and corrections of known ones."""
+"""Turn the plans of an imported roster into members and facts: check them, write them, and undo an update.
+
+The keys of a plan are described at `import_changes.RowComparison._plan`.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -55,7 +58,7 @@ def _dated_facts(plan: dict[str, Any]) -> list[Fact]:
 
 
 def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tuple[list[Fact], list[Fact]]:
-    """Return two lists: first the new facts of a known member, then the facts that they supersede.
+    """Return two lists: first the new facts of a known member, then the facts that they supersede. Nothing is saved.
 
     A corrected date keeps its days of approval. A recent 转正 counts as approved today, as in `add_fact`, so that it
     changes no earlier meeting.
@@ -70,7 +73,7 @@ def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tup
         if old_fact is None:
             if fact.kind is FactKind.CONFIRMED and is_recently_confirmed(fact.since, today):
                 fact.consent_on = today
-        elif old_fact not in superseded:
+        elif old_fact not in superseded:  # of the two stays of a regrouping, the first replaces the old one
             superseded.append(old_fact)
             fact.replaces_id = old_fact.id
             fact.consent_on = old_fact.consent_on
@@ -93,10 +96,11 @@ def _regrouped(facts: Sequence[Fact], group_id: int, since: date) -> list[Fact]:
 
 
 def _current(facts: Sequence[Fact], kind: FactKind) -> Fact | None:
+    """Return the fact of this kind that is neither superseded nor has an end."""
     return next((fact for fact in facts if fact.kind is kind and fact.superseded_at is None and not fact.until), None)
 
 
-def people_with_facts(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member, list[Fact]]]:
+def detached_members(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member, list[Fact]]]:
     """Load the members to update with all their facts, by id. They are detached, so that no flush saves changes."""
     member_ids = [outcome.target_id or 0 for outcome in outcomes if outcome.action is Action.UPDATE]
     facts = facts_by_member(member_ids)
@@ -136,7 +140,7 @@ class RosterWriting:
         self.groups = {
             outcome.plan["founds"]["id"]: outcome.plan["founds"] for outcome in outcomes if "founds" in outcome.plan
         }
-        people = people_with_facts(outcomes)
+        people = detached_members(outcomes)
         for outcome in outcomes:
             plan = outcome.plan
             if outcome.action is Action.NEW:
@@ -173,7 +177,7 @@ class RosterWriting:
 
     def write(self) -> list[dict[str, Any]]:
         """Save the members and facts in the current transaction, and return the traces."""
-        group_ids = self._found_groups()
+        group_ids = self._create_groups()
         save = db.session().bulk_save_objects
         save(self.superseded)  # before the new facts: the database allows one open group for each member
         save(self.members, return_defaults=True, preserve_order=False)
@@ -189,7 +193,7 @@ class RosterWriting:
             traces[0]["founded"] = group_ids
         return traces
 
-    def _found_groups(self) -> list[int]:
+    def _create_groups(self) -> list[int]:
         """Create the new groups, replace their temporary ids in facts and members, and return the real ids."""
         stored_ids = dict[int | None, int]()
         for temporary_id, group in self.groups.items():

@@ -32,7 +32,7 @@ from xiqiao.members.fact_queries import facts_by_member
 from xiqiao.members.import_changes import SEX_LABEL
 from xiqiao.members.import_matches import Roster
 from xiqiao.members.import_people import known_facts, known_members, year_alone
-from xiqiao.members.import_rows import RosterWriting, checked_outcome, people_with_facts, restore_facts
+from xiqiao.members.import_rows import RosterWriting, checked_outcome, detached_members, restore_facts
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.mergers import end_unit
@@ -59,7 +59,7 @@ CONFIRMED_WORDS = also("转正时间 转为正式党员日期 转正年月 成�
 
 
 def read_standing(cell: Any) -> cells.Value:
-    """Read 正式 or 预备; 中共党员 is neither, and gives None."""
+    """Read 正式 or 预备; 中共党员 is neither, and gives None. Any other word raises a fault of the cell."""
     word = re.sub(r"中国共产党|中共|党员|\W", "", cells.text_of(cell))
     if CANDIDATES.search(word):
         raise cells.CellFault(NO_MEMBER_YET, FindingKind.CANDIDATE)
@@ -82,7 +82,7 @@ def standing_reader(header: str) -> cells.Reader:
 
 
 def read_confirmed(cell: Any) -> cells.Value:
-    """Read the date; 预备, 未转正 and the like give None."""
+    """Read the date or year of 转正. 预备, 未转正 and the like give None; other words without a digit are left out."""
     try:
         return date_cells.date_or_year(cell)
     except ValueError as error:
@@ -144,7 +144,7 @@ class MembersImporter(ListImporter):
             else:
                 roster.skip(row)
         outcomes += roster.absent_outcomes()
-        people = people_with_facts(outcomes)
+        people = detached_members(outcomes)
         return [checked_outcome(outcome, people) for outcome in outcomes]
 
     def list_warnings(self, outcomes: Sequence[RowOutcome]) -> Iterator[tuple[str, str]]:
@@ -161,6 +161,10 @@ class MembersImporter(ListImporter):
         return find_changes(traces, load_records(traces, select(Member)))
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
+        """Delete the new members, restore the updated ones, and remove the groups that came with the roster.
+
+        Only the trace of an update has the key "old".
+        """
         new_ids = [trace["id"] for trace in traces if "old" not in trace]
         for member_ids in split_keys(new_ids):
             db.session.execute(delete(Fact).where(Fact.member_id.in_(member_ids)))
@@ -184,7 +188,10 @@ class MembersImporter(ListImporter):
 
 @steps_after("members")
 def departures_to_enter(batch: Batch) -> Iterator[NextStep]:
-    """Yield a step for each present member who died or left according to the list. No import ends a membership."""
+    """Yield a step for each of the first `NAMED` present members who died or left according to the list.
+
+    No import ends a membership, so a person has to enter it.
+    """
     rows = select(StagedRow.action, StagedRow.target_id).where(
         StagedRow.batch_id == batch.id, StagedRow.target_id.isnot(None)
     )

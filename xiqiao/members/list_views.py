@@ -1,4 +1,4 @@
-"""Pages of 各类名单 and 名册."""
+"""Pages of 各类名单 (预备期将满, 光荣在党50年, 政治生日) and of 名册: the roll of a day, and the roster to export."""
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
@@ -17,8 +17,9 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
 from xiqiao.imports.downloads import as_download
 from xiqiao.members.lists import (
-    fifty_years,
+    ANY_STANDING,
     filtered_members,
+    medal_candidates,
     on_probation,
     party_birthdays,
     probations_ending,
@@ -80,22 +81,25 @@ def index() -> Response:
     return page("members/lists.html", unit_id=ListFilter.read().unit.data or None)
 
 
-def members_for(form: ListFilter) -> Select[Member]:
-    """Fill the unit choices of the filter, and select the members of the chosen unit that the user may see."""
+def apply_unit_filter(form: ListFilter) -> Select[Member]:
+    """Fill the unit choices of the filter, and select the members of the chosen unit that the user may see.
+
+    A unit that is not offered is reset to all units. Former members are selected too; each list narrows them.
+    """
     units = units_to_choose(current_user, form.unit.data)
     if form.unit.data not in units:
         form.unit.data = ALL_UNITS
     form.unit.choices = choices(
         [(ALL_UNITS, "我能看到的全部"), *((unit.id, unit.short_name) for unit in units.values())]
     )
-    return filtered_members(current_user, units.get(form.unit.data), standing="all")
+    return filtered_members(current_user, units.get(form.unit.data), standing=ANY_STANDING)
 
 
 @lists.get("/probation")
 def probation() -> Response:
     require("list_members")
     form = ListFilter.read()
-    all_probations = probations_ending(on_probation(members_for(form)), today())
+    all_probations = probations_ending(on_probation(apply_unit_filter(form)), today())
     probations = slice_of(all_probations, form.number.data, LONG_PAGE)
     return page("members/probation.html", form=form, listing=probations, today=today(), days=in_force(PROBATION_NOTICE))
 
@@ -105,7 +109,7 @@ def fifty() -> Response:
     require("list_members")
     form = FiftyFilter.read()
     year = form.year.data = form.year.data or today().year
-    candidates = fifty_years(members_for(form), year, with_earlier=bool(form.with_earlier.data))
+    candidates = medal_candidates(apply_unit_filter(form), year, with_earlier=bool(form.with_earlier.data))
     members = first_rows(candidates, form.number.data, LONG_PAGE)
     return page(
         "members/fifty_years.html",
@@ -124,7 +128,7 @@ def birthdays() -> Response:
     require("list_members")
     form = BirthdayFilter.read()
     month = form.month.data = form.month.data or today().month
-    members = first_rows(party_birthdays(members_for(form), month), form.number.data, LONG_PAGE)
+    members = first_rows(party_birthdays(apply_unit_filter(form), month), form.number.data, LONG_PAGE)
     return page("members/party_birthdays.html", form=form, month=month, year=today().year, listing=members)
 
 
@@ -137,7 +141,7 @@ def show(unit_id: int) -> Response:
     require("read_roll", unit)
     form = DayQuery.read()
     on = form.on.data or today()
-    lines = roll(unit, on, at_meeting=True)
+    lines = roll(unit, on, at_meeting=True)  # the same figures as a meeting of that day has
     counts = counts_below(unit, on, lines) if unit.form in ABOVE_BRANCHES else []
     return page(
         "members/roll.html",

@@ -1,4 +1,4 @@
-"""Queries of the lists of members."""
+"""Queries of the lists of members: the filtered list with its units, 预备期将满, 光荣在党50年 and 政治生日."""
 
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -20,28 +20,35 @@ from xiqiao.organisation.models import Unit, UnitForm
 from xiqiao.organisation.queries import all_units, is_inside
 from xiqiao.rulebook.queries import in_force
 
+#: Choices of the filter besides the values of `Standing`: everybody, and present members without a phone.
+ANY_STANDING = "all"
+NO_PHONE = "no_phone"
+
 
 def filtered_members(person: Person, unit: Unit | None, *, query: str = "", standing: str = "") -> Select[Member]:
     """Select the members whom the person may see, optionally only those of a unit and the units below it.
 
-    By default only present members are selected. `standing` may also be the value of a `Standing`, "all", or "no_phone"
-    for present members without a phone.
+    By default only present members are selected. `standing` may also be the value of a `Standing`, `ANY_STANDING` or
+    `NO_PHONE`.
     """
     members = visible_members(person)
     if unit:
         members = members.where(is_at(unit))
     if query:
         members = matching_members(members, query)
-    if standing == "no_phone":
+    if standing == NO_PHONE:
         members = members.where(Member.phone.is_(None))
-    if standing in ("", "no_phone"):
+    if standing in ("", NO_PHONE):
         return members.where(Member.standing.in_(PRESENT))
-    return members if standing == "all" else members.where(Member.standing == Standing(standing))
+    return members if standing == ANY_STANDING else members.where(Member.standing == Standing(standing))
 
 
 def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:
-    """Return the units for a filter, by id: the chosen one, and the children of it and of the person's units."""
-    unit_id = chosen_id if 0 < chosen_id <= LARGEST_ID else 0
+    """Return the units that a filter offers, by id: the chosen one and those directly below it or below a top unit.
+
+    The top units are the town for the office, and for anybody else the units of their roles.
+    """
+    unit_id = chosen_id if 0 < chosen_id <= LARGEST_ID else 0  # the database refuses a number that is too long
     if holds_any(person, OFFICE):
         is_top = Unit.parent_id.is_(None)
         is_visible: ColumnElement[bool] = true()
@@ -75,7 +82,7 @@ def on_probation(members: Select[Member]) -> Select[Member]:
     return members.where(Member.standing == Standing.PROBATIONARY)
 
 
-def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Select[Member]:
+def medal_candidates(members: Select[Member], year: int, *, with_earlier: bool) -> Select[Member]:
     """Select the candidates for 光荣在党50年 on 1 July of a year, the longest in the Party first.
 
     These are the members who completed fifty years since the previous 1 July. `with_earlier` adds those who completed

@@ -83,7 +83,7 @@ class Member(Model, Named, Versioned):
 
     @property
     def unit_path(self) -> str:
-        """Path of the unit to which log entries belong."""
+        """Return the path of the unit to which log entries belong; without a branch, the log's sign for no unit."""
         return self.branch.path if self.branch else "-"
 
     @property
@@ -131,6 +131,7 @@ class Fact(Model):
     is_rough: Mapped[bool] = mapped_column(default=False)
     left_out_class: Mapped[LeftOutClass | None]
     left_out_scope: Mapped[LeftOutScope | None]
+    #: Typed references of 上级党组织同意 and 党员大会通过. No form edits them; forms ask for the two days below.
     consent: Mapped[str] = mapped_column(String(100), default="")
     approval: Mapped[str] = mapped_column(String(100), default="")
     #: Days on which 上级党组织 approved it and 党员大会 passed it. Rights change then (`facts.decided_on`).
@@ -181,7 +182,7 @@ class Post(Model):
     until: Mapped[date | None]
     basis: Mapped[str] = mapped_column(String(200), default="")
     left_basis: Mapped[str] = mapped_column(String(200), default="")
-    #: Reason why the holder may stay without the matching role or account; empty if none was given.
+    #: Not a flag, but the reason why the holder may stay without the matching role or account; empty if none was given.
     accepted: Mapped[str] = mapped_column(String(60), default="")
     batch_id: Mapped[int | None]
 
@@ -242,4 +243,5 @@ class Visit(Model, Versioned):
 
     @property
     def unit_path(self) -> str:
+        """Return the path of the unit to which log entries belong. The log stores "" as its sign for no unit."""
         return self.visited_unit.path if self.visited_unit else ""

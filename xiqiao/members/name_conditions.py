@@ -20,6 +20,7 @@ _REPLACEMENTS = sorted(((chr(code), unspaced(chr(code))) for code in _CHANGED), 
 #: Arguments of SQL `translate` that reproduce `unspaced`. Characters to delete come last, without a replacement.
 TRANSLATE_FROM, TRANSLATE_TO = ("".join(characters) for characters in zip(*_REPLACEMENTS, strict=True))
 #: Character class of `_CHANGED` without `SPACES`. `translate` is slow, so it only runs on names that match it.
+#: It repeats the set in order to have ranges; test_name_conditions.py fails if it lacks a character.
 NEEDS_TRANSLATION = "".join(map(chr, (*DOTS, *POINTS)))
 NEEDS_TRANSLATION += "A-Z\u00a0\u00ad\u200b-\u200f\u2e80-\u2fd5\ufe00-\ufe0f\uff01-\uff5e\U000e0100-\U000e01ef"
 

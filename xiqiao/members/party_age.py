@@ -128,7 +128,7 @@ def is_fifty_years_candidate(start: PartialDate | None, year: int) -> bool:
 def fifty_years_in(start: PartialDate) -> int:
     """Return the first year on whose 1 July fifty years are full."""
     is_after_1_july = start.first > date(start.year, 7, 1)
-    return start.year + MEDAL_YEARS + is_after_1_july
+    return start.year + MEDAL_YEARS + is_after_1_july  # a later start misses that 1 July, and waits a year
 
 
 def how_counted(joined: PartialDate | None, confirmed: PartialDate | None) -> str:

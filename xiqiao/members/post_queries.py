@@ -1,4 +1,4 @@
-"""Queries of posts and of their holders."""
+"""Queries of posts (职务): who holds them, who can act at a meeting, and whom the forms of 任职 and 换届 offer."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -96,7 +96,8 @@ def _why_not_eligible(unit: Unit, facts: list[Fact], branch_ids: Collection[int 
 def _dismissal_text(facts: list[Fact], elected_on: date, on: date) -> str:
     """Return the sentence about a 留党察看 after the election, even if it has ended; "" without one."""
     for fact in valid_facts(facts, FactKind.DISCIPLINARY_PROBATION):
-        if fact.since <= on and not is_pending(fact, on, eve(on)) and (decided_on(fact) or fact.since) >= elected_on:
+        has_taken_effect = fact.since <= on and not is_pending(fact, on, eve(on))
+        if has_taken_effect and (decided_on(fact) or fact.since) >= elected_on:
             return f"{day(fact.since)}受留党察看处分，党内职务自然撤销。"
     return ""
 
@@ -112,6 +113,7 @@ def committee_of(unit: Unit, on: date) -> list[Post]:
     """Return the posts of the committee that meets that day; on the day of 换届 it is the new one."""
     posts = [post for post in in_office(unit, on) if post.kind in COMMITTEE]
     is_renewed = any(post.since == on for post in posts)
+    # If a post begins on that day, those that end on it belong to the outgoing committee.
     return [post for post in posts if not is_renewed or post.since == on or post.until != on]
 
 
@@ -127,6 +129,7 @@ def proposed_committee(unit: Unit, elected: str) -> dict[str, str]:
     委员. If `elected` is empty, today's committee is proposed.
     """
     posts = in_office(unit, today())
+    # Minutes write a namesake with the month of birth, so a holder is known by both forms of the name.
     holders = {name: post.member for post in posts for name in (post.member.name, post.member.display_name)}
     elected_names = elected.split("、") if elected else []
     if elected_names:

@@ -90,7 +90,7 @@ def _why_taken(post: Post, until: date | None) -> str | None:
 
 
 def return_to_post(post: Post, *, by: Person) -> None:
-    """Take back 免职. Raises RuleBroken if somebody else has the post by now."""
+    """Take back 免职. Raises RuleBroken if none is entered, the unit has ended, or a later holder is in the way."""
     if post.until is None:
         raise RuleBroken(f"{post.member.name}没有登记免职，或者已经撤回。")
     refuse_ended(post.unit)
@@ -131,6 +131,7 @@ def replace_committee(
     officers = {
         member for kind, people in elected.items() if kind is not PostKind.COMMITTEE_MEMBER for member in people
     }
+    # For a term that is entered in advance, these are the posts on the eve of its first day.
     present_posts = posts_held(unit.id, max(today(), eve(began_on)))
     for post in present_posts:
         if post.until and post.until > began_on:  # overwriting it would lose the day when the term is withdrawn
@@ -154,17 +155,18 @@ def replace_committee(
 
 
 def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
-    """Delete the latest term with its posts, and reopen the previous term.
+    """Delete the latest term with its posts, and reopen the previous term. Return an address as `withdraw_post` does.
 
-    `first_day` is the start of the term that the page showed; the action is refused if that term is no longer the
-    latest. It is also refused if a post to be reopened has another holder by now. Return an address as `withdraw_post`
-    does.
+    `first_day` is the start of the term that the page showed, as the ISO text of its hidden field. The action is
+    refused if the unit has no term, if that term is no longer the latest, or if a post to be reopened has another
+    holder by now.
     """
     terms = terms_of(unit.id)
     if not terms or str(terms[0].began_on) != first_day:
         raise RuleBroken("页面打开以后，换届又有变动。请回到单位页面核对。")
     latest = terms[0]
     posts = WHOLE_POSTS.where(Post.unit_id == unit.id)
+    # A post does not refer to its term. Those that 换届 began or ended have its day and its basis.
     new_posts = posts.where(Post.since == latest.began_on, Post.basis == latest.basis)
     handover_urls = [withdraw_post(post, by=by) for post in db.session.scalars(new_posts).all()]
     ended_posts = posts.where(Post.until == eve(latest.began_on), Post.left_basis == latest.basis)

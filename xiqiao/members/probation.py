@@ -1,4 +1,4 @@
-"""Rules of 入党, 预备期 and 转正: their default dates, and the warnings about unusual ones."""
+"""Rules of 入党, 预备期 and 转正: which of them may still be entered, their default dates, and unusual dates."""
 
 from datetime import date
 
@@ -12,8 +12,8 @@ from xiqiao.members.party_age import joining_warnings, party_age_start, probatio
 from xiqiao.members.settings import NEWLY_CONFIRMED
 
 
-def kinds_done(member: Member) -> list[FactKind]:
-    """Return the kinds of facts that cannot be added any more, because the member has joined or is a full member."""
+def kinds_not_offered(member: Member) -> list[FactKind]:
+    """Return 入党 if it is entered, and for a member who has 党龄 also 转正 and 延长预备期."""
     kinds = [FactKind.JOINED] if member.joined else []
     return [*kinds, FactKind.CONFIRMED, FactKind.PROBATION_EXTENDED] if member.party_age_from else kinds
 
@@ -61,6 +61,7 @@ def refuse_odd_probation(member: Member, fact: Fact, corrected: Fact | None = No
     """
     doubt = ""
     probation_end = end_of_probation(member)
+    # Any day of the last month passes, because files often have only the month.
     if fact.kind is FactKind.CONFIRMED and probation_end and fact.since < probation_end.replace(day=1):
         doubt = f"{member.name}的预备期到{day(probation_end)}才满。"
     elif fact.kind is FactKind.PROBATION_EXTENDED and fact.until:

@@ -1,4 +1,4 @@
-"""Queries of members as they are today, by their derived columns."""
+"""Queries of members as they are today, by their derived columns, and of the groups and posts that they are in."""
 
 from typing import Any
 

@@ -14,13 +14,16 @@ from xiqiao.members.facts import ON_ROLL, FactKind
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.queries import name_order
 from xiqiao.members.rolls import RollLine, Totals, roll_line, totals
-from xiqiao.members.settings import REMEMBERED
+from xiqiao.members.settings import KEPT_ON_ROLL
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import states_below
 
+#: Length of the column in which a meeting stores each name of its roll.
+LONGEST_ROLL_NAME = 40
+
 
 def roll(unit: Unit, on: date, *, at_meeting: bool = False) -> list[RollLine]:
-    """Return the lines of a roll: members, guests, and people who left within `REMEMBERED`.
+    """Return the lines of a roll: members, guests, and people who left within `KEPT_ON_ROLL`.
 
     Count people with `totals`, not with `len`. The roll of a 总支 has the members of all branches that were below it on
     that day. With `at_meeting`, decisions of that day do not count yet (《支部工作条例》第十一条; docs/rules.md#roll).
@@ -53,17 +56,17 @@ def distinguish_namesakes(lines: list[RollLine]) -> list[RollLine]:
     if not namesakes:
         return lines
     members = db.session.scalars(select(Member).where(Member.id.in_(namesakes)))
-    names = {member.id: shortened(member.display_name, 40) for member in members}
+    names = {member.id: shortened(member.display_name, LONGEST_ROLL_NAME) for member in members}
     return [replace(line, name=names.get(line.member_id, line.name)) for line in lines]
 
 
 def _load_people(unit_ids: Sequence[int], kinds: tuple[FactKind, ...], on: date) -> list[tuple[Member, list[Fact]]]:
-    """Load the people who were at these units within `REMEMBERED`, each with all facts, ordered by name."""
+    """Load the people who were at these units within `KEPT_ON_ROLL`, each with all facts, ordered by name."""
     member_ids = select(Fact.member_id).where(
         Fact.unit_id.in_(unit_ids),
         Fact.kind.in_(kinds),
         Fact.since <= on,
-        or_(Fact.until.is_(None), Fact.until >= on - REMEMBERED),
+        or_(Fact.until.is_(None), Fact.until >= on - KEPT_ON_ROLL),
     )
     members = db.session.scalars(select(Member).where(Member.id.in_(member_ids)).order_by(*name_order())).all()
     facts = facts_by_member([member.id for member in members])

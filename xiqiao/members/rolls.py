@@ -1,6 +1,7 @@
 """名册（某日）: rules for membership, 应到 and votes on a day, each with its reason.
 
 No function reads the database. Sources: 党章第七条、第十七条、第四十一条; 《支部工作条例》第十一条; docs/rules.md#roll.
+External programs call `known`, `roll_line` and `sentence`, so these keep their names and those of their parameters.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -13,6 +14,7 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import Labelled
 from xiqiao.core.text import day
 from xiqiao.members.facts import (
+    ENDED_FOR_GOOD,
     FactKind,
     FactLike,
     LeftOutScope,
@@ -23,7 +25,7 @@ from xiqiao.members.facts import (
     valid_facts,
 )
 from xiqiao.members.party_age import party_age_start
-from xiqiao.members.settings import REMEMBERED
+from xiqiao.members.settings import KEPT_ON_ROLL
 
 #: 党章第七条.
 NO_VOTE_YET = "预备党员没有表决权、选举权和被选举权。"
@@ -143,7 +145,7 @@ def roll_line(
     """Return the person's line, or None if the person is not on the roll of the unit.
 
     `unit_ids` are the unit and the units below it on that day, and `functional_ids` are the 功能型 ones among them.
-    Pass `by=FactKind.GROUP` for the roll of a 党小组.
+    `by` is not a person here, but the kind of fact that puts one on this roll: `FactKind.GROUP` for a 党小组.
 
     With `known_at`, the register is read as it was at that moment. Without it, the present register is read, and a line
     is marked if it was corrected after the day. A person who was on the roll by mistake then keeps a line.
@@ -159,6 +161,7 @@ def roll_line(
     completed_at = _completed_at(facts, on)
     if known_at is not None or completed_at is None:
         return line
+    # A correction counts only if it changes the totals.
     original_facts = known(facts, completed_at)
     if original_facts == known_facts or _figures(line_from(original_facts)) == _figures(line):
         return line
@@ -217,9 +220,9 @@ def _line(
 def _former_line(
     blank: RollLine, facts: list[FactLike], *, on: date, unit_ids: Collection[int], by: FactKind
 ) -> RollLine | None:
-    """Return a line that explains the absence of a member who left within `REMEMBERED`; else None."""
+    """Return a line that explains the absence of a member who left within `KEPT_ON_ROLL`; else None."""
     stays = (fact for fact in facts if fact.kind is by and fact.unit_id in unit_ids)
-    last_days = [fact.until for fact in stays if fact.until and on - REMEMBERED <= fact.until < on]
+    last_days = [fact.until for fact in stays if fact.until and on - KEPT_ON_ROLL <= fact.until < on]
     if not last_days:
         return None
     departure = "编入别的党小组" if by is FactKind.GROUP else "转出"
@@ -232,9 +235,9 @@ def _uncounted_line(blank: RollLine, reason: str, standing: RollStanding = RollS
 
 
 def _is_forgotten(facts: list[FactLike], on: date) -> bool:
-    """Return whether the person died or left the Party more than `REMEMBERED` ago."""
-    endings = (fact_in_force(facts, kind, on) for kind in (FactKind.DIED, FactKind.LEFT_PARTY))
-    return any(fact is not None and fact.since < on - REMEMBERED for fact in endings)
+    """Return whether the person died or left the Party more than `KEPT_ON_ROLL` ago."""
+    endings = (fact_in_force(facts, kind, on) for kind in ENDED_FOR_GOOD)
+    return any(fact is not None and fact.since < on - KEPT_ON_ROLL for fact in endings)
 
 
 def _member_line(blank: RollLine, facts: list[FactLike], on: date) -> RollLine:
@@ -310,7 +313,7 @@ def totals(lines: Iterable[RollLine]) -> Totals:
 
 
 def sentence(found: Totals) -> str:
-    """Return 应到 34 人（正式 31 人、预备 3 人），应到会有表决权 30 人，应到会有选举权 29 人。"""
+    """Return the totals in words: 应到 34 人（正式 31 人、预备 3 人），应到会有表决权 30 人，应到会有选举权 29 人。"""
     return (
         f"应到 {found.expected} 人（正式 {found.full} 人、预备 {found.probationary} 人），"
         f"应到会有表决权 {found.entitled} 人，应到会有选举权 {found.entitled_to_elect} 人。"

@@ -26,7 +26,7 @@ from xiqiao.members.name_conditions import matches_name
 from xiqiao.members.queries import posts_on, visible_members
 from xiqiao.organisation.models import Unit
 
-#: A name or unit that is followed by a post: 温书记, 东一组织委员.
+#: A name or unit that is followed by a post: 温书记, 东一组织委员. The post is a label of `PostKind`, or 组长.
 WITH_POST = re.compile(f"(.*?)({'|'.join(sorted((kind.label for kind in PostKind), key=len, reverse=True))}|组长)")
 
 
@@ -52,6 +52,7 @@ def _matches_words(word_count: int, kinds: Collection[PostKind]) -> ColumnElemen
 
 def _rank() -> ColumnElement[int]:
     """SQL: sort key of a post. A village comes before its branches, and a secretary before a deputy."""
+    # The depth of a unit is the number of slashes in its path.
     level = func.length(Unit.path) - func.length(func.replace(Unit.path, "/", ""))
     return level * len(PostKind) + case(*((Post.kind == kind, place) for place, kind in enumerate(PostKind)))
 
@@ -73,7 +74,7 @@ def matching_members(members: Select[Member], text: str) -> Select[Member]:
     return members.where(or_(matches_name(text), Member.id.in_(member_ids))).params(parameters(words))
 
 
-def _first_members(word_count: int, person: Person, kinds: Collection[PostKind]) -> Any:
+def _ranked_members(word_count: int, person: Person, kinds: Collection[PostKind]) -> Any:
     """Select the matching members, the best first.
 
     If posts are asked for, the highest post comes first. Otherwise present members come first, and among them those
@@ -94,8 +95,11 @@ def _first_members(word_count: int, person: Person, kinds: Collection[PostKind])
     return members.with_only_columns(*columns).order_by(Member.name_pinyin, Member.id)
 
 
-def _first_posts(word_count: int, person: Person, kinds: Collection[PostKind]) -> Any:
-    """Select the matching posts, the highest first. Holders whom `members_found` shows to this person are left out."""
+def _ranked_posts(word_count: int, person: Person, kinds: Collection[PostKind]) -> Any:
+    """Select the holder, kind and unit of each matching post, the highest first.
+
+    Holders whom `members_found` shows to this person are left out.
+    """
     posts = _posts(word_count, kinds).where(Unit.ended_on.is_(None))
     if verdict("list_members", person):
         posts = posts.where(Member.id.not_in(visible_members(person).with_only_columns(Member.id).order_by(None)))
@@ -113,7 +117,7 @@ def _posts_of_members(on: date) -> Select[Post]:
 @finds("人", "list_members", "member.index", list_label="党员", standing="all")
 def members_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     names, kinds = split_posts(words)
-    members = find_rows(_first_members, names, person, kinds)
+    members = find_rows(_ranked_members, names, person, kinds)
     if not members:
         return
     posts = db.session.scalars(_posts_of_members(today()), {"members": [row.id for row in members]})
@@ -129,7 +133,7 @@ def posts_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     if holds_any(person, OFFICE):
         return
     names, kinds = split_posts(words)
-    for name, pinyin, kind, unit_id, unit_name in find_rows(_first_posts, names, person, kinds):
+    for name, pinyin, kind, unit_id, unit_name in find_rows(_ranked_posts, names, person, kinds):
         yield Hit(
             name, url_for("network.show", unit_id=unit_id), note=f"{unit_name}{kind.label}", names=spellings(pinyin)
         )

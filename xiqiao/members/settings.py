@@ -51,9 +51,9 @@ MEDAL_YEARS = 50
 #: Least number of people in a 支委会.
 COMMITTEE_LEAST = 3
 #: Time for which the roll still lists people who left.
-REMEMBERED = timedelta(days=365)
+KEPT_ON_ROLL = timedelta(days=365)
 #: Time for which the nightly job looks back for facts that began or ended, in case it did not run for a while.
-LOOKED_BACK = timedelta(days=366)
+NIGHTLY_LOOK_BACK = timedelta(days=366)
 #: Least age for joining the Party (党章第一条).
 OF_AGE = 18
 #: A 转正 within this time is assumed to be approved on the day it is entered. An older one is a late entry.

@@ -12,11 +12,11 @@ from xiqiao.core.fields import ChosenField, DayField, SometimesNeeded, TicksFiel
 from xiqiao.core.forms import Form, ask
 from xiqiao.members.affiliations import assign_group, transfer_member
 from xiqiao.members.fact_views import bp
+from xiqiao.members.forms import MOST_CHOICES, FormAboutPeople
 from xiqiao.members.leaving import handover_url
 from xiqiao.members.models import Standing
-from xiqiao.members.post_views import MOST_CHOICES
 from xiqiao.members.queries import groups_of, members_to_assign
-from xiqiao.members.views import FormAboutPeople, back_to_member, member_for
+from xiqiao.members.views import back_to_member, member_for
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
 from xiqiao.organisation.views import UnitSearch, back_to, offer_units, unit_or_404
@@ -32,6 +32,7 @@ class TransferForm(FormAboutPeople):
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
 
 
+# 转接 is a change of facts too, so it shares the blueprint and the address prefix of `fact_views`.
 @bp.route("/transfer", methods=["GET", "POST"])
 def transfer(member_id: int) -> Response:
     member = member_for("keep_member", member_id)

@@ -4,6 +4,7 @@ People type one name a line, separate names by 、, or paste them from a group c
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -35,8 +36,6 @@ WIDE_BRACKETS = str.maketrans("()", "（）")
 #: Month of birth after a name: 黄国权 1980-05, or 黄国权（1980-05生） as `Member.display_name` has it.
 BIRTH = r"[\s(（]+(?P<month>\d{4}\s*[-./。年]\s*\d{1,2})\s*月?生?[)）]?"
 NAME_WITH_BIRTH = re.compile(rf"(?P<name>\S+?){BIRTH}")
-#: Most unknown or ambiguous names that one refusal lists.
-MOST_ERRORS = 10
 
 
 class TypedName(NamedTuple):
@@ -95,8 +94,8 @@ def members_named(
             errors.append(f"{typed_name.words}（同名的有 {len(people)} 人，请加出生年月）")
         else:
             errors.append(f"{typed_name.words}（名册里没有）")
-    if errors:
-        raise RuleBroken(f"这些人没有认出来：{'、'.join(errors[:MOST_ERRORS])}。", field)
+    if errors:  # the first ten are enough for one sentence
+        raise RuleBroken(f"这些人没有认出来：{'、'.join(errors[:10])}。", field)
     return list(dict.fromkeys(members))
 
 
@@ -122,13 +121,10 @@ def _people_named(typed_name: TypedName, is_candidate: ColumnElement[bool]) -> l
 def names_of(members: Iterable[Member]) -> str:
     """Return the names one a line, as `members_named` reads them. Namesakes get their month of birth, if known."""
     names = {member: unspaced(member.name) for member in members}
-    members_with_these_names = select(Member.id, comparable(Member.name)).where(
-        comparable(Member.name).in_(names.values()), _is_candidate(names)
+    stored_name = comparable(Member.name)
+    stored_names = select(stored_name).where(stored_name.in_(names.values()), _is_candidate(names))
+    counts = Counter(db.session.scalars(stored_names) if names else ())
+    return "\n".join(
+        f"{member.name} {member.birth.iso[:7]}" if counts[name] > 1 and member.birth else member.name
+        for member, name in names.items()
     )
-    same_names = db.session.execute(members_with_these_names).all() if names else []
-
-    def line_for(member: Member) -> str:
-        has_namesake = any(other_id != member.id and name == names[member] for other_id, name in same_names)
-        return f"{member.name} {member.birth.iso[:7]}" if has_namesake and member.birth else member.name
-
-    return "\n".join(map(line_for, names))

@@ -1,8 +1,8 @@
-"""Effects on members when a unit ends, merges or becomes 功能型."""
+"""Effects on members, their posts and visits when a unit ends, merges or becomes 功能型."""
 
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import and_, or_, select, update
+from sqlalchemy import or_, select, update
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -15,7 +15,7 @@ from xiqiao.members.affiliations import leave_branch
 from xiqiao.members.dated_conditions import has_fact
 from xiqiao.members.fact_changes import checked_change, copy_of, end_at
 from xiqiao.members.fact_queries import facts_of
-from xiqiao.members.facts import OVER, PLACING, FactKind, valid_facts
+from xiqiao.members.facts import ENDED_FOR_GOOD, STAYS, FactKind, valid_facts
 from xiqiao.members.models import Fact, Member, Post, Visit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
@@ -23,7 +23,8 @@ from xiqiao.organisation.unit_hooks import UnitHooks
 
 class MembersOnUnits(UnitHooks):
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        count = len(_members_at(unit, on + timedelta(days=1), PLACING))
+        """Refuse while any member is still at the unit after `on`, its last day."""
+        count = len(_members_at(unit, on + timedelta(days=1), STAYS))
         advice = "或在最后一天以后才离开，请先办理转接、编入别的党小组，或改用较晚的日期。"
         return f"还有 {count} 名党员在这里，{advice}" if count else None
 
@@ -32,10 +33,10 @@ class MembersOnUnits(UnitHooks):
         return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the members of `unit` to `successor` from `on`, and the teams' visits."""
+        """Move the members and the visits of 直联 teams to `successor` from `on`, the first day without `unit`."""
         at = now()
         reason = f"{unit.name}并入{successor.name}：{basis}"
-        for member in _members_at(unit, on, PLACING):
+        for member in _members_at(unit, on, STAYS):
             try:
                 _hand_on_facts(member, unit=unit, successor=successor, on=on, reason=reason, by=by, at=at)
             except RuleBroken as broken:
@@ -43,10 +44,11 @@ class MembersOnUnits(UnitHooks):
         db.session.execute(update(Visit).where(Visit.unit_id == unit.id).values(unit_id=successor.id))
 
     def end(self, unit: Unit, on: date, reason: str) -> None:
+        """End the posts of the unit with `on`, its last day. Posts that have not begun by today are deleted."""
         posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until > on))
         for post in db.session.scalars(posts):
             if post.since > today():
-                db.session.delete(post)  # the unit ends before the post begins
+                db.session.delete(post)  # nobody has held it yet
             else:  # a post that began after the last day stays on record, with a single day
                 post.until = max(post.since, on)
                 post.left_basis = shortened(reason, 200)
@@ -54,16 +56,18 @@ class MembersOnUnits(UnitHooks):
 
 def _members_at(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> list[Member]:
     """Return the living Party members with a fact of these kinds at the unit on that day or later."""
-    is_not_over = and_(Fact.superseded_at.is_(None), or_(Fact.until.is_(None), Fact.until >= on))
-    member_ids = select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), is_not_over)
-    return list(db.session.scalars(select(Member).where(Member.id.in_(member_ids), ~has_fact(on, *OVER))))
+    has_not_ended = or_(Fact.until.is_(None), Fact.until >= on)
+    member_ids = select(Fact.member_id).where(
+        Fact.unit_id == unit.id, Fact.kind.in_(kinds), Fact.superseded_at.is_(None), has_not_ended
+    )
+    return list(db.session.scalars(select(Member).where(Member.id.in_(member_ids), ~has_fact(on, *ENDED_FOR_GOOD))))
 
 
 def _hand_on_facts(
     member: Member, unit: Unit, successor: Unit, *, on: date, reason: str, by: Person, at: datetime
 ) -> None:
     """Move the stays of a member from the unit to its successor. Raises RuleBroken for a guest of both units."""
-    facts = valid_facts(facts_of(member.id), *PLACING)
+    facts = valid_facts(facts_of(member.id), *STAYS)
     stays = [fact for fact in facts if fact.unit_id == unit.id and (fact.until is None or fact.until >= on)]
     with checked_change(member, by=by, at=at):
         for fact in stays:
@@ -75,7 +79,7 @@ def _hand_on_facts(
             copy.basis = shortened(reason, 200)
             db.session.add(copy)
         if any(fact.kind is FactKind.AFFILIATION for fact in stays):
-            leave_branch(member, successor, since=on, reason=reason, by=by, at=at)
+            leave_branch(member, successor, since=on, reason=reason, also_ending=(), by=by, at=at)
     member.bump()
     record(
         "member.moved",

@@ -1,7 +1,9 @@
-"""Pages of 党员: their list, and the page and the forms of one member."""
+"""Pages of 党员: their list, and the page and the forms of one member.
+
+The other pages about one member load it with `member_for`, and lead back with `back_to_member`.
+"""
 
 from collections.abc import Iterator
-from typing import Any
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
@@ -17,20 +19,19 @@ from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, choices, enum_field, field_of, not_blank, phone_field, text_field
 from xiqiao.core.filters import page_number
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.names import plain_name
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
-from xiqiao.core.phones import has_id_number
 from xiqiao.members.affiliations import edit_member, enrol_member
 from xiqiao.members.fact_queries import facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
-from xiqiao.members.lists import filtered_members
+from xiqiao.members.forms import DecisionQuery, FormAboutPeople, NameSearch
+from xiqiao.members.lists import ANY_STANDING, NO_PHONE, filtered_members
 from xiqiao.members.models import Member, Standing
 from xiqiao.members.party_age import party_age_start, party_age_text
 from xiqiao.members.post_queries import posts_of
-from xiqiao.members.post_views import DecisionQuery, NameSearch
 from xiqiao.members.probation import date_warnings, needs_confirmation_date
 from xiqiao.members.queries import groups_of, visible_members
 from xiqiao.members.rolls import punishment_text
@@ -43,18 +44,6 @@ NO_AUTOCOMPLETE = {"autocomplete": "off"}
 NO_GROUP = 0
 #: Labels of the choices for 组织关系 in the enrolment form.
 AFFILIATION_LABELS = {FactKind.AFFILIATION: "在本支部", FactKind.HOSTED: "在外地，作为流动党员在本支部参加活动"}
-
-
-class FormAboutPeople(Form):
-    """Base of forms about people. It refuses ID numbers in every field."""
-
-    def validate(self, extra_validators: Any = None) -> bool:
-        is_valid = bool(super().validate(extra_validators))
-        for field in self:
-            if isinstance(field.data, str) and has_id_number(field.data):
-                self.refuse(RuleBroken("本系统不收身份证号，请删去。", field.short_name))
-                is_valid = False
-        return is_valid
 
 
 class PersonForm(FormAboutPeople, EditForm):
@@ -79,6 +68,11 @@ class EnrolForm(PersonForm):
     note = field_of(Member.note)  # redeclared to make it the last field
 
     def missing_answers(self) -> Iterator[RuleBroken]:
+        """Yield a refusal if the tick 是预备党员 and the dates disagree.
+
+        The tick is not stored and does not reach the action: the dates alone decide the standing. It only tells a
+        预备党员 from a 正式党员 whose date of 转正 was forgotten.
+        """
         if self.is_probationary.data and party_age_start(self.joined.data, self.confirmed.data):
             yield RuleBroken("预备党员不填转正日期。1969年4月至1977年8月入党的没有预备期。", "confirmed")
         is_full_here = self.kind.data is FactKind.AFFILIATION and not self.is_probationary.data
@@ -96,9 +90,9 @@ class MemberFilter(NameSearch):
         choices=choices(
             [
                 ("", "在册党员"),
-                ("no_phone", "没有手机号"),
+                (NO_PHONE, "没有手机号"),
                 *((standing.value, standing.label) for standing in Standing),
-                ("all", "全部"),
+                (ANY_STANDING, "全部"),
             ]
         ),
         default="",

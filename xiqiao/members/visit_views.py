@@ -16,23 +16,28 @@ from xiqiao.core.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
-from xiqiao.members.list_views import ListFilter, members_for
+from xiqiao.members.forms import FormAboutPeople
+from xiqiao.members.list_views import ListFilter, apply_unit_filter
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.party_age import party_age
 from xiqiao.members.settings import VISIT_AGE, VISIT_HIGH_AGE, VISIT_PARTY_AGE
-from xiqiao.members.views import FormAboutPeople, back_to_member, member_for
+from xiqiao.members.views import back_to_member, member_for
+from xiqiao.members.visit_queries import (
+    LONG_IN_PARTY,
+    VERY_OLD,
+    members_to_visit,
+    open_visits,
+    visible_visits,
+    visit_days_of,
+)
 from xiqiao.members.visits import (
     add_to_note,
     is_writer,
     make_visit,
     make_visits,
-    members_to_visit,
-    open_visits,
     plan_visit,
     plan_visits,
     unmake_visit,
-    visible_visits,
-    visit_days_of,
     withdraw_visit,
 )
 from xiqiao.rulebook.queries import in_force
@@ -72,8 +77,8 @@ class ElderFilter(ListFilter):
         choices=lambda: choices(
             [
                 ("", f"{in_force(VISIT_AGE)}岁以上或党龄{in_force(VISIT_PARTY_AGE)}年以上"),
-                ("high", f"{in_force(VISIT_HIGH_AGE)}岁以上"),
-                ("party", f"党龄{in_force(VISIT_PARTY_AGE)}年以上"),
+                (VERY_OLD, f"{in_force(VISIT_HIGH_AGE)}岁以上"),
+                (LONG_IN_PARTY, f"党龄{in_force(VISIT_PARTY_AGE)}年以上"),
             ]
         ),
         default="",
@@ -91,7 +96,7 @@ def elders() -> Response:
     elder_filter = ElderFilter.read()
     plan_form = VisitPlanForm()
     day = today()
-    members = members_to_visit(members_for(elder_filter), day, selection=elder_filter.which.data)
+    members = members_to_visit(apply_unit_filter(elder_filter), day, selection=elder_filter.which.data)
 
     if plan_form.accepts(
         lambda: plan_visits(
@@ -116,7 +121,7 @@ def elders() -> Response:
         listing=elderly,
         visits=visit_days_of(elderly.rows),
         this_year=date(day.year, 1, 1),
-        age_of=lambda member: party_age(member.birth, day),
+        age_of=lambda member: party_age(member.birth, day),  # age is counted in full years, as 党龄 is
         party_age_of=lambda member: party_age(member.party_age_from, day),
     )
 
@@ -180,6 +185,7 @@ def show(visit_id: int) -> Response:
     """Show a visit. Its writer may edit the note, and other users may add to it."""
     visit = visit_or_404(visit_id)
     may_edit = is_writer(visit, current_user)
+    # The two forms have different fields, hence `Any`. `save` reads only those of the form that was drawn.
     form: Any = VisitForm.drawn(visit) if may_edit else AdditionForm(version=visit.version)
     if may_edit and visit.made_on is None and not form.is_submitted():
         form.made_on.data = min(visit.planned_for, today())

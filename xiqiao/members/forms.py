@@ -1,0 +1,43 @@
+"""Parts of forms that several modules of pages about members share."""
+
+from typing import Any
+
+from wtforms import IntegerField, SelectField, StringField
+from wtforms.validators import Length, NumberRange, Optional
+
+from xiqiao.core.db import LARGEST_ID
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.fields import DayField, enum_field
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import Form
+from xiqiao.core.phones import has_id_number
+from xiqiao.members.models import PostKind
+
+#: Most people or units in a select; a longer list is searched by name.
+MOST_CHOICES = 60
+
+
+class DecisionQuery(QueryForm):
+    """Query arguments by which a link from the minutes fills in a form with the decision of the meeting."""
+
+    name = StringField("", [Length(max=400)], default="")
+    member = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    kind = enum_field("", PostKind, SelectField)
+    on = DayField("", [Optional()])
+    basis = StringField("", [Length(max=200)], default="")
+
+
+class NameSearch(QueryForm):
+    words = StringField("姓名或拼音", [Optional(), Length(max=40)], default="")
+
+
+class FormAboutPeople(Form):
+    """Base of forms about people. It refuses ID numbers in every field."""
+
+    def validate(self, extra_validators: Any = None) -> bool:
+        is_valid = bool(super().validate(extra_validators))
+        for field in self:
+            if isinstance(field.data, str) and has_id_number(field.data):
+                self.refuse(RuleBroken("本系统不收身份证号，请删去。", field.short_name))
+                is_valid = False
+        return is_valid
