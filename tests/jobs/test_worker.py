@@ -119,7 +119,7 @@ def test_a_failing_job_is_tried_again_later_and_later_then_left(context, monkeyp
     assert state_of(key) is JobState.FAILED
 
 
-def test_what_a_failing_job_wrote_is_undone(context, monkeypatch):
+def test_what_a_failing_job_wrote_is_undone(context, monkeypatch, caplog):
     def writes_and_fails() -> None:
         record("backup.made", by=None, name="x", octets=1)
         raise ValueError
@@ -130,6 +130,7 @@ def test_what_a_failing_job_wrote_is_undone(context, monkeypatch):
     assert run_next_job()
     assert entries() == former_entries
     assert state_of(key) is JobState.WAITING
+    assert "in writes_and_fails" in caplog.text  # the traceback
 
 
 def test_a_job_and_its_action_are_one_transaction(context, kind):

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Any
 
-from flask import Flask
+from flask import Flask, current_app
 from sqlalchemy import Select, delete, exists, func, select, update
 from sqlalchemy.orm import aliased
 
@@ -83,7 +83,8 @@ def work(app: Flask, stop: threading.Event) -> None:
         heartbeat.join()
         try:
             release_lock(holder)
-        except Exception:  # the lock expires by itself
+        except Exception as error:  # the lock expires by itself
+            app.logger.warning("lock of the worker was not released: %r", error)
             db.session.rollback()
 
 
@@ -95,7 +96,8 @@ def keep_lock(app: Flask, holder: str, stop: threading.Event) -> None:
                 own_lock = update(Worker).where(Worker.id == 1, Worker.holder == holder)
                 db.session.execute(own_lock.values(seen_at=now()))
                 db.session.commit()
-            except Exception:  # the next heartbeat tries again
+            except Exception as error:  # the next heartbeat tries again
+                app.logger.warning("heartbeat of the worker failed: %r", error)
                 db.session.rollback()
 
 
@@ -161,6 +163,7 @@ def run_next_job() -> bool:
             waiting_job.finish(now())
             db.session.commit()
     except Exception as error:
+        current_app.logger.exception("job %s (%s) failed", job_id, row.kind)
         db.session.rollback()
         if waiting_job := _still_waiting(job_id):
             waiting_job.note_failure(f"{type(error).__name__}: {error}", now())
