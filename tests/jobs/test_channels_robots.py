@@ -172,10 +172,11 @@ def test_a_test_message_says_what_each_channel_answers(app, group, visitor):
     keeper = visitor("axi")
     assert "发送测试消息" not in keeper.open("/system")
     assert "还没有设置 channel_urls" in keeper.open(keeper.post("/system/messages/test").location)
-    app.config["CHANNEL_URLS"] = "wecombot://a dingtalk://b"
+    app.config["CHANNEL_URLS"] = "wecombot://a dingtalk://b bare-secret-key"
     group.answers = [TAKEN, b'{"errcode":310000,"errmsg":"keywords not in content"}']
     page = keeper.open("/system")
     answer = keeper.open(keeper.submit(page, "/system/messages/test", status=303).location)
     assert "渠道 1（企业微信）：已收下" in answer
     assert "渠道 2（钉钉）：钉钉没有接受这条消息（310000）：请核对机器人的安全设置" in answer
+    assert "bare-secret-key" not in answer
     assert len(group.received) == 2

@@ -39,14 +39,21 @@ def try_channels(subject: str, body: str) -> dict[str, str]:
     """Send a message to every channel. Map a display name of each to its fault, or to "" on success."""
     faults = {}
     for number, channel in enumerate(channels(), 1):
-        robot = robot_of(channel)
-        name = f"渠道 {number}（{robot.provider.name if robot else channel.partition(':')[0]}）"
+        name = f"渠道 {number}（{_service_label(channel)}）"
         faults[name] = ""
         try:
             send(channel, subject, body)
         except (NotSent, Unsure) as error:
             faults[name] = str(error)
     return faults
+
+
+def _service_label(channel: str) -> str:
+    """Return the robot's provider, or the scheme of the address. An address without a scheme may be a bare key."""
+    if robot := robot_of(channel):
+        return robot.provider.name
+    scheme, colon, _ = channel.partition(":")
+    return scheme if colon else "不认识的地址"
 
 
 def send(channel: str, subject: str, body: str) -> None:
