@@ -15,7 +15,7 @@ from xiqiao.core.transactions import reading
 from xiqiao.files.models import File
 from xiqiao.files.store import send, store_unlogged
 from xiqiao.files.uploads import inspect
-from xiqiao.jobs.worker import hold_lock, release_lock
+from xiqiao.jobs.lock import hold_lock, release_lock
 from xiqiao.meetings.duty_queries import board_of, year_of
 
 

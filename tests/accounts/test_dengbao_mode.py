@@ -68,7 +68,7 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, 
     with in_db:
         account("feng").totp_secret = secret
         account("feng").password_changed_at = now() - timedelta(days=90, seconds=1)
-        assert next_step(account("feng"), has_second_factor=True, at=now() - timedelta(hours=1)) is None
+        assert next_step(account("feng"), passed_second_factor=True, at=now() - timedelta(hours=1)) is None
     person = visitor()
     sign_in(person, next="/rules")
     answer = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())

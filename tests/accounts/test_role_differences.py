@@ -21,7 +21,7 @@ from xiqiao.members.posts import take_post
 
 
 def found_differences():
-    return {key_of(difference): difference.why for difference in differences()}
+    return {key_of(difference): difference.explanation for difference in differences()}
 
 
 def key_of(difference):
@@ -106,7 +106,9 @@ def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
     elect("罗耀祥", "东一")
     assert found_differences()[key] == "现任书记是罗耀祥"
     with pytest.raises(RuleBroken, match="不能核对自己"):
-        accept_difference(ReviewQuestion("", grant_of("wen"), cause="", why=""), reason="代办", by=account("wen"))
+        accept_difference(
+            ReviewQuestion("", grant_of("wen"), cause="", explanation=""), reason="代办", by=account("wen")
+        )
 
 
 def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_db):

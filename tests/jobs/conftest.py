@@ -1,7 +1,7 @@
 import pytest
 
 from xiqiao.audit.record import record
-from xiqiao.jobs import worker
+from xiqiao.jobs.queue import handlers
 
 KIND = "test.note"
 
@@ -9,5 +9,5 @@ KIND = "test.note"
 @pytest.fixture
 def kind(monkeypatch) -> str:
     """A kind of job that leaves an entry in the log."""
-    monkeypatch.setitem(worker._handlers, KIND, lambda **facts: record("backup.made", by=None, **facts))
+    monkeypatch.setitem(handlers, KIND, lambda **facts: record("backup.made", by=None, **facts))
     return KIND

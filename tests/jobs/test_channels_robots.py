@@ -20,7 +20,7 @@ from xiqiao.jobs import channels as sending
 from xiqiao.jobs import robots
 from xiqiao.jobs.models import MessageState
 from xiqiao.jobs.outbox import send_next_message
-from xiqiao.jobs.robots import CUT_NOTE, DINGTALK, WECOM, Robot, robot_of, within_octets
+from xiqiao.jobs.robots import CUT_NOTE, DINGTALK, WECOM, Robot, robot_of, shorten_to_octets
 
 TAKEN = b'{"errcode":0,"errmsg":"ok"}'
 
@@ -161,11 +161,11 @@ def test_the_addresses_of_apprise_and_of_the_robots_pages_are_known(address):
 def test_a_text_is_cut_by_octets_between_lines():
     line = "09:00　主题党日　镇礼堂　全镇党员"
     text = "\n".join([line] * 100)
-    cut = within_octets(text, WECOM.longest_octets)
+    cut = shorten_to_octets(text, WECOM.longest_octets)
     assert len(cut.encode()) <= WECOM.longest_octets < len(text.encode())
     assert set(cut.removesuffix(CUT_NOTE).split("\n")) == {line}
-    assert within_octets("长" * 1000, 100) == "长" * ((100 - len(CUT_NOTE.encode())) // 3) + CUT_NOTE
-    assert within_octets("长" * 33, 99) == "长" * 33
+    assert shorten_to_octets("长" * 1000, 100) == "长" * ((100 - len(CUT_NOTE.encode())) // 3) + CUT_NOTE
+    assert shorten_to_octets("长" * 33, 99) == "长" * 33
 
 
 def test_a_test_message_says_what_each_channel_answers(app, group, visitor):

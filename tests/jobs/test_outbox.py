@@ -15,7 +15,7 @@ from xiqiao.core.clock import at_hour, now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs import channels, outbox
-from xiqiao.jobs.models import DEAD, MessageState, Outbox
+from xiqiao.jobs.models import UNDELIVERED, MessageState, Outbox
 from xiqiao.jobs.outbox import queue_message, send_next_message
 from xiqiao.jobs.settings import MOST_ATTEMPTS
 
@@ -201,7 +201,7 @@ def dead_letter(state: MessageState) -> Outbox:
     return letter
 
 
-@pytest.mark.parametrize("state", DEAD)
+@pytest.mark.parametrize("state", UNDELIVERED)
 def test_a_person_may_have_a_dead_letter_sent_again(one_channel, person, state):
     letter = dead_letter(state)
     letter.resend(by=person("axi"), at=now() - timedelta(seconds=1))
@@ -210,7 +210,7 @@ def test_a_person_may_have_a_dead_letter_sent_again(one_channel, person, state):
     assert (message().state, message().attempts, len(one_channel.sent)) == (MessageState.DONE, 0, 1)
 
 
-@pytest.mark.parametrize("state", [state for state in MessageState if state not in DEAD])
+@pytest.mark.parametrize("state", [state for state in MessageState if state not in UNDELIVERED])
 def test_what_is_no_dead_letter_is_left_alone(person, state):
     letter = Outbox(once="a", subject="s", body="b", due_at=now(), state=state)
     for action in (letter.resend, letter.drop):

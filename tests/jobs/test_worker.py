@@ -15,20 +15,13 @@ from xiqiao.audit.record import record
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.home.suggestions import Suggestion
-from xiqiao.jobs import worker
+from xiqiao.jobs import lock, worker
+from xiqiao.jobs.lock import DEAD_AFTER, hold_lock, release_lock
 from xiqiao.jobs.models import Job, JobState, Outbox, Worker
 from xiqiao.jobs.outbox import queue_message
+from xiqiao.jobs.queue import ensure_job, failed_jobs, handlers, queue_job
 from xiqiao.jobs.settings import MOST_ATTEMPTS
-from xiqiao.jobs.worker import (
-    DEAD_AFTER,
-    ensure_job,
-    failed_jobs,
-    hold_lock,
-    queue_job,
-    release_lock,
-    run_next_job,
-    work,
-)
+from xiqiao.jobs.worker import run_next_job, work
 
 pytestmark = pytest.mark.both_engines
 
@@ -102,7 +95,7 @@ def test_a_failing_job_is_tried_again_later_and_later_then_left(context, monkeyp
     def fails() -> None:
         raise ValueError("难")
 
-    monkeypatch.setitem(worker._handlers, KIND, fails)
+    monkeypatch.setitem(handlers, KIND, fails)
     key, clock, minutes = ask(KIND), now(), []
     monkeypatch.setattr(worker, "now", lambda: clock)
     for attempt in range(1, MOST_ATTEMPTS + 1):
@@ -124,7 +117,7 @@ def test_what_a_failing_job_wrote_is_undone(context, monkeypatch, caplog):
         record("backup.made", by=None, name="x", octets=1)
         raise ValueError
 
-    monkeypatch.setitem(worker._handlers, KIND, writes_and_fails)
+    monkeypatch.setitem(handlers, KIND, writes_and_fails)
     former_entries = entries()
     key = ask(KIND)
     assert run_next_job()
@@ -163,7 +156,7 @@ def test_a_job_that_another_worker_finished_meanwhile_changes_nothing(app, conte
             db.session.commit()
         record("backup.made", by=None, name="x", octets=1)
 
-    monkeypatch.setitem(worker._handlers, KIND, slow)
+    monkeypatch.setitem(handlers, KIND, slow)
     former_entries = entries()
     key = ask(KIND)
     assert run_next_job()
@@ -221,7 +214,7 @@ def until(condition, seconds: float = 180.0) -> None:
 
 def test_a_long_job_keeps_the_lock_by_its_pulse(app, context, monkeypatch):
     """Backups of many files last longer than a worker may be silent."""
-    monkeypatch.setattr(worker, "DEAD_AFTER", timedelta(seconds=0.2))
+    monkeypatch.setattr(lock, "DEAD_AFTER", timedelta(seconds=0.2))
     stop, going, may_end, pulses = Event(), Event(), Event(), []
 
     def long() -> None:
@@ -229,7 +222,7 @@ def test_a_long_job_keeps_the_lock_by_its_pulse(app, context, monkeypatch):
         going.set()
         may_end.wait(30)
 
-    monkeypatch.setitem(worker._handlers, KIND, long)
+    monkeypatch.setitem(handlers, KIND, long)
     ask(KIND)
     thread = Thread(target=work, args=(app, stop))
     thread.start()
@@ -239,7 +232,7 @@ def test_a_long_job_keeps_the_lock_by_its_pulse(app, context, monkeypatch):
         def beat() -> bool:
             pulses.append(db.session.get_one(Worker, 1).seen_at)
             db.session.rollback()
-            return pulses[-1] - pulses[0] > 3 * worker.DEAD_AFTER
+            return pulses[-1] - pulses[0] > 3 * lock.DEAD_AFTER
 
         until(beat)
     finally:

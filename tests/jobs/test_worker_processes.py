@@ -14,8 +14,8 @@ from tests.jobs.conftest import KIND
 from tests.jobs.test_worker import ask, entries, hold_lock_row, state_of, until
 from xiqiao import processes
 from xiqiao.audit.record import record
-from xiqiao.jobs import worker
 from xiqiao.jobs.models import JobState
+from xiqiao.jobs.queue import handlers
 from xiqiao.jobs.worker import run_next_job
 
 pytestmark = pytest.mark.both_engines
@@ -70,7 +70,7 @@ def test_a_job_whose_worker_was_killed_is_done_again(context, kind, monkeypatch,
         time.sleep(600)
 
     with monkeypatch.context() as patch:
-        patch.setitem(worker._handlers, KIND, never_ends)
+        patch.setitem(handlers, KIND, never_ends)
         killed_while(run_next_job, sign)
     assert entries() == former_entries  # half done is not done
     assert state_of(key) is JobState.WAITING

@@ -16,8 +16,9 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.jobs import channels
+from xiqiao.jobs.lock import hold_lock, release_lock
 from xiqiao.jobs.models import JobState, MessageState, Outbox
-from xiqiao.jobs.worker import hold_lock, queue_job, release_lock
+from xiqiao.jobs.queue import queue_job
 from xiqiao.operations import backup, doctor, schema
 from xiqiao.operations.backup import create_backup
 from xiqiao.operations.doctor import examine, sqlite_finding

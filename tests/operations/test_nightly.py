@@ -15,7 +15,8 @@ from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.core.clock import SHANGHAI, now
 from xiqiao.core.db import db
 from xiqiao.jobs.models import Job, JobState, MessageState, Outbox
-from xiqiao.jobs.worker import queue_job, run_next_job
+from xiqiao.jobs.queue import queue_job
+from xiqiao.jobs.worker import run_next_job
 from xiqiao.operations import nightly as night
 from xiqiao.operations.backup import list_backups
 from xiqiao.operations.doctor import DoctorFinding

@@ -5,8 +5,9 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.models import Batch
+from xiqiao.jobs.lock import hold_lock
 from xiqiao.jobs.models import JobState
-from xiqiao.jobs.worker import _handlers, hold_lock, queue_job
+from xiqiao.jobs.queue import handlers, queue_job
 from xiqiao.operations.backup import create_backup
 from xiqiao.operations.job_status import JOB_NAMES
 
@@ -46,7 +47,7 @@ def test_a_failed_job_is_told_until_somebody_has_seen_it(visitor, in_db):
 
 
 def test_each_job_has_a_name_that_people_know():
-    assert _handlers.keys() == JOB_NAMES.keys()
+    assert handlers.keys() == JOB_NAMES.keys()
 
 
 def test_where_no_worker_runs_the_system_administrator_and_whoever_imports_are_told(visitor, in_db):

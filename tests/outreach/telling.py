@@ -8,7 +8,7 @@ from tests.once import told_once
 from xiqiao.calendar.series import Series
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.outreach.actions import arrange, begin_theme, write_visit
+from xiqiao.outreach.actions import arrange, begin_campaign, write_visit
 from xiqiao.outreach.queries import arrangements
 
 HEARD = "晚班车下来没有路灯，张婶摔过一次。"
@@ -37,7 +37,7 @@ def heard(village="樵东村", by="chen", note=HEARD):
 
 
 def themed(days=10):
-    return begin_theme(
+    return begin_campaign(
         unit("西樵镇"),
         "反诈宣传",
         today(),

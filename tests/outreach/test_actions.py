@@ -14,7 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.mergers import end_unit
-from xiqiao.outreach.queries import arrangements, themed_events, villages_of
+from xiqiao.outreach.queries import arrangements, published_campaigns, villages_of
 
 
 def on_team(person, login):
@@ -85,7 +85,7 @@ def test_a_theme_needs_teams_and_reaches_all_of_them(context):
     for state, is_listed in ((EventState.HELD, True), (EventState.CANCELLED, False)):
         theme.state, theme.reason = state, "台风"
         db.session.flush()
-        assert (theme in db.session.scalars(themed_events())) is is_listed, state
+        assert (theme in db.session.scalars(published_campaigns())) is is_listed, state
 
 
 @pytest.mark.both_engines

@@ -4,7 +4,7 @@ import re
 import secrets
 from collections.abc import Container
 from datetime import datetime, timedelta
-from itertools import count
+from itertools import chain, count
 from textwrap import wrap
 
 from sqlalchemy import select, update
@@ -80,7 +80,7 @@ def free_login(name: str, taken_logins: Container[str]) -> str:
     """Return the name in pinyin, followed by a number if that login is taken."""
     base = re.sub(r"[^a-z]", "", pinyin_key(name).lower())[:LONGEST_PINYIN] or "user"
     numbered = (f"{base}{number}" for number in count(2))
-    return base if base not in taken_logins else next(login for login in numbered if login not in taken_logins)
+    return next(login for login in chain([base], numbered) if login not in taken_logins)
 
 
 def refuse_taken(*, login: str | None, phone: str | None, member: Member | None, except_id: int | None = None) -> None:
@@ -92,11 +92,13 @@ def refuse_taken(*, login: str | None, phone: str | None, member: Member | None,
         raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
 
 
-def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str | None = None) -> tuple[str, datetime]:
+def issue_slip(
+    account: Account, *, by: Person | None, at: datetime, command_reason: str | None = None
+) -> tuple[str, datetime]:
     """Issue a one-time activation slip, and return its code and the time at which it expires.
 
     Older slips become void. The old password works until the slip is used, so a lost slip locks nobody out.
-    A slip with a `reason` is logged as issued by a command on the server.
+    Only a command on the server passes `command_reason`; the log then says so. Raises RuleBroken for a guest account.
     """
     if account.is_guest:
         raise RuleBroken(f"{account.name}用评委条评分，不用激活。")
@@ -104,8 +106,14 @@ def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str
     expires_at = at + timedelta(days=in_force(SLIP_DAYS))
     db.session.execute(update(ActivationSlip).where(ActivationSlip.account_id == account.id).values(is_void=True))
     db.session.add(ActivationSlip(digest=digest(code), account_id=account.id, issued_at=at, expires_at=expires_at))
-    if reason:
-        record("account.slip_issued_on_server", by=by, about=account.reference, until=day(expires_at), reason=reason)
+    if command_reason:
+        record(
+            "account.slip_issued_on_server",
+            by=by,
+            about=account.reference,
+            until=day(expires_at),
+            reason=command_reason,
+        )
     else:
         record("account.slip_issued", by=by, about=account.reference, until=day(expires_at))
     return "-".join(wrap(code, SLIP_GROUP_LENGTH)), expires_at
@@ -132,7 +140,10 @@ def edit_account(
 
 
 def disable_account(account: Account, reason: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
-    """Disable an account, end its sessions and take back the roles that it lent."""
+    """Disable an account, end its sessions and take back the roles that it lent.
+
+    Raises Outdated, or RuleBroken for the last holder of an essential role.
+    """
     account.check_version(drawn_from)
     with keeping_essential_roles():
         account.disabled_at = at
@@ -153,7 +164,7 @@ def enable_account(account: Account, reason: str, *, drawn_from: int | None, by:
 
 
 def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
-    """Remove the second factor, for example after a phone was lost. Raises RuleBroken if there is none."""
+    """Remove the second factor (动态口令) and end all sessions. Raises RuleBroken if the account has none."""
     if account.totp_secret is None:
         raise RuleBroken("这个账号没有启用动态口令。")
     account.totp_secret = None

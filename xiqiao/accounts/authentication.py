@@ -1,6 +1,6 @@
-"""Steps of signing in: password, second factor, activation slip and new password.
+"""Steps of signing in: password, second factor (动态口令), activation slip (激活条) and new password.
 
-A password is verified between two transactions, so that writers do not wait while its hash is computed.
+At sign-in a password is verified between two transactions, so that writers do not wait while its hash is computed.
 """
 
 from datetime import datetime, timedelta
@@ -25,7 +25,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.transactions import reading
 from xiqiao.rulebook.queries import in_force
 
-#: Sentence for every failure. It does not say which part was wrong.
+#: Sentence for every failed sign-in by password. It does not say which part was wrong.
 WRONG = "账号或密码不对，或账号暂时不能登录。"
 INVALID_SLIP = "激活码不对，或已过期、已使用。请向制发人要一张新的。"
 #: Time for which one code of the second factor is valid (RFC 6238).
@@ -47,7 +47,7 @@ class Throttled(RuleBroken):
 def check_password(login: str, password: str, at: datetime) -> Account:
     """Return the account if the password is right and it may sign in. A failure is counted and logged.
 
-    Raises RuleBroken, Throttled.
+    Unsaved changes of the transaction are rolled back. Raises RuleBroken, Throttled.
     """
     with reading():
         account = account_by_identifier(login)
@@ -74,22 +74,22 @@ def check_password(login: str, password: str, at: datetime) -> Account:
 
 
 def is_open_to(account: Account, at: datetime) -> bool:
-    """Return whether the account may be used: it is not disabled, and its member has not left."""
+    """Return whether the account may be used: it is not disabled, and not closed because its member left."""
     return account.is_active and not is_shut_out(account, local(at).date())
 
 
-def begin_session(account: Account, *, remember: bool, has_second_factor: bool, at: datetime) -> Session:
-    """Open a session after the password was checked. It is complete when no further step remains."""
-    step = next_step(account, has_second_factor=has_second_factor, at=at)
+def begin_session(account: Account, *, remember: bool, passed_second_factor: bool, at: datetime) -> Session:
+    """Open a session after the password was checked. If no further step remains, log the complete sign-in."""
+    step = next_step(account, passed_second_factor=passed_second_factor, at=at)
     session = open_session(account, remember=remember, pending=step, at=at)
     if step is None:
         record("account.signed_in", by=account, about=account.reference, device=session.device, address=session.address)
     return session
 
 
-def next_step(account: Account, *, has_second_factor: bool, at: datetime) -> str | None:
+def next_step(account: Account, *, passed_second_factor: bool, at: datetime) -> str | None:
     """Return the next step before the account is signed in; None if there is none."""
-    if account.totp_secret and not has_second_factor:
+    if account.totp_secret and not passed_second_factor:
         return SECOND_FACTOR
     if in_force(DENGBAO_MODE) and not account.totp_secret:
         return ENROL
@@ -117,7 +117,7 @@ def use_one_time_code(account: Account, code: str, at: datetime) -> None:
     if is_throttled(account.login, account, at):
         raise Throttled
     interval = _interval_of(code, account.totp_secret or "", at)
-    if interval <= account.totp_last_step:
+    if interval <= account.totp_last_step:  # a used code, or 0 for a wrong one
         record_failure(account.login, account, reason="动态口令不对", at=at)
         raise RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code")
     account.totp_last_step = interval
@@ -136,7 +136,7 @@ def add_second_factor(account: Account, secret: str, code: str, at: datetime) ->
 
 
 def set_password(account: Account, password: str, *, act: str, at: datetime) -> None:
-    """Set a password, log it as `act`, and end every session of the account. Raises RuleBroken.
+    """Set a password, log it as `act`, lift a lock and end every session of the account. Raises RuleBroken.
 
     The caller opens the new session.
     """

@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, request
 from flask_login import current_user
 
-from xiqiao.accounts.cards import cards_to_print, issue_card, revoke_card, valid_cards
+from xiqiao.accounts.cards import issue_card, issue_cards_for_printing, revoke_card, valid_cards
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -40,9 +40,10 @@ def revoke(member_id: int) -> Response:
     return page("accounts/card.html", form.status, member=member, card=card, form=form)
 
 
+# Links know this page as `card.ask`, since it asks before it issues cards.
 @bp.route("/units/<int:unit_id>/cards", endpoint="ask", methods=["GET", "POST"])
 def print_cards(unit_id: int) -> Response:
-    """Print the cards of a branch or village, and issue those that are missing."""
+    """Ask first; on POST, issue the missing cards of a branch or village and show all of them for printing."""
     unit = unit_or_404(unit_id)
     require("print_cards", unit)
     if request.method != "POST":
@@ -57,4 +58,4 @@ def print_cards(unit_id: int) -> Response:
             cancel_url="",
             htmx_target="",
         )
-    return page("accounts/cards.html", unit=unit, cards=cards_to_print(unit, by=current_user, at=now()))
+    return page("accounts/cards.html", unit=unit, cards=issue_cards_for_printing(unit, by=current_user, at=now()))

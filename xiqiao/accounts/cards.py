@@ -25,6 +25,8 @@ LONGEST_REASON = 100
 
 
 class Card(Model):
+    """Card of a member. Its code is derived from the id and the nonce, so the same card can be printed again."""
+
     __tablename__ = "personal_card"
     __table_args__ = (
         Index("ix_personal_card_member", "member_id", "revoked_at"),
@@ -69,7 +71,7 @@ def valid_cards(member_ids: list[int]) -> dict[int, Card]:
 
 
 def issue_card(member: Member, *, by: Person, at: datetime) -> Card:
-    """Issue a card; older ones of the member become void."""
+    """Issue a card and revoke the member's older one. Raises RuleBroken unless the member is present."""
     if not member.is_present:
         raise RuleBroken(f"{member.name}{member.standing.label}，不能制发个人卡。")
     for old_card in valid_cards([member.id]).values():
@@ -88,8 +90,8 @@ def revoke_card(card: Card, reason: str, *, by: Person, at: datetime) -> None:
     record("card.revoked", by=by, about=card.member.reference, reason=reason)
 
 
-def cards_to_print(unit: Unit, *, by: Person, at: datetime) -> list[Card]:
-    """Return the cards of a unit's present members by branch, and issue those that are missing."""
+def issue_cards_for_printing(unit: Unit, *, by: Person, at: datetime) -> list[Card]:
+    """Issue the missing cards of a unit's present members, log the printing, and return all cards by branch."""
     present_members = db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT)))
     members = sorted(present_members, key=lambda member: member.unit_path)
     old_cards = valid_cards([member.id for member in members])

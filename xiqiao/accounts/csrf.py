@@ -23,5 +23,6 @@ def derive_token() -> None:
     """
     device = request.cookies.get(DEVICE_COOKIE)
     if device and SECRET not in cookie:
+        # The token belongs to no row, so its key is 0. It is derived anew for each request, and need not be saved.
         cookie.setdefault("csrf_token", code_for("sign-in", 0, device))
         cookie.modified = False

@@ -12,13 +12,14 @@ from xiqiao.core.db import db
 DEVICE_COOKIE = "xiqiao_device"
 
 
-def address_here() -> str:
+def client_ip() -> str:
     return request.remote_addr or "-"
 
 
 def device_label() -> str:
     """Return the name of the browser's operating system, for the list of sessions and the log."""
     agent = request.headers.get("User-Agent", "")
+    # The first match counts: Android also says Linux, and an iPhone also says Mac OS.
     systems = {
         "Android": "安卓",
         "iPhone": "苹果手机",
@@ -31,7 +32,7 @@ def device_label() -> str:
 
 
 def known_device(account: Account | None) -> str | None:
-    """Return the digest of the device cookie if the account has signed in on this browser before."""
+    """Return the digest of the device cookie if the account has signed in on this browser before, else None."""
     device = request.cookies.get(DEVICE_COOKIE)
     if device is None or account is None:
         return None
@@ -39,7 +40,7 @@ def known_device(account: Account | None) -> str | None:
 
 
 def remember_device(account: Account, at: datetime) -> str | None:
-    """Remember this browser for the account. Return the value for a new device cookie, or None if it has one."""
+    """Remember this browser for the account. Return a new device cookie to set; None if the browser has one."""
     stored_device = request.cookies.get(DEVICE_COOKIE)
     device = stored_device or secrets.token_urlsafe(24)
     if known_device(account) is None:

@@ -1,4 +1,8 @@
-"""Essential roles, which must always have a holder: vacancies, and the check before a holder is removed."""
+"""Essential roles (三员, 复核人, 审定人), which must always have a holder.
+
+This module finds vacancies, refuses to remove the last holder, and decides whether somebody who left may still sign
+in.
+"""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -38,7 +42,7 @@ def use_of(grant: Grant) -> RoleUse:
     return RoleUse.UNTIL_REPLACED if account.is_activated and grant.role in ADMINISTRATORS else RoleUse.NONE
 
 
-def own_grants(roles: Collection[Role]) -> list[Grant]:
+def undelegated_grants(roles: Collection[Role]) -> list[Grant]:
     """Return the grants of these roles, without ended and delegated ones. Each has its account and member loaded."""
     grants = select(Grant).where(Grant.ended_at.is_(None), Grant.role.in_(roles), Grant.delegated_from_id.is_(None))
     with_member = joinedload(Grant.account).joinedload(Account.member)
@@ -48,7 +52,9 @@ def own_grants(roles: Collection[Role]) -> list[Grant]:
 
 def roles_in_use(roles: Collection[Role], on: date) -> set[Role]:
     """Return the given roles that have a holder who can fully use them on that day."""
-    return {grant.role for grant in own_grants(roles) if grant.is_effective(on) and use_of(grant) is RoleUse.FULL}
+    return {
+        grant.role for grant in undelegated_grants(roles) if grant.is_effective(on) and use_of(grant) is RoleUse.FULL
+    }
 
 
 def vacancies() -> list[Role]:
@@ -70,7 +76,8 @@ def is_shut_out(account: Account, on: date) -> bool:
     if member is None or member.standing in HERE:
         return False
     admin_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
-    return admin_roles <= roles_in_use(admin_roles, on)
+    roles_without_successor = admin_roles - roles_in_use(admin_roles, on)
+    return not roles_without_successor
 
 
 @contextmanager
@@ -88,9 +95,9 @@ def keeping_essential_roles() -> Iterator[None]:
 
 
 def _lasting_uses() -> dict[Role, RoleUse]:
-    """Return the best use of each essential role among the grants without an end."""
+    """Return the best use of each essential role among the grants that have begun and have no end."""
     best_uses = dict[Role, RoleUse]()
-    for grant in own_grants(ESSENTIAL):
+    for grant in undelegated_grants(ESSENTIAL):
         if grant.since <= today() and grant.until is None:
             best_uses[grant.role] = max(use_of(grant), best_uses.get(grant.role, RoleUse.NONE))
     return best_uses

@@ -1,7 +1,7 @@
-"""Responses to requests without a sign-in, which has usually expired.
+"""Expiry of a sign-in: the remaining time, keeping a session open, and the responses once it has expired.
 
-A GET is redirected to the sign-in page. A POST must not lose the typed text: with HTMX a sign-in dialog opens over the
-page, and without scripts the error page repeats the long fields.
+A GET is redirected to the sign-in page. A POST must not lose the typed text: with HTMX a sign-in dialog opens over
+the page, and without scripts the error page repeats the long fields. The routes are part of the blueprint `sign_in`.
 """
 
 from flask import Response, abort, current_app, jsonify, make_response, render_template, request
@@ -49,16 +49,16 @@ def sign_in_again() -> Response:
     form = SignInAgainForm()
     account = account_by_public_id(form.account.data) or abort(404)
     try:
-        if not form.validate_on_submit():
+        if not form.validate_on_submit():  # the password is empty, or a text is far longer than any valid one
             raise RuleBroken("请填写密码。")
         authentication.check_password(account.login, form.password.data, at)
         if account.totp_secret:
             authentication.use_one_time_code(account, form.code.data or "", at)
     except RuleBroken as error:
         return sign_in_dialog(account, 422, error=error.sentence)
-    if authentication.next_step(account, has_second_factor=True, at=at):
+    if authentication.next_step(account, passed_second_factor=True, at=at):  # the dialog cannot show further steps
         return go("sign_in.sign_in")
-    authentication.begin_session(account, remember=False, has_second_factor=True, at=at)
+    authentication.begin_session(account, remember=False, passed_second_factor=True, at=at)
     response = make_response("") if wants_part() else go("home.desk")  # 31-token.js shows the advice
     return with_new_token(response, account)
 
@@ -103,6 +103,7 @@ def csrf_failed(error: CSRFError) -> Response:
     """Respond to a wrong token. An expired sign-in also ends here, since the token expires with the cookie."""
     if not current_user.is_authenticated and not serves_anonymous(current_app, request.endpoint):
         return answer_anonymous(error)
+    # The same person has signed in again in another tab, so this page only needs the new token.
     if current_user.is_authenticated and wants_part() and page_owner_id() == current_user.public_id:
         sentence = f"页面的安全标记已更新，{after_sign_in_text()}。"
         return with_new_token(error_response(400, sentence=sentence), current_user)
@@ -117,6 +118,11 @@ def page_owner_id() -> str:
 
 @bp.app_errorhandler(SignInNeeded)
 def answer_anonymous(_error: Exception) -> Response:
+    """Respond to a request that needs a sign-in and has none.
+
+    The GET of a whole page is redirected, and a poll gets an empty 401. Another HTMX request gets the dialog, if its
+    page names the account. Everything else gets the error page.
+    """
     if request.method in SAFE_METHODS and not wants_part():
         return go("sign_in.sign_in", next=request.full_path.rstrip("?"))
     if request.headers.get("X-Polling"):  # a poll must not change the page

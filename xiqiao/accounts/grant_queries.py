@@ -1,9 +1,8 @@
 """Queries for grants, and for the units that their holders look after."""
 
 from datetime import date
-from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
+from sqlalchemy import BindParameter, ColumnElement, Select, and_, bindparam, exists, or_, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from xiqiao.accounts.models import HERE, Account, Grant
@@ -16,15 +15,17 @@ from xiqiao.core.statements import built_once
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
-WHOLE_GRANTS = select(Grant).options(joinedload(Grant.unit), joinedload(Grant.account))
+#: A day, or the parameter for it in a statement that is built once.
+GrantDay = date | BindParameter[date]
+GRANTS_WITH_UNIT_AND_ACCOUNT = select(Grant).options(joinedload(Grant.unit), joinedload(Grant.account))
 
 
-def is_open_grant(on: Any, grant: Any = Grant) -> ColumnElement[bool]:
-    """Return the condition that a grant is in force on that day or begins later."""
+def is_open_grant(on: GrantDay, grant: type[Grant] = Grant) -> ColumnElement[bool]:
+    """Return the condition that a grant is in force on that day or begins later. `grant` may be an alias."""
     return and_(grant.ended_at.is_(None), or_(grant.until.is_(None), grant.until >= on))
 
 
-def is_in_force(on: Any, grant: Any = Grant) -> ColumnElement[bool]:
+def is_in_force(on: GrantDay, grant: type[Grant] = Grant) -> ColumnElement[bool]:
     """Return `Grant.is_effective` as an SQL condition."""
     return and_(grant.since <= on, is_open_grant(on, grant))
 
@@ -38,7 +39,7 @@ _LENDER_LEFT = exists().where(
 )
 
 
-def _effective_on(on: Any) -> Select[Grant]:
+def _effective_on(on: GrantDay) -> Select[Grant]:
     """Select the grants in force on a day. A lent grant counts only while the lender is here and has the role."""
     is_backed = or_(Grant.delegated_from_id.is_(None), and_(is_in_force(on, _LENDER), ~_LENDER_LEFT.correlate(_LENDER)))
     return select(Grant).outerjoin(_LENDER, Grant.delegated_from_id == _LENDER.id).where(is_in_force(on), is_backed)
@@ -54,11 +55,12 @@ _EFFECTIVE = (
 
 
 def effective_grants(account_id: int, on: date) -> list[Grant]:
+    """Return the grants that give the account rights on this day, including those that it has borrowed."""
     return list(db.session.scalars(_EFFECTIVE, {"account_id": account_id, "on": on}))
 
 
 def with_grants(account: Account, on: date) -> Account:
-    """Return the account with its grants of this day loaded, for `Account.holds`."""
+    """Store the grants in force on this day in `account.effective`, for `Account.holds`, and return the account."""
     account.effective = tuple(effective_grants(account.id, on))  # type: ignore[misc]  # per instance, by design
     return account
 
@@ -83,7 +85,7 @@ def future_grants(account_id: int) -> list[Grant]:
 
 
 def grants_lent_by(account_id: int) -> list[Grant]:
-    """Return the grants that this account has lent and not taken back."""
+    """Return the present and future loans (临时委托) of this account's grants."""
     own_ids = select(Grant.id).where(Grant.account_id == account_id)
     return open_grants(Grant.delegated_from_id.in_(own_ids))
 
@@ -102,8 +104,8 @@ def expiring_grants(on: date, until: date) -> list[Grant]:
     return open_grants(Grant.delegated_from_id.is_(None), Grant.until.between(on, until), ~is_renewed)
 
 
-def roles_to_come(account_id: int, on: date) -> set[Role]:
-    """Return the roles that the account holds on a day or later."""
+def present_and_future_roles(account_id: int, on: date) -> set[Role]:
+    """Return the roles of the account's grants that are in force on that day or begin later, including loans."""
     return set(db.session.scalars(select(Grant.role).where(Grant.account_id == account_id, is_open_grant(on))))
 
 

@@ -6,7 +6,7 @@ from wtforms import SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.account_views import NO_CHOICE, account_or_404, back_to_account
-from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by
+from xiqiao.accounts.grant_queries import GRANTS_WITH_UNIT_AND_ACCOUNT, grants_lent_by
 from xiqiao.accounts.grants import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.me_views import me
 from xiqiao.accounts.queries import account_by_identifier
@@ -53,7 +53,7 @@ def give(account_id: int | None = None) -> Response:
     """Give a role to one account, or to those that were ticked in the list (`?accounts=`)."""
     require("give_grant")
     ticked_account_ids = ticked_ids("accounts")
-    accounts = [account_or_404(key) for key in ([account_id] if account_id else ticked_account_ids)]
+    accounts = [account_or_404(account_id)] if account_id else [account_or_404(key) for key in ticked_account_ids]
     names = "、".join(account.display_name for account in accounts)
     none_ticked = "" if accounts else "没有勾选账号。请在账号名单里勾选。"
     form = GrantForm(since=today())
@@ -89,7 +89,7 @@ def give(account_id: int | None = None) -> Response:
 @bp.route("/grants/<int:grant_id>/end", methods=["GET", "POST"])
 def end(grant_id: int) -> Response:
     require("give_grant")
-    grant = one_or_404(WHOLE_GRANTS, grant_id)
+    grant = one_or_404(GRANTS_WITH_UNIT_AND_ACCOUNT, grant_id)
     intro = f"终止 {grant.account.display_name} 的“{grant.title}”。对方下一次操作时即失效，由此委托出去的权限一并终止。"
     form = ReasonForm()
     return ask(
@@ -105,6 +105,7 @@ def end(grant_id: int) -> Response:
     )
 
 
+# People lend their own roles from 我的账号, so these two pages belong to the blueprint `me`.
 @me.route("/grants/<int:grant_id>/delegation", methods=["GET", "POST"])
 def lend(grant_id: int) -> Response:
     grant = find_or_404(person_here().effective, grant_id)
@@ -147,4 +148,5 @@ def end_delegation(grant_id: int) -> Response:
 
 
 def _next_path() -> str:
+    """Return the local path to which the form asks to return, such as the review page, or ""."""
     return local_path(request.form.get("next")) or ""

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import or_
 
 from xiqiao.accounts.essential_roles import is_shut_out, keeping_essential_roles
-from xiqiao.accounts.grant_queries import open_grants, roles_to_come
+from xiqiao.accounts.grant_queries import open_grants, present_and_future_roles
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import LOCAL, Role, why_not_together
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
@@ -23,8 +23,17 @@ from xiqiao.rulebook.queries import in_force
 
 def why_no_role(account: Account, role: Role) -> str:
     """Return why the other roles of the account exclude this role, or "" if they do not."""
-    clash = why_not_together(roles_to_come(account.id, today()), role, in_force(ADMIN_SPLIT))
+    clash = why_not_together(present_and_future_roles(account.id, today()), role, in_force(ADMIN_SPLIT))
     return f"{account.name}：{clash}" if clash else ""
+
+
+def _is_duplicate(same_grants: list[Grant], *, since: date, until: date | None, is_loan: bool) -> bool:
+    """Return whether a grant for these days overlaps with one of the same holder, role and unit.
+
+    A borrowed role excludes only another loan, so the borrower can still be given the role itself.
+    """
+    held_spans = [(grant.since, grant.until) for grant in same_grants if is_loan or grant.delegated_from_id is None]
+    return bool(within((since, until), held_spans))
 
 
 def give_grant(
@@ -39,7 +48,10 @@ def give_grant(
     at: datetime,
     lent_from: Grant | None = None,
 ) -> Grant:
-    """Give a role at a unit. Raises RuleBroken, for example against the separation of 三员."""
+    """Give a role at a unit. Raises RuleBroken, for example against the separation of 三员.
+
+    Only `delegate` passes `lent_from`, which makes the new grant a loan of that one.
+    """
     if by is not None and by.id == account.id:
         raise RuleBroken("不能给自己授权。")
     if account.disabled_at is not None:
@@ -48,8 +60,7 @@ def give_grant(
         raise RuleBroken("结束日期早于开始日期。", "until")
     refuse(why_no_role(account, role), "role")
     same_grants = open_grants(Grant.account_id == account.id, Grant.role == role, Grant.unit_id == unit.id)
-    held_spans = [(grant.since, grant.until) for grant in same_grants if lent_from or grant.delegated_from_id is None]
-    if within((since, until), held_spans):
+    if _is_duplicate(same_grants, since=since, until=until, is_loan=lent_from is not None):
         raise RuleBroken(f"{account.name}在这段时间已经有这项授权。", "role")
     grant = Grant(
         account=account,
@@ -102,7 +113,8 @@ def delegate(
 def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
     """End a grant and its loans, and return the number of ended grants.
 
-    Raises RuleBroken for one's own role, and for the last holder of an essential role.
+    Raises RuleBroken if the grant has ended, if it is one's own role other than 党员, or if an essential role would
+    lose its last holder.
     """
     with_loans = open_grants(or_(Grant.id == grant.id, Grant.delegated_from_id == grant.id))
     if grant not in with_loans:
@@ -119,19 +131,16 @@ def may_hold(grant: Grant) -> bool:
     """Return whether the holder of a grant could be given it now."""
     other_grants = open_grants(Grant.account_id == grant.account_id, Grant.id != grant.id)
     same_grants = [other for other in other_grants if other.role is grant.role and other.unit_id == grant.unit_id]
-    # As in `give_grant`, a borrowed role excludes only another loan.
-    spans = [
-        (other.since, other.until) for other in same_grants if grant.delegated_from_id or not other.delegated_from_id
-    ]
-    is_duplicate = within((grant.since, grant.until), spans)
+    is_loan = grant.delegated_from_id is not None
+    is_duplicate = _is_duplicate(same_grants, since=grant.since, until=grant.until, is_loan=is_loan)
     clash = why_not_together({other.role for other in other_grants}, grant.role, in_force(ADMIN_SPLIT))
     is_usable = grant.account.is_active and not is_shut_out(grant.account, today())
     return is_usable and not (grant.unit.ended_on or is_duplicate or clash)
 
 
 def default_unit(role: Role, account: Account) -> Unit:
-    """Return the person's own unit for a local role, else the town. Raises RuleBroken without a unit."""
-    unit = account.unit if role in (*map(Role, LOCAL), Role.MEMBER) else town()
+    """Return the person's own unit for a local role or 党员, else the town. Raises RuleBroken without a unit."""
+    unit = account.unit if role.value in LOCAL or role is Role.MEMBER else town()
     if unit is None:
         raise RuleBroken(f"{account.name}没有所属单位，请选择单位。", "unit_id")
     return unit

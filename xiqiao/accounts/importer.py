@@ -1,4 +1,4 @@
-"""Import of accounts. A new account is linked to its member, and has neither a password nor a role."""
+"""Import of accounts. A new one is linked to its member, if there is one, and has neither a password nor a role."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -35,6 +35,7 @@ def read_login(cell: Any) -> cells.Value:
 
 
 def birth_month(values: Mapping[str, Any]) -> str | None:
+    """Return the row's birth as it is stored for an account, without the day."""
     return str(values.get("birth") or "")[: len("1960-07")] or None
 
 
@@ -62,6 +63,10 @@ class AccountRegister(PeopleRegister):
             self.accounts_by_member_id[account.member_id] = account
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
+        """Return whether the row's account exists, conflicts with another, or is to be opened.
+
+        The account is found by the row's member, else by its phone or login, else by unit, name and month of birth.
+        """
         name = str(row.values.get("name") or "")
         phone = str(row.values.get("phone") or "")
         login = str(row.values.get("login") or "")
@@ -71,9 +76,11 @@ class AccountRegister(PeopleRegister):
         account = self.accounts_by_member_id.get(member.id) if member else None
         account = account or self.accounts_by_identifier.get(phone) or self.accounts_by_identifier.get(login)
         namesake = self.accounts_by_person.get((unit.id, name, month))
-        # An account that was opened before its owner was in the roster is not linked to the member.
-        if namesake and not (account or phone or login or (members and namesake.member_id)):
-            account = namesake
+        if namesake and not (account or phone or login):
+            # An account that was opened before its owner was in the roster is not linked to any member.
+            is_linked_elsewhere = members and namesake.member_id
+            account = None if is_linked_elsewhere else namesake
+
         is_of_other_member = account and member and account.member_id not in (None, member.id)
         if account is not None and is_called(account.name, name) and not is_of_other_member:
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
@@ -85,8 +92,10 @@ class AccountRegister(PeopleRegister):
         # A phone also serves as a login, so it must not be that of another member.
         if phone_owners and not any(is_called(owner.name, name) for owner in phone_owners):
             return conflict(row, f"{phone} 在名册里是{phone_owners[0].name}的手机，请核对。")
+
         login = login or free_login(name, self.accounts_by_identifier)
         member_id = member.id if member else None
+        # Later rows must find this account, and must not take its login.
         self._add(Account(login=login, name=name, phone=phone, member_id=member_id, unit_id=unit.id, birth_month=month))
         plan = {**row.values, "login": login, "unit_id": unit.id, "member_id": member_id}
         values = {"所属单位": unit.short_name, "手机": phone, "账号名": login}

@@ -24,6 +24,7 @@ class ChangePasswordForm(NewPasswordForm):
     current = PasswordField("现在的密码", PASSWORD_VALIDATORS, render_kw={"autocomplete": "current-password"})
 
 
+#: Not named `bp`, because `grant_views` adds pages to it beside a blueprint of its own.
 me = Blueprint("me", __name__, url_prefix="/me")
 
 

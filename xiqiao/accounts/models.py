@@ -1,4 +1,4 @@
-"""Tables of accounts, their roles and their sign-ins."""
+"""Tables of accounts, their roles, activation slips and sign-ins, and the stored forms of logins and secrets."""
 
 import hashlib
 import re
@@ -22,9 +22,10 @@ from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.named import Named
 
-#: Standings of the members of the town, and of guests who take part in its branches.
+#: Standings of people who have not left: members of the town, and guests who take part in its branches.
 HERE = (*PRESENT, Standing.GUEST)
-#: Pattern of a normalised login.
+#: Pattern of a normalised login: a Latin letter, then 1 to 39 dots, hyphens or word characters. The latter include
+#: the underscore and Chinese characters, which the hint on the page does not offer.
 LOGIN = re.compile(r"[a-z][\w.-]{1,39}$")
 
 
@@ -105,6 +106,7 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
         NO_ID_REUSE,
     )
 
+    #: Random id by which pages name the account, since the row's id could be guessed.
     public_id: Mapped[str] = mapped_column(String(16), unique=True, default=lambda: secrets.token_hex(8))
     login: Mapped[str] = mapped_column(String(40), unique=True)
     birth_month: Mapped[str | None] = described("出生年月", String(7))
@@ -115,6 +117,7 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
     password_hash: Mapped[str | None] = mapped_column(String(200))
     password_changed_at: Mapped[datetime | None]
     totp_secret: Mapped[str | None] = mapped_column(String(40))
+    #: Number of the TOTP interval whose code was used last. That code and earlier ones are refused.
     totp_last_step: Mapped[int] = mapped_column(default=0)
     locked_until: Mapped[datetime | None]
     disabled_at: Mapped[datetime | None]
@@ -164,7 +167,10 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
         return self.public_id
 
     def holds(self, role: str, at: Any | None = None) -> bool:
-        """Return whether the account has the role today, at this unit if one is given. An unknown role is an error."""
+        """Return whether the account has the role today: anywhere, or at or above the unit `at` if that is given.
+
+        Raises ValueError for an unknown role, as `reach` and `own_units` do.
+        """
         asked_role = Role(role)
         return any(grant.role is asked_role and (at is None or grant.unit.contains(at)) for grant in self.effective)
 
@@ -205,6 +211,7 @@ class Session(Model):
     #: Step of signing in that is still open, such as a new password. Until then the session opens no other page.
     pending: Mapped[str | None] = mapped_column(String(20))
     device: Mapped[str] = mapped_column(String(60))
+    #: IP address of the client.
     address: Mapped[str] = mapped_column(String(45))
     ended_at: Mapped[datetime | None]
 

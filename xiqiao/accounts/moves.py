@@ -1,4 +1,7 @@
-"""Hooks that move accounts, and their grants of the role 党员, when a unit merges or a member transfers."""
+"""Hooks that move accounts, and their grants of the role 党员, when a unit merges or a member transfers.
+
+A unit that still has accounts or grants cannot be dissolved.
+"""
 
 from datetime import date
 
@@ -16,7 +19,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
-#: Only accounts and grants at a branch follow their member. Those at an office or a village stay there.
+#: Only accounts and grants at a branch follow their member. Those at an office, a village or a 功能型 branch stay.
 BRANCHES = select(Unit.id).where(Unit.form.in_(BRANCH_FORMS), ~Unit.is_functional)
 
 
@@ -29,7 +32,7 @@ class AccountsOnUnits(UnitHooks):
         return f"还有 {account_count} 个账号属于这里、{grant_count} 项授权有效，请管理员先调整。"
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the accounts and the role 党员. Other roles end, since they would give access to more people's data."""
+        """Move the accounts and the role 党员. Other roles and all loans end: they would reach more people's data."""
         for grant in open_grants(Grant.unit_id == unit.id):
             if grant.role is Role.MEMBER and grant.delegated_from_id is None:
                 grant.unit = successor
@@ -41,9 +44,10 @@ class AccountsOnUnits(UnitHooks):
 
 @event.listens_for(Session, "after_flush")
 def move_accounts(session: Session, _context: object) -> None:
-    """Move accounts whenever a member's branch changes, by a transfer, a correction or an import."""
+    """Move the account and its role 党员 whenever a member's branch changes: by transfer, correction or import."""
     members = [member for member in session.dirty if isinstance(member, Member) and member.branch_id]
     moved_ids = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
+    # The statements go to the connection, since the session is in the middle of a flush.
     for member_ids in split_keys(moved_ids):
         new_branch = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
         is_moved = Account.member_id.in_(member_ids)

@@ -35,13 +35,13 @@ TOWNSHIP_WORDS = (
 
 
 def hash_password(password: str) -> str:
-    with one_at_a_time():
+    with _hash_lock():
         return HASHER.hash(_normalised(password))
 
 
 def is_right_password(stored_hash: str | None, password: str) -> bool:
     """Verify a password. Without a stored hash a dummy is verified, so that the time reveals no unknown login."""
-    with one_at_a_time():
+    with _hash_lock():
         try:
             return HASHER.verify(stored_hash or _dummy_hash(), _normalised(password)) and stored_hash is not None
         except (VerifyMismatchError, InvalidHashError):
@@ -49,8 +49,8 @@ def is_right_password(stored_hash: str | None, password: str) -> bool:
 
 
 @contextmanager
-def one_at_a_time() -> Iterator[None]:
-    """Compute one hash at a time in each process, so that pages are still served."""
+def _hash_lock() -> Iterator[None]:
+    """Allow one hash at a time in each process, so that pages are still served. Raises Busy after a short wait."""
     if not HASH_LOCK.acquire(timeout=LOCK_WAIT_SECONDS):
         raise Busy
     try:
@@ -65,6 +65,7 @@ def _dummy_hash() -> str:
 
 
 def _normalised(password: str) -> str:
+    """Return the password in NFC, since keyboards encode the same accented letter in different ways."""
     return unicodedata.normalize("NFC", password)
 
 

@@ -15,6 +15,6 @@ from xiqiao.core.pages import page
 def permissions() -> Response:
     require("read_permissions")
     form = WordsForm.read()
-    matches = [rule for rule in permission_lines() if form.fits(f"{rule.action} {rule.sentence}")]
-    features = grouped_rows((rule.feature, rule) for rule in matches)
+    matches = [line for line in permission_lines() if form.fits(f"{line.action} {line.sentence}")]
+    features = grouped_rows((line.feature, line) for line in matches)
     return page("accounts/permissions.html", form=form, features=features, role_count=len(Role))

@@ -22,7 +22,7 @@ FEATURES = {
 OTHER_FEATURES = "账号和系统"
 
 
-def holder_of(role: Role) -> Any:
+def _stub_with_role(role: Role) -> Any:
     """Return a stub of `Person` that holds one role for the whole town, and whose ids match no row."""
     return SimpleNamespace(id=-1, name="某人", member_id=-1, holds=lambda name, at=None: Role(name) is role)
 
@@ -51,7 +51,8 @@ def permission_lines() -> list[PermissionLine]:
 
 def roles_allowed(rule: Rule) -> list[str] | None:
     """Try the rule with each role, and return the labels of those that pass; None if the rule needs a subject."""
+    # A rule made by `by_roles` takes `*_subjects` and ignores them. Any other parameter is a subject.
     _person, *parameters = signature(rule).parameters.values()
     if any(parameter.kind is not Parameter.VAR_POSITIONAL for parameter in parameters):
         return None
-    return [role.label for role in Role if rule(holder_of(role))]
+    return [role.label for role in Role if rule(_stub_with_role(role))]

@@ -2,7 +2,7 @@
 
 from operator import attrgetter
 
-from xiqiao.accounts.grant_queries import roles_to_come
+from xiqiao.accounts.grant_queries import present_and_future_roles
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import ADMINISTRATORS, BRANCH, Role, by_unit, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, rule
@@ -65,7 +65,7 @@ def may_issue_slip(person: Person, account: Account) -> Verdict:
     if account.unit is None or not person.holds("recorder", at=account.unit):
         return No("激活条由系统管理员或本支部文书制发。")
     # The issuer could use the slip, and so get every role of the account, including future ones.
-    roles = roles_to_come(account.id, today())
+    roles = present_and_future_roles(account.id, today())
     return roles <= {Role.MEMBER} or No("该账号另有工作角色，激活条由系统管理员制发。")
 
 

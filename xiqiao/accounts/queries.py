@@ -1,4 +1,4 @@
-"""Queries of accounts."""
+"""Queries of accounts, of their states in the list 账号管理, and of the members to whom they can be linked."""
 
 from typing import Any, NamedTuple
 
@@ -20,7 +20,10 @@ from xiqiao.organisation.queries import ids_inside
 
 
 def visible_accounts(person: Person) -> Select[Account]:
-    """Select the accounts that a person may see: all for administrators, else their own and a recorder's branch."""
+    """Select the accounts that a person may see.
+
+    The system and security administrators see all. Other people see their own, and a 支部文书 also those of the branch.
+    """
     with_branch = joinedload(Account.member).joinedload(Member.branch)
     accounts = select(Account).options(joinedload(Account.unit), with_branch).order_by(*name_order(), Account.id)
     if holds_any(person, ("system_admin", "security_admin")):
@@ -44,7 +47,7 @@ def waiting_accounts(person: Person, unit_ids: list[int]) -> Select[Account]:
 
 
 def awaits_role() -> ColumnElement[bool]:
-    """Return the condition that an active account has never had a role."""
+    """Return the condition that an account has never had a role, except disabled ones, guests and leavers."""
     has_no_grant = ~exists().where(Grant.account_id == Account.id)
     return and_(Account.disabled_at.is_(None), ~Account.is_guest, is_still_here(), has_no_grant)
 
@@ -86,7 +89,10 @@ def namesakes(name: str) -> list[Member]:
 
 
 def member_of_account(name: str, unit: Unit | None, birth_month: str | None) -> Member | None:
-    """Find the member for a new account by name, unit and birth. Raises RuleBroken if several fit."""
+    """Find the member for a new account by name, unit and birth; None if nobody fits.
+
+    A member whose birth is unknown fits any month. Raises RuleBroken if several fit.
+    """
     members = [member for member in namesakes(name) if unit and is_member_of(member, unit)]
     if birth_month:
         members = [member for member in members if not member.birth or member.birth.iso.startswith(birth_month)]

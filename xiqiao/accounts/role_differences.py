@@ -24,10 +24,10 @@ LEADING_POSTS = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
 
 
 class GrantMismatch(NamedTuple):
-    """Reason why a grant does not fit the register, as in `RoleDifference`."""
+    """Cause and explanation of a `RoleDifference` that concerns a grant."""
 
     cause: str
-    why: str
+    explanation: str
 
 
 @dataclass(frozen=True)
@@ -37,10 +37,10 @@ class RoleDifference:
     account: Account
     role: Role
     subject: Grant | Post
-    #: Stable key of the reason, such as `secretary-12`. An acceptance is stored with it.
+    #: Stable key of what differs, such as `secretary-12`. An acceptance is stored with it.
     cause: str
-    #: The reason as a Chinese sentence.
-    why: str
+    #: The cause in Chinese words.
+    explanation: str
 
     @property
     def unit(self) -> Unit:
@@ -55,7 +55,7 @@ class RoleDifference:
         return self.subject if isinstance(self.subject, Post) else None
 
     @property
-    def basis(self) -> str:
+    def reason_for_grant(self) -> str:
         """Return the reason to store with a grant that is given for the post."""
         return f"任{self.unit.short_name}书记"
 
@@ -83,15 +83,15 @@ def differences() -> list[RoleDifference]:
 def all_differences() -> list[RoleDifference]:
     """Compare today's grants with today's register, and return the differences ordered by unit."""
     with_member = defaultload(Grant.account).joinedload(Account.member).joinedload(Member.branch)
-    own_grants = open_grants_on(today(), Grant.role != Role.MEMBER, Grant.delegated_from_id.is_(None))
-    grants = db.session.scalars(own_grants.options(with_member)).all()
+    undelegated_grants = open_grants_on(today(), Grant.role != Role.MEMBER, Grant.delegated_from_id.is_(None))
+    grants = db.session.scalars(undelegated_grants.options(with_member)).all()
     heads = _heads()
     unsorted = [*_roles_without_post(grants, heads), *_posts_without_role(grants, heads)]
     return sorted(unsorted, key=lambda difference: difference.unit.id)
 
 
 def _heads() -> dict[int, list[Post]]:
-    """Map units to their 书记 and deputies who can act today."""
+    """Map the ids of units to the posts of their 书记 and deputies who can act today."""
     is_able = and_(Member.standing.in_(HERE), ~has_fact(today(), FactKind.DISCIPLINARY_PROBATION))
     statement = posts_on(today()).where(Post.kind.in_(LEADING_POSTS), Post.member.has(is_able))
     with_branch = joinedload(Post.member).joinedload(Member.branch)
@@ -106,10 +106,14 @@ def _may_act_for(member: Member | None, unit: Unit) -> bool:
 
 
 def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
-    """Yield the roles that do not fit the register."""
+    """Yield the grants that do not fit the register.
+
+    Any role differs if its account is disabled or its holder has left. A local role also differs after 留党察看 or a
+    transfer, and the role 书记 also if its holder does not lead the unit.
+    """
     probation_ids = set(db.session.scalars(select(Member.id).where(has_fact(today(), FactKind.DISCIPLINARY_PROBATION))))
     outside_ids = [grant.id for grant in grants if not _may_act_for(grant.account.member, grant.unit)]
-    moved_ids = _grants_of_moved(outside_ids)
+    transferred_ids = _grants_of_transferred(outside_ids)
     former_ids = _grants_of_former_heads()
 
     def mismatch_of(grant: Grant) -> GrantMismatch | None:
@@ -124,7 +128,7 @@ def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
             return None
         if member.id in probation_ids:
             return GrantMismatch("probation", "受留党察看处分")
-        if grant.id in moved_ids:
+        if grant.id in transferred_ids:
             branch_name = member.branch.short_name if member.branch else "别处"
             return GrantMismatch(f"moved-{member.branch_id}", f"组织关系已转到{branch_name}")
         if grant.role is not Role.SECRETARY:  # the register has no post of 文书
@@ -133,7 +137,9 @@ def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
 
     for grant in grants:
         if mismatch := mismatch_of(grant):
-            yield RoleDifference(grant.account, grant.role, grant, cause=mismatch.cause, why=mismatch.why)
+            yield RoleDifference(
+                grant.account, grant.role, grant, cause=mismatch.cause, explanation=mismatch.explanation
+            )
 
 
 def _grants_of_former_heads() -> set[int]:
@@ -143,7 +149,7 @@ def _grants_of_former_heads() -> set[int]:
     return set(db.session.scalars(grant_ids.where(Post.until < today(), Post.until >= Grant.since)))
 
 
-def _grants_of_moved(grant_ids: list[int]) -> set[int]:
+def _grants_of_transferred(grant_ids: list[int]) -> set[int]:
     """Return the given ids of grants whose holders were transferred after they got the role."""
     statement = select(Grant.id).join(Grant.account).join(Fact, Fact.member_id == Account.member_id)
     has_moved = and_(Fact.kind == FactKind.AFFILIATION, Fact.superseded_at.is_(None), Fact.entered_at > Grant.given_at)
@@ -153,7 +159,8 @@ def _grants_of_moved(grant_ids: list[int]) -> set[int]:
 def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> GrantMismatch | None:
     """Return why the member should not have the role 书记. A deputy or stand-in may while there is no 书记."""
     secretaries = [post for post in heads if post.kind is PostKind.SECRETARY]
-    if any(post.member_id == member.id for post in secretaries or heads):
+    acting_heads = secretaries or heads
+    if any(post.member_id == member.id for post in acting_heads):
         return None
     if secretaries:
         return GrantMismatch(f"secretary-{secretaries[0].member_id}", f"现任书记是{secretaries[0].member.name}")
@@ -169,8 +176,8 @@ def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
     for post in posts:
         account = accounts.get(post.member_id)
         if account and account.is_active and not any(unit.contains(post.unit) for unit in units_led[account.id]):
-            why = f"任{post.unit.short_name}书记，还没有授权"
-            yield RoleDifference(account, Role.SECRETARY, post, cause="no-role", why=why)
+            explanation = f"任{post.unit.short_name}书记，还没有授权"
+            yield RoleDifference(account, Role.SECRETARY, post, cause="no-role", explanation=explanation)
 
 
 def heads_without_account() -> list[Post]:

@@ -24,7 +24,7 @@ def grant_missing_roles(post_ids: Collection[int], *, by: Person, at: datetime) 
             difference.unit,
             since=today(),
             until=None,
-            reason=difference.basis,
+            reason=difference.reason_for_grant,
             by=by,
             at=at,
         )
@@ -32,25 +32,29 @@ def grant_missing_roles(post_ids: Collection[int], *, by: Person, at: datetime) 
 
 
 class ReviewQuestion(NamedTuple):
-    """Choice in the form that accepts differences: a `RoleDifference`, or a 书记 without an account."""
+    """Choice in the form that accepts differences: a `RoleDifference`, or a 书记 without an account.
+
+    `subject`, `cause` and `explanation` are as in `RoleDifference`.
+    """
 
     label: str
     subject: Grant | Post
     cause: str
-    why: str
+    explanation: str
 
 
 def open_questions() -> dict[str, ReviewQuestion]:
     """Return the choices that are not accepted yet, by their keys in the form."""
     questions = {}
     for difference in differences():
-        label = f"{difference.account.name}，{difference.role.label}（{difference.unit.short_name}）：{difference.why}"
+        role = f"{difference.role.label}（{difference.unit.short_name}）"
+        label = f"{difference.account.name}，{role}：{difference.explanation}"
         questions[difference.key] = ReviewQuestion(
-            label, difference.subject, cause=difference.cause, why=difference.why
+            label, difference.subject, cause=difference.cause, explanation=difference.explanation
         )
     for post in heads_needing_account():
         label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
-        questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", why="不能登录")
+        questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", explanation="不能登录")
     return questions
 
 
@@ -67,5 +71,11 @@ def accept_difference(question: ReviewQuestion, *, reason: str, by: Person) -> N
         role = subject.kind.label
     subject.accepted = reason
     record(
-        "grant.accepted", by=by, about=subject, role=role, unit=subject.unit.short_name, why=question.why, reason=reason
+        "grant.accepted",
+        by=by,
+        about=subject,
+        role=role,
+        unit=subject.unit.short_name,
+        why=question.explanation,
+        reason=reason,
     )

@@ -1,4 +1,4 @@
-"""Roles and their groups, from which the policies of all features are made."""
+"""Roles and their groups, helpers from which all features make their policies, and the separation of 三员."""
 
 import sys
 from collections.abc import Callable, Iterable
@@ -89,7 +89,7 @@ def why_not_together(held_roles: set[Role], new_role: Role, split: str) -> str |
     三员分设, is `two`, one person may be both system and security administrator.
     """
     other_roles = held_roles - {new_role}
-    if split == "two" and other_roles | {new_role} <= COMBINABLE_ADMINISTRATORS:
+    if split == "two" and {*held_roles, new_role} <= COMBINABLE_ADMINISTRATORS:
         return None
     if new_role in ADMINISTRATORS and other_roles:
         return f"{new_role.label}不能兼任其他角色（现有：{'、'.join(sorted(role.label for role in other_roles))}）。"

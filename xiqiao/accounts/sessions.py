@@ -13,7 +13,7 @@ from sqlalchemy import Select, bindparam, select, update
 from sqlalchemy.orm import Session as DatabaseSession
 from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.devices import address_here, device_label
+from xiqiao.accounts.devices import client_ip, device_label
 from xiqiao.accounts.essential_roles import is_shut_out
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account, Session, digest
@@ -63,7 +63,10 @@ def load_account(_request: object) -> Account | None:
 
 
 def current_session() -> Session | None:
-    """Return the open session of this request, complete or not, and note that it was seen."""
+    """Return the open session of this request, complete or not; None if there is none.
+
+    The first call of a request also loads the account's grants, and notes that the session was seen.
+    """
     if "account_session" not in g:
         secret = cookie.get(SECRET)
         session = session_of(secret, now()) if isinstance(secret, str) else None
@@ -86,7 +89,7 @@ def session_of(secret: str, at: datetime) -> Session | None:
 
 def may_continue(session: Session, roles: set[Role], at: datetime) -> bool:
     """Return whether the session is still valid for the present roles, which may have changed since it began."""
-    if session.is_remembered:
+    if session.is_remembered:  # only an account without working roles may stay signed in
         return roles <= {Role.MEMBER}
     idle_for = at - session.seen_at
     # The first comparison saves most requests the query for the rules.
@@ -100,7 +103,8 @@ def idle_time(roles: set[Role]) -> timedelta:
 
 
 def _touch(session: Session, at: datetime) -> None:
-    """Store the time of this request, unless it is a poll."""
+    """Store the time of this request, unless it is a poll or the stored time is recent."""
+    # The page asks for the remaining time by itself, so that request is no activity either.
     is_polling = request.headers.get("X-Polling") == "1" or request.endpoint == "sign_in.remaining"
     if is_polling or at - session.seen_at < timedelta(seconds=TOUCH_SECONDS):
         return
@@ -113,7 +117,10 @@ def _touch(session: Session, at: datetime) -> None:
 
 
 def open_session(account: Account, *, remember: bool, pending: str | None, at: datetime) -> Session:
-    """Open a session with a new secret, which makes planted or older cookies worthless."""
+    """Open a session with a new secret, and replace this browser's cookie, so that a planted one is worthless.
+
+    `remember` is honoured only if the account has no role but 党员. `pending` is the step of signing in that remains.
+    """
     roles = with_grants(account, today()).roles
     is_remembered = remember and roles <= {Role.MEMBER}
     lifetime = timedelta(days=in_force(REMEMBER_DAYS)) if is_remembered else timedelta(hours=in_force(ABSOLUTE_HOURS))
@@ -130,7 +137,7 @@ def open_session(account: Account, *, remember: bool, pending: str | None, at: d
         is_remembered=is_remembered,
         pending=pending,
         device=device_label(),
-        address=address_here(),
+        address=client_ip(),
     )
     db.session.add(session)
     cookie.clear()  # also drops the CSRF token of the anonymous session

@@ -1,4 +1,7 @@
-"""The rules of signing in, owned by the system administrator. Sources: GB/T 22239-2019 8.1.4, OWASP ASVS 5.0."""
+"""Rules of signing in, which the system administrator sets, and fixed limits of accounts and grants.
+
+Sources: GB/T 22239-2019 8.1.4 (等保), OWASP ASVS 5.0.
+"""
 
 from xiqiao.rulebook.definitions import SYSTEM, YES_NO, Choice, First, Number, declare
 

@@ -33,10 +33,10 @@ NEW_PASSWORD_ATTRIBUTES = {"autocomplete": "new-password"}
 NEXT = "next"
 #: Cookie key of the activation slip that was opened here. The slip is used up once a password is stored.
 SLIP = "slip"
-#: Cookie key of the typed login, which is kept when the person changes the theme or font size of the page.
+#: Cookie key of the typed login, which is kept when the person changes the theme or font size (`home.views`).
 TYPED = "typed"
-#: Cookie key of the secret of a second factor, until the person has entered its first code.
-ENROLLING = "candidate"
+#: Cookie key of the secret of a new second factor, until the person has entered its first code.
+NEW_FACTOR = "candidate"
 DEVICE_COOKIE_AGE = timedelta(days=365)
 LONGEST_SLIP_CODE = 40
 
@@ -94,7 +94,7 @@ def sign_in() -> Response:
     except RuleBroken as error:
         form.refuse(error)
         return page("accounts/sign_in.html", 429 if isinstance(error, authentication.Throttled) else 422, form=form)
-    session = authentication.begin_session(account, remember=form.remember.data, has_second_factor=False, at=at)
+    session = authentication.begin_session(account, remember=form.remember.data, passed_second_factor=False, at=at)
     if form.remember.data and not session.is_remembered:
         say("只有党员账号能保持登录，您下次还要输入密码。", "warning")
     return go_to_next_step(session, form.next.data)
@@ -122,13 +122,13 @@ def pending_session(*steps: str) -> Session:
     return session
 
 
-def complete_step(session: Session, *, has_second_factor: bool) -> Response:
-    """Replace the session after one of its steps; go to the next step or the desk."""
+def complete_step(session: Session, *, passed_second_factor: bool) -> Response:
+    """Replace the session after one of its steps; go to the next step, or to where the person was going."""
     at = now()
     target = cookie.get(NEXT)  # the new session clears the cookie
     session.ended_at = at
     next_session = authentication.begin_session(
-        session.account, remember=session.is_remembered, has_second_factor=has_second_factor, at=at
+        session.account, remember=session.is_remembered, passed_second_factor=passed_second_factor, at=at
     )
     return go_to_next_step(next_session, target)
 
@@ -139,7 +139,7 @@ def second_factor() -> Response:
     session = pending_session(SECOND_FACTOR)
     form = CodeForm()
     if form.accepts(lambda: authentication.use_one_time_code(session.account, form.code.data, now())):
-        return complete_step(session, has_second_factor=True)
+        return complete_step(session, passed_second_factor=True)
     return page(
         "accounts/step.html",
         form.status,
@@ -154,20 +154,21 @@ def second_factor() -> Response:
 @public
 def enrol() -> Response:
     session = pending_session(ENROL)
-    return enrol_second_factor(session.account, then=lambda: complete_step(session, has_second_factor=True))
+    return enrol_second_factor(session.account, then=lambda: complete_step(session, passed_second_factor=True))
 
 
 def enrol_second_factor(account: Account, then: Callable[[], Response]) -> Response:
     """Show a new secret and ask for its first code. Once the code is right, return the response of `then`."""
-    secret = cookie.setdefault(ENROLLING, pyotp.random_base32())
+    secret = cookie.setdefault(NEW_FACTOR, pyotp.random_base32())
     form = CodeForm()
     if form.accepts(lambda: authentication.add_second_factor(account, secret=secret, code=form.code.data, at=now())):
-        cookie.pop(ENROLLING)
+        cookie.pop(NEW_FACTOR)
         return then()
     address = pyotp.TOTP(secret).provisioning_uri(name=account.login, issuer_name="西樵党建内网")
     return page("accounts/enrol.html", form.status, form=form, secret=secret, address=address)
 
 
+# Each step needs an endpoint of its own name (`go_to_next_step`).
 @bp.route("/activate/password", endpoint=ACTIVATION, methods=["GET", "POST"])
 @bp.route("/sign-in/new-password", endpoint=NEW_PASSWORD, methods=["GET", "POST"])
 @public
@@ -187,7 +188,7 @@ def new_password() -> Response:
     if not form.accepts(save):
         return page("accounts/new_password.html", form.status, form=form, account=account, is_activation=is_activation)
     # An expired password is renewed after the second factor. After a slip, the second factor is still to come.
-    response = complete_step(session, has_second_factor=not is_activation)
+    response = complete_step(session, passed_second_factor=not is_activation)
     if is_activation:
         say("密码已设好。")
     return response
@@ -197,7 +198,10 @@ def new_password() -> Response:
 @bp.get("/activate/<code>")
 @public
 def activate(code: str = "") -> Response:
-    """Ask for the code of a slip; the QR code on it fills the field."""
+    """Ask for the code of a slip, and go on to the first password.
+
+    The QR code on a slip holds the address with `code`, which only fills the field.
+    """
     form = SlipForm(code=code[:LONGEST_SLIP_CODE])
     if not form.accepts(lambda: authentication.usable_slip(form.code.data, now())):
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"

@@ -1,4 +1,4 @@
-"""Pages that print activation slips."""
+"""Pages that print activation slips (激活条), for existing accounts or for members whose accounts they open."""
 
 from flask import Response, request, url_for
 from flask_login import current_user
@@ -50,6 +50,7 @@ def print_slips() -> Response:
     without_slip = [account for account in accounts if account.id not in ids_with_slip]
     if with_slip and not keep_or_replace:
         return page("accounts/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
+    # Accounts without a slip come first. If one with a slip is among these, none of the rest lacks a slip.
     if waiting.has_more and not with_slip:
         say(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
     return issue_and_show_slips(accounts if keep_or_replace == "replace" else without_slip)
@@ -78,7 +79,10 @@ class MembersForm(Form):
 @bp.route("/new/<int:member_id>", methods=["GET", "POST"])
 @bp.route("/new/secretaries", methods=["GET", "POST"])
 def new_for(member_id: int | None = None) -> Response:
-    """Open an account and print its slip, for one member or for each 书记 without an account."""
+    """Open accounts and print their slips: for one member, or without `member_id` for the 书记 who have none.
+
+    If that one member already has an account, go to it.
+    """
     require("open_account")
     if member_id is None:
         members = {post.member_id: post.member for post in heads_needing_account()}
@@ -88,7 +92,11 @@ def new_for(member_id: int | None = None) -> Response:
         members = {member_id: one_or_404(listed_members(), member_id)}
     form = MembersForm(data={"members": [*members]})
     form.members.choices = choices(member_choices(members.values()))
-    if form.accepts(lambda: [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]):
+
+    def open_accounts() -> list[Account]:
+        return [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]
+
+    if form.accepts(open_accounts):
         return issue_and_show_slips(form.action_result)
     return page(
         "ui/ask.html",

@@ -10,7 +10,7 @@ from functools import partial
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session as DatabaseSession
 
-from xiqiao.accounts.devices import address_here, device_label, known_device
+from xiqiao.accounts.devices import client_ip, device_label, known_device
 from xiqiao.accounts.models import Account, FailedAttempt, digest, normal_login
 from xiqiao.accounts.settings import (
     ADDRESS_MINUTES,
@@ -33,14 +33,14 @@ def login_digest(login: str, account: Account | None) -> str:
 
 
 def is_throttled(login: str, account: Account | None, at: datetime) -> bool:
-    """Return whether there were too many failures. An unknown login is treated like a known one."""
+    """Return whether this browser must wait after too many failures. An unknown login is treated like a known one."""
     is_same_login = FailedAttempt.login_digest == login_digest(login, account)
     count = partial(count_failures, db.session(), at=at)
     if device := known_device(account):
         is_same_device = FailedAttempt.device_digest == device
         return count(is_same_login, is_same_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
     is_unknown_device = FailedAttempt.device_digest.is_(None)
-    is_same_address = FailedAttempt.address == address_here()
+    is_same_address = FailedAttempt.address == client_ip()
     return (
         count(is_same_login, is_unknown_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
         or count(is_same_address, is_unknown_device, minutes=ADDRESS_MINUTES) >= GUESSES_PER_ADDRESS
@@ -54,10 +54,10 @@ def count_failures(session: DatabaseSession, *conditions: ColumnElement[bool], a
 
 
 def record_failure(login: str, account: Account | None, reason: str, at: datetime) -> None:
-    """Store and log a failure after the refused request. In 等保模式 the account is locked after several."""
+    """Store and log a failure after the refused request. In 等保模式 several failures lock the account."""
     key = login_digest(login, account)
     device = known_device(account)
-    address = address_here()
+    address = client_ip()
     lockable_id = account.id if account is not None and in_force(DENGBAO_MODE) else None
 
     def write(session: DatabaseSession) -> None:

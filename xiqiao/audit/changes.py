@@ -39,7 +39,11 @@ def changed_values(old_values: Mapping[str, Any], new_values: Mapping[str, Any])
 
 
 def log_text(value: Any) -> str:
-    """Return a value as the log prints it. A datetime is printed without its time."""
+    """Return a value as the log prints it.
+
+    A datetime loses its time, so pass it as text if the time matters. Several texts must be a tuple. An enum is
+    printed by its label, a row by its name, and anything else by `str`.
+    """
     if value is None or value == "" or value == ():
         return NONE
     if isinstance(value, bool):

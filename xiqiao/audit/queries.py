@@ -1,24 +1,13 @@
-"""Read, verify and export the log. `tools/verify_ledger.py` verifies an export without the program."""
+"""Read, verify and export the chain of entries. `tools/verify_ledger.py` verifies an export without the program."""
 
-import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, timedelta
-from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Select, or_, select, tuple_
+from sqlalchemy import Connection, select
 
 from xiqiao.audit.models import GENESIS, Entry, canonical, hash_of
 from xiqiao.audit.record import LAST
-from xiqiao.core.clock import start_of_day
 from xiqiao.core.db import db
-
-#: Filter for an actor by the id of the account: `#12`.
-ACTOR_ID = re.compile(r"#(\d{1,9})", re.ASCII)
-#: Filter for a subject by its kind and id: `member 9`.
-REFERENCE = re.compile(r"([a-z_-]+)\s+(\d{1,9})")
-#: The two functions that `register_redaction` stores.
-_redaction: dict[str, Callable[[], Any]] = {}
 
 
 @dataclass(frozen=True)
@@ -67,45 +56,3 @@ def exported_lines() -> Iterator[str]:
     for entry in entries():
         yield canonical({**entry.payload(), "hash": entry.hash}) + "\n"
         db.session.expunge(entry)
-
-
-def register_redaction(condition: Callable[[], ColumnElement[bool]], explanation: Callable[[], str]) -> None:
-    """Hide entries from readers while they meet the condition, and show the explanation. They stay in the chain."""
-    _redaction.update(condition=condition, explanation=explanation)
-
-
-def why_withheld() -> str:
-    return str(_redaction["explanation"]())
-
-
-def newest_entries(*conditions: ColumnElement[bool], before_number: int | None = None) -> Select[Entry]:
-    """Select the matching entries, newest first. A page continues after the entry `before_number`.
-
-    Each index ends with the sort columns, so the cost does not grow with the log.
-    """
-    statement = select(Entry).where(~_redaction["condition"](), *conditions)
-    at = None if before_number is None else db.session.scalar(select(Entry.at).where(Entry.seq == before_number))
-    if at is not None:
-        statement = statement.where(tuple_(Entry.at, Entry.seq) < (at, before_number))
-    return statement.order_by(Entry.at.desc(), Entry.seq.desc())
-
-
-def filter_conditions(
-    *, actor: str, act: str, subject: str, since: date | None, until: date | None
-) -> Iterator[ColumnElement[bool]]:
-    """Yield a condition for each filter that is filled in."""
-    if account_id := ACTOR_ID.fullmatch(actor):
-        yield Entry.actor_id == int(account_id[1])
-    elif actor:
-        yield Entry.actor_name == actor
-    if act:
-        yield Entry.act == act
-    if reference := REFERENCE.fullmatch(subject):
-        yield Entry.ref_kind == reference[1]
-        yield Entry.ref_id == int(reference[2])
-    elif subject:
-        yield or_(Entry.ref_kind == subject, Entry.ref_title.contains(subject, autoescape=True))
-    if since:
-        yield Entry.at >= start_of_day(since)
-    if until:
-        yield Entry.at < start_of_day(until + timedelta(days=1))

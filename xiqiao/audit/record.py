@@ -17,8 +17,10 @@ from xiqiao.core.phones import masked_phone, without_phones
 
 #: Name of the actor if no person acts, as in commands on the server and jobs.
 SYSTEM = "系统"
+#: Table and statements for the log, which is written without the ORM (`_append`).
 TABLE = cast(Table, Entry.__table__)
 INSERT = insert(TABLE)
+#: Number and hash of the last entry.
 LAST = select(TABLE.c.seq, TABLE.c.hash).order_by(TABLE.c.seq.desc()).limit(1)
 #: Least number of digits with which a bare number is masked. Local phone numbers have no area code.
 PHONE_DIGITS_LEAST = 6
@@ -47,7 +49,7 @@ def record_each(
     about: Any = None,
     unit_path: str = NOTHING,
 ) -> None:
-    """Append one entry for each set of facts, in a single statement."""
+    """Append one entry for each set of facts, in a single statement. The other arguments are those of `record`."""
     _append(db.session(), act, facts_by_entry, shared_columns=_shared_columns(by, about, unit_path))
 
 
@@ -121,4 +123,5 @@ def _masked(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _masked_text(text: str) -> str:
+    """Mask the phones in a value. A long bare number may be a phone, so it is masked even if it is an amount."""
     return masked_phone(text) if text.isdecimal() and len(text) >= PHONE_DIGITS_LEAST else without_phones(text)

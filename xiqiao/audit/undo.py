@@ -25,7 +25,10 @@ def _key_prefix(by: Person) -> str:
 
 
 def undoable(name: str, action: Callable[[], T], *, by: Person) -> T:
-    """Run an action, and offer to undo it on the next page. The name is one word for the button, such as 归档."""
+    """Run an action, offer to undo it on the next page, and return its result.
+
+    The name is one word for the button, such as 归档, without a colon. The offer is made even if no row was changed.
+    """
     at = now()
     key = _key_prefix(by) + name
     with remembered(key, at):
@@ -36,7 +39,7 @@ def undoable(name: str, action: Callable[[], T], *, by: Person) -> T:
 
 
 def own_act(act_id: int, by: Person) -> RememberedAct | None:
-    """Return the act if this person did it and may still undo it."""
+    """Return the act if this person did it within `UNDO_TIME`. Later changes may still prevent its undo."""
     act = db.session.get(RememberedAct, act_id)
     if act is None or not act.about.startswith(_key_prefix(by)):
         return None
@@ -49,6 +52,7 @@ def name_of(act: RememberedAct) -> str:
 
 
 def undo_own_act(act: RememberedAct, *, by: Person) -> None:
+    """Undo the act and log it. Raises RuleBroken if later changes prevent that."""
     name = name_of(act)
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")

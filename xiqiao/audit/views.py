@@ -6,7 +6,8 @@ from wtforms import IntegerField, SelectField, StringField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.audit.catalogue import CATALOGUE
-from xiqiao.audit.queries import filter_conditions, head, newest_entries, why_withheld
+from xiqiao.audit.listing import filter_conditions, newest_entries, redaction_text
+from xiqiao.audit.queries import head
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import by_roles, require
 from xiqiao.core.db import LARGEST_ID
@@ -23,6 +24,7 @@ class LogFilter(QueryForm):
     act = SelectField(
         "动作", choices=choices([("", "全部"), *((key, act.label) for key, act in CATALOGUE.items())]), default=""
     )
+    #: Subject of the entry. The name of the field is part of the page's address.
     thing = StringField("对象（名称，或 member 9）", [Optional()], default="")
     since = DayField("从", [Optional()])
     until = DayField("到", [Optional()])
@@ -45,4 +47,4 @@ def index() -> Response:
         actor=form.actor.data, act=form.act.data, subject=form.thing.data, since=form.since.data, until=form.until.data
     )
     entries = first_rows(newest_entries(*conditions, before_number=form.before.data))
-    return page("audit/index.html", form=form, entries=entries, head=head(), why_withheld=why_withheld())
+    return page("audit/index.html", form=form, entries=entries, head=head(), redaction_text=redaction_text())

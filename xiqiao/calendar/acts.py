@@ -30,7 +30,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.taking_back import to_column_values, to_json_value
 from xiqiao.core.text import shortened
-from xiqiao.jobs.worker import ensure_job, job, queue_job
+from xiqiao.jobs.queue import ensure_job, job, queue_job
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 

@@ -22,7 +22,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.jobs.channels import has_channel
 from xiqiao.jobs.outbox import next_sending_time, queue_message
-from xiqiao.jobs.worker import ensure_job, job
+from xiqiao.jobs.queue import ensure_job, job
 from xiqiao.rulebook.queries import in_force
 
 DIGEST = "calendar.digest"
@@ -91,7 +91,7 @@ def _changes(*conditions: ColumnElement[bool]) -> Sequence[tuple[EventChange, in
 def ensure_digest() -> None:
     """Queue the next digest, unless it is queued already or there is no channel."""
     if has_channel():
-        ensure_job(DIGEST, next_at_hour(now(), in_force(DIGEST_HOUR)), is_series=True)
+        ensure_job(DIGEST, next_at_hour(now(), in_force(DIGEST_HOUR)), ignore_earlier=True)
         db.session.commit()
 
 

@@ -28,7 +28,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.models import Job, JobState
-from xiqiao.jobs.worker import job, queue_job
+from xiqiao.jobs.queue import job, queue_job
 from xiqiao.organisation.models import Unit
 
 REWRITE = "calendar.series"

@@ -20,7 +20,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
-from xiqiao.jobs.worker import job
+from xiqiao.jobs.queue import job
 
 MOVE_REASON = "节假日安排公布后按系列的规则调整"
 DUPLICATE_REASON = "节假日安排公布后与本系列的另一次在同一天或者同一周"

@@ -15,7 +15,8 @@ from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.reports import report_matter
 from xiqiao.members.models import Member
 from xiqiao.network.actions import save_brand, save_pledge
-from xiqiao.outreach.actions import USUAL_ARRANGEMENT, arrange, begin_theme, write_visit
+from xiqiao.outreach.actions import arrange, begin_campaign, write_visit
+from xiqiao.outreach.settings import USUAL_ARRANGEMENT
 
 PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
 
@@ -41,7 +42,7 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
         photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
         save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
     until = today + timedelta(days=20)
-    begin_theme(
+    begin_campaign(
         units["西樵镇"],
         title="反诈宣传",
         since=today,

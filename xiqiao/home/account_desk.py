@@ -20,7 +20,8 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
 from xiqiao.core.text import first_five, one_or_many
 from xiqiao.home.settings import ROLE_ENDS_WITHIN
-from xiqiao.jobs.worker import failed_jobs, is_working
+from xiqiao.jobs.lock import is_working
+from xiqiao.jobs.queue import failed_jobs
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.queries import posts_on
 

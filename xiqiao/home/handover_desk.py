@@ -76,7 +76,7 @@ class DifferenceLine(NamedTuple):
 def _differences_on(_day: date) -> tuple[DifferenceLine, ...]:
     """Compare roles with the register. The result is cached, since a township has hundreds of branches."""
     return tuple(
-        DifferenceLine(line.account.id, name=line.account.name, why=line.why, is_role=line.grant is not None)
+        DifferenceLine(line.account.id, name=line.account.name, why=line.explanation, is_role=line.grant is not None)
         for line in differences()
     )
 

@@ -29,7 +29,7 @@ from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
 from xiqiao.imports.staging import READ_JOB, compare_rows, refuse_unless
 from xiqiao.imports.workbook import refuse_unsuitable_file
-from xiqiao.jobs.worker import queue_job
+from xiqiao.jobs.queue import queue_job
 
 #: Most attempts to compare a batch, if other people write meanwhile.
 ATTEMPTS = 3

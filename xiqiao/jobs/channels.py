@@ -35,8 +35,8 @@ def is_apprise_missing() -> bool:
     return any(robot_of(channel) is None for channel in channels()) and find_spec("apprise") is None
 
 
-def try_channels(subject: str, body: str) -> dict[str, str]:
-    """Send a message to every channel. Map a display name of each to its fault, or to "" on success."""
+def send_to_each_channel(subject: str, body: str) -> dict[str, str]:
+    """Send a test message at once, without the outbox. Map the name of each channel to its fault, or to ""."""
     faults = {}
     for number, channel in enumerate(channels(), 1):
         name = f"渠道 {number}（{_service_label(channel)}）"
@@ -65,11 +65,11 @@ def send(channel: str, subject: str, body: str) -> None:
     if robot is not None:
         robot.post(subject, body)
         return
-    service = _service(channel)
+    service = _apprise_for(channel)
     began = time.monotonic()
     try:
         is_accepted = service.notify(title=subject, body=body, body_format="text")  # otherwise e-mail is HTML
-    except Exception as error:
+    except Exception as error:  # a plugin may raise anything, even after it has sent the message
         raise Unsure(f"{type(error).__name__}: {error}") from error
     if not is_accepted and time.monotonic() - began >= ANSWER_SECONDS:
         raise Unsure("通知渠道没有回音")
@@ -77,7 +77,7 @@ def send(channel: str, subject: str, body: str) -> None:
         raise NotSent("通知渠道没有接受这条消息")
 
 
-def _service(channel: str) -> Any:
+def _apprise_for(channel: str) -> Any:
     """Return an Apprise object for one channel. Raises NotSent."""
     try:
         service = import_module("apprise").Apprise()

@@ -30,8 +30,8 @@ class MessageState(Labelled):
     DROPPED = "dropped", "不再发"
 
 
-#: States of undelivered messages (dead letters), which a person resends or drops.
-DEAD = (MessageState.FAILED, MessageState.UNKNOWN)
+#: States of messages whose delivery is not confirmed. A person resends or drops them.
+UNDELIVERED = (MessageState.FAILED, MessageState.UNKNOWN)
 
 
 class _Attempted:
@@ -63,7 +63,7 @@ class _Attempted:
 
 
 class Job(Model, _Attempted):
-    """Call of the function that is registered for this `kind` (`worker.job`), with these `arguments`."""
+    """Call of the function that is registered for this `kind` (`queue.job`), with these `arguments`."""
 
     __table_args__ = (
         Index("ix_job_state_due", "state", "due_at"),
@@ -110,7 +110,7 @@ class Outbox(Model, _Attempted):
 
     def resend(self, *, by: Person, at: datetime) -> None:
         """Queue the message again for the channels that have not accepted it."""
-        self._refuse_unless_dead()
+        self._refuse_unless_undelivered()
         self.state = MessageState.WAITING
         self.attempts = 0
         self.due_at = at
@@ -118,13 +118,13 @@ class Outbox(Model, _Attempted):
         record("message.resent", by=by, about=self.reference)
 
     def drop(self, *, by: Person, at: datetime) -> None:
-        self._refuse_unless_dead()
+        self._refuse_unless_undelivered()
         self.state = MessageState.DROPPED
         self.finished_at = at
         record("message.dropped", by=by, about=self.reference)
 
-    def _refuse_unless_dead(self) -> None:
-        if self.state not in DEAD:
+    def _refuse_unless_undelivered(self) -> None:
+        if self.state not in UNDELIVERED:
             raise RuleBroken(f"这条通知是“{self.state.label}”，不用处理。")
 
 

@@ -27,7 +27,8 @@ INTERRUPTED = "发送时后台任务中断，不知是否送达"
 def after_quiet(at: datetime, begins: int, ends: int) -> datetime:
     """Return `at`, or the end of the quiet hours if it falls into them. Equal hours mean no quiet time."""
     hour = local(at).hour
-    is_quiet = begins <= hour < ends if begins <= ends else hour >= begins or hour < ends
+    spans_midnight = begins > ends
+    is_quiet = (hour >= begins or hour < ends) if spans_midnight else (begins <= hour < ends)
     return next_at_hour(at, ends) if is_quiet else at
 
 
@@ -48,13 +49,13 @@ def queue_message(once: str, subject: str, body: str, due_at: datetime) -> None:
 
 def send_next_message() -> bool:
     """Send the oldest due message, or mark one that a crashed worker left. Return whether there was any."""
-    row = _next_message()
-    if row is None:
+    message = _next_message()
+    if message is None:
         return False
-    if row.state is MessageState.SENDING:
-        _save_result(row.id, lambda message: message.note_doubt(INTERRUPTED, now()))
-    elif _mark_as_sending(row.id):
-        _send_to_channels(row)
+    if message.state is MessageState.SENDING:
+        _save_result(message.id, partial(Outbox.note_doubt, fault=INTERRUPTED, at=now()))
+    elif _mark_as_sending(message.id):
+        _send_to_channels(message)
     return True
 
 
@@ -73,27 +74,30 @@ def _mark_as_sending(message_id: int) -> bool:
     return is_claimed
 
 
-def _send_to_channels(row: Outbox) -> None:
+def _send_to_channels(message: Outbox) -> None:
     """Send the message to each channel that has not accepted it yet, and save the result."""
     refusals = []
     doubts = []
     for channel in channels():
         channel_digest = digest_of(channel)
-        if row.was_accepted_by(channel_digest):
+        if message.was_accepted_by(channel_digest):
             continue
         try:
-            send(channel, row.subject, row.body)
+            send(channel, message.subject, message.body)
         except NotSent as error:
             refusals.append(str(error))
         except Unsure as error:
             doubts.append(str(error))
         else:
-            _save_result(row.id, partial(Outbox.note_acceptance, channel_digest=channel_digest))
-    _save_result(row.id, lambda message: _conclude(message, refusals=refusals, doubts=doubts, at=now()))
+            _save_result(message.id, partial(Outbox.note_acceptance, channel_digest=channel_digest))
+    _save_result(message.id, partial(_conclude, refusals=refusals, doubts=doubts, at=now()))
 
 
 def _conclude(message: Outbox, *, refusals: list[str], doubts: list[str], at: datetime) -> None:
-    """Set the state of the message from the errors of its channels."""
+    """Set the state of the message from the errors of its channels. A doubt rules out an automatic retry.
+
+    Without errors the message is done, also if no channel is configured any more.
+    """
     if doubts:
         message.note_doubt("；".join(doubts + refusals), at)
     elif refusals:
@@ -104,8 +108,8 @@ def _conclude(message: Outbox, *, refusals: list[str], doubts: list[str], at: da
 
 
 def _save_result(message_id: int, change: Callable[[Outbox], None]) -> None:
-    """Save a result of sending, even if another worker has taken over meanwhile."""
-    row = db.session.get(Outbox, message_id, populate_existing=True)
-    if row is not None:
-        change(row)
+    """Read the message again, apply `change` and commit, even if another worker has taken over meanwhile."""
+    message = db.session.get(Outbox, message_id, populate_existing=True)
+    if message is not None:
+        change(message)
     db.session.commit()

@@ -19,16 +19,17 @@ from urllib.request import Request, urlopen
 
 #: Timeout of a request.
 ANSWER_SECONDS = 10.0
+#: Most bytes that are read of an answer.
 LONGEST_ANSWER = 64 * 1024
 CUT_NOTE = "\n……（内容太长，其余请在系统里查看）"
 
 
 class NotSent(Exception):
-    """The channel refused the message, which can be sent again."""
+    """The channel refused the message or could not be reached, so the message can be sent again."""
 
 
 class Unsure(Exception):
-    """The message may have arrived: the channel did not answer."""
+    """The message may have arrived: the channel gave no answer, or one that cannot be read."""
 
 
 @dataclass(frozen=True)
@@ -80,18 +81,19 @@ class Robot:
 
     def post(self, subject: str, body: str) -> None:
         """Send the message. Raises NotSent or Unsure."""
-        content = within_octets(f"{subject}\n{body}", self.provider.longest_octets)
+        content = shorten_to_octets(f"{subject}\n{body}", self.provider.longest_octets)
         message: dict[str, object] = {"msgtype": "text", "text": {"content": content}}
         if self.mobiles:
             message["at"] = {"atMobiles": self.mobiles}
         self._check_answer(self._send_request(json.dumps(message, ensure_ascii=False).encode()))
 
     def _send_request(self, message: bytes) -> bytes:
+        # S310 warns of schemes such as file:, but the address always begins with that of a provider.
         request = Request(self.url(time.time()), message, {"Content-Type": "application/json; charset=utf-8"})  # noqa: S310
         try:
             with urlopen(request, timeout=ANSWER_SECONDS) as response:  # noqa: S310
                 return bytes(response.read(LONGEST_ANSWER))
-        except HTTPError as error:
+        except HTTPError as error:  # every error status counts as a refusal, also that of a gateway
             error.close()
             raise NotSent(f"{self.provider.name}没有接受这条消息（HTTP {error.code}）") from error
         except URLError as error:  # raised before the message is sent
@@ -112,7 +114,7 @@ class Robot:
 
 
 def robot_of(channel: str) -> Robot | None:
-    """Return the robot with this address; None for another kind of channel."""
+    """Return the robot with this address, or None if the address is left to apprise. The key is not checked."""
     try:
         parts = urlsplit(channel)
     except ValueError:  # such as a bracket in the password of a mailbox
@@ -127,6 +129,7 @@ def robot_of(channel: str) -> Robot | None:
     if parts.scheme == "wecombot":
         return Robot(WECOM, query.get("key") or unquote(host))
     if parts.scheme == "dingtalk":
+        # A number has 11 digits, or up to 14 with a country code.
         mobiles = re.findall(r"\d{11,14}", unquote(parts.path) + " " + query.get("to", ""))
         return Robot(
             DINGTALK,
@@ -137,8 +140,11 @@ def robot_of(channel: str) -> Robot | None:
     return None
 
 
-def within_octets(text: str, longest: int) -> str:
-    """Shorten the text to this many bytes of UTF-8, at the end of a line if possible, and append a note."""
+def shorten_to_octets(text: str, longest: int) -> str:
+    """Fit the text into `longest` bytes of UTF-8. A longer text is cut and ends with `CUT_NOTE`.
+
+    The cut is at the end of a line, unless that would lose half of the text that fits.
+    """
     if len(text.encode()) <= longest:
         return text
     beginning = text.encode()[: longest - len(CUT_NOTE.encode())].decode(errors="ignore")

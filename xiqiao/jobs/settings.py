@@ -9,6 +9,7 @@ EXPLANATION = "免打扰时间里不往通知渠道发消息，结束后再发�
 #: Number of attempts after which a job or message counts as failed.
 MOST_ATTEMPTS = 5
 
+# The office's values are stored under these keys, so they keep the prefix `calendar.`.
 QUIET_FROM = declare(
     "calendar.quiet_from",
     "免打扰开始",

@@ -39,7 +39,7 @@ def first_slips(at: datetime) -> list[str]:
 
 def _issue_slip_text(account: Account, reason: str, at: datetime) -> str:
     """Issue a slip, and return it as a line for the console."""
-    code, until = issue_slip(account, by=None, at=at, reason=reason)
+    code, until = issue_slip(account, by=None, at=at, command_reason=reason)
     return f"{account.name}  账号 {account.login}  激活码 {code}  {moment(until)} 前有效"
 
 

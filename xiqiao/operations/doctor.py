@@ -16,7 +16,7 @@ from flask import current_app
 from sqlalchemy import func, select, text
 from sqlalchemy.exc import DatabaseError
 
-from xiqiao.accounts.essential_roles import RoleUse, own_grants, use_of, vacancies
+from xiqiao.accounts.essential_roles import RoleUse, undelegated_grants, use_of, vacancies
 from xiqiao.accounts.roles import ADMINISTRATORS
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault, head
@@ -26,7 +26,8 @@ from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
 from xiqiao.jobs.channels import is_apprise_missing
-from xiqiao.jobs.worker import count_overdue_jobs, is_working
+from xiqiao.jobs.lock import is_working
+from xiqiao.jobs.queue import count_overdue_jobs
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
@@ -317,7 +318,7 @@ def _check_roles() -> Iterator[DoctorFinding]:
         if role not in ADMINISTRATORS:
             yield DoctorFinding("warn", "角色", f"没有在职的{role.label}能登录。请安全管理员授权。")
             continue
-        grants = own_grants({role})
+        grants = undelegated_grants({role})
         has_holder = any(use_of(grant) is not RoleUse.NONE for grant in grants)
         first_logins = {first_role: login for login, _, first_role in FIRST_ADMINISTRATORS}
         login = grants[-1].account.login if grants else first_logins[role]

@@ -8,8 +8,8 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.jobs.models import DEAD, Job, JobState, Outbox
-from xiqiao.jobs.worker import failed_jobs
+from xiqiao.jobs.models import UNDELIVERED, Job, JobState, Outbox
+from xiqiao.jobs.queue import failed_jobs
 from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
 #: Names of jobs on the page.
@@ -39,7 +39,7 @@ def latest_messages() -> Sequence[Outbox]:
 
 def dead_letters() -> Sequence[Outbox]:
     """Return the messages that failed or may not have arrived, the oldest first."""
-    return db.session.scalars(select(Outbox).where(Outbox.state.in_(DEAD)).order_by(Outbox.id)).all()
+    return db.session.scalars(select(Outbox).where(Outbox.state.in_(UNDELIVERED)).order_by(Outbox.id)).all()
 
 
 def find_message(message_id: int) -> Outbox:

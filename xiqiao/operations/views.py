@@ -8,8 +8,8 @@ from xiqiao.core.authority import by_roles, outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
 from xiqiao.core.pages import go, page, say
-from xiqiao.jobs.channels import has_channel, try_channels
-from xiqiao.jobs.worker import running_worker
+from xiqiao.jobs.channels import has_channel, send_to_each_channel
+from xiqiao.jobs.lock import running_worker
 from xiqiao.operations.backup import list_backups
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.job_status import (
@@ -80,7 +80,7 @@ def send_test() -> Response:
     """Send a test message directly, without the worker, and show the result of each channel."""
     require("settle_messages")
     with reading_aside():
-        faults = try_channels("西樵党建内网测试消息", "收到这条消息，说明通知渠道已经接通。不用回复。")
+        faults = send_to_each_channel("西樵党建内网测试消息", "收到这条消息，说明通知渠道已经接通。不用回复。")
     for name, fault in faults.items():
         say(f"{name}：{fault}。" if fault else f"{name}：已收下，请在群里或邮箱里核对。", "error" if fault else "done")
     if not faults:

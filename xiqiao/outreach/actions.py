@@ -1,7 +1,6 @@
 """Assign a village its team and weekday, begin a themed campaign, and save the notes of visits."""
 
 from datetime import date, datetime
-from types import SimpleNamespace
 from typing import Any
 
 from xiqiao.audit.record import record
@@ -19,48 +18,19 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.members.models import Member, Visit
-from xiqiao.members.typed_names import names_of
 from xiqiao.members.visits import is_writer, make_visit
 from xiqiao.organisation.models import Unit
-from xiqiao.outreach.queries import arrangements, matters_of, theme_on
-
-#: Default time and place of a team's visit: Tuesdays from 15:00 to 18:30.
-USUAL_ARRANGEMENT: dict[str, Any] = {
-    "weekday": 1,
-    "starts_minute": 15 * 60,
-    "ends_minute": 18 * 60 + 30,
-    "place_words": "村（居）委会办公室",
-}
-#: Calendar theme under which visits are filed, until the office chooses another.
-DEFAULT_CALENDAR_THEME = "为群众办实事"
+from xiqiao.outreach.queries import arrangements, campaign_on, matters_of
+from xiqiao.outreach.settings import DEFAULT_CALENDAR_THEME
 
 
-def arrangement_of(series: Series | None) -> SimpleNamespace:
-    """Return the values for the form of a village's team: those of its current series, or the defaults.
-
-    Each change creates a new series, so the id of the series serves as the version. It is 0 without a series.
-    """
-    if series is None:
-        return SimpleNamespace(version=0, **USUAL_ARRANGEMENT)
-    return SimpleNamespace(
-        version=series.id,
-        team=names_of(series.invitees),
-        content=series.content,
-        contact=series.contact,
-        contact_phone=series.contact_phone,
-        weekday=series.weekday,
-        starts_minute=series.starts_minute,
-        ends_minute=series.ends_minute,
-        place_words=series.place_words,
-    )
-
-
-def _plan(
+def _calendar_plan(
     kind_key: str, unit: Unit, team: list[Member], *, since: date, until: date, title: str = "", **details: Any
 ) -> Plan:
-    """Return the calendar plan of a team's visit. `details` are further arguments of `Plan`.
+    """Return the calendar plan of a team's visit, from the start of `since` to the start of `until`.
 
-    Raises RuleBroken if the year has no calendar theme.
+    `details` are further arguments of `Plan`. Every event needs a theme of the calendar, which is not a campaign:
+    the usual one of its kind, else the default, else the last one. Raises RuleBroken if the year has no theme.
     """
     kind = kind_of(kind_key)
     active_themes = themes(since.year)
@@ -99,10 +69,13 @@ def arrange(
     at: datetime,
     today: date,
 ) -> Series:
-    """Assign a team to the village from today, or from tomorrow if it replaces another. Raises RuleBroken.
+    """Assign a team and a weekday to the village, and return the new series.
 
-    If the visits of the replaced team were to end on a later day, that end stays.
-    Raises Outdated unless `drawn_from` is the id of the village's latest series, or 0 if it has none.
+    It begins today if the village has no arrangement. Otherwise it begins tomorrow, or with the latest arrangement
+    if that begins later. If the replaced arrangement was to end after today, that end stays.
+
+    Raises Outdated unless `drawn_from` is the id of the latest arrangement, or 0 if there is none. Raises
+    RuleBroken.
     """
     latest = next(reversed(arrangements(unit)), None)
     if drawn_from != (latest.id if latest else 0):
@@ -111,7 +84,7 @@ def arrange(
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
     since = max(today + ONE_DAY, latest.since) if latest else today
     replaced = latest if latest and latest.until != today else None  # a series that ends today has nothing to replace
-    event_plan = _plan(
+    event_plan = _calendar_plan(
         OUTREACH,
         unit,
         team,
@@ -137,19 +110,21 @@ def arrange(
     return plan_series(series, by=by, at=at, today=today)
 
 
-def begin_theme(town: Unit, title: str, since: date, until: date, content: str, *, by: Person, at: datetime) -> Event:
+def begin_campaign(
+    town: Unit, title: str, since: date, until: date, content: str, *, by: Person, at: datetime
+) -> Event:
     """Publish a themed campaign (主题直联) to all teams. Raises RuleBroken."""
     if until < since:
         raise RuleBroken("最后一天早于开始的日期。", "last_day")
     team = list(dict.fromkeys(member for series in arrangements() for member in series.invitees))
     if not team:
         raise RuleBroken("还没有驻点团队，请先给各村（社区）安排驻点。")
-    plan = _plan(
+    plan = _calendar_plan(
         THEMED,
         town,
         team,
         since=since,
-        until=until + ONE_DAY,
+        until=until + ONE_DAY,  # a whole day ends at the next midnight
         title=title,
         is_whole_day=True,
         place_words="各村（社区）",
@@ -170,19 +145,20 @@ def write_visit(
     drawn_from: int | None,
     by: Person,
 ) -> Visit:
-    """Save a note of the village's team. Pass `visit` to correct an existing note.
+    """Save a note of the village's team. Pass `visit` to correct an existing note, or None for a new one.
 
-    The note belongs to the themed campaign that runs on its day, unless `is_apart` is true. Raises Outdated, and
-    RuleBroken for a future day.
+    The note belongs to the campaign that runs on its day, unless `is_apart` is true. Raises Outdated, and RuleBroken
+    for a future day or if somebody else wrote in the note.
     """
     if visit is None:
         visit = Visit(unit=unit, member=None, planned_for=made_on, planned_by_name=by.name, version=1)
         drawn_from = visit.version
     was_apart = visit.event_id is None
+    # A correction of the text alone keeps the note in its campaign, even if another one now covers that day.
     if visit.made_on != made_on or was_apart != is_apart:
-        theme = None if is_apart else theme_on(made_on)
-        visit.event_id = theme.id if theme else None
-        visit.purpose = theme.title if theme else kind_of(OUTREACH).name
+        campaign = None if is_apart else campaign_on(made_on)
+        visit.event_id = campaign.id if campaign else None
+        visit.purpose = campaign.title if campaign else kind_of(OUTREACH).name
     make_visit(visit, made_on=made_on, made_by=visit.made_by or by.name, note=note, by=by, drawn_from=drawn_from)
     db.session.add(visit)
     db.session.flush()
@@ -195,5 +171,5 @@ def withdraw_note(visit: Visit, *, by: Person) -> None:
         raise RuleBroken("别人写过的记录不能删除。")
     if matters_of([visit]):
         raise RuleBroken("已经转为事项的记录不能删除。")
-    record("visit.withdrawn", by=by, about=visit.reference, unit_path=visit.unit.path if visit.unit else "-")
+    record("visit.withdrawn", by=by, about=visit)
     db.session.delete(visit)

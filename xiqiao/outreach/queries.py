@@ -1,4 +1,8 @@
-"""Queries for the teams of 直联, their notes, and the matters created from those notes."""
+"""Queries for the arrangements and campaigns of 直联, their notes, and the matters created from those notes.
+
+An arrangement (驻点安排) is the calendar series of a village's fixed day; its invitees are the team. A campaign
+(主题直联) is an event of the town. A note is a `Visit` that has a unit instead of a member.
+"""
 
 from collections.abc import Iterable
 from datetime import date
@@ -19,7 +23,7 @@ from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import ids_inside
 
 
-def is_outreach() -> ColumnElement[bool]:
+def is_arrangement() -> ColumnElement[bool]:
     """Return the condition that a series is a current or future 驻点直联."""
     # A series that was replaced before it began ends before its first day.
     not_over = or_(Series.until.is_(None), and_(Series.until >= today(), Series.until >= Series.since))
@@ -27,15 +31,17 @@ def is_outreach() -> ColumnElement[bool]:
 
 
 def arrangements(unit: Unit | None = None) -> list[Series]:
-    """Return the series of the teams, of one village or of all, in the order of their first days."""
-    teams = select(Series).where(is_outreach()).options(selectinload(Series.invitees)).order_by(Series.since, Series.id)
-    return list(db.session.scalars(teams.where(Series.unit_id == unit.id) if unit else teams))
+    """Return the current and future arrangements, of one village or of all, in the order of their first days."""
+    statement = (
+        select(Series).where(is_arrangement()).options(selectinload(Series.invitees)).order_by(Series.since, Series.id)
+    )
+    return list(db.session.scalars(statement.where(Series.unit_id == unit.id) if unit else statement))
 
 
 def villages_of(person: Person) -> Select[int]:
-    """Select the ids of the villages on whose team the person is."""
+    """Select the ids of the villages on whose current or future team the person is."""
     is_on_team = Series.invitees.any(Member.id == person.member_id) if person.member_id else false()
-    return select(Series.unit_id).where(is_outreach(), is_on_team)
+    return select(Series.unit_id).where(is_arrangement(), is_on_team)
 
 
 def visible_notes(person: Person) -> Select[Visit]:
@@ -62,7 +68,7 @@ def matters_of(visits: Iterable[Visit]) -> dict[int | None, Matter]:
     return {matter.origin_id: matter for matter in matters}
 
 
-def themed_events() -> Select[Event]:
+def published_campaigns() -> Select[Event]:
     """Select the published 主题直联 of the town, the newest first. A village's own event is no campaign."""
     is_of_town = Event.unit.has(Unit.kind.in_((UnitKind.TOWN, UnitKind.PARTY_OFFICE)))
     is_published = Event.state.not_in((EventState.DRAFT, EventState.CANCELLED))
@@ -73,14 +79,15 @@ def themed_events() -> Select[Event]:
     )
 
 
-def theme_on(day: date) -> Event | None:
-    return db.session.scalars(themed_events().where(Event.day <= day, Event.last_day >= day)).first()
+def campaign_on(day: date) -> Event | None:
+    """Return the campaign that runs on this day; of several, the one that began last."""
+    return db.session.scalars(published_campaigns().where(Event.day <= day, Event.last_day >= day)).first()
 
 
-def notes_of_theme(theme: Event | None) -> Select[Visit]:
-    """Select all notes of a 主题直联, village by village. Only `visible_notes` may be shown with their text."""
-    is_of_theme = Visit.event_id == theme.id if theme else false()
-    notes = select(Visit).join(Visit.unit).where(is_of_theme).options(joinedload(Visit.unit))
+def notes_of_campaign(campaign: Event | None) -> Select[Visit]:
+    """Select all notes of a campaign by village; none for None. Only `visible_notes` may be shown with their text."""
+    is_of_campaign = Visit.event_id == campaign.id if campaign else false()
+    notes = select(Visit).join(Visit.unit).where(is_of_campaign).options(joinedload(Visit.unit))
     return notes.order_by(Unit.path, Visit.made_on, Visit.id)
 
 
@@ -90,9 +97,11 @@ def readable_ids(visits: Iterable[Visit], person: Person) -> set[int]:
     return set(db.session.scalars(notes.with_only_columns(Visit.id)))
 
 
-def next_team_day(teams: Iterable[Series]) -> Event | None:
+def next_team_day(all_series: Iterable[Series]) -> Event | None:
     """Return the next event of these series that is not over."""
-    events = select(Event).where(Event.series_id.in_([series.id for series in teams]), Event.state.in_(OPEN_STATES))
+    events = select(Event).where(
+        Event.series_id.in_([series.id for series in all_series]), Event.state.in_(OPEN_STATES)
+    )
     return db.session.scalar(events.where(Event.ends_at >= now()).order_by(Event.starts_at).limit(1))
 
 

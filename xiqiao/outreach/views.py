@@ -1,6 +1,7 @@
 """Pages of 驻点直联 and 主题直联."""
 
 from datetime import date
+from types import SimpleNamespace
 from typing import Self
 
 from flask import Blueprint, Response, abort, url_for
@@ -23,30 +24,25 @@ from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.holders import villages
 from xiqiao.matters.own_units import find_home
 from xiqiao.members.models import Visit
-from xiqiao.members.typed_names import members_named
+from xiqiao.members.typed_names import members_named, names_of
 from xiqiao.members.visit_views import AdditionForm
 from xiqiao.members.visits import add_to_note, is_writer
 from xiqiao.organisation.queries import town
-from xiqiao.outreach.actions import (
-    arrange,
-    arrangement_of,
-    begin_theme,
-    withdraw_note,
-    write_visit,
-)
+from xiqiao.outreach.actions import arrange, begin_campaign, withdraw_note, write_visit
 from xiqiao.outreach.queries import (
     arrangements,
+    campaign_on,
     matters_of,
     next_team_day,
-    notes_of_theme,
+    notes_of_campaign,
+    published_campaigns,
     readable_ids,
     source_visit,
-    theme_on,
-    themed_events,
     villages_of,
     visible_notes,
     visible_notes_at,
 )
+from xiqiao.outreach.settings import USUAL_ARRANGEMENT
 
 
 class ArrangementForm(EditForm):
@@ -70,10 +66,32 @@ class ArrangementForm(EditForm):
     place_words = text_field("地点", 60, "请填写地点。")
 
 
-class ThemedForm(Form):
+def arrangement_values(series: Series | None) -> SimpleNamespace:
+    """Return the values for `ArrangementForm`: those of the village's latest series, or the defaults.
+
+    Each change creates a new series, so the id of the series serves as the version. It is 0 without a series.
+    """
+    if series is None:
+        return SimpleNamespace(version=0, **USUAL_ARRANGEMENT)
+    return SimpleNamespace(
+        version=series.id,
+        team=names_of(series.invitees),
+        content=series.content,
+        contact=series.contact,
+        contact_phone=series.contact_phone,
+        weekday=series.weekday,
+        starts_minute=series.starts_minute,
+        ends_minute=series.ends_minute,
+        place_words=series.place_words,
+    )
+
+
+class CampaignForm(Form):
+    """Form for a themed campaign (主题直联)."""
+
     title = text_field("主题", 60, if_empty="请填写主题。", hint="例如：反诈宣传")
     since = DayField("从哪天起", [not_blank("请填写开始的日期。")], is_planned=True)
-    #: Named `last_day` because the calendar reports a too long period under that field name.
+    #: Named `last_day` because the calendar reports a too long period under that name. The browser sends it as `until`.
     last_day = DayField("最后一天", [not_blank("请填写最后一天。")], is_planned=True, name="until")
     content = text_field("要做什么", 2000, hint="团队在手机上看得到", rows=4)
 
@@ -92,16 +110,17 @@ class TeamVisitForm(EditForm):
     is_apart = BooleanField()
 
     @classmethod
-    def drawn_for(cls, visit: Visit | None, made_on: date, theme: Event | None) -> Self:
+    def drawn_for(cls, visit: Visit | None, made_on: date, campaign: Event | None) -> Self:
         """Return the form. While a themed campaign runs, it has a box to keep the note out of the campaign."""
         form = cls(obj=visit, data={"made_on": made_on, "is_apart": visit is not None and visit.event_id is None})
-        form.is_apart.label.text = f"和“{theme.title}”无关" if theme else ""
-        if theme is None:
+        form.is_apart.label.text = f"和“{campaign.title}”无关" if campaign else ""
+        if campaign is None:
             form.drop("is_apart")
         return form
 
 
-class ThemeQuery(PageNumber):
+class CampaignQuery(PageNumber):
+    #: Id of the campaign's event.
     theme = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
 
 
@@ -112,12 +131,12 @@ bp = Blueprint("outreach", __name__, url_prefix="/outreach")
 def index() -> Response:
     """List the villages: first those that the person visits, then the person's own, then the others."""
     require("read_network")
-    teams = {team.unit_id: team for team in arrangements()}
+    teams = {series.unit_id: series for series in arrangements()}  # the latest of each village
     home = find_home()
     visited_ids = set(db.session.scalars(villages_of(current_user)))
     units = sorted(
         db.session.scalars(villages()),
-        key=lambda unit: (unit.id not in visited_ids, not home or not unit.contains(home)),
+        key=lambda unit: (unit.id not in visited_ids, not (home and unit.contains(home))),
     )
     return page("outreach/index.html", villages=units, teams=teams, visited_ids=visited_ids)
 
@@ -128,25 +147,26 @@ def show(unit_id: int) -> Response:
     unit = one_or_404(villages(), unit_id)
     form = PageNumber.read()
     visits = first_rows(visible_notes_at(unit, current_user), form.number.data)
-    teams = arrangements(unit)  # a team that is replaced tomorrow may still visit today
+    all_series = arrangements(unit)  # a team that is replaced tomorrow may still visit today
     return page(
         "outreach/show.html",
         unit=unit,
-        series=teams[-1] if teams else None,
+        series=all_series[-1] if all_series else None,
         form=form,
         notes=visits,
-        next_event=next_team_day(teams),
+        next_event=next_team_day(all_series),
         matters=matters_of(visits.rows),
     )
 
 
 @bp.route("/<int:unit_id>/arrangement", methods=["GET", "POST"])
 def plan_team(unit_id: int) -> Response:
+    """Assign the village its team and weekday, or change them."""
     unit = one_or_404(villages(), unit_id)
     require("plan_event_at", unit)
     series = next(reversed(arrangements(unit)), None)
-    arrangement = arrangement_of(series)
-    form = ArrangementForm.drawn(arrangement)
+    values = arrangement_values(series)
+    form = ArrangementForm.drawn(values)
 
     def save() -> None:
         arrange(
@@ -170,7 +190,7 @@ def plan_team(unit_id: int) -> Response:
         save,
         "已排进日程，团队成员都看得到。",
         (url_for("outreach.show", unit_id=unit.id), unit.short_name),
-        record=arrangement,
+        record=values,
         heading=f"{unit.short_name}驻点团队和时间",
         submit="排进日程",
         draft=f"outreach:team:{unit.id}",
@@ -180,17 +200,20 @@ def plan_team(unit_id: int) -> Response:
 @bp.route("/<int:unit_id>/visits/new", methods=["GET", "POST"])
 @bp.route("/visits/<int:visit_id>", methods=["GET", "POST"])
 def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
-    """Write or correct a note. People who did not write it can only add to it."""
+    """Write a new note for a village (`unit_id`), or open an existing one (`visit_id`).
+
+    Its writer can correct an existing note; other people can only add to it.
+    """
     visit = one_or_404(visible_notes(person_here()), visit_id) if visit_id else None
     unit = visit.unit if visit and visit.unit else one_or_404(villages(), unit_id or abort(404))
     require("keep_outreach", unit)
     made_on = visit.made_on if visit and visit.made_on else today()
-    running_theme = theme_on(made_on)
+    running_campaign = campaign_on(made_on)
     form: AdditionForm | TeamVisitForm
     if visit and not is_writer(visit, current_user):
         form = AdditionForm(version=visit.version)
     else:
-        form = TeamVisitForm.drawn_for(visit, made_on, running_theme)
+        form = TeamVisitForm.drawn_for(visit, made_on, running_campaign)
 
     def save() -> None:
         if visit and isinstance(form, AdditionForm):
@@ -215,7 +238,7 @@ def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
         template="outreach/visit.html",
         unit=unit,
         visit=visit,
-        theme=running_theme,
+        campaign=running_campaign,
     )
 
 
@@ -231,15 +254,18 @@ def withdraw(visit_id: int) -> Response:
 
 @bp.get("/themes")
 def theme() -> Response:
-    """Show the requested campaign, by default the latest. The text of a note is shown only to its readers."""
+    """Show a campaign with its notes. If `?theme=` is missing or names no published campaign, show the latest.
+
+    The text of a note is shown only to its readers.
+    """
     require("read_themed_outreach")
-    form = ThemeQuery.read()
-    events = db.session.scalars(themed_events()).all()
-    theme_event = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
-    visits = first_rows(notes_of_theme(theme_event), form.number.data, LONG_PAGE)
+    form = CampaignQuery.read()
+    events = db.session.scalars(published_campaigns()).all()
+    campaign = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
+    visits = first_rows(notes_of_campaign(campaign), form.number.data, LONG_PAGE)
     return page(
         "outreach/theme.html",
-        theme=theme_event,
+        campaign=campaign,
         events=events,
         form=form,
         notes=visits,
@@ -252,11 +278,11 @@ def theme() -> Response:
 @bp.route("/themes/new", methods=["GET", "POST"])
 def plan_theme() -> Response:
     town_unit = town() or abort(404)
-    form = ThemedForm()
     require("plan_event_at", town_unit)
+    form = CampaignForm()
     return ask(
         form,
-        lambda: begin_theme(
+        lambda: begin_campaign(
             town_unit,
             title=form.title.data,
             since=form.since.data,
@@ -273,5 +299,6 @@ def plan_theme() -> Response:
     )
 
 
+# Pages of home visits and of matters link to each other, but their packages cannot import this one.
 bp.add_app_template_global(matters_of)
 bp.add_app_template_global(source_visit)

@@ -7,8 +7,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, case, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
+from xiqiao.audit.listing import newest_entries
 from xiqiao.audit.models import Entry
-from xiqiao.audit.queries import newest_entries
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Reference, db
 from xiqiao.core.search_keys import matching

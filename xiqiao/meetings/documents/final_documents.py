@@ -14,7 +14,7 @@ from xiqiao.core.db import Model, db
 from xiqiao.core.word import word_of
 from xiqiao.files.models import File
 from xiqiao.files.store import path_of
-from xiqiao.jobs.worker import job
+from xiqiao.jobs.queue import job
 from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_at

@@ -1,0 +1,75 @@
+"""Entries of the log as pages list them: filtered, newest first, and without the redacted ones."""
+
+import re
+from collections.abc import Callable, Iterator
+from datetime import date, timedelta
+
+from sqlalchemy import ColumnElement, Select, or_, select, tuple_
+
+from xiqiao.audit.models import Entry
+from xiqiao.core.clock import start_of_day
+from xiqiao.core.db import db
+
+#: Filter for an actor by the id of the account: `#12`.
+ACTOR_ID = re.compile(r"#(\d{1,9})", re.ASCII)
+#: Filter for a subject by its kind and id: `member 9`.
+REFERENCE = re.compile(r"([a-z_-]+)\s+(\d{1,9})")
+
+
+class _Redaction:
+    """Hook that hides entries. It is set when the application is created (`register_redaction`)."""
+
+    condition: Callable[[], ColumnElement[bool]]
+    explanation: Callable[[], str]
+
+
+_redaction = _Redaction()
+
+
+def register_redaction(condition: Callable[[], ColumnElement[bool]], explanation: Callable[[], str]) -> None:
+    """Hide entries from readers while they meet the condition, and show the explanation. They stay in the chain."""
+    _redaction.condition = condition
+    _redaction.explanation = explanation
+
+
+def redaction_text() -> str:
+    """Return the sentence that tells readers which entries are hidden."""
+    return _redaction.explanation()
+
+
+def newest_entries(*conditions: ColumnElement[bool], before_number: int | None = None) -> Select[Entry]:
+    """Select the matching entries that are not redacted, newest first.
+
+    A page continues after the entry `before_number`; an unknown number gives the first page. Each index ends with
+    the sort columns, so the cost does not grow with the log.
+    """
+    statement = select(Entry).where(~_redaction.condition(), *conditions)
+    at = None if before_number is None else db.session.scalar(select(Entry.at).where(Entry.seq == before_number))
+    if at is not None:
+        statement = statement.where(tuple_(Entry.at, Entry.seq) < (at, before_number))
+    return statement.order_by(Entry.at.desc(), Entry.seq.desc())
+
+
+def filter_conditions(
+    *, actor: str, act: str, subject: str, since: date | None, until: date | None
+) -> Iterator[ColumnElement[bool]]:
+    """Yield the conditions of the filters that are filled in.
+
+    `actor` is a name or an `ACTOR_ID`. `subject` is a `REFERENCE`, a kind, or part of a title. Both days are
+    included.
+    """
+    if account_id := ACTOR_ID.fullmatch(actor):
+        yield Entry.actor_id == int(account_id[1])
+    elif actor:
+        yield Entry.actor_name == actor
+    if act:
+        yield Entry.act == act
+    if reference := REFERENCE.fullmatch(subject):
+        yield Entry.ref_kind == reference[1]
+        yield Entry.ref_id == int(reference[2])
+    elif subject:
+        yield or_(Entry.ref_kind == subject, Entry.ref_title.contains(subject, autoescape=True))
+    if since:
+        yield Entry.at >= start_of_day(since)
+    if until:
+        yield Entry.at < start_of_day(until + timedelta(days=1))
