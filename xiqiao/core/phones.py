@@ -18,6 +18,8 @@ ID_NUMBER = re.compile(
     r"(?<!\d)(?:[1-9]\d{5}[ -]?(?:19|20)\d\d[ -]?(?:0[1-9]|1[0-2])[ -]?(?:0[1-9]|[12]\d|3[01])[ -]?\d{3}"
     r"|[1-9]\d{3}[ -]\d\d(?:19|20)[ -]\d{4}[ -]\d{4}[ -]\d)[\dXx](?!\d)"
 )
+#: Country code before an area code, whose 0 it replaces: +86 757 …, +86 10 …. Service numbers (400, 800) have no 0.
+LANDLINE_COUNTRY_CODE = re.compile(r"^(?:\+86|0086)(?![48]00)(?=(?:10|[2-9]\d)\d{8,9}$)")
 PHONE_LABEL = re.compile(r"^(?:(?:联系)?(?:电话|手机)号?码?|tel)\s*:?\s*", re.IGNORECASE)
 
 
@@ -60,6 +62,7 @@ def phone_digits(text: str) -> str:
     """
     number = re.sub(r"\.0{1,2}$", "", PHONE_LABEL.sub("", plain_signs(text).strip(",;、")))
     digits = re.sub(r"(?<=\d)/(?=\d)|[\s().-]", "", number)
+    digits = LANDLINE_COUNTRY_CODE.sub("0", digits)
     return re.sub(r"^(?:\+86|0086|86(?=1[3-9]\d{9}$))", "", digits)
 
 
