@@ -125,13 +125,10 @@ class ListedUnits(UnitFinder):
         return self._fallback(titles, fits, unclear_matches)
 
     def _fallback(self, titles: tuple[str, ...], fits: Fits, unclear_matches: list[FoundUnits]) -> FoundUnits:
-        """Return the unit of the title if it fits; else proposals, or the question for a person."""
-        title_unit = self.title_unit(titles)
-        if title_unit is not None and fits(title_unit):
-            return FoundUnits(title_unit.name, (title_unit,))
+        """Return what a person is asked if the titles name no single unit that fits: proposals, or a question."""
         if unclear_matches:
             return next((match for match in unclear_matches if match.similar), unclear_matches[0])
-        if title_unit is not None:
+        if title_unit := self.title_unit(titles):
             lower_units = [unit for unit in self.by_id.values() if title_unit.contains(unit) and fits(unit)]
             return FoundUnits(title_unit.short_name, units=(), similar=tuple(lower_units[:PROPOSED]))
         sheet_name = titles[-2] if len(titles) > 1 else titles[0]  # the last one is the file name
