@@ -7,7 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from xiqiao.core.clock import now
-from xiqiao.core.dates import PartialDate, is_ahead, later, parse_day
+from xiqiao.core.clock_errors import is_ahead
+from xiqiao.core.dates import PartialDate, later, parse_day
 
 SUNDAY = date(2026, 12, 20)
 

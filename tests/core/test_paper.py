@@ -29,6 +29,8 @@ def test_the_block_before_signatures_is_printed_with_them_unless_it_is_long():
             Table([], "行" * (5 + more), []),
             Facts("行" * (10 + more)),
         ):
-            assert Paper("", [block, *signed]).parts == (([block], signed) if more else ([], [block, *signed]))
-    assert Paper("", signed).parts == ([], signed)
-    assert Paper("", signed[::-1]).parts == (signed[::-1], [])
+            assert Paper("", [block, *signed]).free_and_kept_blocks == (
+                ([block], signed) if more else ([], [block, *signed])
+            )
+    assert Paper("", signed).free_and_kept_blocks == ([], signed)
+    assert Paper("", signed[::-1]).free_and_kept_blocks == (signed[::-1], [])

@@ -9,8 +9,8 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.search import CONTENT, Catalogue, Hit, finds, search
-from xiqiao.core.search_conditions import find_rows, has_all_words, is_called, is_on, is_unit, parameters
-from xiqiao.core.search_keys import matching, names_have, search_key, unit_search_key
+from xiqiao.core.search_conditions import find_rows, has_all_words, is_called, is_on, is_unit, word_parameters
+from xiqiao.core.search_keys import key_has_words, search_key, unit_key_has_words, unit_search_key
 from xiqiao.core.search_words import day_pattern, sound_of, spellings, unit_word, words_of
 from xiqiao.members.models import Member
 
@@ -128,7 +128,7 @@ def test_conditions_compare_with_the_typed_words(context):
     ):
         cases = f"{fitting}|{other}".split("|")
         assert (
-            "|".join(text for text in cases if db.session.scalar(select(condition), parameters(text.split())))
+            "|".join(text for text in cases if db.session.scalar(select(condition), word_parameters(text.split())))
             == fitting
         )
 
@@ -152,4 +152,7 @@ def test_a_key_is_found_by_all_of_its_first_five_words(context):
         ("d o n g y 西", True, True),
         ("%", False, False),
     ):
-        assert db.session.execute(select(matching(key, text), names_have(key, text))).one() == (is_matching, is_named)
+        assert db.session.execute(select(key_has_words(key, text), unit_key_has_words(key, text))).one() == (
+            is_matching,
+            is_named,
+        )

@@ -10,7 +10,7 @@ from sqlalchemy.exc import OperationalError
 
 from tests.cast import account
 from xiqiao.accounts.models import Account, Session
-from xiqiao.core.app import afterwards
+from xiqiao.core.app import write_afterwards
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -98,8 +98,8 @@ def test_all_writes_afterwards_are_kept_in_their_order_although_the_request_is_r
 
     @app.post("/refused")
     def refused():
-        afterwards(append("甲"), is_essential=False)
-        afterwards(append("乙"))
+        write_afterwards(append("甲"), is_essential=False)
+        write_afterwards(append("乙"))
         require("open_account")
 
     visitor("feng").post("/refused", status=403)

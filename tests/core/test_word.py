@@ -12,7 +12,7 @@ from PIL import Image
 
 from xiqiao.core import paper as blocks
 from xiqiao.core.paper import Cell, Paper, Run, paragraph
-from xiqiao.core.word import SIZES, word_of
+from xiqiao.core.word import PageLayout, word_of
 
 FORMATS = "left_indent first_line_indent right_indent space_before space_after keep_with_next page_break_before"
 
@@ -218,7 +218,8 @@ def test_the_first_paper_decides_how_the_pages_lie():
         ({"copies": 2}, "PORTRAIT 210 297 12 12 28 26 14"),
     ):
         (section,) = drawn(Paper("甲", [], **options), Paper("乙", [])).sections
-        assert " ".join([section.orientation.name, *(f"{getattr(section, name).mm:.0f}" for name in SIZES)]) == sizes
+        millimetres = [f"{getattr(section, name).mm:.0f}" for name in PageLayout._fields]
+        assert " ".join([section.orientation.name, *millimetres]) == sizes
 
 
 def test_each_page_of_a_draft_has_its_mark_and_its_number_at_the_outer_edge():

@@ -11,7 +11,7 @@ from xiqiao.calendar.catalogue import kind_of
 from xiqiao.calendar.models import OUTREACH, Audience, EventState
 from xiqiao.core.db import db
 from xiqiao.core.search import Hit, search
-from xiqiao.core.search_conditions import parameters
+from xiqiao.core.search_conditions import word_parameters
 from xiqiao.core.text import brief_day
 from xiqiao.core.transactions import reading
 from xiqiao.members.queries import visible_members
@@ -211,7 +211,7 @@ def test_people_are_found_by_their_name_with_their_unit_or_post(app, person):
 
 
 def test_february_is_not_looked_for_in_the_title_of_december():
-    assert [parameters([word])["within0"] for word in ("2月", "3月")] == [None, "%3月%"]
+    assert [word_parameters([word])["within0"] for word in ("2月", "3月")] == [None, "%3月%"]
 
 
 def test_a_hit_is_nearer_the_more_of_a_name_was_typed():

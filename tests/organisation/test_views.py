@@ -5,7 +5,7 @@ from datetime import timedelta
 from tests.cast import member, unit
 from tests.organisation.conftest import ago, branch, logged
 from xiqiao.core.clock import now, today
-from xiqiao.core.taking_back import to_json_value
+from xiqiao.core.json_values import to_json_value
 from xiqiao.core.text import day
 from xiqiao.organisation.mergers import end_unit_with_undo
 from xiqiao.organisation.models import UnitKind

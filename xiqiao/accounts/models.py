@@ -14,7 +14,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship, validates
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.dates import is_ahead
+from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import NO_ID_REUSE, Model, Reference, Versioned
 from xiqiao.core.descriptions import described
 from xiqiao.core.text import shortened

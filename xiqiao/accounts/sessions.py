@@ -26,7 +26,7 @@ from xiqiao.accounts.settings import (
     REMEMBER_DAYS,
 )
 from xiqiao.audit.record import record
-from xiqiao.core.app import afterwards
+from xiqiao.core.app import write_afterwards
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, now, today
 from xiqiao.core.db import db
@@ -113,7 +113,7 @@ def _touch(session: Session, at: datetime) -> None:
     def write(database: DatabaseSession) -> None:
         database.execute(statement)
 
-    afterwards(write, is_essential=False)
+    write_afterwards(write, is_essential=False)
 
 
 def open_session(account: Account, *, remember: bool, pending: str | None, at: datetime) -> Session:

@@ -21,8 +21,8 @@ from xiqiao.accounts.settings import (
     LOCK_MINUTES,
 )
 from xiqiao.audit.record import record_access
-from xiqiao.core.app import afterwards
-from xiqiao.core.dates import CLOCK_TOLERANCE
+from xiqiao.core.app import write_afterwards
+from xiqiao.core.clock_errors import CLOCK_TOLERANCE
 from xiqiao.core.db import db
 from xiqiao.rulebook.queries import in_force
 
@@ -70,7 +70,7 @@ def record_failure(login: str, account: Account | None, reason: str, at: datetim
             if not is_locked(locked_account, at):  # else the owner's own attempts would lengthen the lock
                 locked_account.locked_until = at + timedelta(minutes=LOCK_MINUTES)
 
-    afterwards(write)
+    write_afterwards(write)
     record_access(
         "account.sign_in_failed",
         by=None,

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session, SessionTransaction
 from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.models import ALGORITHM, GENESIS, NOTHING, Entry, canonical, hash_of, payload_of
 from xiqiao.core import clock
-from xiqiao.core.app import afterwards
+from xiqiao.core.app import write_afterwards
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
 from xiqiao.core.phones import masked_phone, without_phones
@@ -58,7 +58,9 @@ def record_access(act: str, *, by: Person | None, about: Reference | None = None
 
     If the entry cannot be written, the answer is 503: no sensitive page is shown without an entry.
     """
-    afterwards(partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING)))
+    write_afterwards(
+        partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING))
+    )
 
 
 def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, Any]:

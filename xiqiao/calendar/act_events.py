@@ -35,7 +35,8 @@ from xiqiao.calendar.sign_ups import promote
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
-from xiqiao.core.taking_back import remembered, remembered_act, to_column_values, to_json_value
+from xiqiao.core.json_values import to_column_values, to_json_value
+from xiqiao.core.taking_back import remembered, remembered_act
 from xiqiao.core.taking_back import take_back as restore_rows
 from xiqiao.resources.models import Lecturer, Place
 

@@ -28,7 +28,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.taking_back import to_column_values, to_json_value
+from xiqiao.core.json_values import to_column_values, to_json_value
 from xiqiao.core.text import shortened
 from xiqiao.jobs.queue import ensure_job, job, queue_job
 from xiqiao.organisation.models import Unit

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.models import NoticeKind
 from xiqiao.core.clock import now
-from xiqiao.core.dates import is_ahead
+from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import Base, db
 from xiqiao.core.statements import Rows, built_once
 

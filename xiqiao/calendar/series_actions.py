@@ -15,7 +15,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, required_text
-from xiqiao.core.taking_back import to_json_value
+from xiqiao.core.json_values import to_json_value
 from xiqiao.core.text import day
 
 

@@ -78,7 +78,10 @@ def rule(function: Callable[..., Verdict]) -> Callable[..., Verdict]:
 
 
 def by_roles(name: str, sentence: str, roles: Iterable[str] = (), refusal: str = "") -> None:
-    """Register a rule that allows everybody with one of these roles; without roles, everybody who is signed in."""
+    """Register a rule that allows everybody with one of these roles; without roles, everybody who is signed in.
+
+    `sentence` describes the rule on the page 权限一览, and `refusal` is the reason that all others are given.
+    """
     allowed_roles = tuple(roles)
 
     def allowed(person: Person, *_subjects: Any) -> Verdict:
@@ -103,14 +106,14 @@ def verdict(name: str, person: Person, *subjects: Any) -> Verdict:
 def may(name: str, *subjects: Any) -> Verdict:
     """Return whether the person of this request may do something. Anonymous users may do nothing."""
     rule_function = _rules[name]  # first, so that an unknown name fails for anonymous users too
-    g.setdefault("rules_asked", {}).setdefault(name, None)
+    g.setdefault("rules_asked", {}).setdefault(name, None)  # an ordered set, for `debug_footer`
     person = _current_person()
     return rule_function(person, *subjects) if person.is_authenticated else No("请先登录。")
 
 
 def require(name: str, *subjects: Any) -> None:
     """Raise Refused or SignInNeeded unless the person may do this. Each view has to call it."""
-    g.setdefault("rules_required", {}).setdefault(name, None)
+    g.setdefault("rules_required", {}).setdefault(name, None)  # for `authority_was_asked`
     answer = may(name, *subjects)
     if not current_user.is_authenticated:
         raise SignInNeeded
@@ -144,7 +147,7 @@ def public(view: F) -> F:
 
 def by_code(view: F) -> F:
     """Mark a view of the intranet that needs no sign-in, since its address contains a secret."""
-    view.is_by_code = True  # type: ignore[attr-defined]  # as above
+    view.is_by_code = True  # type: ignore[attr-defined]  # as in `public`
     return public(view)
 
 
@@ -156,7 +159,7 @@ def serves_anonymous(app: Flask, endpoint: str | None) -> bool:
 
 def outward(view: F) -> F:
     """Mark a view that the open net may use. If not everybody may, the address has to contain a secret."""
-    view.is_outward = True  # type: ignore[attr-defined]  # functions carry attributes; mypy cannot see it
+    view.is_outward = True  # type: ignore[attr-defined]  # as in `public`
     return public(view)
 
 

@@ -30,8 +30,9 @@ RENEW_STAMP = text(
 watched: set[str] = set()
 #: Results by function and arguments, with the stamps of their tables.
 results: dict[Any, tuple[dict[str, str | None], Any]] = {}
+#: Size of each cache that `store` fills: `results`, and that of `core/statements.py`.
 MOST_ENTRIES = 200
-_changing = Lock()
+_store_lock = Lock()
 
 
 class TableStamp(Base):
@@ -42,21 +43,12 @@ class TableStamp(Base):
 
 
 def store(cache: dict[Any, Any], key: Any, value: Any) -> None:
-    """Add an entry, and drop the least recently used one of more than `MOST_ENTRIES`."""
-    with _changing:
-        cache.pop(key, None)
+    """Add or renew an entry. If the cache then exceeds `MOST_ENTRIES`, drop the least recently stored one."""
+    with _store_lock:
+        cache.pop(key, None)  # a dict keeps the order of insertion, so the first key is the oldest
         cache[key] = value
         if len(cache) > MOST_ENTRIES:
             del cache[next(iter(cache))]
-
-
-def get_or_make(cache: dict[Any, Any], key: Any, make: Callable[[], T]) -> T:
-    """Return the cached value of this key, or make and cache it."""
-    value = cache.get(key)
-    if value is None:
-        value = make()
-    store(cache, key, value)
-    return cast(T, value)
 
 
 def cached(*tables: Any) -> Callable[[Callable[P, T]], Callable[P, T]]:
@@ -88,6 +80,7 @@ def cached(*tables: Any) -> Callable[[Callable[P, T]], Callable[P, T]]:
 
 
 def _stamps() -> dict[str, str]:
+    """Return the stamps by table. They are read once in a transaction."""
     query = select(TableStamp.name, TableStamp.stamp)
     return once_a_transaction("stamps", lambda: dict(db.session.execute(query).all()))
 

@@ -24,20 +24,27 @@ EMOJI = (
     "©®‼⁉™ℹ\u2190-\u21ff\u2300-\u23ff\u24c2\u25aa-\u27bf\u2934\u2935\u2b05-\u2b55\u3030\u303d\u3297\u3299"
     "\U0001f000-\U0001faff"
 )
+#: Chinese characters.
 HAN = "\u3007\u3400-\u9fff\ufa0e-\ufa29\U00020000-\U0003ffff"
 #: Characters that `cleaned` drops. It keeps the joiners and selectors of emoji, and the variation selectors that
 #: names use.
 DROPPED = re.compile(
     f"[{NON_TEXT}{INVISIBLE}{NON_TEXT_ASTRAL}{INVISIBLE_ASTRAL}]"
+    # A joiner that does not stand between two emoji.
     f"|(?<![{EMOJI}])(?<![{EMOJI}]\ufe0f)\u200d|\u200d(?![{EMOJI}])"
+    # Variation selectors, except that of an emoji or a keycap, and an ideographic one after a Chinese character.
     f"|[\ufe00-\ufe0e]|(?<![{EMOJI}])\ufe0f(?!\u20e3)|(?<![{HAN}])[\U000e0100-\U000e01ef]"
 )
+#: Characters that comparisons ignore: those of `DROPPED`, and all joiners and selectors.
 HIDDEN = re.compile(
     f"[{NON_TEXT}{INVISIBLE}\u200d\ufe00-\ufe0f{NON_TEXT_ASTRAL}{INVISIBLE_ASTRAL}\U000e0100-\U000e01ef]"
 )
 NOT_IN_DOCUMENTS = re.compile(f"[{NON_TEXT}{NON_TEXT_ASTRAL}]")
-#: Quick test for texts that may need cleaning. Few do, and `DROPPED` takes a hundred times as long.
-UNUSUAL = re.compile(f"[{NON_TEXT}{INVISIBLE}\u200d\ufe00-\ufe0f\u2e80-\u2fdf]"), re.compile("[\U00010000-\U0010ffff]")
+#: Two quick tests for texts that may need cleaning. Few do, and `DROPPED` takes a hundred times as long.
+UNUSUAL = (
+    re.compile(f"[{NON_TEXT}{INVISIBLE}\u200d\ufe00-\ufe0f\u2e80-\u2fdf]"),  # hidden characters and radicals
+    re.compile("[\U00010000-\U0010ffff]"),  # anything beyond the Basic Multilingual Plane
+)
 
 #: Radicals, which text from a PDF often has in place of characters: ⼤ for 大, ⻄ for 西. Those from U+2E80 follow
 #: Unicode's EquivalentUnifiedIdeograph.txt, those from U+2F00 NFKC, but 户 and 青 are written as in China.
@@ -54,7 +61,7 @@ DASHES = re.compile("[-˗\u058a\u2010-\u2015\u2043\u207b\u208b\u2212\u2500\u2501
 #: Dots between the parts of a name such as 阿依古丽·买买提.
 DOTS = str.maketrans("•‧∙⋅・", "·" * 5)
 #: A Chinese input method types 。 for the full stop; in a name it means ·.
-POINTS = dict.fromkeys(map(ord, ".．。｡﹒"), "·")
+FULL_STOPS = dict.fromkeys(map(ord, ".．。｡﹒"), "·")
 #: Signs that look like a point or a colon between figures.
 BETWEEN_FIGURES = str.maketrans("。·•‧∙⋅∶ː꞉", "......:::")
 
@@ -98,4 +105,4 @@ def folded(text: str) -> str:
 
 def unspaced(text: str) -> str:
     """Return a name for comparison, `folded` and without spaces: 李　明 is 李明, 古丽．买买提 is 古丽·买买提."""
-    return "".join(folded(text.translate(POINTS)).split())
+    return "".join(folded(text.translate(FULL_STOPS)).split())

@@ -1,12 +1,11 @@
 """The page /ui, which shows all components of pages in all their states; in development only."""
 
-from datetime import timedelta
-
 from flask import Blueprint, Response
 from wtforms import BooleanField, PasswordField, RadioField, SelectField, StringField, TextAreaField
 
 from xiqiao.core.authority import public
 from xiqiao.core.clock import today
+from xiqiao.core.dates import later
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, not_blank
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import Conflict, Form
@@ -16,6 +15,8 @@ bp = Blueprint("components", __name__)
 
 
 class SampleForm(Form):
+    """Form with the usual kinds of fields and hints."""
+
     title = StringField("会议名称", [not_blank("请填写会议名称。")], description="例如：十一月支部党员大会")
     held_on = DayField("会议日期", [not_blank("请填写会议日期。")])
     kind = ChosenField("会议类型", choices=choices([("members", "支部党员大会"), ("committee", "支委会会议")]))
@@ -32,6 +33,8 @@ class SampleForm(Form):
 
 
 class SampleFilter(QueryForm):
+    """Filter with the usual kinds of fields."""
+
     words = StringField("单位")
     sort = SelectField("类别", choices=choices([("", "全部"), ("members", "支部党员大会")]))
     since = DayField("从")
@@ -42,9 +45,9 @@ class SampleFilter(QueryForm):
 @public
 def show() -> Response:
     form = SampleForm(formdata=None)
-    form.validate()
-    form.conflicts = [
+    form.validate()  # the form is empty, so its required fields show their errors
+    form.conflicts = [  # as after a stale save
         Conflict(label="会议名称", mine="十一月支部党员大会", theirs="十一月份支部党员大会", field_id="title")
     ]
-    next_month = today().replace(day=1) + timedelta(days=32)
+    next_month = later(today(), months=1)  # the day of a sample activity
     return page("ui/index.html", form=form, filter=SampleFilter.read(), today=today(), next_month=next_month)

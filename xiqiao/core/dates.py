@@ -1,17 +1,14 @@
-"""Dates as people type them: 12月18日, 上周五; and 1986.07, where the day is unknown.
+"""Read dates as people type them, and count from a date (`later`, `eve`).
 
-`later` and `eve` count from a date. A partial date is stored as ISO text (`1986-07` or `1986-07-15`), which sorts in
-the order of time. Nothing here asks the clock.
+`parse_day` reads a day, such as 12月18日 or 上周五. `PartialDate` reads and holds a date whose day may be unknown, such
+as 1986.07. Nothing here asks the clock.
 """
 
 import re
 from calendar import monthrange
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
-
-from sqlalchemy import Dialect, String
-from sqlalchemy.types import TypeDecorator
+from datetime import date, timedelta
 
 from xiqiao.core.characters import plain_signs
 
@@ -19,7 +16,7 @@ EARLIEST_YEAR = 1900
 LATEST_YEAR = 2200
 ONE_DAY = timedelta(days=1)
 #: Margin around today with which `parse_day` chooses a missing year.
-NEARLY = timedelta(days=90)
+YEAR_MARGIN = timedelta(days=90)
 
 NO_SUCH_DAY = "没有这一天，请核对年月日。"
 NO_SUCH_YEAR = f"年份应在 {EARLIEST_YEAR} 到 {LATEST_YEAR} 之间。"
@@ -31,6 +28,7 @@ LONGEST = 60
 DATE_SIGNS = str.maketrans("、○零", "/〇〇")
 #: Time that workbooks add to a day.
 MIDNIGHT = re.compile(r"(?<=\d)[\sT]+0{1,2}:00(:00(\.0+)?)?$")
+#: Chinese numeral of a year, month or day: 三十一, 二〇二六. That of a weekday (周一) is none.
 NUMERAL = re.compile(r"(?<![周期拜])([一二三]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+)(?=[年月日号(]|$)")
 
 #: 1986-7, 1986.07.01, 1986年7月1日.
@@ -39,24 +37,32 @@ YEAR_FIRST = re.compile(r"(\d{4})\s*[-./,年]\s*(\d{1,2})(?:\s*[-./,月]\s*(\d{1
 COMPACT = re.compile(r"((?:19|20)\d\d)(0[1-9]|1[0-2])(\d\d)?", re.ASCII)
 YEAR_ALONE = re.compile(r"\d{4}\s*年?")
 
-#: Days from today.
-NEAR = {"大前天": -3, "前天": -2, "昨天": -1, "昨日": -1, "今天": 0, "今日": 0, "明天": 1, "后天": 2, "大后天": 3}
+#: Words for a day or a year, with its distance from the present one.
+RELATIVE_DAY = {
+    "大前天": -3, "前天": -2, "昨天": -1, "昨日": -1, "今天": 0, "今日": 0, "明天": 1, "后天": 2, "大后天": 3,
+}  # fmt: skip
 RELATIVE_YEAR = {"去年": -1, "今年": 0, "明年": 1}
+#: 上月, 下个月 or 本月 before a day or 底.
 RELATIVE_MONTH = re.compile(r"(?<!\d)(上|下|本|这)?个?月(?=\d|底)")
 WEEKDAYS = "一二三四五六日"
 WEEKDAY = r"(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])"
+#: 周五, 本周五, 上上个星期五.
 RELATIVE_WEEK = re.compile(rf"(?P<week>上{{0,3}}|下{{0,3}}|本|这)个?{WEEKDAY}")
 #: 20261218, 1218.
 DIGITS = re.compile(r"(\d{4})?(\d{2})(\d{2})", re.ASCII)
 #: 2026-12-18, 26年12月18日, 12月底, 18日（周五）.
 SPELT = re.compile(
-    r"(?:(?:(?P<year>\d{4}|\d{2})[-./,年])?(?P<month>\d{1,2})[-./,月])?(?P<number>\d{1,2}|底)(?P<sign>[日号])?"
+    r"(?:(?:(?P<year>\d{4}|\d{2})[-./,年])?(?P<month>\d{1,2})[-./,月])?"  # a year counts only with a month
+    r"(?P<number>\d{1,2}|底)(?P<sign>[日号])?"  # the day, or the end of the month
     rf"\(?(?:{WEEKDAY})?\)?"
 )
 
 
 class UnreadableDate(ValueError):
-    """Error for a value that does not have the form of a `PartialDate`. An impossible date is a plain ValueError."""
+    """Error for a text that does not have the form of a `PartialDate`, so that a caller may try another reading.
+
+    An impossible date, a text that is too long, and each refusal of `parse_day` is a plain ValueError.
+    """
 
 
 @dataclass(frozen=True)
@@ -109,42 +115,33 @@ class PartialDate:
         return f"{self.year}年{self.month}月" + (f"{self.day}日" if self.day else "")
 
 
-class PartialDateColumn(TypeDecorator[PartialDate]):
-    """Column type of partial dates: ISO text, which sorts in the order of time on both engines."""
-
-    impl = String(10)
-    cache_ok = True
-
-    def process_bind_param(self, value: PartialDate | None, dialect: Dialect) -> str | None:
-        return value.iso if value else None
-
-    def process_result_value(self, value: str | None, dialect: Dialect) -> PartialDate | None:
-        return PartialDate(*map(int, value.split("-"))) if value else None
-
-
 def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool = False) -> date:
     """Read a day as people write it: 2026-7-1, 7月1日, 七月一日（周三）, 1号, 昨天, 上周五, 下月底前.
 
-    A missing month is the present one. A missing year is that of the nearest such day. With `is_planned`, days more
-    than `NEARLY` ago are skipped. With `is_past`, the latest past day is taken, and a day within `NEARLY` ahead is
-    refused as ambiguous. Neither flag affects 2月29日: it is in the leap year, if that is last, this or next year.
-    Spaces are ignored, between figures too. Raises ValueError with a sentence.
+    A missing month is the present one. A missing year is that of the nearest such day, unless a flag decides:
+
+    - `is_planned` skips days more than `YEAR_MARGIN` ago.
+    - `is_past` takes the latest past day, and refuses a day within `YEAR_MARGIN` ahead as ambiguous.
+
+    The flags only choose between days, so a written year holds, and 2月29日 is in the leap year among last, this and
+    next year. Spaces are ignored, between figures too. Raises ValueError with a sentence.
     """
     day_text = re.sub(r"\s|[以之]?前$", "", _plain_day(text))  # deadlines end in 前
-    if day_text in NEAR:
-        return today + timedelta(days=NEAR[day_text])
+    if day_text in RELATIVE_DAY:
+        return today + timedelta(days=RELATIVE_DAY[day_text])
     if week_match := RELATIVE_WEEK.fullmatch(day_text):
         weeks = week_match["week"].count("下") - week_match["week"].count("上")
         day = today + timedelta(days=weeks * 7 + _weekday(week_match["weekday"]) - today.weekday())
-        return day - timedelta(days=7) if is_past and not week_match["week"] and day > today else day
+        means_last_week = is_past and not week_match["week"] and day > today  # a bare 周五, typed on a Monday
+        return day - timedelta(days=7) if means_last_week else day
     spelt = SPELT.fullmatch(_in_figures(day_text, today))
-    if spelt is None or not (spelt["month"] or spelt["sign"]):
+    if spelt is None or not (spelt["month"] or spelt["sign"]):  # a bare number is no date
         raise ValueError(HOW_DAYS)
     days = _possible_days(today, year=spelt["year"], month=spelt["month"], number=spelt["number"])
     if is_planned:
-        days = [day for day in days if day > today - NEARLY] or days
+        days = [day for day in days if day > today - YEAR_MARGIN] or days
     if is_past and not spelt["year"]:
-        if soon := [day for day in days if today < day <= today + NEARLY]:
+        if soon := [day for day in days if today < day <= today + YEAR_MARGIN]:
             raise ValueError(f"{soon[0].month}月{soon[0].day}日还没有到；如果是以前的，请写全年月日。")
         days = [day for day in days if day <= today][-1:] or days
     day = min(days, key=lambda day: abs(day - today))
@@ -154,6 +151,7 @@ def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool
 
 
 def _plain_day(text: str) -> str:
+    """Return a typed date with plain signs, and without a time of midnight. Raises ValueError if it is too long."""
     if len(text) > LONGEST:
         raise ValueError(HOW_DAYS)
     return MIDNIGHT.sub("", plain_signs(text)).translate(DATE_SIGNS).rstrip(".,")
@@ -186,15 +184,19 @@ def figures_of(numeral: str) -> str:
 
 
 def _relative_month(step: str | None, today: date) -> str:
+    """Write the month that 上, 下 or 本 stands for as 2026年12月."""
     month = later(today, months={"上": -1, "下": 1}.get(step or "", 0))
     return f"{month.year}年{month.month}月"
 
 
 def _possible_days(today: date, *, year: str | None, month: str | None, number: str) -> list[date]:
-    """Return this day of the year; without a year, that of the last, this and the next one."""
+    """Return the days that these parts can mean, in order. Raises ValueError if there is none.
+
+    Without a year they are in last, this and next year. Without a month the day is in the present month.
+    """
     years = [today.year - 1, today.year, today.year + 1] if month else [today.year]
     if year:
-        is_this_century = int(year) <= today.year % 100 + 20
+        is_this_century = int(year) <= today.year % 100 + 20  # two digits mean at most 20 years ahead
         century = 2000 if is_this_century else 1900
         years = [int(year) if len(year) == 4 else century + int(year)]
     if not EARLIEST_YEAR <= years[0] <= LATEST_YEAR:
@@ -202,7 +204,7 @@ def _possible_days(today: date, *, year: str | None, month: str | None, number: 
     month_number = int(month or today.month)
     days: list[date] = []
     for possible_year in years:
-        with suppress(ValueError):  # 29 February
+        with suppress(ValueError):  # no such day, or not in this year: 29 February
             last = monthrange(possible_year, month_number)[1]
             days.append(date(possible_year, month_number, last if number == "底" else int(number)))
     if not days:
@@ -222,12 +224,3 @@ def later(start: date, *, years: int = 0, months: int = 0) -> date:
 def eve(on: date) -> date:
     """Return the day before. Decisions up to that day count at a meeting on `on`."""
     return on - ONE_DAY
-
-
-#: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
-CLOCK_TOLERANCE = timedelta(minutes=5)
-
-
-def is_ahead(moment: datetime, at: datetime) -> bool:
-    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
-    return moment - at > CLOCK_TOLERANCE

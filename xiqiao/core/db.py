@@ -1,4 +1,8 @@
-"""Base classes and column types of all models, and the session `db` with helpers for its transactions."""
+"""Base classes and column types of all models, and the session `db`.
+
+`reading_aside`, `first_then_rollback` and `once_a_transaction` work on the transaction of that session. How
+transactions begin is in `core/transactions.py`.
+"""
 
 import enum
 import json
@@ -10,10 +14,11 @@ from operator import attrgetter
 from typing import Any, NamedTuple, TypeVar, cast
 
 from flask_sqlalchemy import SQLAlchemy
-from sqlalchemy import Column, DateTime, Dialect, Enum, ForeignKey, MetaData, Select, Table, Text
+from sqlalchemy import Column, DateTime, Dialect, Enum, ForeignKey, MetaData, Select, String, Table, Text
 from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
 from sqlalchemy.types import TypeDecorator
 
+from xiqiao.core.dates import PartialDate
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.transactions import reading
 
@@ -57,6 +62,19 @@ class UtcDateTime(TypeDecorator[datetime]):
 
 def _utc_of(text: str | None) -> datetime | None:
     return None if text is None else datetime.fromisoformat(f"{text}+00:00")
+
+
+class PartialDateColumn(TypeDecorator[PartialDate]):
+    """Column type of partial dates: ISO text (1986-07, 1986-07-15), which sorts in the order of time."""
+
+    impl = String(10)
+    cache_ok = True
+
+    def process_bind_param(self, value: PartialDate | None, dialect: Dialect) -> str | None:
+        return value.iso if value else None
+
+    def process_result_value(self, value: str | None, dialect: Dialect) -> PartialDate | None:
+        return PartialDate(*map(int, value.split("-"))) if value else None
 
 
 class JsonText(TypeDecorator[Any]):
@@ -152,6 +170,7 @@ class Versioned:
             raise Outdated
 
     def bump(self) -> None:
+        """Increase the version, which makes all open forms of the record stale."""
         self.version += 1
 
 

@@ -30,6 +30,7 @@ def source_of(endpoint: str) -> str:
 
 
 def add_footer(response: Response) -> Response:
+    """Set the header `X-Made-By`, and in a whole page insert the footer at the end of `<main>`."""
     if request.endpoint not in current_app.view_functions:
         return response
     view = source_of(request.endpoint)

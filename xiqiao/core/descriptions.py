@@ -24,8 +24,8 @@ class Description:
 
 def described(label: str, *arguments: Any, **options: Any) -> MappedColumn[Any]:
     """Make a column with a `Description`. `options` go to the description, or else to `mapped_column`."""
-    description = {name: options.pop(name) for name in Description.__dataclass_fields__.keys() & options.keys()}
-    return mapped_column(*arguments, info={"description": Description(label, **description)}, **options)
+    own_options = {name: options.pop(name) for name in Description.__dataclass_fields__.keys() & options.keys()}
+    return mapped_column(*arguments, info={"description": Description(label, **own_options)}, **options)
 
 
 def description_of(model: Any, name: str) -> Description:

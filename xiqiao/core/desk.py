@@ -1,6 +1,7 @@
-"""Lines of 我的工作台. Each package registers a `TodoSource` for each kind of pending work.
+"""Items of the desk (我的工作台), one on each line.
 
-Most sources have no line on most desks. So one statement first asks which of their queries have rows.
+Each package registers a `TodoSource` for each kind of pending work. Most sources have no item on most desks. So one
+statement first asks which of their queries have rows.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -19,7 +20,7 @@ from xiqiao.core.statements import Rows, built_once
 
 
 class WorkArea(Enum):
-    """Symbol and colour of a line. Lines of the same day are sorted in this order."""
+    """Symbol and colour of an item. Items of the same day are sorted in this order."""
 
     CALENDAR = "日", "rose"
     MEETINGS = "会", "blue"
@@ -32,10 +33,9 @@ class WorkArea(Enum):
 
 @dataclass(frozen=True)
 class TodoItem:
-    """Line of the desk or of 全镇一页: a task, its next action, and its deadline.
+    """Item of the desk or of 全镇一页: a task, its next action, and its deadline.
 
-    A line with `is_first` is sorted above all others. A line with `sub_items` unfolds them instead of leading to a
-    page.
+    An item with `is_first` is sorted above all others. One with `sub_items` unfolds them instead of leading to a page.
     """
 
     area: WorkArea
@@ -59,15 +59,15 @@ administration_todo = partial(TodoItem, WorkArea.ADMINISTRATION)
 
 @dataclass(frozen=True)
 class TodoSource:
-    """Source of one kind of items.
+    """Source of one kind of items."""
 
-    `items` yields the items of an account. `roles` limits the source to their holders; empty means everybody.
-    `query(person, last_day)` is a cheap check: without a row, `items` is skipped. `until(today)` is that last day.
-    """
-
+    #: Yields the items of an account.
     items: Callable[[Any], Iterator[TodoItem]]
+    #: Roles to whose holders the source is limited; empty means everybody.
     roles: Sequence[str] = ()
+    #: Cheap check, built from the person and the day of `until`. If it has no row, `items` is skipped.
     query: Callable[[Any, date], Rows] | None = None
+    #: Computes from today the last day that `query` looks ahead to.
     until: Callable[[date], date] = lambda on: on
 
 
@@ -79,7 +79,7 @@ def register_todo_sources(*sources: TodoSource) -> None:
 
 
 def lines_of(account: Any) -> Iterator[TodoItem]:
-    """Yield all lines of the desk of this account."""
+    """Yield all items of the desk of this account."""
     sources = [source for source in _sources if not source.roles or holds_any(account, source.roles)]
     queries = tuple((source, source.until(today())) for source in sources if source.query)
     results = db.session.execute(_have_rows(account, queries)).one()

@@ -29,7 +29,7 @@ def sqlite_driver() -> dict[str, Any]:
 
 
 def prepare_engine(settings: Settings) -> None:
-    """Attach our transaction rules to the engine of the current application."""
+    """Attach our transaction rules, and for SQLite its settings, to the engine of the current application."""
     if settings.is_sqlite:
         prepare_sqlite(db.engine, settings.sqlite_path)
         event.listen(db.engine, "connect", _configure_sqlite)
@@ -39,15 +39,16 @@ def prepare_engine(settings: Settings) -> None:
 
 def translate(text: str | None, characters: str, replacements: str) -> str | None:
     """Implement PostgreSQL's translate(): replace each character, or drop it if it has no replacement."""
-    return text.translate(_table(characters, replacements)) if text is not None else None
+    return text.translate(_translation_table(characters, replacements)) if text is not None else None
 
 
 @cache
-def _table(characters: str, replacements: str) -> dict[int, int | None]:
+def _translation_table(characters: str, replacements: str) -> dict[int, int | None]:
     return str.maketrans(characters[: len(replacements)], replacements, characters[len(replacements) :])
 
 
 def _configure_sqlite(dbapi_connection: Any, _record: Any) -> None:
+    """Set the pragmas of a new connection, and add `translate`, which searches of names use on both engines."""
     for pragma in (
         "journal_mode=WAL",
         "synchronous=FULL",  # an answered request survives a power cut

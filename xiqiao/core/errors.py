@@ -22,6 +22,14 @@ from xiqiao.core.pages import is_htmx, trigger, wants_part
 
 #: System errors for a full disk or an exhausted quota.
 DISK_FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
+#: PostgreSQL's codes (SQLSTATE) of errors after which one may simply try again.
+BUSY_STATES = (
+    "55P03",  # lock_not_available
+    "40001",  # serialization_failure
+    "40P01",  # deadlock_detected
+    "57014",  # query_canceled
+)
+DISK_FULL_STATE = "53100"
 #: Least length of a text of one line that is shown again after a refusal.
 KEPT_LENGTH = 40
 #: Parts of the names of fields that are secret, or that nobody typed. `current` and `repeated` are passwords.
@@ -69,6 +77,7 @@ NOT_DONE = ErrorText("没有办成", "", [])
 
 
 def text_for(status: int) -> ErrorText:
+    """Return the text for a status. That for 404 depends on the kind of request."""
     if status == 404 and (current_app.config["OUTWARD"] or serves_anonymous(current_app, request.endpoint)):
         return OUTWARD_404
     if status == 404 and request.method == "POST":
@@ -129,19 +138,24 @@ def database_status(error: DBAPIError) -> int:
             error = previous
         previous = previous.__context__
     state = getattr(error.orig, "sqlstate", None)
-    text = "" if state else str(error.orig).lower()  # PostgreSQL's messages quote the data of rows
-    is_busy = "is locked" in text or state in ("55P03", "40001", "40P01", "57014")
+    # Without a code (SQLite, or no connection) the message decides. PostgreSQL's messages quote the data of rows.
+    text = "" if state else str(error.orig).lower()
+    is_busy = "is locked" in text or state in BUSY_STATES
     if is_busy or error.connection_invalidated or "connection" in text:
         return 503
-    if "disk is full" in text or "disk i/o" in text or state == "53100":
+    if "disk is full" in text or "disk i/o" in text or state == DISK_FULL_STATE:
         return 507
     return 500
 
 
 def error_response(
-    status: int, sentence: str = "", reference: str = "", saved_url: str = "", text: ErrorText | None = None
+    status: int, *, sentence: str = "", reference: str = "", saved_url: str = "", text: ErrorText | None = None
 ) -> Response:
-    """Roll back, and return the error page or notice for a status. `text` replaces the default of `text_for`."""
+    """Roll back, and return the error page or notice for a status.
+
+    `text` replaces the default of `text_for`, and `sentence` its sentence alone. `reference` is the number of a
+    fault in the server's log. `saved_url` replaces the advice by a link to what an earlier attempt saved.
+    """
     db.session.rollback()
     text = text or text_for(status)
     links = {
@@ -179,7 +193,7 @@ def render_bare(template: str, context: dict[str, Any]) -> Response:
 
 
 def form_page() -> str | None:
-    """Return the address of the page with the refused form, if it can be opened."""
+    """Return the path of this request if a GET can open it too, as with the page of a form; else None."""
     adapter = current_app.create_url_adapter(request)
     return request.path if adapter is not None and adapter.test(method="GET") else None
 
@@ -192,8 +206,5 @@ def kept_texts() -> list[str]:
         items = list(request.form.items(multi=True))
     except HTTPException:  # the body itself was refused
         return []
-    return [
-        value
-        for name, value in items
-        if not any(word in name for word in NEVER_SHOWN_BACK) and (len(value) >= KEPT_LENGTH or "\n" in value)
-    ]
+    texts = [value for name, value in items if not any(word in name for word in NEVER_SHOWN_BACK)]
+    return [text for text in texts if len(text) >= KEPT_LENGTH or "\n" in text]

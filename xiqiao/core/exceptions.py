@@ -1,4 +1,4 @@
-"""Exceptions with which actions refuse. Their messages are shown to the user."""
+"""Exceptions with which actions refuse, and helpers that raise or collect them. People read their sentences."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
@@ -33,7 +33,10 @@ class Busy(Exception):
 
 
 def required_text(text: str, sentence: str, field: str = "reason") -> str:
-    """Return the text without spaces around it. Raises RuleBroken with the sentence if nothing is left."""
+    """Return the text without spaces around it. Raises RuleBroken with the sentence if nothing is left.
+
+    Most such texts are reasons, so the error is shown beside the field `reason` unless `field` names another.
+    """
     if not text.strip():
         raise RuleBroken(sentence, field)
     return text.strip()

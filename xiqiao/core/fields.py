@@ -1,4 +1,7 @@
-"""Fields of forms, which clean what people type, or refuse it in one sentence."""
+"""Fields of forms, which clean what people type, or refuse it in one sentence.
+
+In this order: hints, filters, validators, functions that make a field or its options, and classes of fields.
+"""
 
 import re
 from collections.abc import Iterable
@@ -26,8 +29,8 @@ from wtforms.widgets import CheckboxInput, ListWidget, TextInput
 
 from xiqiao.core.characters import cleaned, plain_signs
 from xiqiao.core.clock import today
-from xiqiao.core.dates import PartialDate, PartialDateColumn, parse_day
-from xiqiao.core.db import Labelled
+from xiqiao.core.dates import PartialDate, parse_day
+from xiqiao.core.db import Labelled, PartialDateColumn
 from xiqiao.core.descriptions import description_of
 from xiqiao.core.phones import is_miscounted, phone_digits
 from xiqiao.core.times_of_day import clock_of, parse_minutes
@@ -41,11 +44,30 @@ PHONE_KEYS = {"inputmode": "tel"}
 NUMBER_UNIT = re.compile(r"(?<=\d)(?:年|月|日|人|名|个|位|天|次|岁|分钟|分|元|票|张|户|项|件)$")
 
 
+class ReadBy(str):
+    """Hint of a field that says who reads the text. It is shown with an eye (`read_by` in templates/ui/forms.html)."""
+
+    is_few = False
+
+
+class ReadByFew(ReadBy):
+    """Hint for a text with few readers. It is shown with a lock."""
+
+    is_few = True
+
+
+class SometimesNeeded(str):
+    """Hint of a field that says when it is needed. The label then lacks 选填."""
+
+    is_sometimes_needed = True
+
+
 def clean_text(value: Any) -> Any:
     return cleaned(value) if isinstance(value, str) else value
 
 
 def one_line(value: Any) -> Any:
+    """Join the lines of a text with spaces."""
     return re.sub(r"\s*\n\s*", " ", value) if isinstance(value, str) else value
 
 
@@ -78,28 +100,15 @@ def not_blank(message: str) -> Any:
     return check
 
 
-class ReadBy(str):
-    """Hint of a field that says who reads the text. It is shown with an eye (`read_by` in templates/ui/forms.html)."""
-
-    is_few = False
-
-
-class ReadByFew(ReadBy):
-    """Hint for a text with few readers. It is shown with a lock."""
-
-    is_few = True
-
-
-class SometimesNeeded(str):
-    """Hint of a field that says when it is needed. The label then lacks 选填."""
-
-    is_sometimes_needed = True
-
-
 def stop_if_unread(_form: PlainForm, field: Field) -> None:
     """Validator: skip all others if the text could not be read, since the field has an error already."""
     if field.process_errors and any(str(text).strip() for text in field.raw_data or ()):
         raise StopValidation
+
+
+def _check_phone_length(_form: PlainForm, field: Field) -> None:
+    if is_miscounted(field.data or ""):
+        raise ValidationError(f"手机号有 11 位，这里是 {len(field.data)} 位。")
 
 
 def too_long(text: str, longest: int, limit: str = "") -> str:
@@ -118,7 +127,7 @@ def prepare_field(field: Field) -> Field:
 
 
 def _with_excess(limit: Length) -> Any:
-    """Return a validator that says by how much a text is too long. It ignores a minimum."""
+    """Return a validator that says by how much a text is too long. `limit` needs a maximum; a minimum is ignored."""
 
     def check(_form: PlainForm, field: Field) -> None:
         if error := too_long(field.data or "", limit.max, limit.message or ""):
@@ -159,11 +168,6 @@ def text_field(
     return kind(label, [*checks, limit], filters=filters, description=hint, render_kw=attributes)
 
 
-def _check_phone_length(_form: PlainForm, field: Field) -> None:
-    if is_miscounted(field.data or ""):
-        raise ValidationError(f"手机号有 11 位，这里是 {len(field.data)} 位。")
-
-
 def phone_field(attribute: Any, number: str = "手机号") -> StringField:
     """Return an optional field for a described column with a phone number, which errors call `number`."""
     description = description_of(attribute.class_, attribute.key)
@@ -183,6 +187,7 @@ def contact_field(label: str, hint: str = "", **attributes: Any) -> StringField:
 
 
 def number_field(label: str, least: int, most: int, if_empty: str = "", hint: str = "") -> IntegerField:
+    """Return a field for a whole number within these limits. With `if_empty` it is required, and that is its error."""
     bounds = NumberRange(least, most, f"请填 {least} 到 {most} 之间的整数。")
     checks = [not_blank(if_empty) if if_empty else Optional(), bounds]
     return WholeNumberField(label, checks, description=hint)
@@ -297,11 +302,24 @@ class ParsedField(StringField):
         return self.format(self.data) if self.data is not None else ""
 
 
+def whole_number(text: str) -> int:
+    """Read a whole number with its unit: 30人. Raises ValueError with a sentence."""
+    figures = NUMBER_UNIT.sub("", re.sub(r"\s", "", plain_signs(text)))
+    if re.fullmatch(r"-?\d{1,3}(,\d{3})+", figures, re.ASCII):  # separators of thousands
+        figures = figures.replace(",", "")
+    if re.fullmatch(r"[+-]?\d{1,4000}", figures, re.ASCII):  # `int` refuses more than 4300 digits
+        return int(figures)
+    if re.fullmatch(r"[+-]?\d*[.,]\d+", figures, re.ASCII):
+        raise ValueError("请填写整数，不带小数。")
+    raise ValueError("请用阿拉伯数字填写整数。")
+
+
 class WholeNumberField(IntegerField):
     """Whole number as people type it: １２００, 1，200, 30人. Any other text stays in the field with the error."""
 
     #: In a field of the type `number`, browsers change 12。5 to 125, and drop 三十.
     widget = TextInput()
+    #: Read by `keyboard_of`.
     keyboard = "numeric"
 
     def process_formdata(self, valuelist: list[str]) -> None:
@@ -311,6 +329,7 @@ class WholeNumberField(IntegerField):
 class DecimalNumberField(DecimalField):
     """Number as people type it: 3。5."""
 
+    data: Any
     widget = TextInput()
     keyboard = "decimal"
     data: Decimal | None
@@ -320,18 +339,6 @@ class DecimalNumberField(DecimalField):
         if self.data is not None and not self.data.is_finite():  # `Decimal` reads NaN and Inf
             self.data = None
             raise ValueError(self.gettext("Not a valid decimal value."))
-
-
-def whole_number(text: str) -> int:
-    """Read a whole number with its unit: 30人. Raises ValueError with a sentence."""
-    figures = NUMBER_UNIT.sub("", re.sub(r"\s", "", plain_signs(text)))
-    if re.fullmatch(r"-?\d{1,3}(,\d{3})+", figures, re.ASCII):
-        figures = figures.replace(",", "")
-    if re.fullmatch(r"[+-]?\d{1,4000}", figures, re.ASCII):
-        return int(figures)
-    if re.fullmatch(r"[+-]?\d*[.,]\d+", figures, re.ASCII):
-        raise ValueError("请填写整数，不带小数。")
-    raise ValueError("请用阿拉伯数字填写整数。")
 
 
 class DayField(ParsedField):
@@ -371,7 +378,7 @@ class PartialDateField(DayField):
 
 
 class ChosenField(SelectField):
-    """Select field that begins without a choice."""
+    """Required select field. It begins with 请选择, unless an option is selected or there is only one."""
 
     data: Any
 
@@ -380,8 +387,9 @@ class ChosenField(SelectField):
 
     def iter_choices(self) -> list[Choice]:
         offered_choices = super().iter_choices()
-        is_open = len(offered_choices) > 1 and not any(choice.selected for choice in offered_choices)
-        return [Choice("", "请选择", selected=False, render_kw={}), *offered_choices] if is_open else offered_choices
+        is_undecided = len(offered_choices) > 1 and not any(choice.selected for choice in offered_choices)
+        prompt = Choice("", "请选择", selected=False, render_kw={})
+        return [prompt, *offered_choices] if is_undecided else offered_choices
 
     def process_formdata(self, valuelist: list[str]) -> None:
         if valuelist == [""]:
@@ -415,11 +423,11 @@ class ClockField(ParsedField):
         self.start_field = start_field
 
     def process(self, formdata: Any, *args: Any, **kwargs: Any) -> None:
-        self.start = formdata.get(self.start_field, "") if formdata and self.start_field else ""
+        self.start_text = formdata.get(self.start_field, "") if formdata and self.start_field else ""
         super().process(formdata, *args, **kwargs)
 
     def parse(self, text: str) -> int:
-        return parse_minutes(text, self.start)
+        return parse_minutes(text, self.start_text)
 
     def format(self, value: int) -> str:
         return clock_of(value)

@@ -1,6 +1,6 @@
 """Base classes of the filters of lists, which are read from the query string."""
 
-from typing import Any
+from typing import Self
 
 from flask import g, request
 from wtforms import Form as PlainForm
@@ -30,12 +30,16 @@ class QueryForm(PlainForm):
     Meta = FormMeta
 
     @classmethod
-    def read(cls) -> Any:
-        """Return the filter of this request. The error of an invalid field is kept in `g.unread_condition`."""
+    def read(cls) -> Self:
+        """Return the filter of this request, with the default in place of each invalid value.
+
+        The error of a typed field is also stored in `g.unread_condition`, which forbids ticking all rows of the list.
+        """
         form = cls(request.args)
         form.validate()
         for field in form._fields.values():
-            if field.errors and field.label.text and isinstance(field, StringField | IntegerField):
+            shows_error = field.label.text and isinstance(field, StringField | IntegerField)  # people type into it
+            if field.errors and shows_error:
                 field.data = field.default
                 field.errors = field.errors[:1]
                 g.unread_condition = f"{field.label.text}：{field.errors[0]}"
@@ -52,12 +56,13 @@ class QueryForm(PlainForm):
         return {**self.filter_arguments(), "number": str(number)}
 
     def filter_arguments(self) -> dict[str, str]:
-        """Return the filters that differ from their defaults. Invalid ones keep their typed text."""
+        """Return the filters that differ from their defaults, without the page number. Invalid ones keep their text."""
         arguments = {}
         for name, field in self._fields.items():
+            is_default = field.data in (None, "", field.default) or field.data is False  # 0 is a value
             if field.errors and field.raw_data:
                 arguments[name] = field.raw_data[0]
-            elif name != "number" and field.data not in (None, "", field.default) and field.data is not False:
+            elif name != "number" and not is_default:
                 arguments[name] = str(field.data)
         return arguments
 

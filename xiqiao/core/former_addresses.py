@@ -1,9 +1,13 @@
-"""Aliases of moved modules, for other programs that import our rules by their former addresses."""
+"""Aliases for the former import paths of moved modules.
+
+Programs of others import the rules of votes, rolls, duties, scores and working days by the paths of the first
+release. An alias stays as long as `tests/conventions/test_import_paths.py` promises its path.
+"""
 
 import sys
 from importlib import import_module
 
-#: Former address of a module, and the present one.
+#: Former import path of a module, and the present one.
 MOVED = {
     "xiqiao.appraisal.results.cases": "xiqiao.appraisal.results.ledger",
     "xiqiao.appraisal.results.places": "xiqiao.appraisal.results.scoring",

@@ -55,6 +55,17 @@ class FormMeta:
         return prepare_field(unbound_field.bind(form=form, **options))
 
 
+def _text_filters(unbound_field: Any) -> list[Any]:
+    """Return the filters of a field into which people type: those that clean the text, and then its own."""
+    kind = unbound_field.field_class
+    widget = unbound_field.kwargs.get("widget", kind.widget)
+    is_plain_text = kind.process_formdata is StringField.process_formdata  # unlike a date, which is parsed
+    cleaners = [clean_text, empty_if_none] if is_plain_text else [clean_text]  # a missing date stays None
+    if getattr(widget, "input_type", "") == "text":
+        cleaners.append(one_line)
+    return [*cleaners, *unbound_field.kwargs.get("filters", ())]
+
+
 class Form(FlaskForm):
     """Base of all forms that are posted."""
 
@@ -62,14 +73,9 @@ class Form(FlaskForm):
         csrf = False  # `CSRFProtect` has checked every POST before, and `hidden_fields` writes the token
 
         def bind_field(self, form: Any, unbound_field: Any, options: dict[str, Any]) -> Any:
-            kind = unbound_field.field_class
-            if issubclass(kind, StringField):
-                # A text field that was not posted is "", while a date may be None.
-                is_text = kind.process_formdata is StringField.process_formdata
-                cleaners = [clean_text, empty_if_none] if is_text else [clean_text]
-                if getattr(unbound_field.kwargs.get("widget", kind.widget), "input_type", "") == "text":
-                    cleaners.append(one_line)
-                options = {**options, "filters": [*cleaners, *unbound_field.kwargs.get("filters", ())]}
+            """Bind a field that cleans its text, and that is not validated if its text could not be read."""
+            if issubclass(unbound_field.field_class, StringField):
+                options = {**options, "filters": _text_filters(unbound_field)}
             field = super().bind_field(form, unbound_field, options)
             field.validators = [stop_if_unread, *field.validators]
             return field
@@ -138,7 +144,7 @@ class Form(FlaskForm):
             self.refuse(error)
             return False
         if isinstance(record, Versioned) and "version" in self:
-            set_hidden_value(self.version.name, record.version)
+            set_hidden_value(self.version.name, record.version)  # for the page's next save, if this answer is lost
         draft_saved(request.form.get("draft_key", ""))
         return True
 
@@ -185,7 +191,7 @@ class EditForm(Form):
         self.refuse(error)
         if record is None:
             return
-        fields = [
+        comparisons = [
             Conflict(
                 label=str(field.label.text),
                 mine=display_text(field.data, field),
@@ -195,7 +201,7 @@ class EditForm(Form):
             for name, field in self._fields.items()
             if name != "version" and hasattr(record, name)
         ]
-        self.conflicts = [field for field in fields if field.mine != field.theirs]
+        self.conflicts = [compared for compared in comparisons if compared.mine != compared.theirs]
         self.version.data = record.version
         self.version.raw_data = None
 
@@ -237,7 +243,7 @@ def reason_form(
     longest: int = 200,
     **attributes: Unpack[InputAttributes],
 ) -> ReasonForm:
-    """Return a `ReasonForm` with another label, error and hint."""
+    """Return an instance of `ReasonForm` whose field has another label, error and hint."""
     reason = text_field(label, longest, if_empty=if_empty, hint=hint, **attributes)
     # WTForms takes its fields from the class, so another field needs another class.
     form: ReasonForm = type("OneReasonForm", (ReasonForm,), {"reason": reason})()

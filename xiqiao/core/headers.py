@@ -51,9 +51,12 @@ def init_headers(app: Flask) -> None:
             response.headers["Strict-Transport-Security"] = "max-age=86400"
         if request.endpoint == "static" and response.status_code == 200:
             response.headers["Cache-Control"] = FOREVER  # the paths contain the version
-        if allow_caching(response):
+        if (seconds := _seconds_on_phone(response)) is not None:
+            response.headers["Cache-Control"] = f"private, max-age={seconds}"
+            response.set_etag(_etag_prefix() + new_nonce())
             return response
         cache_control = response.headers.get("Cache-Control", "")
+        # A view keeps its own caching only for a file that never changes, or a private one of the open net.
         is_private_outward = "private" in cache_control and is_outward_endpoint(current_app, request.endpoint)
         if "immutable" not in cache_control and not is_private_outward:
             response.headers["Cache-Control"] = "no-store"  # pages hold personal data, and computers are shared
@@ -74,28 +77,30 @@ def cached_by_phones(header: str, seconds: int) -> Callable[[F], F]:
     return mark
 
 
-def allow_caching(response: Response) -> bool:
-    """Set the headers with which a phone caches this response (`cached_by_phones`); return False if it must not.
+def _seconds_on_phone(response: Response) -> int | None:
+    """Return for how many seconds a phone may cache this response (`cached_by_phones`); None if it must not.
 
     Browsers compute the age by their own clock, so `max-age` is extended for a phone whose clock is ahead. A reload
     is recognised by its ETag and may be cached too, or the phone would lose its offline copy.
     """
     header, seconds = getattr(current_app.view_functions.get(request.endpoint or ""), "cached_with", ("", 0))
     if response.status_code != 200 or not header:
-        return False
-    owner = f"{current_user.public_id}."
-    is_reloaded = any(tag.startswith(owner) for tag in request.if_none_match.as_set(include_weak=True))
+        return None
+    is_reloaded = any(tag.startswith(_etag_prefix()) for tag in request.if_none_match.as_set(include_weak=True))
     phone_time = request.headers.get(header, "0" if is_reloaded else "")
     if not re.fullmatch(r"\d{1,15}", phone_time, re.ASCII):
-        return False
+        return None
     seconds_ahead = max(0, int(phone_time) // 1000 - int(now().timestamp()))
-    response.headers["Cache-Control"] = f"private, max-age={seconds + seconds_ahead}"
-    response.set_etag(owner + new_nonce())
-    return True
+    return int(seconds + seconds_ahead)
+
+
+def _etag_prefix() -> str:
+    """Return the beginning of the ETags of this person's cached pages."""
+    return f"{current_user.public_id}."
 
 
 def without_vary_cookie(response: Response) -> Response:
     """Leave out `Vary: Cookie` for cached responses, which browsers would not find after the next sign-in."""
     if response.headers["Cache-Control"] != "no-store":
-        session.accessed = False
+        session.accessed = False  # Flask adds that header if the session was read
     return response

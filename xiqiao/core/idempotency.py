@@ -96,14 +96,15 @@ def replay_response() -> Response | None:
     if row is None:
         return None
     if row.content_digest == content_digest and row.redirect_url:
-        return _stored_response(row)
+        return _answer_again(row)
     _restore_hidden_values(row)
     if not row.redirect_url or _is_edit_form():
         return None  # the action compares versions itself
     raise SavedBefore(row.redirect_url)
 
 
-def _stored_response(row: AnsweredForm) -> Response:
+def _answer_again(row: AnsweredForm) -> Response:
+    """Show the stored messages once more, and redirect to the stored address."""
     unseen = session.get("_flashes", ())  # the cookie may have arrived without its page
     for kind, sentence in row.messages:
         if (kind, sentence) not in unseen:
@@ -125,7 +126,8 @@ def _restore_hidden_values(row: AnsweredForm) -> None:
 
 
 def _is_edit_form() -> bool:
-    """Return whether the form edits an existing record, whose version it then holds."""
+    """Return whether the form edits an existing record: it holds a version, or it saves itself."""
+    # The name of the field may have a prefix.
     has_version = any(value and name.endswith("version") for name, value in request.form.items())
     return has_version or "X-Saves-Itself" in request.headers
 
@@ -146,7 +148,10 @@ def _attempt() -> int:
 
 
 def store_response(response: Response) -> None:
-    """Store the response in the transaction of the action, unless it sets a cookie, which could not be set again."""
+    """Store a redirect or hidden values in the transaction of the action, for the form of `replay_response`.
+
+    A response that sets a cookie is not stored, since the cookie could not be set again.
+    """
     sent_form: SentForm | None = g.get("sent_form")
     target = destination_of(response)
     values = g.get("hidden_values")
@@ -163,10 +168,12 @@ def store_response(response: Response) -> None:
 
 
 def sweep_answered(at: datetime) -> None:
+    """Delete the rows that are older than `RETENTION`."""
     db.session.execute(delete(AnsweredForm).where(AnsweredForm.answered_at < at - RETENTION))
 
 
 def _content() -> list[Any]:
+    """Return the fields and files of the request, by which a repeated form is told from a changed one."""
     fields = [pair for pair in request.form.items(multi=True) if pair[0] not in NOT_CONTENT]
     return [
         fields,
@@ -185,5 +192,5 @@ def _digest(value: Any) -> str:
 
 
 def _cookie() -> dict[str, Any]:
-    """Return the session cookie without the messages that are shown once."""
+    """Return the session cookie without the messages that are shown once, and without the CSRF token."""
     return {name: value for name, value in session.items() if name not in ("_flashes", "csrf_token")}

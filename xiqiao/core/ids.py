@@ -25,7 +25,7 @@ class BoundedInteger(IntegerConverter):
 
 
 def id_of(text: str) -> int | None:
-    """Return the id in a text; None if it is no number or too large for an id."""
+    """Return the id that a text of digits is: 12 for "12". Return None for any other text, 0 and too large numbers."""
     is_number = text.isascii() and text.isdecimal() and len(text) <= len(str(LARGEST_ID))
     return int(text) if is_number and 0 < int(text) <= LARGEST_ID else None
 
@@ -49,7 +49,7 @@ def code_for(purpose: str, key: int, nonce: str) -> str:
 
 
 def id_in(code: str) -> int | None:
-    """Return the id in a code; None if it is no code."""
+    """Return the id at the beginning of a code; None if it is no code. Only `is_proved` checks the signature."""
     key, _, signature = code.partition("-")
     return id_of(key) if len(signature) == SIGNATURE_LENGTH else None
 

@@ -6,7 +6,10 @@ from typing import Any
 
 
 def move_row(rows: list[Any], moved_row: Any, step: int) -> None:
-    """Move a row up (-1) or down (1) in a list that is ordered by `position`."""
+    """Move a row up (-1) or down (1) in a list that is ordered by `position`, and renumber all rows from 1.
+
+    A step beyond either end changes nothing.
+    """
     order = list(rows)
     place = order.index(moved_row)
     if 0 <= place + step < len(order):

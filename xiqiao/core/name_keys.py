@@ -13,6 +13,10 @@ SURNAMES = {
 }  # fmt: skip
 #: Corrections of the dictionary of strokes. Of all characters of GB 2312 only this one is wrong.
 STROKES = {"范": 8}
+#: Strokes of a character that the dictionary lacks: the largest number of two digits, so that it comes last.
+UNKNOWN_STROKES = 99
+#: Length of the columns that hold the keys (`Named`).
+LONGEST_KEY = 120
 
 
 def pinyin_key(name: str) -> str:
@@ -26,7 +30,7 @@ def pinyin_key(name: str) -> str:
     if surname:
         syllables[0] = SURNAMES[surname]
     # Padded with zeros, which both databases sort before letters in every collation, unlike spaces.
-    return "".join(syllable.ljust(6, "0") for syllable in syllables)[:120]
+    return "".join(syllable.ljust(6, "0") for syllable in syllables)[:LONGEST_KEY]
 
 
 def strokes_key(name: str) -> str:
@@ -37,15 +41,15 @@ def strokes_key(name: str) -> str:
     """
     name = HIDDEN.sub("", name)  # such as the selector of a variant
     given_name = "".join(f"{_strokes(character):02d}" for character in name[1:])
-    return f"{_strokes(name[0]):02d}{ord(name[0]):06x}{given_name}"[:120] if name else ""
+    return f"{_strokes(name[0]):02d}{ord(name[0]):06x}{given_name}"[:LONGEST_KEY] if name else ""
 
 
 def _strokes(character: str) -> int:
-    from strokes import strokes  # as above: a dictionary of 15 MB
+    from strokes import strokes  # imported here, since it loads a dictionary of 15 MB
 
     if character in STROKES:
         return STROKES[character]
     try:
-        return min(int(strokes(character)), 98) or 99
+        return min(int(strokes(character)), UNKNOWN_STROKES - 1) or UNKNOWN_STROKES
     except (ValueError, KeyError, TypeError, IndexError):
-        return 99
+        return UNKNOWN_STROKES

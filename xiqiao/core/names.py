@@ -1,4 +1,7 @@
-"""Read names of people from lists and chats."""
+"""Read names of people from lists and chats.
+
+`plain_name` tidies the inside of a name, `bare_name` removes what stands around it, and `registered_name` does both.
+"""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +10,7 @@ from xiqiao.core.characters import unspaced
 
 #: Signs around a name that was copied from a sentence or chat.
 SIGNS_AROUND = " \t\u3000,，、:：;；。@＠\"“”'‘’【】《》"
-#: Number before a name in a list.
+#: Number before a name in a list: 1., (1), 一、, ①. A Chinese numeral needs a sign after it, or it may be a name.
 NUMBERING = re.compile(r"[(（]?(?:\d{1,3}|[一二三四五六七八九十]{1,3}(?=[)）、.．]))[)）、.．:：\s]*|[①-⑳]\s*")
 #: Words after a name in a list: 同志, the sex, 兼 …
 TITLE = re.compile(r"(?:同志|[(（]\s*(?:男|女|兼|兼任|连任|新任|正式党员)\s*[)）]|\s)+$")
@@ -34,9 +37,9 @@ def bare_name(text: str) -> str:
     if numbering := NUMBERING.match(name):
         name = name[numbering.end() :]
     parts = TITLE.sub("", name).strip(SIGNS_AROUND).split()
-    if parts and len(parts[0]) == 1 and len("".join(parts)) <= 4 and not name.isascii():  # 罗 耀 祥
-        return "".join(parts)
-    return " ".join(parts)
+    # Lists spread out Chinese names, which seldom have more than four characters: 罗 耀 祥.
+    is_spread_out = parts and len(parts[0]) == 1 and len("".join(parts)) <= 4 and not name.isascii()
+    return "".join(parts) if is_spread_out else " ".join(parts)
 
 
 def registered_name(text: str) -> str:
@@ -52,7 +55,8 @@ def is_among(name: str, people: str) -> bool:
     """
     wanted_name, wanted_note = _with_note(name)
     for person_name, person_note in map(_with_note, _names_in(people)):
-        if person_name == wanted_name and (person_note == wanted_note or not (person_note and wanted_note)):
+        is_other_namesake = person_note and wanted_note and person_note != wanted_note
+        if person_name == wanted_name and not is_other_namesake:
             return True
     return False
 
@@ -71,5 +75,6 @@ def split_at_spaces(fragment: str) -> list[str]:
 
 
 def _with_note(name: str) -> tuple[str, str]:
+    """Split 冯月好（东一） into the name for comparison and the note in brackets, which may be ""."""
     name_alone, _, note = bare_name(name).replace("(", "（").replace(")", "）").partition("（")
     return unspaced(name_alone), note

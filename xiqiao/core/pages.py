@@ -1,6 +1,7 @@
-"""Responses of views (`page`, `part`, `go`) and their messages (`say`).
+"""Responses of views (`page`, `part`, `go`), their messages (`say`), and what they need to know of the request.
 
-htmx-flask is used for request headers only: its response helper lacks some swap names, and does not escape Chinese.
+That is its feature, the headers of HTMX, and whether an address to return to is ours (`local_path`). htmx-flask is
+used for request headers only: its response helper lacks some swap names, and does not escape Chinese.
 """
 
 import json
@@ -59,10 +60,13 @@ def page(template: str, status: int = 200, **context: Any) -> Response:
 
 
 def part(template: str, fallback: Response, status: int = 200, **context: Any) -> Response:
-    """Return a part of a page, with the messages of `say`; without HTMX, return `fallback`."""
+    """Return a part of a page, with the messages of `say`; without HTMX, return the redirect `fallback`.
+
+    The target of `fallback` is kept in `g.part_of`, so that a repeated form is sent there (`destination_of`).
+    """
     if not wants_part():
         return fallback
-    g.part_of = destination_of(fallback).partition("#")[0]  # read by `destination_of`
+    g.part_of = destination_of(fallback).partition("#")[0]
     html = render_template(template, **context)
     if "_flashes" in session:
         html += render_template("errors/_notices_oob.html")
@@ -80,7 +84,8 @@ def go_to(path: str) -> Response:
         response = make_response("", 204)
         response.headers["HX-Redirect"] = path
         current_url = urlsplit(str(htmx_request.htmx.current_url or ""))
-        if "#" in path and path.partition("#")[0] == current_url._replace(scheme="", netloc="", fragment="").geturl():
+        current_page = current_url._replace(scheme="", netloc="", fragment="").geturl()
+        if path.startswith(f"{current_page}#"):
             response.headers["HX-Refresh"] = "true"  # else the browser only scrolls on the old page
         return response
     return make_response(redirect(path, 303))

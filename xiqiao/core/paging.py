@@ -26,9 +26,10 @@ class Page(Generic[T]):
 
 
 def first_rows(statement: Select[Any], page_number: int = 1, size: int = PAGE_SIZE) -> Page[Any]:
-    """Return one page of an ordered select. It reads one row more, to know whether another page follows.
+    """Return the page with this number of an ordered select, by default the first one.
 
-    The database reads all rows before the page too, so this is for lists of a few thousand rows.
+    It reads one row more, to know whether another page follows. The database reads all rows before the page too, so
+    this is for lists of a few thousand rows.
     """
     rows = list(db.session.scalars(statement.offset((page_number - 1) * size).limit(size + 1)).unique())
     return Page(rows[:size], len(rows) > size)

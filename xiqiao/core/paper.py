@@ -9,7 +9,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 #: Most rows of a table that are kept on one page.
-SHORT = 5
+SHORT_TABLE = 5
 #: Most characters of a paragraph that are kept on one page.
 SHORT_TEXT = 300
 
@@ -44,7 +44,7 @@ class Block:
     @property
     def is_long(self) -> bool:
         """Return whether the block may be divided between two pages."""
-        return len(getattr(self, "rows", ())) > SHORT
+        return len(getattr(self, "rows", ())) > SHORT_TABLE
 
 
 @dataclass(frozen=True)
@@ -116,7 +116,7 @@ class Facts(Block):
 
     @property
     def is_long(self) -> bool:
-        return len(self.pairs) > 2 * SHORT
+        return len(self.pairs) > 2 * SHORT_TABLE
 
 
 @dataclass(frozen=True)
@@ -185,7 +185,7 @@ class Signatures(Block):
     @property
     def pairs(self) -> list[Sequence[str]]:
         """Return the roles by lines, two on each."""
-        return [self.roles[at : at + 2] for at in range(0, len(self.roles), 2)]
+        return [self.roles[start : start + 2] for start in range(0, len(self.roles), 2)]
 
     @property
     def is_day_shared(self) -> bool:
@@ -193,7 +193,7 @@ class Signatures(Block):
         return len(self.pairs) > 1
 
     @property
-    def days(self) -> int:
+    def date_count(self) -> int:
         """Return the number of dates: one for all, or one below each name."""
         return 1 if self.is_day_shared else len(self.pairs[0])
 
@@ -242,12 +242,12 @@ class Paper:
         return len(list(small))
 
     @property
-    def parts(self) -> tuple[Sequence[Block], Sequence[Block]]:
-        """Return the blocks that may be divided, and those kept on one page: signatures with the text before them."""
-        at = len(self.blocks) - self.signed_count
-        if self.signed_count and at and not self.blocks[at - 1].is_long:
-            at -= 1
-        return self.blocks[:at], self.blocks[at:]
+    def free_and_kept_blocks(self) -> tuple[Sequence[Block], Sequence[Block]]:
+        """Return the blocks that may be divided, and those kept on one page: signatures with a short block before."""
+        kept_from = len(self.blocks) - self.signed_count
+        if self.signed_count and kept_from > 0 and not self.blocks[kept_from - 1].is_long:
+            kept_from -= 1
+        return self.blocks[:kept_from], self.blocks[kept_from:]
 
 
 def paragraph(text: str, lead: str = "", *, is_hanging: bool = False) -> Text:

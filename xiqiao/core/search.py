@@ -1,7 +1,7 @@
-"""Search field for everything.
+"""Search field for everything: the registry of finders, the splitting of words, and the ranking of results.
 
-Each feature registers queries for its things (`finds`), and the rule that allows them. They use the same conditions as
-its lists, so that nobody finds what they may not open.
+Each feature registers queries for its things (`finds`), and the rule that allows them. They use the same conditions
+as its lists, so that nobody finds what they may not open.
 """
 
 import re
@@ -16,7 +16,7 @@ from flask import url_for
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.search_words import DAY, MOST_WORDS, is_letter, sound_of, words_of
+from xiqiao.core.search_words import DAY, MOST_WORDS, is_one_keystroke, sound_of, words_of
 
 T = TypeVar("T")
 #: Groups of results in their order. The group with the best result comes first.
@@ -29,7 +29,10 @@ HITS_READ = HITS_SHOWN + 1
 #: Groups whose results have proper names.
 NAME_GROUPS = ("单位", "人", "地点")
 #: Words beside a name that are no part of it: 老温, 林主任.
-FORM_OF_ADDRESS = re.compile("^[老小阿](?=.$)|(?<=.)(副?主任|文书|干事|支书|评委|老师|同志|先生|女士|[姨叔伯哥姐])$")
+FORM_OF_ADDRESS = re.compile(
+    "^[老小阿](?=.$)"  # before a single character
+    "|(?<=.)(副?主任|文书|干事|支书|评委|老师|同志|先生|女士|[姨叔伯哥姐])$"  # after a name
+)
 
 
 @dataclass(frozen=True)
@@ -70,13 +73,13 @@ Finder = Callable[[Person, Sequence[str]], Iterable[Hit]]
 class SearchSource(NamedTuple):
     """Finder of one kind of record, with the list page that shows all results for the same words.
 
-    `endpoint` is empty if there is no such list. `list_label` names the list if its group has several.
+    The fields are the arguments of `finds`.
     """
 
     group: str
     rule: str
     find: Finder
-    endpoint: str
+    list_of_all: str
     argument: str
     other_arguments: dict[str, str]
     list_label: str
@@ -99,7 +102,7 @@ def finds(
     """Register a finder for people whom the rule allows it.
 
     `list_of_all` is the endpoint of the list of all results. It gets the words as `argument`, and the other
-    `arguments`.
+    `arguments`. It is empty if there is no such list. `list_label` names the list if its group has several.
     """
 
     def register(find: Finder) -> Finder:
@@ -108,7 +111,7 @@ def finds(
                 group=group,
                 rule=rule,
                 find=find,
-                endpoint=list_of_all,
+                list_of_all=list_of_all,
                 argument=argument,
                 other_arguments=arguments,
                 list_label=list_label,
@@ -123,12 +126,13 @@ class Catalogue(Generic[T]):
     """List of things with their search texts, to be `cached`."""
 
     def __init__(self, entries: Iterable[tuple[T, str]]) -> None:
+        # A space before each word of a text marks its beginning.
         self.entries = [(item, f" {text}") for item, text in entries]
 
     def first(self, words: Sequence[str]) -> Iterator[T]:
-        """Return the first `HITS_READ` items whose text contains each of the words."""
+        """Return the first `HITS_READ` items whose text contains each word; a single letter must begin a word."""
         matching = self.entries
-        for word in [f" {words[0]}"] if is_letter(words) else words:
+        for word in [f" {words[0]}"] if is_one_keystroke(words) else words:
             matching = [(item, text) for item, text in matching if word in text]
         return (item for item, _ in matching[:HITS_READ])
 
@@ -139,6 +143,7 @@ _splitters: list[SplitWord] = []
 
 
 def splits_words(split: SplitWord) -> SplitWord:
+    """Register a function that splits or shortens a typed word."""
     _splitters.append(split)
     return split
 
@@ -163,11 +168,12 @@ def search(person: Person, text: str) -> list[Group]:
     their sound (温佳兴 for 温家兴).
     """
     words = words_of(text)
-    if is_letter(words):
+    if is_one_keystroke(words):
         return _search(person, words, typed=words, groups=NAME_GROUPS)
     parts = words
-    for split in _splitters * 2:  # 东一12月党课 has a day behind the unit
+    for split in _splitters * 2:  # twice, since 东一12月党课 has a day behind the unit
         parts = [part for word in parts for part in split(word)][:MOST_WORDS]
+    # A split word is used at once. A word that only lost a form of address is first tried as typed.
     first_words = parts if len(parts) > len(words) else words
     groups = _search(person, first_words, typed=words)
     if not groups and parts != first_words:
@@ -196,10 +202,11 @@ def _search(
 
 
 def _group(name: str, hits: Sequence[RankedHit], words: Sequence[str], *, note: str) -> Group:
+    """Return the group with its first hits, and links to the lists of the sources that have further ones."""
     first_hits = [replace(ranked.hit, note=f"{note}{ranked.hit.note}") for ranked in hits[:HITS_SHOWN]]
     lists = {}
     for _, _, source in hits[HITS_SHOWN:]:
-        if source.endpoint:
+        if source.list_of_all:
             arguments: dict[str, Any] = {source.argument: " ".join(words), **source.other_arguments}
-            lists[source.endpoint] = (source.list_label, url_for(source.endpoint, **arguments))
+            lists[source.list_of_all] = (source.list_label, url_for(source.list_of_all, **arguments))
     return Group(name, first_hits, [*lists.values()])

@@ -1,8 +1,8 @@
 """SQL conditions on the words of a search.
 
 Statements are cached, so a condition never holds a word, only its index: `has_word(0, Event.title)` compares the
-title with the first word. `parameters` binds the typed words to these indexes, and `find_rows` builds, binds and
-runs.
+title with the first word. `word_parameters` binds the typed words to these indexes, and `find_rows` builds,
+binds and runs.
 """
 
 import re
@@ -18,7 +18,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.search import HITS_READ
-from xiqiao.core.search_words import day_pattern, is_letter, unit_word
+from xiqiao.core.search_words import day_pattern, is_one_keystroke, unit_word
 from xiqiao.core.statements import built_once
 
 #: Dates that are not searched in titles, since 1月 would also find 11月, and 2日 would find 12日.
@@ -30,7 +30,7 @@ BuildStatement = Callable[..., Any]  # a Select, whose type would name each colu
 def find_rows(build: BuildStatement, words: Sequence[str], person: Person, *arguments: Hashable) -> Sequence[Any]:
     """Return the first `HITS_READ` rows of the statement that `build` returns."""
     statement = _first_rows(build, person, arguments, count=len(words), _today=today())
-    return db.session.execute(statement, parameters(words)).all()
+    return db.session.execute(statement, word_parameters(words)).all()
 
 
 @built_once
@@ -41,16 +41,16 @@ def _first_rows(
     return build(count, person, *arguments).limit(HITS_READ)
 
 
-def parameters(words: Sequence[str]) -> dict[str, str | bool | None]:
+def word_parameters(words: Sequence[str]) -> dict[str, str | bool | None]:
     """Return the parameters of `has_word`, `is_called`, `is_unit` and `is_on`."""
-    return _parameters(tuple(words), today())
+    return _cached_parameters(tuple(words), today())
 
 
 @lru_cache(maxsize=100)
-def _parameters(words: Sequence[str], _today: date) -> dict[str, str | bool | None]:
+def _cached_parameters(words: Sequence[str], _today: date) -> dict[str, str | bool | None]:
     """Cache the parameters for a day, since 明天 is another date each day."""
     values: dict[str, str | bool | None] = {}
-    wildcard = "" if is_letter(words) else "%"
+    wildcard = "" if is_one_keystroke(words) else "%"  # a single letter has to stand at the beginning
     for index, word in enumerate(words):
         escaped = word.replace("/", "//").replace("%", "/%").replace("_", "/_")
         day = day_pattern(word)

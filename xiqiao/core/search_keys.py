@@ -16,24 +16,25 @@ def unit_search_key(name: str, short_name: str) -> str:
 
     pinyin = "".join(lazy_pinyin(short_name))
     initials = "".join(lazy_pinyin(short_name, style=Style.FIRST_LETTER))
-    return folded(f"{name} {short_name} {pinyin} {initials}")[:600]
+    return folded(f"{name} {short_name} {pinyin} {initials}")[:600]  # the length of the column
 
 
 def search_key(name: str, other_words: str) -> str:
     """Return the search key of any other thing: its name, also in pinyin and initials, and other words."""
+    # Such a thing has one name, which is keyed like the short name of a unit.
     return f"{unit_search_key('', name)} {folded(other_words)}"[:2000]
 
 
-def matching(column: InstrumentedAttribute[str], words: str) -> ColumnElement[Any]:
+def key_has_words(column: InstrumentedAttribute[str], words: str) -> ColumnElement[Any]:
     """SQL: the key contains every word, in any order."""
     return and_(*(column.contains(word, autoescape=True) for word in _words_of(words)))
 
 
-def names_have(column: InstrumentedAttribute[str], words: str) -> ColumnElement[Any]:
+def unit_key_has_words(column: InstrumentedAttribute[str], words: str) -> ColumnElement[Any]:
     """SQL: the key of a unit contains every word, without the form of the unit: 东一 for 东一党支部."""
     return and_(*(column.contains(unit_word(word), autoescape=True) for word in _words_of(words)))
 
 
 def _words_of(text: str) -> list[str]:
-    """Split text into at most five words, at spaces and punctuation."""
+    """Split text into at most five words, at spaces and punctuation. Punctuation alone counts as a word."""
     return (re.findall(r"\w+", folded(text)) or folded(text).split())[:5]

@@ -13,10 +13,13 @@ from xiqiao.core.name_keys import pinyin_key
 #: Limits of the typed text. The rest is ignored.
 MOST_WORDS = 5
 MOST_CHARACTERS = 60
-#: Parts of names of units that people add or vary: 东一经济社党支部, 樵乐社区党委, 樵东村委会.
+#: Parts of names of units that people add or vary. This one stands before an official name.
 PARTY_PREFIX = re.compile(r"^(中国共产党|中共)")
+#: The council of a village (村委会, 村民委员会) or a community (居委会).
 COUNCIL = re.compile(r"(?<=村)(村?民?委员会|委会?)(?=$|党)|居(民委员会|委会?)(?=$|党)")
+#: The form of organisation: 党总支, 联合党支部, 党委, 支部委员会.
 UNIT_SUFFIX = re.compile(r"(党?总支部?|(联合)?党?支部|党委会?|党?组织)?(委员会)?$")
+#: 经济社, 股份合作社, 村民小组.
 COOPERATIVE = re.compile(r"(股份|经济|合作)*社$|村民小组$")
 #: 2026年, 12月, 2026年12月, 12月5日.
 DAY = re.compile(r"(?:(\d{4})年度?)?(?:(1[0-2]|0?[1-9])月份?(?:(3[01]|[12]\d|0?[1-9])[日号]?)?)?", re.ASCII)
@@ -41,7 +44,7 @@ def day_called(word: str) -> date | None:
 
     A plain number counts as a day only if it has eight digits: 20261228.
     """
-    with suppress(ValueError):
+    with suppress(ValueError):  # the word is no date
         if not word.isdecimal() or len(word) == 8:
             return parse_day(word, today())
     return None
@@ -51,7 +54,7 @@ def unit_word(word: str) -> str:
     """Return the part of a spoken name that the stored names contain: 东一 for 东一党支部."""
     name = UNIT_SUFFIX.sub("", COUNCIL.sub("", PARTY_PREFIX.sub("", word)))
     without_cooperative = COOPERATIVE.sub("", name)
-    if len(without_cooperative) > 1:
+    if len(without_cooperative) > 1:  # a single character would find too many units
         return without_cooperative
     if len(name) > 1:
         return name
@@ -75,6 +78,6 @@ def sound_of(word: str) -> str:
     return spellings(pinyin_key(word)).split()[0] if len(word) > 1 and HAN_ONLY.fullmatch(word) else word
 
 
-def is_letter(words: Sequence[str]) -> bool:
+def is_one_keystroke(words: Sequence[str]) -> bool:
     """Return whether a single letter or figure was typed. It only finds names that begin with it."""
     return len(words) == 1 and len(words[0]) == 1 and words[0].isascii()

@@ -1,4 +1,4 @@
-"""Spans of days, such as the term of a post. Both ends are included, and an open end is None."""
+"""Spans of days, such as the term of a post. Both ends are included, and an open end is None, not `date.max`."""
 
 from collections import Counter
 from collections.abc import Iterable

@@ -6,11 +6,11 @@ from typing import Any, ParamSpec, TypeVar
 
 from sqlalchemy import Select
 
-from xiqiao.core.cache import get_or_make
+from xiqiao.core.cache import store
 
 P = ParamSpec("P")
 T = TypeVar("T")
-#: Query with several columns.
+#: Type of a statement that selects several columns.
 Rows = Select[*tuple[Any, ...]]
 #: Statements by function and arguments, some fifty thousand bytes each.
 built: dict[Any, Any] = {}
@@ -27,6 +27,10 @@ def built_once(build: Callable[P, T]) -> Callable[P, T]:
     def statement(*arguments: P.args, **keywords: P.kwargs) -> T:
         values = (getattr(value, "rights", value) for value in (*arguments, *keywords.values()))
         key = (build, tuple(keywords), *values)
-        return get_or_make(built, key, lambda: build(*arguments, **keywords))
+        result: T | None = built.get(key)
+        if result is None:
+            result = build(*arguments, **keywords)
+        store(built, key, result)  # after a hit too, which marks it as recently used
+        return result
 
     return statement

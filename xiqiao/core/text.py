@@ -1,6 +1,6 @@
 """Formatting for pages and sentences: days, moments, numbers and lists.
 
-`init_text` registers the functions that templates use as filters.
+`init_text` registers the template filters: those of this module, and those for times of day, phones and QR codes.
 """
 
 import re

@@ -1,4 +1,7 @@
-"""Times of day as people type them: 上午9时, 下午两点半, 0930. They are minutes since midnight."""
+"""Times of day as people type them: 上午9时, 下午两点半, 0930. They are minutes since midnight.
+
+`minutes_of` reads a time. `parse_minutes` adds what forms need, and `clock_of` writes one.
+"""
 
 import re
 
@@ -17,13 +20,15 @@ HOURS_BY_DAYTIME = {
 DAYTIMES = "|".join(word for word in HOURS_BY_DAYTIME if not word.isascii())
 #: 14:30, 14时30分, 9点半, 9am; 9:5 is five past nine, as in a workbook, and 9:3 is not complete.
 CLOCK = re.compile(
-    rf"(?P<daytime>{DAYTIMES})?(?P<hour>\d{{1,2}})(?!$)"
-    r"(?::(?P<minute>\d{2}|[05])(?::(?P<second>\d{2})(?:\.\d+)?)?[时分]?"
-    r"|[时点](?:(?P<spoken>\d{1,2})分?|(?P<half_past>半)|整)?)?(?P<english>am|pm)?",
+    rf"(?P<daytime>{DAYTIMES})?(?P<hour>\d{{1,2}})(?!$)"  # a bare number is no time
+    r"(?::(?P<minute>\d{2}|[05])(?::(?P<second>\d{2})(?:\.\d+)?)?[时分]?"  # :30, :30:00
+    r"|[时点](?:(?P<spoken>\d{1,2})分?|(?P<half_past>半)|整)?)?"  # 时30分, 点半, 点整
+    r"(?P<english>am|pm)?",
     re.ASCII,
 )
 #: 14.30, 14;30, 14,30 and 14、30 are 14:30.
 FOR_COLON = re.compile(r"(?<=\d)[.,;、](?=\d\d(?!\d))", re.ASCII)
+#: Chinese numeral of an hour or a minute: 四十五, 〇五.
 SPELT_NUMBER = re.compile(r"[二三四五]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+")
 SPELLINGS = {"一刻": "15分", "三刻": "45分", "两": "二", "零": "〇"}
 UNREADABLE = "读不出时间，请写成 14:30 这样。"
@@ -40,7 +45,8 @@ def parse_minutes(text: str, start: str = "") -> int:
     if re.fullmatch("24([:.;]?00|[时点])", time_text):
         return MINUTES_PER_DAY
     minutes = minutes_of(re.sub(r"^(\d{1,2})(\d\d)$", r"\1:\2", time_text), start=start_text)
-    if minutes // 60 in (6, 7) and "点" in time_text and not re.search(f"{DAYTIMES}|am", time_text + start_text):
+    names_daytime = re.search(f"{DAYTIMES}|am", time_text + start_text)
+    if minutes // 60 in (6, 7) and "点" in time_text and not names_daytime:
         raise ValueError(f"是早上还是晚上？请写成 {clock_of(minutes)} 或 {clock_of(minutes + MINUTES_PER_DAY // 2)}。")
     return minutes
 
@@ -60,10 +66,11 @@ def minutes_of(text: str, start: str = "") -> int:
     if minutes > 59 or hours > 23:
         raise ValueError(UNREADABLE)
     if not daytime and hours <= 12 and (start_clock := _clock(start)):
-        # After a bare 2点半, an end such as 11:30 is the morning of a later day.
-        daytime = _daytime(start_clock) if hours < 9 else start_clock["daytime"] or start_clock["english"]
+        # After a bare 2点半, the end 5:00 is in the afternoon, but one from 9:00 on is the morning of a later day.
+        written_daytime = start_clock["daytime"] or start_clock["english"]
+        daytime = _daytime(start_clock) if hours < 9 else written_daytime
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
-        hours += 12
+        hours += 12  # 下午2点
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
         raise ValueError("请写成 24 小时制的时间；半夜12时是第二天的 0:00。")
     if int(clock["second"] or 0) >= 30:  # rounded to the next minute
@@ -78,6 +85,7 @@ def _daytime(clock: re.Match[str]) -> str:
 
 
 def _clock(text: str) -> re.Match[str] | None:
+    """Match a time against `CLOCK`, after writing its signs and Chinese numerals as a colon and figures."""
     text = text if ":" in text else FOR_COLON.sub(":", plain_signs(text))
     for word, replacement in SPELLINGS.items():
         text = text.replace(word, replacement)

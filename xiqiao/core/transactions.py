@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 
 from xiqiao.core.write_queue import WriteQueue
 
+#: Time that a writer waits for its turn, unless `own_transaction` is given another.
 WAIT_SECONDS = 5.0
 #: Number of the advisory lock that all writers take. Any constant will do.
 ADVISORY_LOCK = 7_160_001
@@ -58,7 +59,7 @@ def _patience(connection: Connection) -> float:
 
 
 def prepare_sqlite(engine: Engine, path: Path) -> None:
-    """Begin the transactions of this engine as described above."""
+    """Let readers begin with `query_only`, and writers wait in the queue. `path` is the file of the database."""
     queue = WriteQueue(path.with_name(path.name + ".queue"))
 
     @event.listens_for(engine, "connect")
@@ -91,6 +92,8 @@ def prepare_sqlite(engine: Engine, path: Path) -> None:
 
 
 def prepare_postgresql(engine: Engine) -> None:
+    """Let readers begin with a read-only snapshot, and writers wait for the advisory lock."""
+
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
         if is_reading():
@@ -99,7 +102,7 @@ def prepare_postgresql(engine: Engine) -> None:
         # READ COMMITTED by name: with a snapshot from before the wait, the queue would protect nothing.
         connection.exec_driver_sql(
             f"SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE;{NO_JIT};"
-            "SET LOCAL synchronous_commit = on;"  # as synchronous=FULL above, whatever the server's default
+            "SET LOCAL synchronous_commit = on;"  # as SQLite's synchronous=FULL, whatever the server's default
             f"SET LOCAL lock_timeout = {int(_patience(connection) * 1000)};"
             f"SELECT pg_advisory_xact_lock({ADVISORY_LOCK})"
         )

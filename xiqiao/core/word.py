@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from functools import cache, lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from docx import Document
 from docx.enum.section import WD_ORIENT
@@ -24,6 +24,7 @@ from docx.text.paragraph import Paragraph
 from xiqiao.core import paper as blocks
 from xiqiao.core.characters import for_documents
 
+#: Fonts.
 TITLE = "方正小标宋简体"
 TEXT = "仿宋_GB2312"
 HEAD = "黑体"
@@ -39,6 +40,7 @@ LEFT = WD_ALIGN_PARAGRAPH.LEFT
 CENTER = WD_ALIGN_PARAGRAPH.CENTER
 RIGHT = WD_ALIGN_PARAGRAPH.RIGHT
 JUSTIFY = WD_ALIGN_PARAGRAPH.JUSTIFY
+#: Gap between a figure and 年, 月 or 日, which Word widens.
 BESIDE_FIGURE = re.compile(r"(?<=\d)(?=[年月日])|(?<=[年月])(?=\d)")
 #: Sizes in points: 三号, 四号, 小四.
 THIRD = 16
@@ -49,13 +51,6 @@ WIDTH = 156
 #: The largest photograph of six on a sheet, in millimetres.
 PICTURE_WIDTH = 74
 PICTURE_HEIGHT = 60
-#: Layouts of a page: values of `SIZES` in millimetres. The dash of a page number is 7 mm below the text of a
-#: letter. A record has smaller margins than the standard, so that the signatures of a short one are on the same page.
-SIZES = ("page_width", "page_height", "top_margin", "bottom_margin", "left_margin", "right_margin", "footer_distance")
-LETTER = (210, 297, 37, 35, 28, 26, 24.4)
-RECORD = (210, 297, 25, 25, 28, 26, 14.0)
-ACROSS = (297, 210, 26, 28, 35, 37, 18.0)
-SLIPS = (210, 297, 12, 12, 28, 26, 14.0)
 #: Size of the text in a pasted table of up to four columns. With more columns it is smaller, down to `SMALLEST`.
 GRID_SIZE = 14
 SMALLEST = 9
@@ -63,11 +58,35 @@ SMALLEST = 9
 NO_PARENT: Any = None
 
 
+class PageLayout(NamedTuple):
+    """Sizes of a page in millimetres, named as the attributes of a section in python-docx."""
+
+    page_width: int
+    page_height: int
+    top_margin: int
+    bottom_margin: int
+    left_margin: int
+    right_margin: int
+    footer_distance: float
+
+
+#: The standard. The dash of a page number is 7 mm below the text.
+LETTER = PageLayout(210, 297, 37, 35, 28, 26, 24.4)
+#: Smaller margins than the standard, so that the signatures of a short record are on the same page.
+RECORD = PageLayout(210, 297, 25, 25, 28, 26, 14.0)
+LANDSCAPE = PageLayout(297, 210, 26, 28, 35, 37, 18.0)
+#: Several copies on one sheet, which is cut.
+SLIPS = PageLayout(210, 297, 12, 12, 28, 26, 14.0)
+
+
 def word_of(papers: Sequence[blocks.Paper]) -> bytes:
-    """Return one file for one or more papers. Each begins a page of its own; copies of one paper share a page."""
-    sheet = _sheet_for(papers)
-    file = WordFile(sheet)
-    if sheet is not SLIPS:
+    """Return one file for one or more papers. Each begins a page of its own; copies of one paper share a page.
+
+    The `mark` of the first paper is printed on all pages.
+    """
+    layout = _layout_for(papers)
+    file = WordFile(layout)
+    if layout is not SLIPS:
         file.add_page_numbers()
     if papers[0].mark:
         file.add_header(papers[0].mark)
@@ -77,24 +96,24 @@ def word_of(papers: Sequence[blocks.Paper]) -> bytes:
     return file.content()
 
 
-def _sheet_for(papers: Sequence[blocks.Paper]) -> Sequence[float]:
+def _layout_for(papers: Sequence[blocks.Paper]) -> PageLayout:
     """Return the layout for all pages of a file. It follows the first paper, unless sheets are cut."""
     if any(paper.copies > 1 for paper in papers):
         return SLIPS
     if papers[0].is_wide:
-        return ACROSS
+        return LANDSCAPE
     return LETTER if papers[0].is_letter else RECORD
 
 
 class WordFile:
     """Word file that is written from top to bottom."""
 
-    def __init__(self, sheet: Sequence[float] = LETTER) -> None:
+    def __init__(self, layout: PageLayout = LETTER) -> None:
         self.document = Document(io.BytesIO(_empty_file()))
-        self.sheet = sheet
+        self.layout = layout
         section = self.document.sections[0]
-        section.orientation = WD_ORIENT.LANDSCAPE if sheet is ACROSS else WD_ORIENT.PORTRAIT
-        for name, size in zip(SIZES, sheet, strict=True):
+        section.orientation = WD_ORIENT.LANDSCAPE if layout is LANDSCAPE else WD_ORIENT.PORTRAIT
+        for name, size in layout._asdict().items():
             setattr(section, name, Mm(size))
 
     def draw(self, paper: blocks.Paper, *, is_next: bool = False, is_copy: bool = False) -> None:
@@ -135,7 +154,7 @@ class WordFile:
                     add_runs(paragraph, entry.runs)
             case blocks.Note():
                 size = SMALL_FOURTH if block.is_small else FOURTH
-                line = Pt(size * 1.6) if self.sheet is SLIPS else LINE
+                line = Pt(size * 1.6) if self.layout is SLIPS else LINE
                 write(self.document.add_paragraph(), block.words, font=TEXT, size=size, alignment=LEFT, line=line)
             case blocks.Facts():
                 self._facts(block)
@@ -149,12 +168,13 @@ class WordFile:
                 self._signatures(block)
             case blocks.Pictures():
                 self._pictures(block)
-            case _:
+            case _:  # `Gap`
                 self.line("")
 
     def line(
         self, text: str, font: str = TEXT, size: int = THIRD, alignment: WD_ALIGN_PARAGRAPH = JUSTIFY
     ) -> Paragraph:
+        """Add a paragraph without an indent."""
         return write(self.document.add_paragraph(), text, font=font, size=size, alignment=alignment)
 
     def body(self, text: str, font: str = TEXT) -> Paragraph:
@@ -184,9 +204,9 @@ class WordFile:
 
         The width of text from a template is not known; it is aligned at the right.
         """
-        is_template = "{{" in signed.author
-        day = width_of(signed.day) + 0.25 * len(BESIDE_FIGURE.findall(signed.day))
-        start = ON_A_LINE - 2 - max(width_of(signed.author), day + 2)
+        is_template = "{{" in signed.author  # a placeholder, which is filled in later
+        day_width = width_of(signed.day) + 0.25 * len(BESIDE_FIGURE.findall(signed.day))
+        start = ON_A_LINE - 2 - max(width_of(signed.author), day_width + 2)
         for text, indent in ((signed.author, start), (signed.day, start + 2)):
             style = self.line(text, alignment=RIGHT if is_template else LEFT).paragraph_format
             style.keep_with_next = text is signed.author
@@ -202,7 +222,7 @@ class WordFile:
         if signatures.has_seal:
             lines[-1] += "\t（盖章）"
         at_right = "\t" if signatures.is_day_shared else ""
-        lines.append(at_right + "\t".join(["　　　　　年　　月　　日"] * signatures.days))
+        lines.append(at_right + "\t".join(["　　　　　年　　月　　日"] * signatures.date_count))
         for number, line in enumerate(lines, 1):
             style = self.line(line, alignment=LEFT).paragraph_format
             style.tab_stops.add_tab_stop(Mm(WIDTH / 2 + 2))
@@ -396,7 +416,7 @@ def _widths(grid: blocks.Grid, width: int) -> list[int]:
     for column in zip(*grid.rows, strict=True):
         lines = [line for cell in column if cell and cell.across == 1 for line in cell.lines]
         longest = max((width_of(blocks.text_of_runs(line)) for line in lines), default=0)
-        shares.append(min(max(longest, 3), 20))
+        shares.append(min(max(longest, 3), 20))  # in characters, so that no column vanishes or takes all the room
     return [int(width * share / sum(shares)) for share in shares]
 
 

@@ -22,17 +22,17 @@ class WriteQueue:
 
     def __init__(self, path: Path) -> None:
         self.path = path
-        self.inside = Lock()
+        self._thread_lock = Lock()
 
     def join(self, patience: float) -> IO[bytes]:
         """Wait for a turn, and return the locked file for `leave`. Raises Busy after `patience` seconds."""
         deadline = time.monotonic() + patience
-        if not self.inside.acquire(timeout=patience):
+        if not self._thread_lock.acquire(timeout=patience):
             raise Busy
         try:
             return self._lock_file(deadline)
         except BaseException:
-            self.inside.release()
+            self._thread_lock.release()
             raise
 
     def _lock_file(self, deadline: float) -> IO[bytes]:
@@ -46,7 +46,7 @@ class WriteQueue:
 
     def leave(self, file: IO[bytes]) -> None:
         _unlock(file)
-        self.inside.release()
+        self._thread_lock.release()
 
 
 def _try_lock(file: IO[bytes]) -> bool:

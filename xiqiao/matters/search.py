@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, String, and_, case, cast, false, o
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
 from xiqiao.core.search import Hit, finds
-from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_unit, parameters
+from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_unit, word_parameters
 from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.report_titles import title_of
@@ -45,7 +45,7 @@ def with_words(matters: Select[Matter], person: Person, search_text: str) -> Sel
     full_text_ids = with_terms(select(Matter), terms).with_only_columns(Matter.id)
     is_in_full_text = Matter.id.in_(full_text_ids) if terms else false()
     words = folded(search_text).split()
-    return matters.where(or_(is_in_full_text, _has_words(len(words), person))).params(parameters(words))
+    return matters.where(or_(is_in_full_text, _has_words(len(words), person))).params(word_parameters(words))
 
 
 def _matching_matters(word_count: int, person: Person) -> Any:

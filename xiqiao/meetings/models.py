@@ -9,7 +9,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, UniqueC
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from xiqiao.calendar.models import Event, Kind, Whose
-from xiqiao.core.dates import is_ahead
+from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import NO_ID_REUSE, Base, JsonText, Labelled, Model, Reference, Versioned, link_table
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import code_for

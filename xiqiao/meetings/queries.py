@@ -15,7 +15,7 @@ from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import bound_or_404, with_key
-from xiqiao.core.search_keys import names_have
+from xiqiao.core.search_keys import unit_key_has_words
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import SETTLED, AgendaItem, Meeting, MeetingState, RecordFile, Sitting, Task
@@ -105,7 +105,7 @@ def is_of_unit(name: str) -> ColumnElement[bool]:
     unit_ids = (
         select(Unit.id)
         .join(upper_unit, Unit.path.startswith(upper_unit.path))
-        .where(names_have(upper_unit.search_key, name))
+        .where(unit_key_has_words(upper_unit.search_key, name))
     )
     return Meeting.unit_id.in_(unit_ids)
 

@@ -5,8 +5,8 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.dates import PartialDate, PartialDateColumn
-from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned
+from xiqiao.core.dates import PartialDate
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, PartialDateColumn, Reference, Versioned
 from xiqiao.core.descriptions import described
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.organisation.models import Unit

@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, case, func, or_
 from sqlalchemy.orm import InstrumentedAttribute
 
-from xiqiao.core.characters import DOTS, POINTS, unspaced
+from xiqiao.core.characters import DOTS, FULL_STOPS, unspaced
 from xiqiao.core.db import db
 from xiqiao.core.names import bare_name
 from xiqiao.members.models import Member
@@ -14,14 +14,14 @@ from xiqiao.organisation.named import Named
 
 SPACES = " \u3000"
 #: Code points that `unspaced` changes or deletes: spaces, capitals, dots, radicals, selectors and full-width forms.
-_CHANGED = {0x20, *range(0x41, 0x5B), 0xA0, 0xAD, *range(0x200B, 0x2010), *DOTS, *POINTS, *range(0x2E80, 0x2FD6),
+_CHANGED = {0x20, *range(0x41, 0x5B), 0xA0, 0xAD, *range(0x200B, 0x2010), *DOTS, *FULL_STOPS, *range(0x2E80, 0x2FD6),
             0x3000, *range(0xFE00, 0xFE10), *range(0xFF01, 0xFF5F), *range(0xE0100, 0xE01F0)}  # fmt: skip
 _REPLACEMENTS = sorted(((chr(code), unspaced(chr(code))) for code in _CHANGED), key=lambda pair: not pair[1])
 #: Arguments of SQL `translate` that reproduce `unspaced`. Characters to delete come last, without a replacement.
 TRANSLATE_FROM, TRANSLATE_TO = ("".join(characters) for characters in zip(*_REPLACEMENTS, strict=True))
 #: Character class of `_CHANGED` without `SPACES`. `translate` is slow, so it only runs on names that match it.
 #: It repeats the set in order to have ranges; test_name_conditions.py fails if it lacks a character.
-NEEDS_TRANSLATION = "".join(map(chr, (*DOTS, *POINTS)))
+NEEDS_TRANSLATION = "".join(map(chr, (*DOTS, *FULL_STOPS)))
 NEEDS_TRANSLATION += "A-Z\u00a0\u00ad\u200b-\u200f\u2e80-\u2fd5\ufe00-\ufe0f\uff01-\uff5e\U000e0100-\U000e01ef"
 
 

@@ -18,7 +18,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.search import Hit, finds
-from xiqiao.core.search_conditions import find_rows, has_word, is_called, is_unit, parameters
+from xiqiao.core.search_conditions import find_rows, has_word, is_called, is_unit, word_parameters
 from xiqiao.core.search_words import spellings, words_of
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
@@ -71,7 +71,7 @@ def matching_members(members: Select[Member], text: str) -> Select[Member]:
     else:
         in_branches = select(Member.id).outerjoin(Unit, Unit.id == Member.branch_id)
         member_ids = in_branches.where(_matches_words(len(words), kinds))
-    return members.where(or_(matches_name(text), Member.id.in_(member_ids))).params(parameters(words))
+    return members.where(or_(matches_name(text), Member.id.in_(member_ids))).params(word_parameters(words))
 
 
 def _ranked_members(word_count: int, person: Person, kinds: Collection[PostKind]) -> Any:

@@ -19,7 +19,7 @@ from typing import Any
 
 from xiqiao.audit.record import record
 from xiqiao.core.clock import local, now
-from xiqiao.core.dates import is_ahead
+from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.disk import PART, gone_afterwards, link_or_copy, sync_file, sync_folder

@@ -21,7 +21,7 @@ from xiqiao.accounts.roles import ADMINISTRATORS
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault, head
 from xiqiao.core.clock import local, now
-from xiqiao.core.dates import is_ahead
+from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File

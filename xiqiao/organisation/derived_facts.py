@@ -13,8 +13,8 @@ from xiqiao.organisation.models import (
     why_not_below,
 )
 from xiqiao.organisation.unit_names import (
-    FORM,
-    PARTY,
+    FORM_ENDING,
+    PARTY_PREFIX,
     UnitFinder,
     form_meant,
     is_group_name,
@@ -46,16 +46,25 @@ USUAL_BELOW = {
 #: Words for a joint branch: 联合党支部, 联合第二支部, 联合组建. The branch of a 经济联合社 is an ordinary one.
 JOINT = re.compile(r"联合(第?[一二三四五六七八九十\d]*党?支部|组建|[设成建]立|$)")
 #: Branch names that occur in several villages.
-GENERIC = re.compile(
-    r"[一二三四五六七八九十\d]+[队组片区]?|老年?人?|青年|妇女|流动(党员)?|退休(干部|党员)?|综合|联合|工业|机关"
+GENERIC_NAME = re.compile(
+    r"[一二三四五六七八九十\d]+[队组片区]?"  # numbered: 一, 三队
+    r"|老年?人?|青年|妇女|流动(党员)?|退休(干部|党员)?"  # by their members
+    r"|综合|联合|工业|机关"  # by their field
+)
+#: End of the name of a cooperative: 东一股份经济合作社 is 东一.
+COOPERATIVE_ENDING = re.compile(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$")
+#: Words around the name of a company: 佛山市新湖陶瓷有限公司 is 新湖陶瓷.
+AROUND_COMPANY = re.compile(
+    r"^\w{2,3}(?<![超都])市(?![场政])(?=..)"  # a city; the 市 of 超市, 都市, 市场 and 市政 is none
+    r"|(?<=..)(股份|集团)?(有限)?(责任)?公司$"  # the legal form
 )
 
 
 def kind_by_name(name: str, parent: Unit) -> UnitKind | None:
-    """Return the kind of a unit with this name below that parent; None if the name does not tell."""
+    """Return the kind of a unit with this name below that parent; else the usual kind there, if there is one."""
     if is_group_name(name) or parent.form in BRANCH_FORMS:
         return UnitKind.PARTY_GROUP
-    core = re.sub(r"(临时|流动|功能型)$", "", FORM.sub("", without_council(name)))
+    core = re.sub(r"(临时|流动|功能型)$", "", FORM_ENDING.sub("", without_council(name)))
     kinds = (kind for pattern, kind in KINDS_BY_NAME if re.search(pattern, core))
     possible_kinds = (kind for kind in kinds if not why_not_below(kind, parent.kind, parent.form))
     return next(possible_kinds, USUAL_BELOW.get(parent.kind))
@@ -68,7 +77,7 @@ def likely_kind(kind_cell: str, name: str, parent: Unit) -> UnitKind | None:
     return kind_by_name(name, parent) if is_understood or is_group_name(name) else None
 
 
-def is_higher(name: str) -> bool:
+def is_higher_name(name: str) -> bool:
     """Return whether the name ends in 党委 or 党总支, which have branches below them."""
     return form_meant(name) in ((UnitForm.COMMITTEE,), (UnitForm.GENERAL_BRANCH,))
 
@@ -89,16 +98,20 @@ def is_same_unit(parent_name: str, name: str, units: UnitFinder) -> bool:
         return False
     core = units.core(name)
     parent_core = units.core(parent_name)
-    return core == parent_core or (is_higher(name) and core == re.sub(r"(?<=..)(村|社区)$", "", parent_core))
+    bare_parent = re.sub(r"(?<=..)(村|社区)$", "", parent_core)  # 樵东党总支 is the organisation of 樵东村
+    return core == parent_core or (is_higher_name(name) and core == bare_parent)
 
 
 def unit_above(name: str, units: UnitFinder) -> Unit | None:
-    """Return the unit whose name is a prefix of this name: 樵东村 for 中共西樵镇樵东村东一经济社支部委员会."""
+    """Return the unit whose name is a prefix of this name: 樵东村 for 中共西樵镇樵东村东一经济社支部委员会.
+
+    A prefix that several units have is skipped. The town is never returned.
+    """
     core = units.core(name)
     is_group = is_group_name(name)
     town_name = re.sub(r"(镇|乡|街道)$", "", units.town_unit.short_name) if units.town_unit else ""
     namesakes = units.by_full_name.get(core, {})
-    for end in range(len(core) - 1, 1, -1):
+    for end in range(len(core) - 1, 1, -1):  # the longest prefix first, down to two characters
         if core[:end] == town_name:  # 西樵中学 belongs to the town, even if there is a 西樵村
             continue
         candidates = units.by_full_name.get(core[:end], {}).values()
@@ -116,22 +129,21 @@ def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) ->
     If only a number would remain, the name stays longer: 樵东村第一支部. A name that occurs in several villages gets
     the village as a prefix: 樵东村老人.
     """
-    full_name = re.sub(r"(?<=支部)委员会$", "", PARTY.sub("", re.sub(r"\s", "", name)))
-    short_name = FORM.sub("", without_council(name))
+    full_name = re.sub(r"(?<=支部)委员会$", "", PARTY_PREFIX.sub("", re.sub(r"\s", "", name)))
+    short_name = FORM_ENDING.sub("", without_council(name))
     if units.town_prefix:
         full_name = units.town_prefix.sub("", full_name)
         short_name = units.town_prefix.sub("", short_name)
-    for parent_name in (parent.short_name, FORM.sub("", without_council(parent.name))):
+    for parent_name in (parent.short_name, FORM_ENDING.sub("", without_council(parent.name))):
         if short_name.startswith(parent_name) and len(short_name) > len(parent_name):
+            # The form of the parent may follow its name, as in 东一党支部第一小组.
             short_name = re.sub(r"^(党?总?支部)(?=.)", "", short_name.removeprefix(parent_name))
-    if kind is UnitKind.COOPERATIVE_BRANCH:  # 东一股份经济合作社 becomes 东一
-        short_name = re.sub(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$", "", short_name)
-    if kind is UnitKind.ENTERPRISE_BRANCH:  # 佛山市新湖陶瓷有限公司 becomes 新湖陶瓷
-        short_name = re.sub(
-            r"^\w{2,3}(?<![超都])市(?![场政])(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name
-        )
+    if kind is UnitKind.COOPERATIVE_BRANCH:
+        short_name = COOPERATIVE_ENDING.sub("", short_name)
+    if kind is UnitKind.ENTERPRISE_BRANCH:
+        short_name = AROUND_COMPANY.sub("", short_name)
     if len(normalised_name(short_name)) < 2:
         short_name = full_name
-    elif parent.kind in VILLAGES and GENERIC.fullmatch(short_name):
+    elif parent.kind in VILLAGES and GENERIC_NAME.fullmatch(short_name):
         short_name = parent.short_name + short_name
     return short_name[:LONGEST_SHORT_NAME]

@@ -35,6 +35,8 @@ def kind_or_word(cell: Any) -> cells.Value:
 
 
 class UnitsImporter(ModelImporter):
+    """Importer of units and 党小组, with the first term (届) of each."""
+
     model = Unit
     kind = "units"
     title = "单位和党小组"
@@ -98,6 +100,7 @@ class UnitsImporter(ModelImporter):
         )
 
     def correct(self, unit: Unit, values: dict[str, Any], confirmed: Confirmed) -> None:
+        """Correct the present state of the unit. It is no change from a day on, and so adds no state."""
         changes = attributes_of(Unit, values)
         edit_unit(unit, since=None, basis=confirmed.basis, drawn_from=unit.version, by=confirmed.by, **changes)
 
@@ -119,7 +122,10 @@ class UnitsImporter(ModelImporter):
         return [traces[number] for number in sorted(traces)]
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-        """Delete the imported terms, and then the units: the newest first, since they may be below older ones."""
+        """Delete the imported terms, take corrections back, and delete the new units.
+
+        The newest go first, since they may be below older ones.
+        """
         for trace in traces:
             if "elected_on" in trace:
                 delete_term(trace["id"], date.fromisoformat(trace["elected_on"]))

@@ -1,4 +1,7 @@
-"""Base of importers whose rows belong to units, such as posts, accounts and places."""
+"""Bases of importers whose rows belong to units, such as posts, accounts and places.
+
+`ListImporter` compares rows with a `Register` of stored data. `ModelImporter` also writes and undoes them.
+"""
 
 from collections.abc import Callable, Sequence
 from datetime import date
@@ -19,7 +22,7 @@ from xiqiao.organisation.queries import all_units
 
 
 class Register:
-    """Stored data against which the rows are compared in order. Subclasses add the records of earlier rows."""
+    """Index of the stored data with which rows are compared, in order. Subclasses add the records of earlier rows."""
 
     def __init__(self, today: date) -> None:
         self.today = today
@@ -31,6 +34,7 @@ class Register:
         return self.outcome_at(match.unit, row) if match.unit else conflict(row, match.why_not(), match.asks)
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
+        """Return the outcome of a row that belongs to this unit."""
         raise NotImplementedError
 
 
@@ -55,6 +59,7 @@ class ListImporter(Importer):
         return partial(self.write, outcomes, confirmed)
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
+        """Store the outcomes, and return a trace of each for the undo."""
         raise NotImplementedError
 
 
@@ -68,7 +73,7 @@ class ModelImporter(ListImporter):
     model: Any
     #: Other models that the comparison reads.
     other_models: Sequence[Any] = ()
-    #: Names for the old values in traces of earlier versions, which stored them as a list.
+    #: Names for the old values in traces that earlier releases stored as a list, as those of imported stars.
     old_order: Sequence[str] = ()
 
     def instances(self) -> Select[Any]:

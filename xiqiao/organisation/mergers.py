@@ -84,7 +84,7 @@ def _hand_over(unit: Unit, successor: Unit, *, first_day: date, basis: str, by: 
 
 
 def _end_terms(unit: Unit, on: date) -> None:
-    """End the present term (届) of the unit, and delete one that has not begun."""
+    """End the present term (届) of the unit with its last day, and delete one that has not begun today."""
     for term in terms_of(unit.id):
         if term.began_on > today():
             db.session.delete(term)
@@ -101,6 +101,7 @@ def _refuse_end(unit: Unit, on: date) -> None:
         raise RuleBroken("日期不能在今天以后，请到那一天再办理。", "on")
     if on < (changed_on := states_of(unit)[0].since):
         raise RuleBroken(f"日期早于上一次变更（{day(changed_on)}）。", "on")
+    # A lower unit that has since moved or ended must not have stood below a unit that no longer existed.
     last_day = db.session.scalar(select(func.max(UnitState.until)).where(UnitState.parent_id == unit.id))
     if last_day and on < last_day:
         raise RuleBroken(f"{day(last_day)}还有下级单位，请改用较晚的日期。", "on")
@@ -117,6 +118,7 @@ def end_unit_with_undo(unit: Unit, successor: Unit | None, *, on: date, basis: s
 
 
 def undoable_ending(unit: Unit, at: datetime) -> RememberedAct | None:
+    """Return the act that ended the unit, if it is recent enough to be undone."""
     return remembered_act(_act_key(unit), at - RETENTION)
 
 
@@ -128,5 +130,5 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
-    # The sentence of this act lists later changes in `stayed`. There are none, since any would prevent the undo.
+    # The log's sentence lists in `stayed` the changes that were not undone: none, since the undo is all or nothing.
     record("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

@@ -1,4 +1,4 @@
-"""Tables of units, of their former states and of their terms."""
+"""Tables of units, of their former states and of their terms (届), and the rules for their forms and parents."""
 
 from datetime import date
 
@@ -84,7 +84,11 @@ def why_not_form(kind: UnitKind, form: UnitForm) -> str | None:
 
 
 def why_not_below(kind: UnitKind, parent_kind: UnitKind | None, parent_form: UnitForm | None) -> str | None:
-    """Return why a unit of this kind cannot have such a parent; None if it can. The town's parent is None."""
+    """Return why a unit of this kind cannot have such a parent; None if it can. The town's parent is None.
+
+    The form of the parent counts for groups only, so a branch may stand below another one here. The import, which
+    guesses kinds from names, is stricter (`UnitRegister`).
+    """
     if parent_kind is None:
         return None if kind is UnitKind.TOWN else f"{kind.label}要有上级组织。"
     if kind is UnitKind.PARTY_GROUP:
@@ -118,6 +122,8 @@ class Placed:
 
 
 class Unit(Model, Placed, Versioned):
+    """Party organisation, office or 党小组 as it is now. An ended unit keeps its row; `ended_on` is its last day."""
+
     __table_args__ = (
         CheckConstraint("(ended_on IS NULL) = (ending IS NULL)", name="ending_explained"),
         CheckConstraint("ending <> 'merged' OR successor_id IS NOT NULL", name="merged_into"),
@@ -149,6 +155,7 @@ class Unit(Model, Placed, Versioned):
 
     @property
     def unit_path(self) -> str:
+        """Return the path under the name by which the log reads it from any record."""
         return self.path
 
     @property
@@ -166,6 +173,7 @@ class Unit(Model, Placed, Versioned):
         return unit.path.startswith(self.path)
 
     def may_be_below(self, parent: "Unit") -> bool:
+        """Return whether the kinds allow this parent, and it is not the unit itself or below it."""
         return not self.contains(parent) and why_not_below(self.kind, parent.kind, parent.form) is None
 
 

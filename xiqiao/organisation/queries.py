@@ -1,4 +1,4 @@
-"""Queries for present and former units."""
+"""Queries for present and former units: lists, conditions on the tree, successors, and states on a day."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Select, String, case, false, func, or_, se
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from xiqiao.core.db import db
-from xiqiao.core.search_keys import names_have
+from xiqiao.core.search_keys import unit_key_has_words
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, ids_above
 
 #: The aliases are shared, since SQLAlchemy takes longer to build one than the rest of a statement.
@@ -88,7 +88,7 @@ def village_names() -> dict[str, str]:
 
 
 def branches() -> Select[Unit]:
-    """Select the units where members' 组织关系 can be."""
+    """Select the present units where members' 组织关系 can be."""
     return all_units().where(Unit.form.in_(BRANCH_FORMS), Unit.is_functional.is_(False))
 
 
@@ -130,7 +130,7 @@ def find_units(search_text: str, limit: int = 30) -> list[Unit]:
     """Search the present units by name or pinyin. Higher units come first."""
     if not search_text.strip():
         return []
-    matches = all_units().where(names_have(Unit.search_key, search_text))
+    matches = all_units().where(unit_key_has_words(Unit.search_key, search_text))
     return list(db.session.scalars(matches.order_by(None).order_by(func.length(Unit.path), Unit.path).limit(limit)))
 
 
@@ -151,7 +151,7 @@ def state_on(unit: Unit, day: date) -> UnitState | None:
 
 
 def unit_as_of(unit: Unit, day: date) -> Unit | UnitState:
-    """Return the unit with the names that it had on that day."""
+    """Return the state of the unit on that day, for its names; the unit itself if it did not exist then."""
     return state_on(unit, day) or unit
 
 
@@ -164,7 +164,7 @@ def states_below(unit: Unit, on: date) -> list[UnitState]:
 
 
 def unit_ids_below(unit: Unit, on: date) -> Sequence[int]:
-    """Return the ids of the unit and all below it on that day."""
+    """Return the ids of the unit and all below it on that day; its own id alone if it did not exist then."""
     return [state.unit_id for state in states_below(unit, on)] or [unit.id]
 
 
@@ -173,4 +173,4 @@ def of_units(column: InstrumentedAttribute[int] | InstrumentedAttribute[int | No
     named_unit = aliased(Unit)
     inner_unit = aliased(Unit)
     unit_ids = select(inner_unit.id).join(named_unit, inner_unit.path.startswith(named_unit.path))
-    return column.in_(unit_ids.where(names_have(named_unit.search_key, words), named_unit.ended_on.is_(None)))
+    return column.in_(unit_ids.where(unit_key_has_words(named_unit.search_key, words), named_unit.ended_on.is_(None)))

@@ -17,7 +17,10 @@ from xiqiao.rulebook.queries import in_force
 
 
 def begin_term(unit: Unit, *, began_on: date, due_on: date | None, basis: str, by: Person | None) -> Term:
-    """Begin a term on the day of the election, and end the one before. Raises RuleBroken."""
+    """Begin a term on the day of the election, and end the one before. Raises RuleBroken.
+
+    If `due_on` is None, the term lasts as long as the office's rule says for this kind of unit.
+    """
     years = in_force(VILLAGE_TERM_YEARS if unit.kind in VILLAGE_KINDS else TERM_YEARS, began_on)
     due_on = due_on or later(began_on, years=years)
     refuse(why_too_far(began_on), "began_on")
@@ -40,7 +43,7 @@ def delete_term(unit_id: int, began_on: date) -> None:
 
 
 def why_too_far(on: date) -> str | None:
-    """Return a refusal for a day too far ahead, which is probably a typing error; None for any other."""
+    """Return a refusal if a term or a post begins too far ahead, which is probably a typing error; else None."""
     return f"最早提前 {AHEAD_MONTHS} 个月登记，请核对日期。" if on > later(today(), months=AHEAD_MONTHS) else None
 
 

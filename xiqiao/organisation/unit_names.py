@@ -18,18 +18,20 @@ from xiqiao.imports.rows import UnitWord
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm, UnitKind, ids_above
 
 #: Most units that are proposed if no name fits.
-PROPOSED = 3
+MOST_PROPOSALS = 3
 #: Least similarity of a proposed name, as `difflib` computes it.
-SIMILAR = 0.6
+LEAST_SIMILARITY = 0.6
 #: Similar names are searched for this many unknown words at most. A column with more holds no units.
-COMPARED_MOST = 40
+MOST_UNKNOWN_WORDS = 40
 #: A branch number in digits, as in 第1支部. Numbers above 99 are part of a name.
 BRANCH_NUMBER = re.compile(r"(?<!\d)[1-9]\d?(?!\d)")
 SIGNS = re.compile(r"[\s\"'“”‘’·.,、，。\-—_/()\[\]（）【】]")
-PARTY = re.compile(r"^(中国共产党|中共)")
+PARTY_PREFIX = re.compile(r"^(中国共产党|中共)")
+#: Spellings of 经济社: 股份经济合作社, 股份社, 村民小组, or 社 alone at the end.
 COOPERATIVE = re.compile(r"(股份)?(经济)?(股份)?合作(经济)?社|(股份)?经济社|股份社|村民小组|社$")
+#: The council of a village or community, by which people also name its Party organisation.
 COUNCIL = re.compile(r"(村民委员会|村委会|村委|居民委员会|居委会|居委)(?=$|党)")
-GROUP = re.compile(r"(党小组|小组|组)$")
+GROUP_ENDING = re.compile(r"(党小组|小组|组)$")
 #: Endings of names, each with the forms of organisation that it indicates. None means any form.
 ENDINGS: tuple[tuple[str, tuple[UnitForm, ...] | None], ...] = (
     (r"(党总支部|总支部|党总支|总支)(委员会)?", (UnitForm.GENERAL_BRANCH,)),
@@ -37,7 +39,7 @@ ENDINGS: tuple[tuple[str, tuple[UnitForm, ...] | None], ...] = (
     (r"(党的)?(党委会|党委|委员会|(?<=[镇乡])委)", (UnitForm.COMMITTEE,)),
     (r"(基层)?党组织", None),
 )
-FORM = re.compile(f"({'|'.join(ending for ending, _ in ENDINGS)})$")
+FORM_ENDING = re.compile(f"({'|'.join(ending for ending, _ in ENDINGS)})$")
 #: A form of organisation in the middle of a name, as in 东一党支部第一小组.
 INNER_FORM = re.compile(r"(党?总支部?|党?支部|党委)(委员会)?(?=.)")
 
@@ -93,6 +95,7 @@ class UnitFinder:
         self.town_prefix: re.Pattern[str] | None = None
         if self.town_unit and self.town_unit.short_name.endswith(("镇", "乡", "街道")):
             town = re.escape(self.town_unit.short_name)
+            # In the name of the town itself only the part before it matches; in any other the town matches too.
             self.town_prefix = re.compile(rf"^.{{0,12}}?(?=({town})$)|^.{{0,12}}?({town})(?=.)")
         #: Units by their stored names, normalised by `normalised_name`.
         self.by_stored_name: dict[str, dict[int, Unit]] = defaultdict(dict)
@@ -102,6 +105,7 @@ class UnitFinder:
         self.by_full_name: dict[str, dict[int, Unit]] = defaultdict(dict)
         self._names_by_id: dict[int, set[str]] = {}
         self._results: dict[tuple[str, Fits | None, int | None], FoundUnits] = {}
+        #: Number of look-ups that found nothing, for `MOST_UNKNOWN_WORDS`.
         self._unknown_word_count = 0
         for unit in list(self.by_id.values()):
             self.add(unit)
@@ -134,6 +138,7 @@ class UnitFinder:
         return self._results[key]
 
     def _find(self, word: str, fits: Fits) -> FoundUnits:
+        """Look up a stored name, else a core name. If both fail, count the unknown word and propose units."""
         core = self.core(word)
         forms = form_meant(word)
         namesakes = self.by_full_name.get(core, {})
@@ -141,9 +146,10 @@ class UnitFinder:
         for candidates in (self.by_stored_name.get(normalised_name(word), {}), with_form):
             if units := tuple(unit for unit in candidates.values() if fits(unit)):
                 return FoundUnits(word, units)
-        similar = self._find_similar(core, namesakes) if self._unknown_word_count < COMPARED_MOST else namesakes
+        similar = self._find_similar(core, namesakes) if self._unknown_word_count < MOST_UNKNOWN_WORDS else namesakes
         self._unknown_word_count += 1
-        return FoundUnits(word, units=(), similar=tuple(unit for unit in similar.values() if fits(unit))[:PROPOSED])
+        proposals = tuple(unit for unit in similar.values() if fits(unit))
+        return FoundUnits(word, units=(), similar=proposals[:MOST_PROPOSALS])
 
     def _find_similar(self, core: str, namesakes: dict[int, Unit]) -> dict[int, Unit]:
         """Return units to propose: the namesakes, all units below them, and units with a similar name."""
@@ -155,8 +161,10 @@ class UnitFinder:
             for name, units in self.by_full_name.items():
                 if core in name:
                     similar |= units
+        # An unknown prefix may stand before a known name.
         endings = (core[start:] for start in range(1, len(core) - 1))
-        for name in [*endings, *get_close_matches(core, self.by_own_name, n=2 * PROPOSED, cutoff=SIMILAR)]:
+        close_names = get_close_matches(core, self.by_own_name, n=2 * MOST_PROPOSALS, cutoff=LEAST_SIMILARITY)
+        for name in [*endings, *close_names]:
             similar |= self.by_own_name.get(name, {})
         return similar
 
@@ -181,18 +189,19 @@ class UnitFinder:
         return names - {""}
 
     def core(self, name: str) -> str:
-        """Return the name without 中共, the town and the form of organisation."""
+        """Return the name without 中共, the town and the form of organisation; 经济社 and 组 get one spelling."""
         full_name = normalised_name(name)
         core = without_council(full_name)
-        core = INNER_FORM.sub("", GROUP.sub("组", core) if is_group_name(name) else FORM.sub("", core)) or full_name
+        core = GROUP_ENDING.sub("组", core) if is_group_name(name) else FORM_ENDING.sub("", core)
+        core = INNER_FORM.sub("", core) or full_name  # a name may be a form alone: 党支部
         if self.town_prefix:
             core = self.town_prefix.sub("", core)
         return COOPERATIVE.sub("经济社", core)
 
 
 def without_council(name: str) -> str:
-    """Remove spaces and 中共, and write 村 for 村民委员会."""
-    name = PARTY.sub("", re.sub(r"\s", "", name))
+    """Remove spaces, 中共 and 居委会, and write 村 for 村民委员会."""
+    name = PARTY_PREFIX.sub("", re.sub(r"\s", "", name))
     return COUNCIL.sub(lambda council: "村" if council[0].startswith("村") else "", name).replace("村村", "村")
 
 
@@ -210,9 +219,9 @@ def is_group_name(name: str) -> bool:
 
 @lru_cache(maxsize=10_000)
 def form_meant(name: str) -> tuple[UnitForm, ...] | None:
-    """Return the forms that the ending of a name stands for; None if it has none."""
+    """Return the forms that the ending of a name stands for; None without an ending, or for 党组织, which fits any."""
     name = normalised_name(name)
-    if GROUP.search(name) and not COOPERATIVE.search(name):
+    if GROUP_ENDING.search(name) and not COOPERATIVE.search(name):
         return (UnitForm.GROUP,)
     for ending, forms in ENDINGS:
         if re.search(f"({ending})$", COUNCIL.sub("", name)):

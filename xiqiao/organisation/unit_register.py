@@ -16,9 +16,9 @@ from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict
 from xiqiao.imports.names import is_within
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.derived_facts import (
-    GENERIC,
+    GENERIC_NAME,
     form_by_names,
-    is_higher,
+    is_higher_name,
     is_same_unit,
     kind_by_name,
     likely_kind,
@@ -27,11 +27,13 @@ from xiqiao.organisation.derived_facts import (
 )
 from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Term, Unit, UnitForm, UnitKind, why_not_below
-from xiqiao.organisation.unit_names import PARTY, form_meant, is_group_name, normalised_name
-from xiqiao.organisation.units import refuse_kind
+from xiqiao.organisation.unit_names import PARTY_PREFIX, form_meant, is_group_name, normalised_name
+from xiqiao.organisation.units import refuse_form
 
 #: Columns that may name the unit of a row.
 NAME_COLUMNS = ("short_name", "name")
+#: Columns with a day that must not be in the future, and their labels.
+DAY_COLUMNS = {"founded_on": "成立日期", "elected_on": "当选日期"}
 #: Columns of an existing unit that a list may correct.
 CORRECTABLE = ("name", "form", "is_functional", "founded_on", "enabled_on", "phone")
 #: Names of kinds in lists.
@@ -49,8 +51,12 @@ KINDS = {kind.label: kind.value for kind in UnitKind} | {
 HIGHER_FORMS = (UnitForm.COMMITTEE.value, UnitForm.GENERAL_BRANCH.value)
 #: Words in the column of the parent that name no unit: 机关, 两新组织, 其他.
 CATEGORY = re.compile(
-    r"(镇直|直属|镇属)?(机关|单位|机关事业单位|事业单位|两新|非公|企业|学校)(组织|企业|单位|类)?|其[他它]|镇直|直属|-+|—+"
+    r"(镇直|直属|镇属)?(机关|单位|机关事业单位|事业单位|两新|非公|企业|学校)(组织|企业|单位|类)?"  # a kind of unit
+    r"|其[他它]|镇直|直属"  # others, or directly below the town
+    r"|-+|—+"  # a dash for an empty cell
 )
+#: Key in `Row.values` that marks a row which `_with_parents` added.
+ADDED_AS_PARENT = "is_above"
 
 
 def _cell_text(row: Row, column: str) -> str:
@@ -68,7 +74,8 @@ def names_of(row: Row) -> list[str]:
 class UnitRegister(Register):
     """Index of the stored units and of those that earlier rows will create. The latter have negative ids.
 
-    A corrected form counts from the next import on. The town's own row changes nothing.
+    A row that corrects the form of a stored unit does not count for later rows of the same list, only from the next
+    import on. The town's own row is reported as unchanged, whatever it holds.
     """
 
     def __init__(self, today: date) -> None:
@@ -112,7 +119,7 @@ class UnitRegister(Register):
                 if CATEGORY.fullmatch(parent_name):
                     row.values["parent"] = None
                 elif kind := self._new_parent_kind(row, parent_name):
-                    values = {"name": parent_name, "kind": kind.value, "is_above": True}
+                    values = {"name": parent_name, "kind": kind.value, ADDED_AS_PARENT: True}
                     completed_rows.append(
                         Row(row.sheet, row.number, values, answers=row.answers, list_names=row.list_names)
                     )
@@ -125,7 +132,7 @@ class UnitRegister(Register):
         town = self.units.town_unit
         kind = kind_by_name(name, town) if town else None
         is_new = not any(is_within(name, unit.name) for unit in self.units.find_for_row(row, name).similar)
-        return kind if is_new and (kind in VILLAGES or is_higher(name)) else None
+        return kind if is_new and (kind in VILLAGES or is_higher_name(name)) else None
 
     def _is_known_name(self, name: str) -> bool:
         """Return whether a unit has this name."""
@@ -134,15 +141,11 @@ class UnitRegister(Register):
         )
 
     def outcome(self, row: Row) -> RowOutcome:
-        """Normalise the dates and the form in the row, and return its outcome."""
-        for key, label in (("founded_on", "成立日期"), ("elected_on", "当选日期")):
-            if row.values.get(key):
-                first_day = _first_day(str(row.values[key]))
-                row.values[key] = first_day
-                if first_day > self.today.isoformat():
-                    return conflict(row, f"{label}在今天以后，请到那一天再登记。")
-        if form_meant(name_of(row)) == BRANCH_FORMS and row.values.get("form") in HIGHER_FORMS:
-            row.values["form"] = None  # in a row of a village and its branch, this cell describes the village
+        """Normalise the row in place, and return its outcome. Later rows then know its unit."""
+        _normalise(row)
+        for key, label in DAY_COLUMNS.items():
+            if _cell_text(row, key) > self.today.isoformat():
+                return conflict(row, f"{label}在今天以后，请到那一天再登记。")
         named_unit = self.units.find(name_of(row)).unit
         if named_unit is not None and named_unit.kind is UnitKind.TOWN:
             return RowOutcome(Action.SAME, named_unit.name, row, target_id=named_unit.id)
@@ -180,26 +183,23 @@ class UnitRegister(Register):
         return town if town and kind and not why_not_below(kind, town.kind, town.form) else None
 
     def _is_generic(self, name: str) -> bool:
-        return GENERIC.fullmatch(self.units.core(name)) is not None
+        return GENERIC_NAME.fullmatch(self.units.core(name)) is not None
 
     def _units_below(self, parent: Unit, row: Row) -> list[Unit]:
-        """Return the children of the parent that the row names."""
+        """Return the children of the parent that the row names. One of another kind needs exactly the listed name."""
         kind = _listed_kind(row)
         names = names_of(row)
         exact_names = {normalised_name(name) for name in names}
         candidates = {unit.id: unit for name in names for unit in self.units.find(name, below=parent).units}
-        return [
-            unit
-            for unit in candidates.values()
-            if unit.parent_id == parent.id
-            and (
-                kind in (None, unit.kind)
-                or exact_names & {normalised_name(unit.name), normalised_name(unit.short_name)}
-            )
-        ]
+
+        def is_meant(unit: Unit) -> bool:
+            stored_names = {normalised_name(unit.name), normalised_name(unit.short_name)}
+            return kind in (None, unit.kind) or bool(exact_names & stored_names)
+
+        return [unit for unit in candidates.values() if unit.parent_id == parent.id and is_meant(unit)]
 
     def _create(self, row: Row, parent: Unit) -> RowOutcome:
-        """Return the outcome of a row whose unit is new."""
+        """Return the outcome of a row whose unit is new, and add the unit to the index for later rows."""
         name = name_of(row)
         if self._is_generic(name) and form_meant(name) == BRANCH_FORMS:
             name = f"{parent.short_name}{name}"  # each village has a first branch
@@ -262,7 +262,7 @@ class UnitRegister(Register):
         values = {key: row.values[key] for key in CORRECTABLE if key != "name" and row.values.get(key) is not None}
         changes = {"简称": ("", unit.short_name), "类别": ("", unit.kind.label), "上级": ("", parent.short_name)}
         changes |= changes_between(Unit, {}, attributes_of(Unit, values)) | _term_change(plan["elected_on"])
-        if row.values.get("is_above"):
+        if row.values.get(ADDED_AS_PARENT):
             changes[DOUBT] = ("", "表里只写作上级，一起登记")
         return RowOutcome(Action.NEW, title, row, changes=changes, plan=plan)
 
@@ -272,7 +272,7 @@ class UnitRegister(Register):
         return "" if is_skipped else _cell_text(row, "elected_on")
 
     def _update(self, row: Row, unit: Unit) -> RowOutcome:
-        """Return the outcome of a row whose unit exists."""
+        """Return the outcome of a row whose unit exists, and mark the unit as matched."""
         if _listed_kind(row) not in (None, unit.kind):
             return conflict(row, f"系统里是{unit.kind.label}，类别不能改。")
         old = values_of(unit, CORRECTABLE)
@@ -295,25 +295,34 @@ class UnitRegister(Register):
 
     def _is_corrected_name(self, name: str, unit: Unit) -> bool:
         """Return whether the listed name should replace the full name. An abbreviation such as 东一党支部 does not."""
-        return len(name) >= len(unit.name) and (not PARTY.match(unit.name) or PARTY.match(name) is not None)
+        loses_prefix = PARTY_PREFIX.match(unit.name) and not PARTY_PREFIX.match(name)
+        return len(name) >= len(unit.name) and not loses_prefix
 
     def _why_not_save(self, unit: Unit, new: dict[str, Any]) -> str:
-        """Return a refusal of these names or this form, or "". Other rules are checked on import, and stop it whole."""
+        """Return a refusal of these names or this form, or "".
+
+        The other rules of `create_unit` and `edit_unit` are checked on confirmation, where one refusal stops the
+        import.
+        """
         if self.ids_by_full_name.get(new["name"], unit.id) != unit.id:
             return "已有单位使用这个全称。"
         siblings = (other for other in self.units.by_id.values() if other.parent_id == unit.parent_id)
         if any(sibling.short_name == unit.short_name and sibling.id != unit.id for sibling in siblings):
             return f"同一上级下已有单位使用简称“{unit.short_name}”，请另写一个简称。"
-        return refusal_of(lambda: refuse_kind(unit.kind, UnitForm(new["form"]), is_functional=new["is_functional"]))
+        return refusal_of(lambda: refuse_form(unit.kind, UnitForm(new["form"]), is_functional=new["is_functional"]))
 
 
 def _term_change(elected_on: str) -> Changes:
     return {"当选日期": ("", day(date.fromisoformat(elected_on)))} if elected_on else {}
 
 
-def _first_day(month_or_day: str) -> str:
-    """Complete a month to its first day: 2012-07 is 2012-07-01."""
-    return f"{month_or_day}-01" if re.fullmatch(r"\d{4}-\d\d", month_or_day) else month_or_day
+def _normalise(row: Row) -> None:
+    """Complete each month in the row to its first day, and drop a form that cannot be that of its unit."""
+    for key in DAY_COLUMNS:
+        if re.fullmatch(r"\d{4}-\d\d", _cell_text(row, key)):
+            row.values[key] = f"{row.values[key]}-01"
+    if form_meant(name_of(row)) == BRANCH_FORMS and row.values.get("form") in HIGHER_FORMS:
+        row.values["form"] = None  # in a row of a village and its branch, this cell describes the village
 
 
 def _listed_kind(row: Row) -> UnitKind | None:

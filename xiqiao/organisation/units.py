@@ -1,4 +1,7 @@
-"""Create, change and move units. `UnitState` keeps their former names and places."""
+"""Create, change and move units, and delete those of an import that is undone.
+
+`UnitState` keeps their former names and places. Units end in `mergers.py`.
+"""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -29,7 +32,8 @@ from xiqiao.organisation.models import (
 from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.unit_hooks import HOOKS
 
-#: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
+#: Deepest level at which a unit may be founded or moved; units below a moved one are not counted. Four are usual.
+#: The limit keeps a path well within its column.
 DEEPEST = 8
 
 _other = aliased(Unit)
@@ -67,10 +71,14 @@ def create_unit(
     phone: str = "",
     by: Person | None = None,
 ) -> Unit:
-    """Create a unit below the parent; only the town has none. The form defaults to the usual one of the kind."""
+    """Create a unit below the parent; only the town has none. Raises RuleBroken.
+
+    The form defaults to the usual one of the kind. Without `founded_on` the unit counts as having always existed,
+    and without `enabled_on` it has no duties yet. Without `by` the log names no person.
+    """
     form = form or FORMS[kind][0]
     _refuse_founding(founded_on)
-    refuse_kind(kind, form, is_functional=is_functional)
+    refuse_form(kind, form, is_functional=is_functional)
     _refuse_parent(kind, parent)
     _refuse_taken(name=name, short_name=short_name, parent_id=parent.id if parent else None)
     unit = Unit(
@@ -109,7 +117,8 @@ def _refuse_parent(kind: UnitKind, parent: Unit | None) -> None:
     refuse(why_not_below(kind, parent.kind if parent else None, parent.form if parent else None), "parent_id")
 
 
-def refuse_kind(kind: UnitKind, form: UnitForm, *, is_functional: bool) -> None:
+def refuse_form(kind: UnitKind, form: UnitForm, *, is_functional: bool) -> None:
+    """Raise RuleBroken if a unit of this kind cannot have this form, or cannot be 功能型."""
     if is_functional and kind is not UnitKind.RESIDENTIAL_BRANCH:
         raise RuleBroken("只有小区党支部可以是功能型的。", "is_functional")
     refuse(why_not_form(kind, form), "form")
@@ -126,7 +135,7 @@ def refuse_ended(unit: Unit) -> None:
 
 
 def is_taken(*conditions: ColumnElement[bool], except_id: int | None) -> bool:
-    """Return whether another unit meets the conditions. Names of ended units may be used again."""
+    """Return whether another present unit meets the conditions. Names of ended units may be used again."""
     statement = select(Unit.id).where(Unit.ended_on.is_(None), Unit.id != except_id, *conditions)
     return db.session.scalar(statement.limit(1)) is not None
 
@@ -150,7 +159,8 @@ def edit_unit(
     unit.check_version(drawn_from)
     is_functional = values.get("is_functional", unit.is_functional)
     form = values.get("form", unit.form)
-    refuse_kind(unit.kind, form, is_functional=is_functional)
+    refuse_form(unit.kind, form, is_functional=is_functional)
+    # Only groups depend on the form of their parent.
     if form != unit.form and any(why_not_below(child.kind, unit.kind, form) for child, _ in children(unit)):
         raise RuleBroken("党小组只能设在党支部下面，请先撤销党小组。", "form")
     _refuse_taken(

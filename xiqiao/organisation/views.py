@@ -1,4 +1,7 @@
-"""Pages to found, change, move, merge and dissolve units. The page of a unit itself is in `network`."""
+"""Pages to found, change, move, merge and dissolve units. The page of a unit itself is in `network`.
+
+Pages of other features use `UnitSearch`, `offer_units`, `unit_or_404` and `back_to` too.
+"""
 
 from collections.abc import Callable, Iterable
 
@@ -48,6 +51,7 @@ class UnitFields(EditForm):
     is_functional = BooleanField("功能型党支部（参加活动的党员组织关系在别处，不在这里表决，也不计任务）")
 
     def offer_forms(self, kinds: Iterable[UnitKind]) -> None:
+        """Offer the forms of organisation (组织形式) that these kinds may have, each once."""
         self.form.choices = of_enum({form: None for kind in kinds for form in FORMS[kind]})
 
 
@@ -80,6 +84,8 @@ class EndingForm(Form):
 
 
 class UnitSearch(QueryForm):
+    """Filter of the pages on which people search for a unit."""
+
     words = StringField("名称或拼音首字母", [Optional(), Length(max=40)], default="")
 
 
@@ -110,8 +116,9 @@ def back_to(unit: Unit) -> tuple[str, str]:
     return url_for("network.show", unit_id=unit.id), unit.short_name
 
 
-@bp.route("/<int:unit_id>/units/new", endpoint="found", methods=["GET", "POST"])
-def create(unit_id: int) -> Response:
+@bp.route("/<int:unit_id>/units/new", methods=["GET", "POST"])
+def found(unit_id: int) -> Response:
+    """Found (设立) a unit below this one."""
     parent = unit_or_404(unit_id)
     require("found_below", parent)
     form = NewUnitForm(data={"enabled_on": today()})
@@ -219,6 +226,7 @@ def end(unit_id: int) -> Response:
 
 @bp.post("/<int:unit_id>/end/withdrawal")
 def withdraw_end(unit_id: int) -> Response:
+    """Undo the dissolution or merger (撤回)."""
     unit = unit_or_404(unit_id)
     require("keep_unit", unit)
     undo_ending(unit, by=current_user, at=now())
@@ -228,4 +236,5 @@ def withdraw_end(unit_id: int) -> Response:
 
 @bp.app_template_filter()
 def may_undo_ending(unit: Unit) -> bool:
+    """Return whether the ending is recent enough to be undone. It does not ask who may do so."""
     return undoable_ending(unit, now()) is not None

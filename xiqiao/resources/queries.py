@@ -11,7 +11,7 @@ from xiqiao.audit.listing import newest_entries
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Reference, db
-from xiqiao.core.search_keys import matching
+from xiqiao.core.search_keys import key_has_words
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.name_conditions import has_name
 from xiqiao.organisation.models import VILLAGES, Unit
@@ -64,7 +64,7 @@ def all_lecturers(audience: str = "") -> Select[Lecturer]:
 def all_lessons(search_text: str = "") -> Select[Lesson]:
     """Select the lessons, the newest first, optionally filtered by a search text."""
     lessons = select(Lesson).options(joinedload(Lesson.file)).order_by(Lesson.id.desc())
-    return lessons.where(matching(Lesson.search_key, search_text)) if search_text else lessons
+    return lessons.where(key_has_words(Lesson.search_key, search_text)) if search_text else lessons
 
 
 def is_open(model: Any, on: date) -> ColumnElement[bool]:
@@ -98,7 +98,7 @@ def filter_resources(
 ) -> Select[Any]:
     """Filter a list of resources by search text, state and unit. `state` is "closed", "all", or "" for in use."""
     if words:
-        query = query.where(matching(model.search_key, words))
+        query = query.where(key_has_words(model.search_key, words))
     if unit_id:
         query = query.where(model.unit_id.in_(ids_inside([db.session.get_one(Unit, unit_id).path])))
     if state == "closed":
