@@ -24,7 +24,9 @@ LAMP = "村口第二盏路灯不亮，晚上看不见路。"
 
 def reported(text=LAMP, at="东一", name="陈大妈", phone="13800009999", place="祠堂旁边", **more):
     """Report a 微实事 as somebody who scanned the code at a station."""
-    matter = report_matter(unit(at), text, place, MatterOrigin.STATION, name, phone, by=None, at=now(), **more)
+    matter = report_matter(
+        unit(at), text=text, place=place, origin=MatterOrigin.STATION, name=name, phone=phone, by=None, at=now(), **more
+    )
     return read_whole(matter)
 
 
@@ -34,7 +36,7 @@ LINE = "村口的路灯不亮"
 
 def accepted(matter, to=None, by="wen", title=LINE, **more):
     step = next_step(matter.steps)
-    accept(matter, step, to, "环境", title, **more, edit=edit(matter, by))
+    accept(matter, step, to=to, theme="环境", title=title, **more, edit=edit(matter, by))
     return matter
 
 
@@ -65,9 +67,9 @@ def begun(track=Track.VILLAGE, at="樵东村", title="五八科创园改造方�
         begin_matter(
             track,
             unit(at),
-            title,
-            "旧厂房改造成科创园。",
-            MatterOrigin.CADRES,
+            title=title,
+            text="旧厂房改造成科创园。",
+            origin=MatterOrigin.CADRES,
             decision=listed,
             by=account("wen"),
             at=now(),
@@ -94,7 +96,7 @@ def planned(milestones=((30, "完成设计"), (90, "完工验收")), to="樵东�
         "planned": Decimal(250_000),
         "goal": "新增 80 个车位",
     }
-    plan_project(project, unit(to), facts, until, "就近", edit=edit(project, "lin"))
+    plan_project(project, unit(to), facts, until, reason="就近", edit=edit(project, "lin"))
     return read_whole(project)
 
 

@@ -6,10 +6,10 @@ import pytest
 
 from tests.matters.telling import LINE, accepted, begun, done, edit, load, rated, refusal, reported, unit
 from xiqiao.core.clock import today
-from xiqiao.matters.accepting import rename, send_back
+from xiqiao.matters.accepting import reword, send_back
 from xiqiao.matters.models import NO_LIMIT, Matter, Satisfaction
 from xiqiao.matters.steps import steps_now
-from xiqiao.matters.wording import proposed_title, text_for_others
+from xiqiao.matters.wording import forwarding_text, proposed_title
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -50,22 +50,22 @@ def test_the_line_is_proposed_in_words_of_the_offices_lists_alone():
 
 def test_the_text_for_others_has_none_of_the_reporters_words():
     matter = reported(place="陈大文家门口，１３８ 0000 9999")
-    assert text_for_others(matter) == "", "nobody has put it into words for others"
+    assert forwarding_text(matter) == "", "nobody has put it into words for others"
     matter = accepted(matter)
     matter.due_on = date(2126, 12, 23)
-    assert text_for_others(matter) == f"{LINE}\n地点：东一\n请在2126年12月20日 周五前办好\n办好请告诉樵东村"
+    assert forwarding_text(matter) == f"{LINE}\n地点：东一\n请在2126年12月20日 周五前办好\n办好请告诉樵东村"
     matter.due_on = NO_LIMIT
     matter.holder.phone = "0757-86800000"
-    assert text_for_others(matter).endswith("请尽快办好\n办好请告诉樵东村：0757-86800000")
+    assert forwarding_text(matter).endswith("请尽快办好\n办好请告诉樵东村：0757-86800000")
     matter.holder, matter.due_on = unit("东一"), today()
-    assert text_for_others(matter).endswith("尽快办好\n办好请告诉东一：0757-86800000"), "the phone of its village"
-    assert text_for_others(done(matter)) == ""
+    assert forwarding_text(matter).endswith("尽快办好\n办好请告诉东一：0757-86800000"), "the phone of its village"
+    assert forwarding_text(done(matter)) == ""
 
 
 def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
     for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案\n旧厂房改造成科创园。"])):
         for text in ("换灯", ""):
-            rename(matter, "村口的路灯", text, edit=edit(matter))
+            reword(matter, "村口的路灯", text=text, edit=edit(matter))
         assert (load(matter.id).title, matter.text) == ("村口的路灯", "换灯")
         assert [step.text for step in matter.steps if step.name == "更正"] == kept
 

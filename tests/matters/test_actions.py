@@ -24,7 +24,7 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
-from xiqiao.matters.accepting import accept, hand_over, rename, send_back
+from xiqiao.matters.accepting import accept, hand_over, reword, send_back
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.acts import ACTS
 from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
@@ -156,13 +156,14 @@ def test_each_act_refuses_a_stale_version_and_counts_as_a_change_that_the_search
     first, hand, _, answer, *_ = lamp.steps
     late = dropped(reported())
     for act, matter, *arguments in (
-        (accept, lamp, first, None, "", "路灯"), (extend, lamp, 1, "甲"), (hand_over, lamp, hand, unit("东一"), "乙"),
+        (partial(accept, to=None, theme="", title="路灯"), lamp, first),
+        (extend, lamp, 1, "甲"), (hand_over, lamp, hand, unit("东一"), "乙"),
         (send_back, lamp, "丙"), (join, lamp, other), (separate, lamp), (drop, lamp, "丁"), (reopen, lamp, "戊"),
         (finish_step, lamp, answer, "己"), (skip_step, lamp, "庚"), (rate, lamp, Satisfaction.FAIRLY, "辛"),
-        (take_back, lamp, "壬"), (propose, lamp, "癸"), (rename, lamp, "灯"), (rewrite, lamp, hand.id, "子"),
+        (take_back, lamp, "壬"), (propose, lamp, "癸"), (reword, lamp, "灯"), (rewrite, lamp, hand.id, "子"),
         (object_to_dropping, late, late, "丑"), (report_progress, planned(), "寅", None, "", today()),
         (partial(enter_votes, method=Method.HANDS, figures=Figures(5, 5, against=5), text="卯", on=today()), decision, decision.steps[0]),
-        (post_notice, funded, funded.steps[3], "辰", "公开栏", today()),
+        (partial(post_notice, text="辰", place="公开栏", on=today()), funded, funded.steps[3]),
     ):  # fmt: skip
         fresh = edit(load(matter.id), "lin")
         stale = replace(fresh, drawn_from=matter.version - 1)

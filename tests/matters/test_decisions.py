@@ -16,12 +16,12 @@ from xiqiao.core.text import day
 from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
 from xiqiao.matters.models import MatterState, Track
-from xiqiao.matters.notices import end_notice, notice_text, post_notice
+from xiqiao.matters.notices import end_notice, post_notice
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_acts import skip_step
 from xiqiao.matters.step_forms import NoticeForm
 from xiqiao.matters.steps import next_step
-from xiqiao.matters.village_papers import form_papers, notice_paper, publisher
+from xiqiao.matters.village_papers import form_papers, notice_paper, notice_text, publisher
 from xiqiao.matters.votes import begin_record, enter_votes, recorded_votes, take_over_vote
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import Confirmation
@@ -86,14 +86,21 @@ def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complet
     _, matter = voted(reviewed()[0], ALL_FOR)
     for stage in ("决议公开", "实施结果公开"):
         assert matter.stage == stage
-        assert "还没有登记贴出日期" in refusal(end_notice, matter, next_step(matter.steps), "无", "", edit=edit(matter))
+        assert "还没有登记贴出日期" in refusal(
+            end_notice, matter, next_step(matter.steps), "无", reason="", edit=edit(matter)
+        )
         post_notice(
-            matter, next_step(matter.steps), "同意改造。", "公开栏", today(), replace(edit(matter), by=person("wen"))
+            matter,
+            next_step(matter.steps),
+            text="同意改造。",
+            place="公开栏",
+            on=today(),
+            edit=replace(edit(matter), by=person("wen")),
         )
         step = next_step(matter.steps)
         assert (step.author, step.unit_id) == ("樵东村 温家兴", matter.unit_id)
-        assert "提前结束的请写明原因" in refusal(end_notice, matter, step, "无", "", edit=edit(matter))
-        end_notice(matter, step, "无", "示范", edit=edit(matter))
+        assert "提前结束的请写明原因" in refusal(end_notice, matter, step, "无", reason="", edit=edit(matter))
+        end_notice(matter, step, "无", reason="示范", edit=edit(matter))
         assert (step.posted_until, step.notice_place) == (today(), "公开栏")
         assert step.remark == f"无\n{day(today())}提前结束：示范"
         matter = read_whole(matter)
@@ -156,7 +163,7 @@ def test_the_notice_says_what_was_decided_and_with_what_plan_and_is_signed_by_th
     matter = voted(reviewed()[0], ALL_FOR)[1]
     with current_app.test_request_context():
         proposed = NoticeForm.for_step(matter, next_step(matter.steps)).text.data
-    post_notice(matter, next_step(matter.steps), proposed, "公开栏", today(), edit(matter))
+    post_notice(matter, next_step(matter.steps), text=proposed, place="公开栏", on=today(), edit=edit(matter))
     matter.unit.phone = "86800000"
     paper = notice_paper(matter, next_step(matter.steps))
     plan, also, vote, until, whom, _, signed = paper.blocks

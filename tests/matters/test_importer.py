@@ -173,7 +173,7 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
     assert printed() == there
     lights = next(each for each in projects() if each.title == "环镇西路路灯二期")
     facts = {"starts_on": None, "ends_on": date(2027, 3, 31)}
-    plan_project(lights, unit("西樵镇"), facts, [], "雨季", edit=edit(lights, "lin"))
+    plan_project(lights, unit("西樵镇"), facts, [], reason="雨季", edit=edit(lights, "lin"))
     assert printed() == there, "another last day changes nothing of who answers for it"
 
 

@@ -19,7 +19,8 @@ from tests.matters.telling import (
 from tests.matters.test_figures import joined
 from tests.matters.test_public import photograph
 from xiqiao.matters.hooks import MatterTargets
-from xiqiao.matters.joining import join, separate, similar_reports
+from xiqiao.matters.joining import join, separate
+from xiqiao.matters.similar_reports import similar_reports
 
 
 def test_a_lamp_that_breaks_again_is_a_new_matter_beside_the_last_one(context, person):

@@ -27,7 +27,7 @@ def soon(days):
 
 def plan(project, milestones, last=100, reason="雨季", to="樵东村", **facts):
     facts = {"starts_on": today(), "ends_on": soon(last), **facts}
-    plan_project(project, unit(to), facts, milestones, reason, edit=edit(project, "lin"))
+    plan_project(project, unit(to), facts, milestones, reason=reason, edit=edit(project, "lin"))
 
 
 def state(project, on=None):

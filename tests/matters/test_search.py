@@ -11,7 +11,7 @@ from xiqiao.core.search import search
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.reports import report_matter
-from xiqiao.matters.search import matters_called, own_reports, with_words
+from xiqiao.matters.search import matters_with_words, own_reports, with_words
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units
@@ -21,13 +21,22 @@ pytestmark = pytest.mark.both_engines
 
 def found(person, words):
     """Matters and one's own reports, as the one search asks for them."""
-    return [hit.title for find in (matters_called, own_reports) for hit in find(person, [words])]
+    return [hit.title for find in (matters_with_words, own_reports) for hit in find(person, [words])]
 
 
 def test_one_finds_what_one_reported_oneself(app, person):
     with app.test_request_context():
         hebo = account("hebo")
-        report_matter(unit("东一"), LAMP, "祠堂", MatterOrigin.ACCOUNT, hebo.name, account=hebo, by=hebo, at=now())
+        report_matter(
+            unit("东一"),
+            text=LAMP,
+            place="祠堂",
+            origin=MatterOrigin.ACCOUNT,
+            name=hebo.name,
+            account=hebo,
+            by=hebo,
+            at=now(),
+        )
         db.session.commit()
         assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
         assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []

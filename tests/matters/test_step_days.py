@@ -26,7 +26,7 @@ def test_what_was_said_of_a_notice_is_written_down_when_it_is_over_and_no_late_e
         matter = done(begun(Track.COOPERATIVE, at="东一", listed_as="社1"), on=ago(40))
         matter = voted(voted(matter, Figures(5, 5, in_favour=5), 35)[1], ALL_FOR, 32)[1]
         step = next_step(matter.steps)
-        post_notice(matter, step, "同意出租。", "公开栏", ago(posted), edit(matter))
+        post_notice(matter, step, text="同意出租。", place="公开栏", on=ago(posted), edit=edit(matter))
         assert step.until == add_working_days(ago(posted), matter.notice_days, known_days()).day
         assert matter.due_on == add_working_days(max(step.until, today()), 1, known_days()).day, posted
 
@@ -41,8 +41,10 @@ def test_nothing_is_made_public_or_minuted_before_what_comes_first():
     assert matter.steps[-1].level is Level.VILLAGE, "验收"
     step = next_step(matter.steps)
     assert "不是党员大会" in refusal(begin_record, matter, step, today(), "", by=account("wen"), at=now())
-    assert "早于上一步“评议”" in refusal(post_notice, matter, step, "拟修文化楼", "公开栏", ago(2), edit(matter))
-    post_notice(matter, step, "拟修文化楼", "公开栏", ago(1), edit(matter))
+    assert "早于上一步“评议”" in refusal(
+        post_notice, matter, step, text="拟修文化楼", place="公开栏", on=ago(2), edit=edit(matter)
+    )
+    post_notice(matter, step, text="拟修文化楼", place="公开栏", on=ago(1), edit=edit(matter))
 
 
 def test_what_may_be_left_out_takes_no_time_from_the_answer_either():

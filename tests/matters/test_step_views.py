@@ -101,7 +101,7 @@ def test_what_others_read_is_written_when_it_is_taken_up_and_can_be_mended(visit
 def hanging():
     """民生微实事 whose notice hangs."""
     matter = done(done(done(begun(Track.FUNDED))))
-    post_notice(matter, next_step(matter.steps), "拟修文化楼", "公开栏", today(), edit(matter))
+    post_notice(matter, next_step(matter.steps), text="拟修文化楼", place="公开栏", on=today(), edit=edit(matter))
     return load(matter.id)
 
 

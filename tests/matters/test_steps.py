@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from xiqiao.calendar.working_days import Days
-from xiqiao.matters.deadlines import Clock, deadline_of
+from xiqiao.matters.deadlines import Countdown, deadline_of
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
-from xiqiao.matters.steps import MEETINGS, omissions, steps_now
+from xiqiao.matters.steps import MEETINGS, omitted_step_names, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)
 NO_NOTICES = Days({}, frozenset())
@@ -67,12 +67,12 @@ def test_what_can_be_done_now_and_until_when(count, now, due):
     ],
 )
 def test_the_lamp_has_a_word(due, lamp, words):
-    clock = Clock(FRIDAY, MONDAY, NO_NOTICES)
+    countdown = Countdown(FRIDAY, MONDAY, NO_NOTICES)
     matter = Matter(state=MatterState.OPEN, due_on=due)
-    found = clock.lamp(matter)
+    found = countdown.lamp(matter)
     assert (found.label if found else None) == lamp
-    assert words is None or clock.time_left_text(matter) == words
-    assert clock.lamp(Matter(state=MatterState.DONE, due_on=due)) is None
+    assert words is None or countdown.time_left_text(matter) == words
+    assert countdown.lamp(Matter(state=MatterState.DONE, due_on=due)) is None
 
 
 def decided(*entries, days=5):
@@ -107,12 +107,12 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
     ],
 )
 def test_what_a_decision_left_out_whatever_steps_the_office_has_set(track, way, left_out):
-    assert omissions(track, way) == left_out
+    assert omitted_step_names(track, way) == left_out
 
 
 def test_a_skipped_step_is_left_out():
     steps = decided("text", *FOUR, "notice", "notice")
     steps[0].is_skipped = True
-    assert omissions(Track.VILLAGE, steps) == ["第1步"]
+    assert omitted_step_names(Track.VILLAGE, steps) == ["第1步"]
     steps[0].skipping = FREELY
-    assert omissions(Track.VILLAGE, steps) == []
+    assert omitted_step_names(Track.VILLAGE, steps) == []

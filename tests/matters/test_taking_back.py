@@ -30,7 +30,7 @@ from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_acts import add_note, skip_step
-from xiqiao.matters.step_days import first_day, proposed_day
+from xiqiao.matters.step_days import ordering_day, proposed_day
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.taking_back import rewritable_steps, rewrite, steps_to_take_back, take_back
@@ -68,7 +68,7 @@ def finished():
     matter = voted(matter, ALL_FOR)[1]
     for _ in range(2):
         step = next_step(matter.steps)
-        post_notice(matter, step, "同意改造。", "公开栏", today(), edit(matter))
+        post_notice(matter, step, text="同意改造。", place="公开栏", on=today(), edit=edit(matter))
         step.until = today()
         matter = done(matter)
     assert matter.state is MatterState.DONE
@@ -90,7 +90,7 @@ def test_one_vote_of_a_finished_decision_is_taken_back_and_entered_between_its_n
 
 def test_what_is_entered_again_begins_with_its_former_day_or_the_nearest_between_its_neighbours():
     matter, _ = finished()
-    days = {step.name: first_day(step) for step in matter.steps if step.done_on}
+    days = {step.name: ordering_day(step) for step in matter.steps if step.done_on}
     for name in ("两委商议", "决议公开", "党组织提议"):
         matter = taken_back(matter, name)
         step = next(each for each in matter.steps if each.name == name)
@@ -105,7 +105,7 @@ def test_what_is_entered_again_begins_with_its_former_day_or_the_nearest_between
 
 def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
     matter = done(done(done(begun(Track.FUNDED))))
-    post_notice(matter, next_step(matter.steps), "拟修文化楼", "公开栏", today(), edit(matter))
+    post_notice(matter, next_step(matter.steps), text="拟修文化楼", place="公开栏", on=today(), edit=edit(matter))
     matter = taken_back(read_whole(matter))
     notice = next_step(matter.steps)
     assert (notice.name, notice.since, notice.until, notice.text) == ("公示", None, None, "")

@@ -7,9 +7,9 @@ from tests.matters.test_decisions import ALL_FOR, reviewed, voted
 from tests.matters.test_taking_back import taken_back
 from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import now
-from xiqiao.matters.notices import without_spaces
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import next_step
+from xiqiao.matters.village_papers import without_spaces
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import recorded_votes
 from xiqiao.meetings.models import Confirmation

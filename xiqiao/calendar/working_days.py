@@ -128,6 +128,13 @@ def add_working_days(start: date, count: int, days: Days) -> Deadline:
     return _deadline(day, start, days)
 
 
+def working_days_before(day: date, count: int, days: Days) -> date:
+    """Return the `count`-th working day before `day`, which itself does not count."""
+    for _ in range(count):
+        day = _step_to_working_day(day, -ONE_DAY, days)
+    return day
+
+
 def next_working_day(day: date, days: Days) -> Deadline:
     """Return the first working day after this one."""
     return add_working_days(day, 1, days)

@@ -14,8 +14,11 @@ from xiqiao.matters.tasks import copy_title_to_tasks
 from xiqiao.organisation.models import Unit
 
 
-def retitle(matter: Matter, title: str) -> None:
-    """Rename the matter, and update its title in the tasks that link to it."""
+def set_title(matter: Matter, title: str) -> None:
+    """Set the title, also in the tasks that link to the matter. The caller stores and logs the change.
+
+    Raises RuleBroken for a title that would be taken for a provisional one.
+    """
     if is_provisional_title(title, matter.track):
         raise RuleBroken("请不要用“，几月几日”结尾；日期可以写在前面。", "title")
     matter.title = title
@@ -25,20 +28,21 @@ def retitle(matter: Matter, title: str) -> None:
 def accept(
     matter: Matter,
     step: Step,
+    *,
     to: Unit | None,
     theme: str,
     title: str = "",
     shows_files: bool = False,
-    *,
     edit: Edit,
 ) -> None:
-    """Accept a report (受理). If `to` is another unit, hand the report over at once (交办).
+    """Accept a report (受理). If `to` is another unit and the track has a 交办, hand the report over at once.
 
-    The title is public, and `shows_files` makes the photographs public too. Raises Outdated, RuleBroken.
+    The title is public; without one, the present title stays. The photographs become public only with `shows_files`.
+    Raises Outdated, RuleBroken.
     """
     matter.theme = theme
     if title:
-        retitle(matter, title)
+        set_title(matter, title)
     if matter.report:
         matter.report.shows_files = shows_files
     finish_step(matter, step, edit=edit)
@@ -81,27 +85,28 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
     record("matter.sent_back", by=edit.by, about=matter, reason=text)
 
 
-def rename(
+def reword(
     matter: Matter,
     title: str,
-    text: str = "",
-    shows_files: bool = False,
     *,
+    text: str = "",
+    shows_files: bool | None = None,
     edit: Edit,
 ) -> None:
-    """Correct the title or text of a matter, and keep the old wording as a note. An empty `text` is not changed.
+    """Correct the title or text of a matter, and keep the old wording as a note.
 
-    A report gets no such note, since its old title may contain somebody's name. Raises Outdated, RuleBroken.
+    A report gets no such note, since its old title may contain somebody's name. `text` and `shows_files` (whether a
+    report's photographs are public) stay as they are unless given. Raises Outdated, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     text = text or matter.text
     old_texts = [old for old, new in ((matter.title, title), (matter.text, text)) if old != new]
-    if matter.report:
+    if matter.report and shows_files is not None:
         matter.report.shows_files = shows_files
-    elif old_texts:
+    if old_texts and not matter.report:
         text_before = "\n".join(old_texts)
         add_event(matter, MatterEvent.NOTE, text=text_before, name="更正", sentence="以上是原来写的。", edit=edit)
-    retitle(matter, title)
+    set_title(matter, title)
     matter.text = text
     store_change(matter)
     record("matter.reworded" if matter.report else "matter.renamed", by=edit.by, about=matter)

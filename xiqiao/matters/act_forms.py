@@ -10,10 +10,10 @@ from wtforms.validators import NumberRange
 from xiqiao.core.fields import ChosenField, ReadByFew, choices, not_blank, text_field
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import brief_day, shortened
-from xiqiao.matters.joining import joinable_to
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.report_titles import display_title
-from xiqiao.matters.step_days import first_day
+from xiqiao.matters.similar_reports import joinable_to
+from xiqiao.matters.step_days import ordering_day
 from xiqiao.matters.step_forms import READ_BY, StepForm
 from xiqiao.matters.steps import MatterEvent, is_vote
 from xiqiao.matters.taking_back import rewritable_steps, steps_to_take_back
@@ -34,6 +34,8 @@ class ExtensionForm(MatterReasonForm):
 
 
 class TakingBackForm(MatterReasonForm):
+    """Form for 撤回: the step to take back, and the reason."""
+
     step = ChosenField("哪一步", coerce=int)
     asks_first = "step"
 
@@ -45,6 +47,8 @@ class TakingBackForm(MatterReasonForm):
 
 
 class RewritingForm(StepForm):
+    """Form to replace the text of a note or a reason."""
+
     step = ChosenField("哪一段", coerce=int)
     text = text_field("改成", 2000, "请写明改成什么。", hint=READ_BY, rows=3)
     asks_first = "step"
@@ -61,13 +65,15 @@ class RewritingForm(StepForm):
 
 def _step_label(step: Step) -> str:
     """Return the step's name and day. A failed vote also shows its figures, as two may fail on the same day."""
-    on = first_day(step)
+    on = ordering_day(step)
     has_failed = step.entry == MatterEvent.FAILED.value
     figures = f"：{shortened(step.sentence, 30)}" if has_failed else ""
     return f"{step.name}（{brief_day(on) if on else '跳过'}）{figures}"
 
 
 class NamingForm(StepForm):
+    """Form to correct the title of a decision or project, and its text while that may still change."""
+
     title = text_field("名称", 60, "请填写名称。")
     text = text_field("主要内容", 2000, "请写明主要内容。", rows=5)
 
@@ -78,7 +84,7 @@ class NamingForm(StepForm):
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
-        is_voted = any(is_vote(step) and step.done_on and not step.is_skipped for step in matter.steps)
+        is_voted = any(is_vote(step) and step.is_carried_out for step in matter.steps)
         # A text that was voted on is final. For a project, the note with the old text would be visible to its
         # responsible unit, which may not read the original request.
         if matter.track is Track.PROJECT or is_voted:
@@ -87,11 +93,13 @@ class NamingForm(StepForm):
 
 
 class JoiningForm(StepForm):
+    """Form for 合并办理, which offers the most similar reports first."""
+
     other = ChosenField(
         "和哪一件合并",
         coerce=int,
-        name="into",
-        validate_choice=False,  # if the other matter was closed meanwhile, `join` says so
+        name="into",  # as in the links from similar reports, which preselect one by `?into=`
+        validate_choice=False,  # if the other matter was closed meanwhile, `joining.join` says so
         description=ReadByFew("答复，包括已经给过的，两件事的反映人都在回执上看得到"),
     )
 

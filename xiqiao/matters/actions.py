@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.matters.deadlines import answer_due_on, counted_day, deadline_of, next_deadline_start
-from xiqiao.matters.holders import return_direct_to_town, successor_of, unit_for, working_unit_name
+from xiqiao.matters.holders import author_unit_name, keep_direct_report_from_village, unit_at_level
 from xiqiao.matters.models import (
     NO_LIMIT,
     NOTHING,
@@ -48,6 +48,7 @@ from xiqiao.matters.steps import (
     steps_of,
 )
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import present_unit
 from xiqiao.rulebook.queries import in_force
 
 
@@ -83,12 +84,12 @@ class StepResult(TypedDict, total=False):
 def begin_matter(
     track: Track,
     unit: Unit,
+    *,
     title: str,
     text: str,
     origin: MatterOrigin,
     place: str = "",
     theme: str = "",
-    *,
     decision: ListedDecision | None = None,
     is_direct: bool = False,
     origin_id: int | None = None,
@@ -96,7 +97,10 @@ def begin_matter(
     by: Person | None,
     at: datetime,
 ) -> Matter:
-    """Create a matter with the steps of its track. `on` is the day of the proposal, by default today."""
+    """Create a matter with the steps of its track. `on` is the day of the proposal, by default today.
+
+    A `decision` from 重要事项清单 supplies the theme, the final vote and the days of the notices.
+    """
     begun_on = on or local(at).date()
     matter = Matter(
         track=track,
@@ -139,18 +143,14 @@ def _next_serial(track: Track, year: int) -> int:
 def update_state(matter: Matter, since: date, at: datetime) -> None:
     """Store the next step's name, unit and deadline on the matter, or close it if no step is left.
 
-    The next deadline counts from `since`, which is in the past if a step was entered late.
+    Automatic steps are finished on the way. `since` is the day from which the next deadline counts, or on which the
+    matter ends; it is in the past if a step was entered late.
     """
     while (step := next_step(matter.steps)) is not None and step.entry == NOTHING:
         _skip_steps_before(matter, step, on=since, at=at)
         write_step(matter, step, text="", on=since, edit=Edit(by=None, at=at, drawn_from=None))
     if step is None:
-        matter.state = MatterState.DONE
-        matter.stage = ""
-        matter.due_on = NO_LIMIT
-        matter.ended_on = since
-        # The holder is reset, because another unit may have held the matter to re-enter an earlier step.
-        matter.holder = unit_for(matter, last_round(matter.steps)[-1].level)
+        _close(matter, since)
         return
     if step.entry == NOTICE and step.until:
         since = local(at).date()  # opinions on a notice can only be entered from now on
@@ -158,13 +158,26 @@ def update_state(matter: Matter, since: date, at: datetime) -> None:
     matter.stage = step.name
     matter.ended_on = None
     matter.since = since
-    # Units that have ended pass the matter to their successors.
-    matter.unit = successor_of(matter.unit)
-    matter.holder = successor_of(matter.holder)
-    matter.responsible = successor_of(matter.responsible) if matter.responsible else None
-    return_direct_to_town(matter)
     update_deadline(matter)
-    matter.holder = unit_for(matter, step.level)
+    _replace_ended_units(matter)  # the next holder is chosen among the matter's units, so they must be present ones
+    matter.holder = unit_at_level(matter, step.level)
+
+
+def _close(matter: Matter, on: date) -> None:
+    matter.state = MatterState.DONE
+    matter.stage = ""
+    matter.due_on = NO_LIMIT
+    matter.ended_on = on
+    # The holder is reset, because another unit may have held the matter to re-enter an earlier step.
+    matter.holder = unit_at_level(matter, last_round(matter.steps)[-1].level)
+
+
+def _replace_ended_units(matter: Matter) -> None:
+    """Pass the matter from units that have ended to their successors."""
+    matter.unit = present_unit(matter.unit)
+    matter.holder = present_unit(matter.holder)
+    matter.responsible = present_unit(matter.responsible) if matter.responsible else None
+    keep_direct_report_from_village(matter)
 
 
 def store_change(matter: Matter) -> None:
@@ -231,7 +244,7 @@ def write_step(matter: Matter, step: Step, text: str, on: date, edit: Edit, **re
     step.entered_at = edit.at
     step.text = text
     step.by_name = edit.name
-    step.by_unit = working_unit_name(edit.by, matter.holder)
+    step.by_unit = author_unit_name(edit.by, matter.holder)
     step.unit_id = matter.holder.id
     step.is_skipped = result.get("is_skipped", False)
     step.remark = result.get("remark", "")
@@ -271,11 +284,12 @@ def add_event(
         done_on=on or local(edit.at).date(),
         entered_at=edit.at,
         by_name=edit.name,
-        by_unit=working_unit_name(edit.by, matter.holder),
+        by_unit=author_unit_name(edit.by, matter.holder),
         unit_id=matter.holder.id,
         text=text,
         sentence=sentence,
         facts=facts_as_json(facts or {}),
+        # These two events stop the deadline, and `figures` needs to know whether they came in time.
         due_on=answer_due_on(matter) if event in (MatterEvent.DROPPED, MatterEvent.JOINED) else None,
     )
     matter.steps.append(step)
@@ -290,5 +304,6 @@ def open_copy(step: Step, position: int) -> Step:
 
 
 def update_deadline(matter: Matter) -> None:
+    """Store the deadline of the next step, counted from `matter.since`."""
     deadline = deadline_of(matter.steps, matter.since, known_days())
     matter.due_on = deadline.day if deadline else NO_LIMIT

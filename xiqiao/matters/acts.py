@@ -1,4 +1,7 @@
-"""Acts on a matter besides its steps, such as 延期 and 退回, each with its condition, form and action."""
+"""Table of the acts on a matter besides its steps, such as 延期 and 退回, each with its condition, form and action.
+
+The page of a matter offers them as buttons. The steps themselves are done in `actions`.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,9 +14,10 @@ from xiqiao.core.authority import holds_any, may
 from xiqiao.core.clock import today
 from xiqiao.matters import act_forms, closing, joining, step_acts, taking_back
 from xiqiao.matters import project_changes as changes
-from xiqiao.matters.accepting import is_handover, rename, send_back
+from xiqiao.matters.accepting import is_handover, reword, send_back
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter, MatterState, Skipping, Track
 from xiqiao.matters.project_forms import PlanForm, ProgressForm, ProposalForm
+from xiqiao.matters.similar_reports import is_open_report
 from xiqiao.matters.step_forms import ReportTitleForm, StepForm
 from xiqiao.matters.steps import is_milestone, next_step
 
@@ -27,6 +31,7 @@ class MatterAct:
     form: type[StepForm]
     #: Runs the act with the validated form.
     do: Callable[[Matter, Any], object]
+    #: Tells whether to offer the act and open its form. The action may still refuse it.
     is_possible: Callable[[Matter], bool]
     #: Permission that is required in addition to `handle_matter`.
     rule: str = ""
@@ -35,12 +40,17 @@ class MatterAct:
 
 
 def _can_be_sent_back(matter: Matter) -> bool:
-    """A second 退回 is offered too, since its refusal says whom to ask."""
+    """Return whether the matter was handed over and awaits its answer.
+
+    A second 退回 is offered too, since its refusal says whom to ask.
+    """
     was_handed = any(map(is_handover, matter.steps))
-    return was_handed and matter.is_open and any(step.entry == ANSWER and not step.done_on for step in matter.steps)
+    awaits_answer = any(step.entry == ANSWER and not step.done_on for step in matter.steps)
+    return matter.is_open and was_handed and awaits_answer
 
 
 def _can_extend(matter: Matter) -> bool:
+    """Return whether a deadline is running that was neither extended before nor fixed to a day."""
     step = next_step(matter.steps) if matter.is_open else None
     return step is not None and not (step.more_days or step.until) and today() <= matter.due_on < NO_LIMIT
 
@@ -52,28 +62,36 @@ def _can_skip(matter: Matter) -> bool:
 
 
 def _is_planned(matter: Matter) -> bool:
+    """Return whether this is an open project whose plan (定责) is made."""
     return matter.is_open and matter.responsible is not None
 
 
 def _can_be_dropped(matter: Matter) -> bool:
-    """Only the office may drop a planned project, or a report whose reporter has objected to its dropping."""
+    """Return whether this person may drop the matter.
+
+    Only the office may drop a planned project, or a report whose reporter has objected to its dropping.
+    """
     is_for_office = matter.responsible is not None or matter.is_objected_to
     return matter.is_open and (not is_for_office or holds_any(current_user, OFFICE))
 
 
 def _can_be_renamed(matter: Matter) -> bool:
-    """Only the office may rename a project. Reports have an act of their own, `wording`."""
+    """Return whether this person may rename the matter.
+
+    Only the office may rename a project. Reports have an act of their own, `wording`.
+    """
     is_for_office = matter.track is Track.PROJECT
     return matter.is_open and not matter.is_reported and (not is_for_office or holds_any(current_user, OFFICE))
 
 
 def _can_be_proposed(matter: Matter) -> bool:
-    """A report can be proposed as a project once, unless it was made directly to the town."""
+    """Return whether the matter can be proposed as a project: once, and not if it is joined or direct (直接交镇)."""
     is_request = matter.track in (Track.SMALL, Track.FUNDED) and matter.state is not MatterState.JOINED
     return is_request and not matter.is_direct and changes.linked_matter_id(matter) is None
 
 
-#: The key of an act is the last part of its URL. The buttons appear in this order.
+#: The key of an act is the last part of its URL, so it stays even where the action has another name: `closing` drops a
+#: matter, and `parting` separates it. The buttons appear in this order.
 ACTS = {
     "progress": MatterAct(
         label="登记进展",
@@ -93,7 +111,7 @@ ACTS = {
         label="调整计划",
         intro="责任单位、时限、里程碑和进度。改动从今天起算，以前的月报不变。",
         form=PlanForm,
-        do=lambda matter, form: form.plan(matter),
+        do=lambda matter, form: form.save_plan(matter),
         is_possible=_is_planned,
         rule="plan_projects",
     ),
@@ -109,7 +127,7 @@ ACTS = {
         intro="点错、写错、日期不对的，撤回再登记一次。写过的和原因都留在步骤里，会议记录不变。",
         form=act_forms.TakingBackForm,
         do=lambda matter, form: taking_back.take_back(
-            matter, text=form.text.data, step_id=form.step.data, edit=form.edit
+            matter, reason=form.text.data, step_id=form.step.data, edit=form.edit
         ),
         is_possible=lambda matter: bool(taking_back.steps_to_take_back(matter, current_user)),
         is_for_authors=True,
@@ -146,7 +164,7 @@ ACTS = {
         label="改一句话",
         intro="列表、查找和别人打开这件事时看到的就是这一句。",
         form=ReportTitleForm,
-        do=lambda matter, form: rename(
+        do=lambda matter, form: reword(
             matter, title=form.title.data, shows_files=form.data.get("shows_files", False), edit=form.edit
         ),
         is_possible=lambda matter: matter.is_reported and matter.has_title,
@@ -155,7 +173,7 @@ ACTS = {
         label="改名称和内容",
         intro="写错了的在这里改，原来写的留在步骤里。已经表决的内容不变。",
         form=act_forms.NamingForm,
-        do=lambda matter, form: rename(matter, title=form.title.data, text=form.data.get("text", ""), edit=form.edit),
+        do=lambda matter, form: reword(matter, title=form.title.data, text=form.data.get("text", ""), edit=form.edit),
         is_possible=_can_be_renamed,
     ),
     "rewriting": MatterAct(
@@ -171,8 +189,8 @@ ACTS = {
         label="合并办理",
         intro="和另一件说的是同一件事：合在一起办，两边的回执都看得到结果。",
         form=act_forms.JoiningForm,
-        do=lambda matter, form: joining.join_with(matter, form.other.data, edit=form.edit),
-        is_possible=joining.is_open_report,
+        do=lambda matter, form: joining.join_keeping_accepted(matter, form.other.data, edit=form.edit),
+        is_possible=is_open_report,
     ),
     "parting": MatterAct(
         label="分开办理",

@@ -25,7 +25,8 @@ from xiqiao.matters.own_units import (
     units_to_begin_at,
     units_to_report_for,
 )
-from xiqiao.matters.report_forms import SignedInReportForm, add_photographs, inspect_photographs, photograph_values
+from xiqiao.matters.report_forms import SignedInReportForm
+from xiqiao.matters.report_photographs import add_photographs, inspect_photographs, photograph_values
 from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
 from xiqiao.matters.step_days import day_error
 from xiqiao.matters.step_forms import day_done
@@ -48,10 +49,12 @@ class BeginForm(Form):
     on = day_done("提出日期")
 
     def validate_on(self, field: Field) -> None:
+        """Validate the field `on`; WTForms finds the method by that name."""
         if error := day_error(field.data, today()):
             raise ValidationError(error)
 
     def offer(self, units: Iterable[Unit], decisions: Collection[ListedDecision]) -> None:
+        """Set the choices. The field for 重要事项清单 is dropped if the track has no listed decisions."""
         self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
         decision_choices = ((decision.code, f"{decision.code}　{decision.title}") for decision in decisions)
         self.listed_as.choices = choices([("", "请选择"), *decision_choices])
@@ -61,7 +64,7 @@ class BeginForm(Form):
 
 @bp.route("/new", methods=["GET", "POST"])
 def new() -> Response:
-    """Take a report. With `same_as` (算我一个) it is joined to an open report, and gets the same answer."""
+    """Take a report. With `same_as` (算我一个) it is joined to that report if still open, and gets the same answer."""
     require("list_matters")
     photographs = inspect_photographs()
     home = home_unit()
@@ -81,17 +84,18 @@ def new() -> Response:
 
     if form.accepts(save):
         say("已收到。办到哪一步，在这里看得到。")
-        if may("read_matter", form.action_result) and may("handle_matters"):
-            return go("matter_step.show", matter_id=form.action_result.id)
-        if form.action_result.report.account_id is None:  # the receipt belongs to the caller
+        matter = form.action_result
+        if may("read_matter", matter) and may("handle_matters"):
+            return go("matter_step.show", matter_id=matter.id)
+        if matter.report.account_id is None:  # the receipt belongs to the caller
             return go("matter.index")
-        return go("report_receipt.show", code=form.action_result.report.receipt)
+        return go("report_receipt.show", code=matter.report.receipt)
     return page(
         "matters/report.html",
         form.status,
         form=form,
         open_reports=open_reports_near(unit),
-        may_join="unit_id" not in form,
+        may_join="unit_id" not in form,  # the listed reports are of one village, so the unit must be fixed
         is_at_home=is_at_home,
         elsewhere=in_force(ELSEWHERE),
         tracks_to_begin=tracks_to_begin(),
@@ -108,7 +112,7 @@ def send_photograph() -> Response:
 
 @bp.route("/new/<track>", methods=["GET", "POST"])
 def begin(track: str) -> Response:
-    """Begin a decision from 重要事项清单, or a project."""
+    """Begin a decision from 重要事项清单, a project, or a 民生微实事."""
     require("handle_matters")
     tracks = {known_track.value: known_track for known_track in (*STAFF_TRACKS, Track.FUNDED)}
     chosen_track = tracks.get(track) or abort(404)
@@ -131,11 +135,8 @@ def begin(track: str) -> Response:
             decision=decisions.get(form.data.get("listed_as")),
         )
     ):
-        next_action = (
-            "接着办第一步"
-            if may("handle_matter", form.action_result)
-            else f"第一步由{form.action_result.holder.short_name}办"
-        )
+        matter = form.action_result
+        next_action = "接着办第一步" if may("handle_matter", matter) else f"第一步由{matter.holder.short_name}办"
         say(f"已登记，{next_action}。")
-        return go("matter_step.show", matter_id=form.action_result.id)
+        return go("matter_step.show", matter_id=matter.id)
     return page("matters/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin())

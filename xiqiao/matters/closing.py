@@ -1,4 +1,4 @@
-"""Drop a matter, rate its answer, and reopen it."""
+"""The end of a matter, and the ways back from it: drop it, object to that, rate its answer, and reopen it."""
 
 from datetime import date, datetime
 
@@ -46,6 +46,7 @@ def reopen(matter: Matter, text: str, edit: Edit) -> None:
     other_titles = list(taken_elsewhere(matter, [vote for vote in votes if vote]).values())
     if other_titles:
         raise RuleBroken(f"它的表决已经用于“{other_titles[0]}”，不能重新办理。请登记新的一件，重新表决。")
+    # `taking_back` needs the day to close the matter again.
     facts = {"ended_on": matter.ended_on} if matter.state is MatterState.DONE else {}
     add_event(matter, MatterEvent.REOPENED, text=text, edit=edit, facts=facts)
     _continue_matter(matter, edit.at)
@@ -90,8 +91,9 @@ def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit:
 
 def start_after_pause(matter: Matter, stopped_on: date, today: date) -> date:
     """Return the day from which a deadline counts after a pause, so that the remaining time is the same."""
-    days = known_days()
-    return add_working_days(matter.since, max(working_days_between(stopped_on, today, days), 0), days).day
+    calendar = known_days()
+    paused_days = max(working_days_between(stopped_on, today, calendar), 0)
+    return add_working_days(matter.since, paused_days, calendar).day
 
 
 def add_round(matter: Matter) -> None:
@@ -130,25 +132,26 @@ def is_rateable(own_matter: Matter, matter: Matter) -> bool:
         return rating_step(matter.steps) is not None
     answers = [step for step in matter.steps if step.entry == ANSWER and not step.is_skipped]
     answered_at = [step.entered_at for step in answers if step.entered_at]
-    if not answers or len(answered_at) < len(answers):
+    if not answers or len(answered_at) < len(answers):  # an answer is still to come
         return False
-    ratings = [step for step in matter.steps if step.details.get("report") == own_matter.id]
-    return all(rating.entered_at < max(answered_at) for rating in ratings if rating.entered_at)
+    reactions = [step for step in matter.steps if step.details.get("report") == own_matter.id]  # ratings, objections
+    return all(reaction.entered_at < max(answered_at) for reaction in reactions if reaction.entered_at)
 
 
 def rate(
     matter: Matter,
     satisfaction: Satisfaction,
     text: str,
-    on: date | None = None,
     *,
+    on: date | None = None,
     own_matter: Matter | None = None,
     edit: Edit,
 ) -> None:
-    """Store a reporter's rating of the answer. 不满意 reopens the matter.
+    """Store a reporter's rating of the answer. 不满意 reopens the matter with a new round of steps.
 
-    Pass `own_matter` if the reporter's own report was joined to `matter`. Raises Outdated, and RuleBroken if there is
-    nothing to rate.
+    Pass `own_matter` if the reporter's own report was joined to `matter`. `on` is the day of a rating by phone, by
+    default today; it counts only while the step is open. Raises Outdated, and RuleBroken if there is nothing to rate
+    or 不满意 has no text.
     """
     own_matter = own_matter or matter
     matter.check_version(edit.drawn_from)
@@ -163,21 +166,26 @@ def rate(
     if step and step.done_on is None:
         finish_step(matter, step, text=text, on=on, satisfaction=satisfaction, edit=edit)
     else:
-        today = local(edit.at).date()
-        if step:  # the step was skipped, usually because the time for a rating had expired
-            write_step(matter, step, text=text, on=today, edit=edit, satisfaction=satisfaction)
-        else:
-            _add_joined_rating(matter, own_matter, satisfaction, text=text, edit=edit)
-        if is_unhappy:
-            update_state(matter, today, edit.at)
-        store_change(matter)
+        _rate_out_of_turn(matter, own_matter, step, satisfaction, text, edit)
     record("matter.rated", by=edit.by, about=own_matter, satisfaction=satisfaction.label)
 
 
-def _add_joined_rating(matter: Matter, own_matter: Matter, satisfaction: Satisfaction, text: str, edit: Edit) -> None:
-    """Add the rating of a reporter whose report was joined to this matter."""
-    sentence = f"{own_matter.code} 的反映人"
-    event = add_event(
-        matter, MatterEvent.NOTE, text=text, name="回访", sentence=sentence, facts={"report": own_matter.id}, edit=edit
-    )
-    event.satisfaction = satisfaction
+def _rate_out_of_turn(
+    matter: Matter, own_matter: Matter, skipped_step: Step | None, satisfaction: Satisfaction, text: str, edit: Edit
+) -> None:
+    """Store a rating for which no step is open.
+
+    It goes into the step that was skipped, usually because the time for a rating had expired. The reporter of a joined
+    report has no step, and gets a note.
+    """
+    today = local(edit.at).date()
+    if skipped_step:
+        write_step(matter, skipped_step, text=text, on=today, edit=edit, satisfaction=satisfaction)
+    else:
+        sentence = f"{own_matter.code} 的反映人"
+        facts = {"report": own_matter.id}
+        note = add_event(matter, MatterEvent.NOTE, text=text, name="回访", sentence=sentence, facts=facts, edit=edit)
+        note.satisfaction = satisfaction
+    if satisfaction is Satisfaction.DISSATISFIED:
+        update_state(matter, today, edit.at)
+    store_change(matter)

@@ -1,17 +1,16 @@
-"""Deadlines of steps: the day from which they count, their last day, and their colour in lists."""
+"""Deadlines of steps: the day from which they count, their last day, and the time that is left."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from xiqiao.calendar.holidays import known_days
-from xiqiao.calendar.working_days import Days, Deadline, add_working_days, previous_working_day, working_days_between
+from xiqiao.calendar.working_days import Days, Deadline, add_working_days, working_days_between
 from xiqiao.core.clock import today
 from xiqiao.core.db import Labelled
-from xiqiao.matters.models import ACCEPT, ANSWER, NO_LIMIT, NOTICE, Matter, Skipping, Step
+from xiqiao.matters.models import ACCEPT, ANSWER, NO_LIMIT, NOTHING, NOTICE, Matter, Skipping, Step
 from xiqiao.matters.settings import SOON_DAYS
-from xiqiao.matters.step_days import first_day, steps_of_track
-from xiqiao.matters.steps import EVENTS, steps_now
+from xiqiao.matters.steps import next_step, steps_now, steps_of_track
 from xiqiao.rulebook.queries import in_force
 
 
@@ -24,31 +23,35 @@ def counted_day(step: Step, on: date) -> date:
 
 
 def next_deadline_start(matter: Matter, step: Step, on: date) -> date:
-    """Return the day from which the next deadline counts, after `step` was done on `on`.
+    """Return the day from which the next deadline counts if `step` is done on `on`.
 
-    Optional steps such as 交办 do not restart the deadline. Neither does a step that is entered after later
-    steps.
+    Call this before the step is written: it must still be open. The result is the latest day on which somebody did a
+    step, with two exceptions. An optional step such as 交办 does not restart the deadline. And `on` is left out if a
+    later step is done already, as when `step` was taken back and is entered again.
     """
-    if step.skipping is Skipping.FREELY and step is not steps_now(matter.steps)[-1]:
+    # An optional step that ends the track is itself the `next_step`. Its day counts, as the matter ends on it.
+    if step.skipping is Skipping.FREELY and step is not next_step(matter.steps):
         return matter.since
-    done_days = {other: other.done_on for other in steps_of_track(matter) if other.done_on and first_day(other)}
-    is_between = any(done_step.position > step.position for done_step in done_days)
-    return max(done_days.values() if is_between else [on, *done_days.values()])
+    manual_steps = [other for other in steps_of_track(matter.steps) if other.entry != NOTHING and not other.is_skipped]
+    done_days = [other.done_on for other in manual_steps if other.done_on]
+    is_later_step_done = any(other.done_on and other.position > step.position for other in manual_steps)
+    return max(done_days if is_later_step_done else [on, *done_days])
 
 
-def days_given(steps: Sequence[Step]) -> int:
-    """Return the working days allowed for the next step, including the days of the optional steps just before it.
+def working_days_allowed(steps: Sequence[Step]) -> int:
+    """Return the working days allowed for the next step, including those of the optional steps just before it.
 
-    A step that was entered again has the same position as its first copy, and counts once.
+    A step must be open. Extensions are not included. A step that was entered again has the same position as its
+    first copy, and counts once.
     """
     due_step = steps_now(steps)[-1]
-    steps_before = [step for step in steps if step.entry not in EVENTS and step.position < due_step.position]
+    steps_before = [step for step in steps_of_track(steps) if step.position < due_step.position]
     last_required = max((step.position for step in steps_before if step.skipping is not Skipping.FREELY), default=0)
     days_by_position = {step.position: step.days for step in steps_before if step.position > last_required}
     return due_step.days + sum(days_by_position.values())
 
 
-def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | None:
+def deadline_of(steps: Sequence[Step], since: date, calendar: Days) -> Deadline | None:
     """Return the deadline of the next step, counted from `since`, or None if the step has no deadline.
 
     A posted notice is due on the working day after it ends, when people's opinions are entered.
@@ -58,17 +61,17 @@ def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | No
         return None
     step = current[-1]
     if step.entry == NOTICE and step.until is not None:
-        return add_working_days(max(step.until, since), 1, days)
-    if step.until is not None:
+        return add_working_days(max(step.until, since), 1, calendar)
+    if step.until is not None:  # a milestone, or a step that was taken back and keeps its deadline
         return Deadline(step.until, is_provisional=False, reason="")
     if not step.days:
         return None
-    extension = sum(step.more_days for step in current)
-    return add_working_days(since, days_given(steps) + extension, days)
+    extension = sum(open_step.more_days for open_step in current)
+    return add_working_days(since, working_days_allowed(steps) + extension, calendar)
 
 
 def answer_due_on(matter: Matter) -> date | None:
-    """Return the deadline of a matter that still awaits its answer, or else None."""
+    """Return the present deadline of a matter that still awaits its answer (答复), or else None."""
     awaits_answer = any(step.entry == ANSWER and step.done_on is None for step in matter.steps)
     return matter.due_on if awaits_answer and matter.due_on != NO_LIMIT else None
 
@@ -82,12 +85,12 @@ class Lamp(Labelled):
 
 
 @dataclass(frozen=True)
-class Clock:
-    """Reference dates for judging deadlines. A deadline up to the day `soon` counts as near."""
+class Countdown:
+    """Time left until deadlines, seen from `today`. A deadline up to the day `soon` counts as near."""
 
     today: date
     soon: date
-    days: Days
+    calendar: Days
 
     def lamp(self, matter: Matter) -> Lamp | None:
         """Return the matter's lamp, or None if it is closed or has no deadline."""
@@ -98,22 +101,21 @@ class Clock:
         return Lamp.SOON if matter.due_on <= self.soon else Lamp.ON_TIME
 
     def time_left_text(self, matter: Matter) -> str:
-        """Return the time left, such as 还有 4 个工作日. If no working day is left, return the date: 3月7日到期."""
+        """Return the time left: 还有 4 个工作日, 今天到期, 逾期 2 个工作日, or 3月7日到期 if only days off are left.
+
+        The matter must have a deadline.
+        """
         if matter.due_on == self.today:
             return "今天到期"
-        days_left = working_days_between(self.today, matter.due_on, self.days)
-        if matter.due_on < self.today:
+        days_left = working_days_between(self.today, matter.due_on, self.calendar)
+        if matter.due_on < self.today:  # at least 1, also on a day off right after the deadline
             return f"逾期 {max(-days_left, 1)} 个工作日"
         return f"还有 {days_left} 个工作日" if days_left else f"{matter.due_on.month}月{matter.due_on.day}日到期"
 
 
-def clock() -> Clock:
-    days = known_days()
-    return Clock(today=today(), soon=add_working_days(today(), in_force(SOON_DAYS), days).day, days=days)
-
-
-def working_days_before(day: date, count: int) -> date:
-    days = known_days()
-    for _ in range(count):
-        day = previous_working_day(day, days).day
-    return day
+def countdown_today() -> Countdown:
+    """Return the countdown by today's holidays and the office's rule for 快到期."""
+    calendar = known_days()
+    return Countdown(
+        today=today(), soon=add_working_days(today(), in_force(SOON_DAYS), calendar).day, calendar=calendar
+    )

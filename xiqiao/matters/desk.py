@@ -9,6 +9,8 @@ from sqlalchemy import ColumnElement, and_, func, or_, select
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import LOCAL, OFFICE
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import working_days_before
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
@@ -16,7 +18,7 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, matter_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_five
-from xiqiao.matters.deadlines import Lamp, working_days_before
+from xiqiao.matters.deadlines import Lamp
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track
 from xiqiao.matters.queries import handled_as, has_complaint, has_open_step, is_held_by, is_to_do, needs_call
 from xiqiao.matters.receipts import reports_to_check, reports_with_news
@@ -28,6 +30,8 @@ from xiqiao.rulebook.queries import in_force
 
 #: One more than `first_five` shows, so that it adds 等.
 MOST_TITLES = 6
+#: Row of `_matters_held_by`: id, title, stage, due_on, is_to_do, is_new, is_complaint.
+HeldRow = Any
 
 
 def _own_unit_items(account: Account) -> Iterator[TodoItem]:
@@ -35,11 +39,11 @@ def _own_unit_items(account: Account) -> Iterator[TodoItem]:
 
     An answered matter leaves the second item once it is rated, and a dropped one once a note is entered.
     """
-    matters = db.session.execute(_matters_held_by(account, today())).all()
-    to_do = [matter for matter in matters if matter.is_to_do]
+    rows = db.session.execute(_matters_held_by(account, today())).all()
+    to_do = [row for row in rows if row.is_to_do]
     if to_do:
         yield _to_do_item(to_do)
-    to_call = [matter for matter in matters if not matter.is_to_do]
+    to_call = [row for row in rows if not row.is_to_do]
     if to_call:
         first = to_call[0]
         title = f"请打电话：{first.title}" if len(to_call) == 1 else f"请打电话：{len(to_call)} 件事有结果了"
@@ -48,16 +52,16 @@ def _own_unit_items(account: Account) -> Iterator[TodoItem]:
         yield matter_todo(title, detail, action="去打", url=url, due=_due_day(first))
 
 
-def _to_do_item(matters: Sequence[Any]) -> TodoItem:
+def _to_do_item(rows: Sequence[HeldRow]) -> TodoItem:
     """Return an item with the number of open matters, or with the title and next step if there is only one."""
-    first = matters[0]
-    if len(matters) > 1:
+    first = rows[0]
+    if len(rows) > 1:
         counts = {
-            "新反映": sum(matter.is_new for matter in matters),
-            "不满意": sum(matter.is_complaint for matter in matters),
+            "新反映": sum(row.is_new for row in rows),
+            "不满意": sum(row.is_complaint for row in rows),
         }
         detail = "，".join(f"{label} {count} 件" for label, count in counts.items() if count)
-        title = f"办事：{len(matters)} 件在您手上"
+        title = f"办事：{len(rows)} 件在您手上"
         return matter_todo(title, detail, action="去办", url=url_for("matter.index", mine="y"), due=_due_day(first))
     detail = "" if _due_day(first) else "没有期限"
     if first.is_complaint:
@@ -66,8 +70,8 @@ def _to_do_item(matters: Sequence[Any]) -> TodoItem:
     return matter_todo(f"待{first.stage}：{first.title}", detail, action="去办", url=url, due=_due_day(first))
 
 
-def _due_day(matter: Any) -> date | None:
-    return matter.due_on if matter.due_on != NO_LIMIT else None
+def _due_day(row: HeldRow) -> date | None:
+    return row.due_on if row.due_on != NO_LIMIT else None
 
 
 @built_once
@@ -77,18 +81,18 @@ def _matters_held_by(account: Person, on: date) -> Rows:
         select(Step.entry).where(Step.matter_id == Matter.id).order_by(Step.id.desc()).limit(1).scalar_subquery()
     )
     was_dropped_lately = and_(Matter.ended_on >= on - REMINDER_TIME, last_entry == MatterEvent.DROPPED.value)
-    is_open_or_dropped = or_(Matter.state == MatterState.OPEN, was_dropped_lately)
+    may_need_call = or_(Matter.state == MatterState.OPEN, was_dropped_lately)
     flags = (is_to_do().label("is_to_do"), has_open_step(ACCEPT).label("is_new"), has_complaint().label("is_complaint"))
     return (
         select(Matter.id, Matter.title, Matter.stage, Matter.due_on, *flags)
-        .where(is_held_by(account, on), or_(is_to_do(), and_(is_open_or_dropped, needs_call())))
+        .where(is_held_by(account, on), or_(is_to_do(), and_(may_need_call, needs_call())))
         .order_by(Matter.due_on, Matter.id)
     )
 
 
 def _overdue_items(_account: Account) -> Iterator[TodoItem]:
     """Yield an item that tells the office about matters that are several working days overdue."""
-    until = eve(working_days_before(today(), in_force(OFFICE_AFTER)))
+    until = eve(working_days_before(today(), in_force(OFFICE_AFTER), known_days()))
     url = url_for("matter.index", lamp=Lamp.LATE.value)
     matters = _matters_due(date.min, until)
     yield from _summary_item(matters, measure_word="件事", state_text="逾期没有办", action="去看看", url=url)
@@ -149,15 +153,16 @@ def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
 
 
 def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: str, url: str) -> Iterator[TodoItem]:
-    """Yield an item with the number of matters and their first titles, unless the query finds none.
+    """Yield an item with the number of matters and their first titles, unless `_first_matters` finds none.
 
-    The overview may be shown on a wall screen, so the titles of direct reports are hidden.
+    The overview may be shown on a wall screen, so the titles of direct reports (直接交镇) are hidden. Equal titles are
+    shown once, so only the number tells whether there are more matters.
     """
-    matters = db.session.execute(query).all()
-    if not matters:
+    rows = db.session.execute(query).all()
+    if not rows:
         return
-    first = matters[0]
-    titles = ["直接交镇的事项" if matter.is_direct else matter.title for matter in matters]
+    first = rows[0]
+    titles = ["直接交镇的事项" if row.is_direct else row.title for row in rows]
     names = first_five(dict.fromkeys(titles))
     title = f"{state_text}：{names}" if first.total == 1 else f"{first.total} {measure_word}{state_text}"
     yield matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)

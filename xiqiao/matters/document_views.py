@@ -1,4 +1,4 @@
-"""Pages that print or download matters: the list, 重要事项清单, notices, forms, and the QR codes of stations.
+"""Pages to print or download: the list of matters, 重要事项清单, notices, 登记表, posters, and stations' QR codes.
 
 `papers_at` passes the requested file format as `form`, which is empty for the HTML page.
 """
@@ -15,7 +15,7 @@ from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.paper_pages import papers_at, papers_page
-from xiqiao.matters.deadlines import clock
+from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin
@@ -36,19 +36,21 @@ bp = Blueprint("matter_document", __name__, url_prefix="/matters")
 def list_file() -> Response:
     """Download all pages of the list, filtered as it is shown."""
     require("read_matters")
-    form = MatterFilter.read()
-    query = filtered_matters(form).options(*ROW, selectinload(Matter.steps))
+    matter_filter = MatterFilter.read()
+    query = filtered_matters(matter_filter, current_user).options(*ROW, selectinload(Matter.steps))
     matters = read_for_workbook(query, f"符合条件的事项多于 {ROWS_MOST} 件，请先筛选。")
-    filters = "、".join(f"{form[name].label.text}={value}" for name, value in form.filter_arguments().items())
+    arguments = matter_filter.filter_arguments()
+    filters = "、".join(f"{matter_filter[name].label.text}={value}" for name, value in arguments.items())
     record_access("access.matters_exported", by=current_user, count=len(matters), filters=filters or "全部")
-    deadline_clock = clock()
-    rows = [list_row(matter, deadline_clock.lamp(matter)) for matter in matters]
+    countdown = countdown_today()
+    rows = [list_row(matter, countdown.lamp(matter)) for matter in matters]
     heads = list(rows[0]) if rows else ["没有符合条件的事项"]
     return list_download("办事列表", headers=heads, rows=[list(row.values()) for row in rows], count_text="件")
 
 
 @papers_at(bp, "/decisions", "xlsx")
 def decision_list_page(form: str) -> Response:
+    """Show 重要事项清单, or send it as a workbook."""
     require("list_matters")
     if form:
         return as_download(decision_workbook(today()), f"重要事项清单 {today()}.xlsx")

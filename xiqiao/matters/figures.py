@@ -1,7 +1,7 @@
 """Figures of matters for the appraisal.
 
 The figures of a unit include all units below it. Each figure lists the counted matters by code, without any text that
-villagers wrote. Direct reports do not count.
+villagers wrote. Direct reports (直接交镇) do not count.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,8 +17,8 @@ from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import Rows
 from xiqiao.core.text import day
 from xiqiao.matters.deadlines import counted_day
-from xiqiao.matters.models import ACCEPT, ANSWER, Matter, MatterState, Step, Track
-from xiqiao.matters.steps import MatterEvent, omissions
+from xiqiao.matters.models import ACCEPT, ANSWER, DECISION_TRACKS, Matter, MatterState, Step, Track
+from xiqiao.matters.steps import MatterEvent, omitted_step_names
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
@@ -70,36 +70,37 @@ def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping
     query = select(Matter, Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
     in_order = _in_units(query, units).order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
-    counted_matters = []
-    for matter, steps in grouped_rows(db.session.execute(in_order)).items():
-        deadlines = [
-            StepDeadline(step, due_on=step.due_on or matter.due_on, ended_on=counted_day(step, step.done_on or today()))
-            for step in steps
-        ]
-        missed_deadlines = [
-            deadline for deadline in deadlines if since <= deadline.due_on <= until and deadline.is_missed
-        ]
-        is_answered = steps[-1].entry == ANSWER and steps[-1].done_on is not None
-        if missed_deadlines or is_answered:
-            step, due_on, ended_on = (missed_deadlines or deadlines)[-1]
-            outcome = f"{day(ended_on)}{ENDING_LABELS[step.entry]}" if step.done_on else "还没有答复"
-            counted_matters.append(
-                CountedMatter(matter, is_good=not missed_deadlines, reason=f"期限{day(due_on)}，{outcome}")
-            )
-    return _unit_figures(units, counted_matters)
+    steps_by_report = grouped_rows(db.session.execute(in_order))
+    judged = (_judge_report(matter, steps, since, until) for matter, steps in steps_by_report.items())
+    return _unit_figures(units, list(filter(None, judged)))
+
+
+def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: date) -> CountedMatter | None:
+    """Judge a report by the steps that stop its deadlines, in the order of their entry; None if it does not count."""
+    deadlines = [
+        StepDeadline(step, due_on=step.due_on or matter.due_on, ended_on=counted_day(step, step.done_on or today()))
+        for step in steps
+    ]
+    missed_deadlines = [deadline for deadline in deadlines if since <= deadline.due_on <= until and deadline.is_missed]
+    is_answered = steps[-1].entry == ANSWER and steps[-1].done_on is not None
+    if not missed_deadlines and not is_answered:
+        return None
+    step, due_on, ended_on = (missed_deadlines or deadlines)[-1]
+    outcome = f"{day(ended_on)}{ENDING_LABELS[step.entry]}" if step.done_on else "还没有答复"
+    return CountedMatter(matter, is_good=not missed_deadlines, reason=f"期限{day(due_on)}，{outcome}")
 
 
 def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
     """Return the share of decisions finished in the period that omitted no step (四议两公开完整率), by unit id."""
     query = select(Matter).options(selectinload(Matter.steps))
     query = query.where(
-        Matter.track.in_((Track.VILLAGE, Track.COOPERATIVE)),
+        Matter.track.in_(DECISION_TRACKS),
         Matter.state == MatterState.DONE,
         Matter.ended_on.between(since, until),
     )
     counted_matters = []
     for matter in db.session.scalars(_in_units(query, units)):
-        omitted_steps = omissions(matter.track, matter.steps)
+        omitted_steps = omitted_step_names(matter.track, matter.steps)
         completeness = f"缺：{'、'.join(omitted_steps)}" if omitted_steps else "步骤齐全"
         counted_matters.append(
             CountedMatter(matter, is_good=not omitted_steps, reason=f"{day(matter.ended_on)}办结，{completeness}")

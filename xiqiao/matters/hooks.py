@@ -8,7 +8,7 @@ from sqlalchemy import func, or_, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
-from xiqiao.matters.holders import return_direct_to_town
+from xiqiao.matters.holders import keep_direct_report_from_village
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.matters.tasks import linkable_matters
@@ -21,6 +21,7 @@ class MattersOnUnits(UnitHooks):
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         is_of_unit = or_(Matter.unit_id == unit.id, Matter.holder_id == unit.id, Matter.responsible_id == unit.id)
+        # A matter that began after the last day shows that the unit still existed.
         is_unfinished = or_(Matter.state == MatterState.OPEN, Matter.begun_on > on)
         count = db.session.scalar(select(func.count(Matter.id)).where(is_of_unit, is_unfinished))
         return f"还有 {count} 件事由这里办或是这里的事，请先办结，或者并入别的单位。" if count else None
@@ -29,9 +30,11 @@ class MattersOnUnits(UnitHooks):
         open_matters = update(Matter).where(Matter.state == MatterState.OPEN)
         for column in (Matter.unit_id, Matter.holder_id, Matter.responsible_id):
             db.session.execute(open_matters.where(column == unit.id).values({column: successor.id}))
+        # A merger can bring the holder of a direct report (直接交镇) into the village that may not see it. Closed ones
+        # count too, since the staff of their holder can still read them.
         direct_matters = select(Matter).where(Matter.is_direct).options(*ROW)
         for matter in db.session.scalars(direct_matters, execution_options={"populate_existing": True}):
-            return_direct_to_town(matter, future_unit=successor if matter.unit == unit else None)
+            keep_direct_report_from_village(matter, future_unit=successor if matter.unit == unit else None)
 
 
 class MatterTargets:

@@ -14,12 +14,18 @@ from xiqiao.matters.typed_plans import FIRST_AMOUNT, MULTIPLIERS, amount_of, par
 
 #: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
 FINISHED = re.compile(
-    r"(已经?|全部|全面|按期|如期|提前|项目|进度|完成率?)*(完成|办结|完工|竣工|交付|验收)(并?(投入使用|通过验收|验收(合格|通过)?))?了?(100%)?"
-    r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
+    r"(已经?|全部|全面|按期|如期|提前|项目|进度|完成率?)*(完成|办结|完工|竣工|交付|验收)"  # 已按期完工 …
+    r"(并?(投入使用|通过验收|验收(合格|通过)?))?了?(100%)?"  # … perhaps followed by 并投入使用
+    r"|(已经?|进度|完成率?)*100%(完成)?"  # 完成率100%
+    r"|已(投入使用|通过验收)"  # a result without the word “finished”
+    r"|1|√|是"  # a mark below 是否完成
 )
-#: Separator between the start and the end of a period.
+#: Separator between the start and the end of a period. A hyphen also stands within dates, so it counts only before a
+#: year or a month (3-11月), or after 月 or 日.
 RANGE = re.compile(r"至|到|—+|–|[~～〜]|(?<=\d)[-－](?=\d{4}|\d\d?月)|(?<=[月日])[-－]")
+#: Words for the whole year of the list.
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
+#: 年底, perhaps with its year.
 YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
 #: Unit of the amounts in a header such as 资金（万元）.
 HEADER_UNIT = re.compile(r"[百千]?万|亿|[百千](?=元)|元")
@@ -42,7 +48,7 @@ def money_below(header: str) -> Reader:
     its source and the spent amount with tabs.
     """
     unit_match = HEADER_UNIT.search(header)
-    bare_unit = MULTIPLIERS.get(unit_match[0], 1) if unit_match else None
+    bare_unit = MULTIPLIERS.get(unit_match[0], 1) if unit_match else None  # 元 has no multiplier
 
     def read(cell: Any) -> cells.Value:
         text = plain_signs(cells.text_of(cell))
@@ -60,11 +66,16 @@ def money_below(header: str) -> Reader:
 
 
 def is_finished(progress: str) -> bool:
+    """Return whether a progress cell says “finished”, whatever its spaces and punctuation. 100.00% counts as 100%."""
     return FINISHED.fullmatch(re.sub(r"\.0+(?=%)|[\s(),.;:]", "", plain_signs(progress))) is not None
 
 
 def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
-    """Return the first and last day of a period, or None if it cannot be parsed. The default is the whole year."""
+    """Return the first and last day of a period, or None if it cannot be parsed.
+
+    An empty text means the whole `year` of the list. A deadline alone begins on 1 January of that year, or on its
+    own day if that is earlier.
+    """
     since = date(year, 1, 1)
     parts = [part.strip() for part in RANGE.split(text) if part.strip()]
     if not parts or WHOLE_YEAR.fullmatch(text.strip()):
@@ -89,6 +100,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
 
 
 def _last_day(text: str, default_year: int, today: date) -> date:
+    """Return the day on which a period ends by this text. Raises ValueError, also for 明年年底."""
     if (year_end := YEAR_END.search(text)) and not re.search("[明次后]年", text):
         return date(int(year_end[1] or default_year), 12, 31)
     line = f"{''.join(text.split())} {COMPLETION}"  # the parser requires a name, and a date without spaces
@@ -99,7 +111,8 @@ def _last_day(text: str, default_year: int, today: date) -> date:
 def parse_milestones(text: str, *, since: date, until: date, year: int, today: date) -> list[tuple[str, str, bool]]:
     """Return the ISO day and the name of each milestone, and whether it has a ✓.
 
-    If any line is invalid or ends after `until`, there are no milestones.
+    A day without a year is in the `year` of the list, or in the next one if it would be before `since` and the
+    project runs that long. If any line is invalid or ends after `until`, there are no milestones.
     """
     milestones = []
     for line in filter(str.strip, re.split(r"[\n；;]", text)):

@@ -34,14 +34,15 @@ from xiqiao.organisation.unit_names import FoundUnits, normalised_name
 
 #: Note on a unit's role, leading (牵头) or supporting (配合), before or after its name.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
-#: Separator of several responsible units.
+#: Separator of several responsible units: punctuation, or “and” or a space after the last character of a unit's name.
 BETWEEN_UNITS = re.compile(r"[、，,;；/\n]|(?<=[村区部会委办局所站司])[和及与\s]+")
 #: The list of a new year is made in this month or later.
 FIRST_MONTH_OF_NEW_LIST = 4
+#: Keys of the columns that `money_below` reads.
 MONEY_COLUMNS = ("planned", "spent")
 
 
-def column(key: str, aliases: str = "", example: str = "", *, read: Reader | None = None, **options: Any) -> Column:
+def _column(key: str, aliases: str = "", example: str = "", *, read: Reader | None = None, **options: Any) -> Column:
     """Return the column for a fact of the project sheet. `aliases` lists further headers, separated by spaces."""
     options = {"label": LABELS.get(key), "aliases": tuple(aliases.split()), "example": example, **options}
     return Column(key, read=read or lenient(cells.text(1000)), **options)
@@ -60,34 +61,34 @@ class ProjectsImporter(ModelImporter):
     )
     #: Columns in the order of the exported list.
     columns = (
-        column("name", "项目 名称 实事名称 重点项目 实事项目 办实事项目 民生项目 事项", "穗丰市场停车场",
-               read=cells.text(60), label="项目名称", is_required=True),
-        column("theme", "民生领域 领域 项目类别", "交通", read=lenient(cells.text(20)), label="类别"),
-        column("brought", "需求来源"),
-        column("measures", "主要内容 具体内容 具体举措 工作举措 具体措施 工作措施 建设内容 建设规模及内容 项目内容"
-               " 内容"),
-        column("goal", "工作目标 年度目标 目标 目标任务 预期效果", "新增 80 个车位"),
-        column("reach", "受益人数 受益群众"),
-        column("planned", "资金 资金及来源 预算 投资额 总投资 计划投资 投资", "25万元", reader_for=money_below),
-        column("source", example="镇财政"),
-        column("spent", "实际支出 完成投资 已完成投资 累计完成投资 支出", "24.6万元", reader_for=money_below),
-        column("leader", "分管领导 责任领导 挂点领导 牵头人 责任人 负责人"),
-        column("unit", "牵头单位 承办单位 主办单位 负责单位 实施单位 责任部门 牵头部门 承办部门 主管部门", "樵乐社区",
-               read=cells.text(100), is_required=True, heading_pattern=UNIT,
-               spare_headers=("村居", "所属村居", "村", "村（社区）", "单位", "所属村", "党组织", "党组织名称", "支部",
-                        "申报单位")),
-        column("partners", "协办单位 配合部门"),
-        column("ends_on", "完成时间 起止时间 时限 完成期限 计划完成时间 计划完成 完工时间 竣工时间 预计完成时间"
-               " 预计完工时间",
-               "2025年3月至11月", read=lenient(read_period)),
-        column("milestones", "时间节点 进度安排 节点安排", "6月30日 完成设计", read=lenient(cells.paragraphs(1000)),
-               label="里程碑"),
-        column("progress", "状态 项目状态 进展 进展情况 目前进展 推进情况 是否完成 完成状态 形象进度 工程进度",
-               "已完成",
-               label="进度", doubtful_headers="进[度展]", is_progress=True),
-        column("problem", "困难和问题 问题"),
-        column("result", "办理结果 工作成效 完成效果 备注", label="完成情况", is_progress=True),
-        column("rating", "群众满意度 满意度", "满意", label="群众评价"),
+        _column("name", "项目 名称 实事名称 重点项目 实事项目 办实事项目 民生项目 事项", "穗丰市场停车场",
+                read=cells.text(60), label="项目名称", is_required=True),
+        _column("theme", "民生领域 领域 项目类别", "交通", read=lenient(cells.text(20)), label="类别"),
+        _column("brought", "需求来源"),
+        _column("measures", "主要内容 具体内容 具体举措 工作举措 具体措施 工作措施 建设内容 建设规模及内容 项目内容"
+                " 内容"),
+        _column("goal", "工作目标 年度目标 目标 目标任务 预期效果", "新增 80 个车位"),
+        _column("reach", "受益人数 受益群众"),
+        _column("planned", "资金 资金及来源 预算 投资额 总投资 计划投资 投资", "25万元", reader_for=money_below),
+        _column("source", example="镇财政"),
+        _column("spent", "实际支出 完成投资 已完成投资 累计完成投资 支出", "24.6万元", reader_for=money_below),
+        _column("leader", "分管领导 责任领导 挂点领导 牵头人 责任人 负责人"),
+        _column("unit", "牵头单位 承办单位 主办单位 负责单位 实施单位 责任部门 牵头部门 承办部门 主管部门", "樵乐社区",
+                read=cells.text(100), is_required=True, heading_pattern=UNIT,
+                spare_headers=("村居", "所属村居", "村", "村（社区）", "单位", "所属村", "党组织", "党组织名称", "支部",
+                         "申报单位")),
+        _column("partners", "协办单位 配合部门"),
+        _column("ends_on", "完成时间 起止时间 时限 完成期限 计划完成时间 计划完成 完工时间 竣工时间 预计完成时间"
+                " 预计完工时间",
+                "2025年3月至11月", read=lenient(read_period)),
+        _column("milestones", "时间节点 进度安排 节点安排", "6月30日 完成设计", read=lenient(cells.paragraphs(1000)),
+                label="里程碑"),
+        _column("progress", "状态 项目状态 进展 进展情况 目前进展 推进情况 是否完成 完成状态 形象进度 工程进度",
+                "已完成",
+                label="进度", doubtful_headers="进[度展]", is_progress=True),
+        _column("problem", "困难和问题 问题"),
+        _column("result", "办理结果 工作成效 完成效果 备注", label="完成情况", is_progress=True),
+        _column("rating", "群众满意度 满意度", "满意", label="群众评价"),
     )  # fmt: skip
 
     def likely_year(self, today: date) -> int:
@@ -129,9 +130,10 @@ class ProjectsImporter(ModelImporter):
             at=confirmed.at,
         )
         reached = [(date.fromisoformat(on), name) for on, name, is_reached in plan["milestones"] if is_reached]
-        while (step := next_step(project.steps)) and (
-            plan["is_done"] or project.responsible is None or (step.until, step.name) in reached
-        ):
+        while step := next_step(project.steps):
+            is_planned = project.responsible is not None
+            if is_planned and not plan["is_done"] and (step.until, step.name) not in reached:
+                break
             _enter_step(project, step, plan=plan, confirmed=confirmed)
         if progress_text := plan.get("progress_text"):
             sheet = sheet_now(project)
@@ -197,9 +199,10 @@ def is_on_list_of(year: int) -> ColumnElement[bool]:
 
 
 def _responsible(row: Row, units: ListedUnits, cell: str) -> FoundUnits:
-    """Find the unit named by the whole cell, or else by one of its parts, preferring the leading unit (牵头).
+    """Find the unit named by the whole cell, or else by the first part that names one, the leading unit (牵头) first.
 
-    If none matches, return the result for the first part, which carries the question for the preview.
+    A project has one responsible unit; the preview shows which was taken. If none matches, return the result for the
+    first part, which carries the question for the preview.
     """
     parts = [part.strip() for part in BETWEEN_UNITS.split(cell) if part.strip()] or [cell]
     parts.sort(key=lambda part: "牵头" not in part)
@@ -220,7 +223,7 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
     period = parse_period(texts["ends_on"], year, today)
     first, last = period or (date(year, 1, 1), date(year, 12, 31))
     plan = {"unit_id": responsible.unit.id, **_plan(texts, first=first, last=last, year=year, today=today)}
-    changes = {
+    changes = {  # for the preview: the cell as written, and as it is read
         "责任单位": (plan["unit"], responsible.unit.short_name),
         "进度": (texts["progress"], "已完成" if plan["is_done"] else "接着推进"),
         "完成时限": (texts["ends_on"], day_text(last)),
@@ -242,7 +245,7 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
     unparsed_milestones = f"节点：{texts['milestones']}" if texts["milestones"] and not milestones else ""
     is_done = is_finished(texts["progress"] or texts["result"])
     progress = [] if is_done else [texts["progress"], texts["result"]]
-    planned, source, spent = (texts["planned"] or "\t\t").split("\t")
+    planned, source, spent = (texts["planned"] or "\t\t").split("\t")  # as `money_below` joins them
     return {
         **texts,
         "unit": re.sub(r"\s*\n\s*", "、", texts["unit"]),  # kept as written: it may name a town department

@@ -1,70 +1,21 @@
-"""合并办理: find reports about the same problem by their text and place, and join them.
+"""合并办理: join reports about the same problem, so that one answer serves all, and separate them again.
 
-A direct report is only compared with, and joined to, other direct reports. Otherwise the village would learn of it.
+A direct report (直接交镇) is only joined to other direct reports. Otherwise the village would learn of it.
 """
 
 from dataclasses import replace
 from datetime import datetime
 
-from sqlalchemy import or_
-
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, require, verdict
+from xiqiao.core.authority import Person, require
 from xiqiao.core.clock import local
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_state
 from xiqiao.matters.closing import start_after_pause
-from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
-from xiqiao.matters.open_reports import find_open_report_near, in_village_of
-from xiqiao.matters.queries import ROW, joined_into, read_whole, visible_matter, visible_matters
+from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState
+from xiqiao.matters.open_reports import find_open_report_near
+from xiqiao.matters.queries import joined_into, read_whole, visible_matter
 from xiqiao.matters.steps import MatterEvent
-from xiqiao.meetings.search_terms import tokens
-
-MOST_COMPARED = 200
-MOST_SHOWN_ON_PAGE = 3
-MOST_OFFERED_IN_FORM = 20
-#: From this `likeness` on, two reports are probably about the same problem.
-LEAST_LIKENESS = 0.4
-
-
-def likeness(first_text: str, second_text: str) -> float:
-    """Return the share of the shorter text's character pairs that also occur in the longer text, from 0 to 1."""
-    first_pairs = {token for token in tokens(first_text) if len(token) > 1}
-    second_pairs = {token for token in tokens(second_text) if len(token) > 1}
-    pair_count = min(len(first_pairs), len(second_pairs))
-    return len(first_pairs & second_pairs) / pair_count if pair_count > 1 else 0.0
-
-
-def _readable_text(matter: Matter, person: Person) -> str:
-    """Return the text of a report that this person may read. Hidden text must not affect which reports are shown."""
-    if verdict("read_reporter", person, matter):
-        return f"{matter.text}\n{matter.place}"
-    return matter.title if matter.has_title else ""
-
-
-def joinable_to(matter: Matter, person: Person) -> list[Matter]:
-    """Return open reports of the same village or holder that this person may read, the most similar first."""
-    reports = visible_matters(person).where(
-        Matter.id != matter.id,
-        Matter.track == Track.SMALL,
-        Matter.state == MatterState.OPEN,
-        Matter.is_direct.is_(matter.is_direct),
-        or_(in_village_of(matter.unit), Matter.holder_id == matter.holder_id),
-    )
-    newest = db.session.scalars(reports.options(*ROW).order_by(Matter.id.desc()).limit(MOST_COMPARED))
-    own_text = _readable_text(matter, person)
-    ranked = sorted(newest, key=lambda other: likeness(own_text, _readable_text(other, person)), reverse=True)
-    return ranked[:MOST_OFFERED_IN_FORM]
-
-
-def similar_reports(matter: Matter, person: Person) -> list[Matter]:
-    """Return the joinable reports that are probably about the same thing."""
-    if not is_open_report(matter):
-        return []
-    own_text = _readable_text(matter, person)
-    nearest = joinable_to(matter, person)[:MOST_SHOWN_ON_PAGE]
-    return [other for other in nearest if likeness(own_text, _readable_text(other, person)) >= LEAST_LIKENESS]
 
 
 def join(matter: Matter, into: Matter, edit: Edit) -> None:
@@ -100,14 +51,13 @@ def separate(matter: Matter, edit: Edit) -> None:
     record("matter.parted", by=edit.by, about=matter)
 
 
-def is_open_report(matter: Matter) -> bool:
-    return matter.is_open and matter.track is Track.SMALL
+def join_keeping_accepted(matter: Matter, other_id: int, edit: Edit) -> None:
+    """Join the matter to the other report; or the other way round, if only this one is accepted (受理).
 
-
-def join_with(matter: Matter, other_id: int, edit: Edit) -> None:
-    """Join two reports. If only one of them is accepted, that one remains open. Raises Outdated, RuleBroken."""
+    Raises Outdated, RuleBroken, and aborts if the person may not read the other report, or may not give it up.
+    """
     other = visible_matter(other_id)
-    if is_accepted(matter) and not is_accepted(other):
+    if _is_accepted(matter) and not _is_accepted(other):
         refuse_stale_edit(matter, edit)
         require("handle_matter", other)
         join(other, into=matter, edit=replace(edit, drawn_from=other.version))
@@ -115,12 +65,12 @@ def join_with(matter: Matter, other_id: int, edit: Edit) -> None:
         join(matter, into=other, edit=edit)
 
 
+def _is_accepted(matter: Matter) -> bool:
+    return any(step.entry == ACCEPT and step.done_on for step in matter.steps)
+
+
 def join_public_report(matter: Matter, other_id: int, *, by: Person, at: datetime) -> None:
     """Join a new report to a public report of its village (算我一个), unless that one is no longer open."""
     other = find_open_report_near(matter.unit, other_id)
     if other is not None:
         join(matter, into=read_whole(other), edit=Edit(by=by, at=at, drawn_from=matter.version))
-
-
-def is_accepted(matter: Matter) -> bool:
-    return any(step.entry == ACCEPT and step.done_on for step in matter.steps)

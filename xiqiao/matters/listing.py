@@ -1,16 +1,16 @@
 """The list of matters: its filter, its query, and its rows in a workbook."""
 
-from flask_login import current_user
 from sqlalchemy import Select
 from wtforms import BooleanField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, of_enum
 from xiqiao.core.filters import PageNumber
 from xiqiao.imports.exports import Value
 from xiqiao.matters import queries
-from xiqiao.matters.deadlines import Lamp, clock
+from xiqiao.matters.deadlines import Lamp, countdown_today
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.search import with_words
 from xiqiao.matters.settings import THEMES
@@ -39,13 +39,13 @@ class MatterFilter(PageNumber):
     mine = BooleanField("我办的")
 
 
-def filtered_matters(form: MatterFilter) -> Select[Matter]:
+def filtered_matters(form: MatterFilter, person: Person) -> Select[Matter]:
     """Select the matters that this person may read and that fit the filter. Raises RuleBroken for too many words."""
-    matters = queries.visible_matters(current_user)
+    matters = queries.visible_matters(person)
     if form.state.data != "all":
         matters = matters.where(Matter.state == MatterState(form.state.data))
     if form.lamp.data:
-        matters = matters.where(queries.has_lamp(Lamp(form.lamp.data), clock()))
+        matters = matters.where(queries.has_lamp(Lamp(form.lamp.data), countdown_today()))
     if form.track.data:
         matters = matters.where(Matter.track == Track(form.track.data))
     if form.theme.data:
@@ -55,9 +55,9 @@ def filtered_matters(form: MatterFilter) -> Select[Matter]:
     if form.holder.data:
         matters = matters.where(of_units(Matter.holder_id, form.holder.data))
     if form.mine.data:
-        matters = matters.where(queries.is_held_by(current_user, today()))
+        matters = matters.where(queries.is_held_by(person, today()))
     if form.words.data:
-        matters = with_words(matters, current_user, form.words.data)
+        matters = with_words(matters, person, form.words.data)
     return matters.order_by(Matter.due_on, Matter.id.desc())  # finished matters have no deadline, and come last
 
 

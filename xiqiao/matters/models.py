@@ -32,9 +32,10 @@ EVALUATION = "evaluation"
 NOTHING = "nothing"
 #: Placeholder in a track for the vote that 重要事项清单 prescribes.
 LISTED = "listed"
-#: Form of the titles from `provisional_title`. No column marks them, so `accepting.retitle` refuses typed titles of
+#: Form of the titles from `provisional_title`. No column marks them, so `accepting.set_title` refuses typed titles of
 #: this form. A project that is begun or imported with such a title counts as untitled until it is renamed.
 PROVISIONAL_TITLE = re.compile(r".+，\d\d?月\d\d?日")
+#: Conditions of the partial indexes.
 IS_JOINED = text("joined_to_id IS NOT NULL")
 HAS_RECORD = text("meeting_id IS NOT NULL")
 
@@ -47,6 +48,10 @@ class Track(Labelled):
     PROJECT = "project", "重点项目"
     VILLAGE = "village", "四议两公开"
     COOPERATIVE = "cooperative", "经济社重要事项"
+
+
+#: Tracks whose matters are decided by votes of meetings.
+DECISION_TRACKS = (Track.VILLAGE, Track.COOPERATIVE)
 
 
 class MatterState(Labelled):
@@ -62,7 +67,10 @@ def provisional_title(unit: Unit, on: date) -> str:
 
 
 def is_provisional_title(title: str, track: Track) -> bool:
-    """Only reports, and projects that older releases created from reports, can have a provisional title."""
+    """Return whether the title has the form of a `provisional_title`.
+
+    Only reports, and projects that older releases created from reports, can have one.
+    """
     return track in (Track.SMALL, Track.PROJECT) and PROVISIONAL_TITLE.fullmatch(title) is not None
 
 
@@ -92,6 +100,8 @@ class Level(Labelled):
 
 
 class Skipping(Labelled):
+    """Whether a step may be left out. An optional one (`FREELY`) is skipped by doing a later step."""
+
     NO = "no", "不可跳过"
     FREELY = "freely", "可以跳过"
     EXPLAINED = "explained", "写明原因可跳过"
@@ -133,6 +143,7 @@ class Matter(Model, Versioned):
     track: Mapped[Track]
     year: Mapped[int]
     serial: Mapped[int]
+    #: Unit that the matter is about.
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
     title: Mapped[str] = mapped_column(String(60))
     text: Mapped[str] = mapped_column(Text)
@@ -148,7 +159,7 @@ class Matter(Model, Versioned):
     #: 直接交镇: the report went directly to the town, and its village and branch may not read it.
     is_direct: Mapped[bool] = mapped_column(default=False)
     state: Mapped[MatterState] = mapped_column(default=MatterState.OPEN)
-    #: Name of the next step; "" if the matter is over.
+    #: Name of the next step; "" once all steps are done. A dropped or joined matter keeps its last one.
     stage: Mapped[str] = mapped_column(String(20), default="")
     #: Unit that has to do the next step.
     holder_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
@@ -207,12 +218,12 @@ class Matter(Model, Versioned):
 
     def is_hidden_from(self, unit: Unit) -> bool:
         """Return whether this is a direct report, and the unit belongs to the village that may not see it."""
-        village = first_level_of(self.unit.path)
-        return self.is_direct and bool(village) and first_level_of(unit.path) == village
+        village_path = first_level_of(self.unit.path)
+        return self.is_direct and bool(village_path) and first_level_of(unit.path) == village_path
 
     @property
     def is_decision(self) -> bool:
-        return self.track in (Track.VILLAGE, Track.COOPERATIVE)
+        return self.track in DECISION_TRACKS
 
 
 class Step(Model):
@@ -231,6 +242,7 @@ class Step(Model):
     )
 
     matter_id: Mapped[int] = mapped_column(ForeignKey("matter.id", ondelete="CASCADE"))
+    #: Order in the matter; see `steps.ROUND` and `steps.EVENT_POSITION`.
     position: Mapped[int]
     name: Mapped[str] = mapped_column(String(20))
     level: Mapped[Level]
@@ -281,7 +293,13 @@ class Step(Model):
 
     @property
     def details(self) -> dict[str, Any]:
+        """Return `facts`, parsed."""
         return json.loads(self.facts) if self.facts else {}
+
+    @property
+    def is_carried_out(self) -> bool:
+        """Return whether the step is done and was not skipped. A skipped step has a `done_on` too."""
+        return self.done_on is not None and not self.is_skipped
 
     @property
     def is_passed_over(self) -> bool:
@@ -295,12 +313,12 @@ class Step(Model):
 
     @property
     def is_of_reporter(self) -> bool:
-        """Return whether `text` is a reporter's opinion of the answer, also after the step was taken back."""
+        """Return whether `text` is a reporter's rating or objection, also after the step was taken back."""
         return (self.satisfaction is not None and self.entry != EVALUATION) or bool(self.details.get("of_reporter"))
 
     @property
     def author(self) -> str:
-        """Return the author's unit and name. A reporter stays anonymous."""
+        """Return the author's unit and name. A reporter stays anonymous, and an automatic step has none."""
         if self.is_of_reporter and not self.by_unit:
             return "反映人"
         return f"{self.by_unit} {self.by_name}".strip()
@@ -324,4 +342,5 @@ class Report(Base):
 
     @property
     def receipt(self) -> str:
+        """Return the secret code with which the reporter follows the report (回执)."""
         return code_for(RECEIPT, self.matter_id, self.nonce)

@@ -8,21 +8,21 @@ from sqlalchemy.orm import selectinload
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.matters.actions import Edit, finish_step, update_deadline
-from xiqiao.matters.holders import return_direct_to_town
+from xiqiao.matters.holders import keep_direct_report_from_village
 from xiqiao.matters.models import NO_LIMIT, RATING, Matter, MatterState
 from xiqiao.matters.queries import ROW
 from xiqiao.matters.steps import next_step
 
 
 def update_open_matters(at: datetime) -> None:
-    """Do the nightly update of open matters.
+    """Update the open matters that have a deadline.
 
-    It applies newly announced holidays to deadlines, closes reports that nobody has rated in time, and returns direct
-    reports to the town where necessary.
+    Newly announced holidays move their deadlines. A rating that nobody gave in time is skipped, which closes the
+    report. A direct report (直接交镇) whose holder has come into its village goes back to the town.
     """
     query = select(Matter).where(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT)
     for matter in db.session.scalars(query.options(*ROW, selectinload(Matter.steps))).all():
-        return_direct_to_town(matter)
+        keep_direct_report_from_village(matter)
         step = next_step(matter.steps)
         if step is not None and step.entry == RATING and matter.due_on < local(at).date():
             edit = Edit(by=None, at=at, drawn_from=matter.version)

@@ -9,20 +9,17 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import local
 from xiqiao.core.exceptions import RuleBroken, required_text
-from xiqiao.core.phones import without_phones
 from xiqiao.core.text import day
 from xiqiao.matters.actions import Edit, finish_step, refuse_stale_edit, store_change, update_state
-from xiqiao.matters.holders import working_unit_name
+from xiqiao.matters.holders import author_unit_name
 from xiqiao.matters.models import Matter, Step
-from xiqiao.matters.settings import MEETING_FORMS
 from xiqiao.matters.step_days import refuse_day
-from xiqiao.matters.steps import is_vote
 
 #: Marks the line of `Step.remark` that says why a notice came down early.
 ENDED_EARLY = "提前结束："
 
 
-def post_notice(matter: Matter, step: Step, text: str, place: str, on: date, edit: Edit) -> None:
+def post_notice(matter: Matter, step: Step, *, text: str, place: str, on: date, edit: Edit) -> None:
     """Post a notice for `matter.notice_days` working days. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     refuse_day(matter, step, on=on, today=local(edit.at).date())
@@ -32,14 +29,14 @@ def post_notice(matter: Matter, step: Step, text: str, place: str, on: date, edi
     step.since = on
     step.until = until
     step.by_name = edit.name
-    step.by_unit = working_unit_name(edit.by, matter.holder)
+    step.by_unit = author_unit_name(edit.by, matter.holder)
     step.unit_id = matter.holder.id
     update_state(matter, on, edit.at)
     store_change(matter)
     record("matter.notice_posted", by=edit.by, about=matter, step=step.name, until=day(until))
 
 
-def end_notice(matter: Matter, step: Step, remark: str, reason: str = "", *, edit: Edit) -> None:
+def end_notice(matter: Matter, step: Step, remark: str, *, reason: str = "", edit: Edit) -> None:
     """Finish a notice with people's opinions. Ending it early requires a `reason`. Raises Outdated, RuleBroken."""
     if step.until is None:
         raise RuleBroken("还没有登记贴出日期。")
@@ -61,25 +58,3 @@ def end_notice_if_over(matter: Matter, step: Step, remark: str, edit: Edit) -> N
 def typed_remark(step: Step) -> str:
     """Return the remark without the line that `end_notice` may have added."""
     return re.sub(rf"\n\S+{ENDED_EARLY}.*", "", step.remark)
-
-
-def plan_text(matter: Matter, decision: str) -> str:
-    """Return the text of the matter, followed by the meeting's decision unless that only repeats it."""
-    is_repetition = decision == matter.title or decision in matter.text
-    return without_phones(matter.text if is_repetition else f"{matter.text}\n{decision}")
-
-
-def without_spaces(sentence: str) -> str:
-    """Remove all spaces, as printed papers have none around figures: 应到45人."""
-    return sentence.replace(" ", "")
-
-
-def notice_text(matter: Matter) -> str:
-    """Return the default text of the first notice: the plan and the result of the last vote."""
-    votes = [step for step in matter.steps if is_vote(step) and step.done_on and not step.is_skipped]
-    last_vote = votes[-1] if votes else None
-    text = f"主要内容：{plan_text(matter, last_vote.text if last_vote else '')}"
-    if last_vote and last_vote.done_on:
-        meeting = f"{day(last_vote.done_on)}{MEETING_FORMS.get(last_vote.entry, last_vote.name)}"
-        text += f"\n表决结果：{meeting}，{without_spaces(last_vote.sentence)}"
-    return text

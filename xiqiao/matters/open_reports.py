@@ -26,6 +26,7 @@ def open_reports_near(unit: Unit) -> Sequence[Matter]:
 
 
 def find_open_report_near(unit: Unit, matter_id: int) -> Matter | None:
+    """Return this report, if it is open, public and of the unit's village."""
     return next(iter(_newest_open_reports(in_village_of(unit), Matter.id == matter_id)), None)
 
 

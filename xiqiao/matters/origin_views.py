@@ -1,4 +1,4 @@
-"""Page that turns the task of a meeting into a matter. `outreach` reuses its forms for the notes of visits."""
+"""Page that turns the task of a meeting into a matter. `outreach` reuses it for the notes of visits."""
 
 from collections.abc import Callable
 
@@ -11,7 +11,6 @@ from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.matters.actions import begin_matter
-from xiqiao.matters.holders import village_of
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects import PROJECT_READERS
 from xiqiao.matters.reports import report_matter
@@ -19,6 +18,7 @@ from xiqiao.matters.tasks import convert_task, refuse_converted
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.task_views import visible_task
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import village_of
 
 origins = Blueprint("matter_origin", __name__)
 
@@ -78,7 +78,7 @@ def from_task(task_id: int) -> Response:
     require("begin_matter_at", task.unit)
     refuse_converted(task)
     form = chosen_form()
-    return ask_text(
+    return ask_and_begin_matter(
         form,
         lambda: convert_task(task, form.begin(task.unit, MatterOrigin.TASK, task.id), by=current_user, at=now()),
         unit=task.unit,
@@ -88,7 +88,7 @@ def from_task(task_id: int) -> Response:
     )
 
 
-def ask_text(
+def ask_and_begin_matter(
     form: OriginForm,
     begin: Callable[[], Matter],
     *,
@@ -113,8 +113,9 @@ def ask_text(
 
 
 def go_to_new_matter(matter: Matter) -> Response:
-    """Go to the new matter, or to its village if the person may not read the matter."""
+    """Say who has the new matter, and go to it, or to its village if the person may not read the matter."""
     say(f"已转为{matter.track.label}，待{matter.holder.short_name}{matter.stage}。")
     if may("read_matter", matter):
         return go("matter_step.show", matter_id=matter.id)
+    # Only a team on a visit (直联) begins matters that it may not read, and it came from this page.
     return go("outreach.show", unit_id=matter.unit_id)

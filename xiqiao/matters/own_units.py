@@ -31,7 +31,7 @@ def find_branch() -> Unit | None:
 
 
 def find_home() -> Unit | None:
-    """Return the person's branch, else the unit of the account, else the town."""
+    """Return the person's branch, else the unit of the account, else the town; None if no unit exists yet."""
     branch = find_branch()
     if branch is not None:
         return branch
@@ -39,7 +39,7 @@ def find_home() -> Unit | None:
 
 
 def home_unit() -> Unit:
-    """Return the person's home unit. Raises RuleBroken if no unit exists yet."""
+    """Return `find_home` for pages that need a unit. Raises RuleBroken if no unit exists yet."""
     home = find_home()
     if home is None:
         raise RuleBroken(NO_UNITS)
@@ -60,5 +60,5 @@ def units_to_begin_at(track: Track) -> list[Unit]:
 
 
 def tracks_to_begin() -> list[Track]:
-    """Return the tracks that this person may begin."""
+    """Return those of `STAFF_TRACKS` that this person may begin."""
     return [track for track in STAFF_TRACKS if units_to_begin_at(track)] if may("handle_matters") else []

@@ -5,9 +5,10 @@ The docstrings of the rules are in Chinese, because users read them.
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
-from xiqiao.matters.holders import acting_unit, successor_of
+from xiqiao.matters.holders import acting_unit
 from xiqiao.matters.models import Matter
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import present_unit
 
 by_roles("list_matters", "打开办事，反映身边的小事，查看自己反映的：所有登录人员。")
 by_roles(
@@ -38,19 +39,23 @@ def may_read_matter(person: Person, matter: Matter) -> Verdict:
     if matter.responsible is not None and _has_role_above_or_within(person, matter.responsible):
         return True
     units = () if matter.is_direct else (matter.unit, matter.holder)
-    if any(holds_any(person, LOCAL, at=successor_of(unit)) for unit in units):
+    if any(holds_any(person, LOCAL, at=present_unit(unit)) for unit in units):
         return True
     return No("事项由承办单位、所在单位和党建办查看。")
 
 
 def _has_role_above_or_within(person: Person, unit: Unit) -> bool:
+    """Return whether the person is staff at the unit, above it or below it.
+
+    Units below count, so that the branches of a village can follow a project for which the village is responsible.
+    """
     return holds_any(person, LOCAL, at=unit) or any(path.startswith(unit.path) for path in person.reach(*LOCAL))
 
 
 @rule
 def may_handle_matter(person: Person, matter: Matter) -> Verdict:
     """办理事项（受理、交办、答复、表决、公开、延期、退回、办结）：党建办；承办单位（已合并的，并入的单位）或其上级的书记、文书、审核人。"""
-    holder = successor_of(matter.holder)
+    holder = present_unit(matter.holder)
     return serves(person, holder) or No(f"现在由{holder.short_name}承办。")
 
 

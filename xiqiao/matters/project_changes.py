@@ -23,7 +23,7 @@ from xiqiao.matters.actions import (
     update_state,
     write_step,
 )
-from xiqiao.matters.holders import working_unit_name
+from xiqiao.matters.holders import author_unit_name
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
 from xiqiao.matters.projects import LABELS, ProjectSheet, money, sheet_now, sheet_on
 from xiqiao.matters.queries import visible_matters
@@ -36,11 +36,11 @@ COMPLETION = "完成"
 Milestones = Sequence[tuple[date, str]]
 
 
-def propose(report: Matter, text: str, title: str = "", *, edit: Edit) -> Matter:
+def propose(report: Matter, text: str, *, title: str = "", edit: Edit) -> Matter:
     """Create a candidate project from a report. The report is still answered as usual.
 
-    The project gets a new `title` and `text`, because its readers may not see the reporter's words. It does not link to
-    the visit or task from which the report came.
+    The project gets a new `text`, because its readers may not see the reporter's words. `title` defaults to the
+    report's public one. The project does not link to the visit or task from which the report came.
     """
     report.check_version(edit.drawn_from)
     project = begin_matter(
@@ -59,7 +59,8 @@ def propose(report: Matter, text: str, title: str = "", *, edit: Edit) -> Matter
         event = add_event(
             matter, MatterEvent.PROPOSED, text=reason, edit=edit, sentence=sentence, facts={"other": other.id}
         )
-        event.by_unit = working_unit_name(edit.by, report.holder)
+        # The author acts for the holder of the report, also in the history of the project.
+        event.by_unit = author_unit_name(edit.by, report.holder)
         store_change(matter)
     record("matter.proposed", by=edit.by, about=report, project=project.code)
     return project
@@ -81,22 +82,26 @@ def plan_project(
     unit: Unit,
     facts: Mapping[str, Any],
     milestones: Milestones,
-    reason: str = "",
     *,
+    reason: str = "",
     edit: Edit,
     on: date | None = None,
     theme: str | None = None,
 ) -> None:
     """Store the plan of a project (定责). A later change needs a `reason`, and replaces the open milestones.
 
-    `facts` maps fields of `ProjectSheet` to their values, and must have `starts_on` and `ends_on`. A plan without
-    milestones gets a single one, 完成, on its last day, and it moves with that day. Raises Outdated, RuleBroken.
+    `facts` maps fields of `ProjectSheet` to their values, and must have `starts_on` and `ends_on`; other fields stay
+    as they are unless given, and so does `theme`. `on` is the day of the plan, by default today.
+
+    A plan without milestones, open or reached, gets a single one, 完成, on its last day, and it moves with that day.
+    Raises Outdated, RuleBroken.
     """
     sheet = sheet_now(project)
     ends_on = facts["ends_on"]
     milestones = sorted(set(milestones))
-    has_reached_one = any(is_milestone(step) and step.done_on and not step.is_skipped for step in project.steps)
-    if milestones == [(sheet.ends_on, COMPLETION)] or not (milestones or has_reached_one):
+    has_reached_one = any(is_milestone(step) and step.is_carried_out for step in project.steps)
+    has_only_default = milestones == [(sheet.ends_on, COMPLETION)]
+    if has_only_default or (not milestones and not has_reached_one):
         milestones = [(ends_on, COMPLETION)]
     _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
     refuse_stale_edit(project, edit)

@@ -1,4 +1,4 @@
-"""Forms of projects: 筛选, 定责 with its milestones, progress and 评价."""
+"""Forms of projects: proposal, 筛选, 定责 with its milestones, progress and 评价."""
 
 from dataclasses import asdict, replace
 from decimal import Decimal
@@ -20,8 +20,9 @@ from xiqiao.core.fields import (
     of_enum,
     text_field,
 )
-from xiqiao.matters.accepting import retitle
+from xiqiao.matters.accepting import set_title
 from xiqiao.matters.actions import finish_step, refuse_stale_edit
+from xiqiao.matters.holders import units_to_make_responsible
 from xiqiao.matters.models import Matter, Satisfaction, Step
 from xiqiao.matters.project_changes import Milestones, plan_project
 from xiqiao.matters.projects import LABELS, PROJECT_READERS, ProjectState, money, sheet_now
@@ -30,10 +31,6 @@ from xiqiao.matters.step_forms import StepForm, day_done, themes_for
 from xiqiao.matters.steps import is_milestone, open_steps
 from xiqiao.matters.typed_plans import amount_of, parse_milestone
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
-
-#: Depth of the units directly below the town.
-VILLAGE_DEPTH = 1
 
 
 class ProjectTitleForm(StepForm):
@@ -53,7 +50,7 @@ class SelectionForm(ProjectTitleForm):
     on = day_done()
 
     def enter(self, matter: Matter, step: Step) -> None:
-        retitle(matter, self.title.data)
+        set_title(matter, self.title.data)
         super().enter(matter, step)
 
 
@@ -103,6 +100,7 @@ class PlanForm(StepForm):
         choices=[*choices([("", "按里程碑算")]), *of_enum(ProjectState)],
         description="另选的，到下一个里程碑完成为止",
     )
+    # `plan_project` needs a reason too; asking here names it together with the other missing fields.
     reason = text_field("原因", 300, "请写明为什么调整。", rows=2)
     on = day_done()
 
@@ -117,11 +115,7 @@ class PlanForm(StepForm):
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
-        units = db.session.scalars(all_units())
-        offered_units = [
-            unit for unit in units if unit.depth <= VILLAGE_DEPTH or unit in (matter.unit, matter.responsible)
-        ]
-        form.responsible.choices = choices((unit.id, unit.short_name) for unit in offered_units)
+        form.responsible.choices = choices((unit.id, unit.short_name) for unit in units_to_make_responsible(matter))
         form.theme.choices = themes_for(matter)
         if matter.responsible:  # a changed plan is valid from today
             form.drop("on")
@@ -140,7 +134,7 @@ class PlanForm(StepForm):
         except ValueError as error:
             raise ValidationError(str(error)) from error
 
-    def plan(self, matter: Matter) -> None:
+    def save_plan(self, matter: Matter) -> None:
         """Store the plan, or change it."""
         sheet = replace(
             sheet_now(matter),
@@ -170,7 +164,7 @@ class PlanForm(StepForm):
     def enter(self, matter: Matter, step: Step) -> None:
         refuse_stale_edit(matter, self.edit)
         refuse_turn(matter, step)  # later changes go through the act `plan`, which needs another permission
-        self.plan(matter)
+        self.save_plan(matter)
 
 
 class MilestoneForm(StepForm):
@@ -181,6 +175,8 @@ class MilestoneForm(StepForm):
 
 
 class ProgressForm(StepForm):
+    """Form for a progress report (登记进展), which the monthly bulletin quotes."""
+
     text = text_field("进展", 1000, hint=ReadBy("写进月报，镇领导看得到；不写群众的姓名和家事"), rows=3)
     spent = AmountField(LABELS["spent"], [Optional()], description="到那天一共用了多少，例如：12.5万元")
     problem = text_field(LABELS["problem"], 200, hint="解决了的清空")
@@ -193,6 +189,8 @@ class ProgressForm(StepForm):
 
 
 class EvaluationForm(StepForm):
+    """Form for 评价, the last step of a project: its result, and what people think of it."""
+
     text = text_field("完成情况", 1000, "请写明完成情况。", hint="对照预期目标写", rows=3)
     satisfaction = enum_field("群众评价", Satisfaction, validators=[not_blank("请选一项。")])
     remark = text_field("怎么听取的", 300, hint="例如：走访 30 户，28 户满意")

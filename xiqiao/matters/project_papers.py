@@ -28,7 +28,8 @@ LIST_TITLE = "“我为群众办实事”重点项目"
 
 def list_rows(projects: Sequence[ProjectSnapshot]) -> list[list[str]]:
     """Return the numbered rows of the yearly list, in the order of `COLUMNS`."""
-    return [[str(number), *project_cells(snapshot).values()] for number, snapshot in enumerate(projects, 1)]
+    numbered_cells = ({"序号": str(number), **project_cells(snapshot)} for number, snapshot in enumerate(projects, 1))
+    return [[cells[heading] for heading in COLUMNS] for cells in numbered_cells]
 
 
 def list_paper(title: str, rows: list[list[str]]) -> Paper:
@@ -85,7 +86,8 @@ def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
 
 
 PROGRESS_COLUMNS = ("里程碑", "本月进展", "存在问题")
-#: Sections of the bulletin, each with its states, and its columns besides name and unit. 调整 has dropped projects too.
+#: Sections of the bulletin, each with its states, and its columns besides name and unit.
+#: A project that has not started, and is not late, counts as 推进中. 调整 has dropped projects too.
 BULLETIN_SECTIONS = {
     "已完成": ((ProjectState.DONE,), ("完成情况", "群众评价")),
     "推进中": ((ProjectState.RUNNING, ProjectState.IDLE), PROGRESS_COLUMNS),

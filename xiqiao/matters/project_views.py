@@ -34,7 +34,7 @@ def month_or_404(year: int, month: int) -> Period:
     return period_of(Rhythm.MONTH, date(year, month, 1))
 
 
-@bp.get("")
+@bp.get("")  # for links that always lead to the present year
 @bp.get("/<int:year>")
 def of_year(year: int | None = None) -> Response:
     """Show the list of a year, by default this year. Late projects come first."""

@@ -17,11 +17,11 @@ from sqlalchemy.orm import selectinload
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Labelled, db
-from xiqiao.matters.holders import ids_in_village
 from xiqiao.matters.models import EVALUATION, MILESTONES, SELECTION, TEXT, Matter, Step, Track
 from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.matters.steps import MatterEvent, is_milestone
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import ids_in_village
 
 TEN_THOUSAND = 10_000
 #: Hint for every form field whose text is printed in the list.
@@ -83,6 +83,7 @@ class ProjectSheet:
         return self.spent is not None and self.planned is not None and self.spent > self.planned
 
 
+#: `SheetField` of each field of `ProjectSheet`, by its name.
 FACTS = {name: hint.__metadata__[0] for name, hint in get_type_hints(ProjectSheet, include_extras=True).items()}
 LABELS = {name: fact.label for name, fact in FACTS.items()}
 
@@ -104,6 +105,7 @@ class ProjectSnapshot:
     def done_steps(self) -> list[Step]:
         """Return the steps done up to the day of the snapshot, in chronological order."""
         steps = [step for step in self.project.steps if step.done_on is not None and step.done_on <= self.on]
+        # A step that is not flushed yet has no id, and is the newest.
         return sorted(steps, key=lambda step: (step.done_on, step.entered_at, step.id or LARGEST_ID))
 
     @cached_property
@@ -142,11 +144,16 @@ class ProjectSnapshot:
 
     @property
     def evaluation(self) -> Step:
-        """Return the last evaluation, or an empty step."""
+        """Return the last evaluation (评价). Without one, return an empty, unsaved step, which prints as blanks."""
         return next((step for step in reversed(self.done_steps) if step.entry == EVALUATION), Step(text=""))
 
     @cached_property
     def state(self) -> ProjectState:
+        """Return the state by the milestones, unless the project is dropped or the office has overridden it.
+
+        With all milestones reached it is 已完成, even before its evaluation. A reopened project stays so until its new
+        plan is made.
+        """
         if self.dropping_step:
             return ProjectState.CHANGED
         if self.sheet.state:
@@ -155,12 +162,14 @@ class ProjectSnapshot:
             return ProjectState.DONE
         if any(self.is_late(step) for step in self.open_milestones):
             return ProjectState.LATE
-        has_begun = len(self.open_milestones) < len(self.milestones) or (self.sheet.starts_on or date.max) <= self.on
-        return ProjectState.RUNNING if has_begun else ProjectState.IDLE
+        has_reached_one = len(self.open_milestones) < len(self.milestones)
+        has_started = (self.sheet.starts_on or date.max) <= self.on
+        return ProjectState.RUNNING if has_reached_one or has_started else ProjectState.IDLE
 
 
 def project_snapshot(project: Matter, on: date, today: date) -> ProjectSnapshot | None:
     """Return the project as it was that day; None if it was not on the list yet."""
+    # A past day is over, so a milestone due on it is late; one that is due today is not.
     snapshot = ProjectSnapshot(project, on=on, late_before=min(on + timedelta(days=1), today))
     is_listed = any(step.entry in (SELECTION, MILESTONES) for step in snapshot.done_steps)
     return snapshot if is_listed else None

@@ -1,4 +1,4 @@
-"""Queries for matters."""
+"""Queries for matters: who may read or holds them, conditions on their steps, and loading them with their joins."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -13,11 +13,11 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.statements import built_once
-from xiqiao.matters.deadlines import Clock, Lamp
-from xiqiao.matters.holders import ids_in_village
+from xiqiao.matters.deadlines import Countdown, Lamp
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
+    DECISION_TRACKS,
     NO_LIMIT,
     RATING,
     Matter,
@@ -25,11 +25,10 @@ from xiqiao.matters.models import (
     Report,
     Satisfaction,
     Step,
-    Track,
 )
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import handed_to, ids_inside, is_above, merged_into
+from xiqiao.organisation.queries import handed_to, ids_in_village, ids_inside, is_above, merged_into
 
 #: Loader options for a row of a list.
 ROW = (joinedload(Matter.unit), joinedload(Matter.holder), joinedload(Matter.responsible))
@@ -57,6 +56,7 @@ def visible_matters(person: Person) -> Select[Matter]:
     merged = merged_into(unit_ids)
     is_in_units = or_(Matter.unit_id.in_(unit_ids), Matter.unit_id.in_(merged), Matter.holder_id.in_(merged))
     units_above = select(Unit.id).where(is_above(paths))
+    # The responsible unit of a project may also be above the person's own.
     is_their_project = or_(Matter.responsible_id.in_(unit_ids), Matter.responsible_id.in_(units_above))
     is_local_matter = and_(is_in_units, Matter.is_direct.is_(False))
     return matters.where(or_(Matter.holder_id.in_(unit_ids), is_local_matter, is_their_project))
@@ -129,12 +129,12 @@ def reported_by(person: Person) -> Select[Matter]:
     return reports.options(joinedload(Matter.report), joinedload(Matter.holder)).order_by(Matter.id.desc())
 
 
-def has_lamp(lamp: Lamp, deadline_clock: Clock) -> ColumnElement[bool]:
-    """Return the condition that an open matter has this lamp; see `Clock.lamp`."""
+def has_lamp(lamp: Lamp, countdown: Countdown) -> ColumnElement[bool]:
+    """Return the condition that an open matter has this lamp; see `Countdown.lamp`."""
     due = {
-        Lamp.LATE: Matter.due_on < deadline_clock.today,
-        Lamp.SOON: Matter.due_on.between(deadline_clock.today, deadline_clock.soon),
-        Lamp.ON_TIME: Matter.due_on > deadline_clock.soon,
+        Lamp.LATE: Matter.due_on < countdown.today,
+        Lamp.SOON: Matter.due_on.between(countdown.today, countdown.soon),
+        Lamp.ON_TIME: Matter.due_on > countdown.soon,
     }
     return and_(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT, due[lamp])
 
@@ -147,7 +147,7 @@ def was_accepted() -> ColumnElement[bool]:
 def public_decisions(branch: Unit | None) -> Select[Matter]:
     """Select the finished decisions of the village of this branch, the newest first. Their notices were public."""
     decisions = select(Matter).where(
-        Matter.track.in_((Track.VILLAGE, Track.COOPERATIVE)),
+        Matter.track.in_(DECISION_TRACKS),
         Matter.state == MatterState.DONE,
         Matter.unit_id.in_(ids_in_village(branch)),
     )
@@ -180,7 +180,7 @@ def read_whole(matter: Matter) -> Matter:
 
 
 def visible_matter(matter_id: int) -> Matter:
-    """Load a matter with all relations that its page needs. Abort if the person may not read it."""
+    """Load one of the signed-in person's `visible_matters` with all that its page needs, or abort the request."""
     matter = one_or_404(visible_matters(person_here()).options(*WHOLE), matter_id)
     require("read_matter", matter)
     return matter

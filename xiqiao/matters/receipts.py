@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.ids import id_in, is_proved
 from xiqiao.core.statements import built_once
 from xiqiao.matters.closing import is_rateable
-from xiqiao.matters.deadlines import clock
+from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.models import ANSWER, RATING, RECEIPT, Matter, MatterState
 from xiqiao.matters.project_changes import linked_matter_id
 from xiqiao.matters.queries import WHOLE, handled_as, is_answered, reported_by
@@ -61,9 +61,9 @@ def progress_values(own_matter: Matter) -> dict[str, Any]:
     return {
         "own_matter": own_matter,
         "matter": matter,
-        "clock": clock(),
+        "countdown": countdown_today(),
         "is_answered": rating_step(matter.steps) is not None,
-        "answers": [step for step in steps if step.entry == ANSWER and step.done_on and not step.is_skipped],
+        "answers": [step for step in steps if step.entry == ANSWER and step.is_carried_out],
         "ratings": [
             *(step for step in own_matter.steps if step.entry == RATING and step.satisfaction),
             *(step for step in matter.steps if step.satisfaction and step.details.get("report") == own_matter.id),

@@ -1,7 +1,6 @@
-"""Forms of reporters, and the photographs that come with a report."""
+"""Forms of reporters: a new report, at a station or signed in, and the objection to a dropped one."""
 
-from collections.abc import Collection, Sequence
-from typing import Any
+from collections.abc import Collection
 
 from flask_login import current_user
 from wtforms import BooleanField, StringField, ValidationError
@@ -9,15 +8,10 @@ from wtforms import BooleanField, StringField, ValidationError
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, contact_field, text_field
 from xiqiao.core.forms import Form
-from xiqiao.files.chosen import inspect_chosen, receipts_in
-from xiqiao.files.store import store_unlogged
-from xiqiao.files.uploads import Received
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.reports import report_matter
-from xiqiao.matters.settings import MOST_FILES
 from xiqiao.organisation.models import Unit
 
 
@@ -30,8 +24,16 @@ class ReportForm(Form):
     phone = contact_field("电话", "办好了打给您；不留也能办")
     is_direct = BooleanField("直接交镇里办，村（社区）看不到")
 
-    def save(self, unit: Unit, origin: MatterOrigin, *, by: Account | None, **source: Any) -> Matter:
-        """Create the report. `source` has the reporter's `account` or the station's `origin_id`."""
+    def save(
+        self,
+        unit: Unit,
+        origin: MatterOrigin,
+        *,
+        by: Account | None,
+        account: Account | None = None,
+        origin_id: int | None = None,
+    ) -> Matter:
+        """Create the report. `by` enters it, `account` is the reporter's, and `origin_id` is the id of the station."""
         return report_matter(
             unit,
             text=self.text.data,
@@ -42,7 +44,8 @@ class ReportForm(Form):
             origin=origin,
             by=by,
             at=now(),
-            **source,
+            account=account,
+            origin_id=origin_id,
         )
 
 
@@ -76,6 +79,7 @@ class SignedInReportForm(ReportForm):
         return "is_for_caller" in self and (is_named or bool(self.is_for_caller.data))
 
     def create_report(self, unit: Unit) -> Matter:
+        """Create the report as the person's own, or as a caller's, who then has no account."""
         if self.is_for_somebody_else():
             return self.save(unit, MatterOrigin.CALL, by=current_user)
         return self.save(unit, MatterOrigin.ACCOUNT, by=current_user, account=current_user)
@@ -83,32 +87,3 @@ class SignedInReportForm(ReportForm):
 
 class MatterObjectionForm(Form):
     objection = text_field("为什么还是要办", 2000, "请写明为什么还是要办。", rows=2)
-
-
-def inspect_photographs() -> list[Received]:
-    """Validate the uploaded photographs. Call this before any write, since it is slow."""
-    return inspect_chosen("photo", limit=MOST_FILES)
-
-
-def photograph_values(received: Sequence[Received], send_to: str) -> dict[str, Any]:
-    """Return the template values for the photograph field.
-
-    After a refused form, photographs that were uploaded in advance are kept. Photographs that came with the form must
-    be chosen again, since browsers clear file inputs.
-    """
-    sent_names = receipts_in("photo")
-    sent_before = [name for name, photograph in zip(sent_names, received, strict=False) if photograph.inspected]
-    to_choose_again = [photograph.name for photograph in received[len(sent_names) :] if photograph.inspected]
-    return {"sent_before": sent_before, "to_choose_again": to_choose_again, "send_to": send_to, "most": MOST_FILES}
-
-
-def add_photographs(matter: Matter, received: Sequence[Received]) -> Matter:
-    """Attach the photographs to a new report, and return the report. Raises RuleBroken for an invalid file."""
-    by = current_user if current_user.is_authenticated else None
-    for photograph in received:
-        if photograph.inspected is None:
-            raise RuleBroken(
-                f"照片“{photograph.name}”没有收下：{photograph.fault}其他内容都还在，照片请重新选，或不选直接提交。"
-            )
-        matter.files.append(store_unlogged(photograph.inspected, photograph.name, by=by, at=now()))
-    return matter

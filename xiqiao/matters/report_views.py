@@ -21,13 +21,8 @@ from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction
 from xiqiao.matters.open_reports import open_reports_at
 from xiqiao.matters.queries import handled_as
 from xiqiao.matters.receipts import find_by_receipt, progress_values
-from xiqiao.matters.report_forms import (
-    MatterObjectionForm,
-    PublicReportForm,
-    add_photographs,
-    inspect_photographs,
-    photograph_values,
-)
+from xiqiao.matters.report_forms import MatterObjectionForm, PublicReportForm
+from xiqiao.matters.report_photographs import add_photographs, inspect_photographs, photograph_values
 from xiqiao.matters.reports import reporter_account
 from xiqiao.matters.settings import ELSEWHERE, PUBLIC_FORM
 from xiqiao.matters.stations import find_station
@@ -48,6 +43,7 @@ def station_or_404(code: str) -> Place:
 @stations.route("", methods=["GET", "POST"])
 @outward
 def report(code: str) -> Response:
+    """Take a report from somebody who has scanned the code of a station, and lead to its receipt."""
     station_or_404(code)  # refuse a wrong code before the slow check of the photographs
     photographs = inspect_photographs()
     station = station_or_404(code)  # that check ends the transaction, so the station is loaded again
@@ -89,7 +85,7 @@ def report_and_handled_matter(code: str) -> tuple[Matter, Matter]:
 
 
 @receipts.get("")
-@receipts.post("/rating", endpoint="give_rating")
+@receipts.post("/rating", endpoint="give_rating")  # the form of the page posts here, objections too
 @outward
 def show(code: str) -> Response:
     """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped.
@@ -99,6 +95,7 @@ def show(code: str) -> Response:
     own_matter, matter = report_and_handled_matter(code)
     by = current_user if current_user.is_authenticated else reporter_account(own_matter)
     form: Form = MatterObjectionForm() if can_object(matter) else RatingForm(version=matter.version)
+    # Only a rating names the version that its author saw; an objection stands whatever was noted since.
     edit = Edit(by=by, at=now(), drawn_from=form.data.get("version") or matter.version)
 
     def save() -> None:

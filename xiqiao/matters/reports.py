@@ -19,12 +19,12 @@ from xiqiao.organisation.models import Unit
 
 def report_matter(
     unit: Unit,
+    *,
     text: str,
     place: str,
     origin: MatterOrigin,
     name: str = "",
     phone: str = "",
-    *,
     account: Account | None = None,
     is_direct: bool = False,
     origin_id: int | None = None,
@@ -75,6 +75,6 @@ def reporter_account(matter: Matter) -> Account | None:
 
 
 def readable_reports(matter: Matter) -> list[Report]:
-    """Return the reports that this matter answers, without direct ones that this person may not read."""
+    """Return the reports that this matter answers, without direct ones (直接交镇) that this person may not read."""
     joined_matters = (joined for joined in joined_into(matter) if not joined.is_direct or may("read_matter", joined))
     return [reported.report for reported in (matter, *joined_matters) if reported.report]

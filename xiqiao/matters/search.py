@@ -4,7 +4,6 @@ The original text of a report is searched only for its reporter, and for people 
 """
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from flask import url_for
 from sqlalchemy import ColumnElement, Select, String, and_, case, cast, false, or_, select
@@ -13,6 +12,7 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
 from xiqiao.core.search import Hit, finds
 from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_unit, word_parameters
+from xiqiao.core.statements import Rows
 from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.report_titles import title_of
@@ -23,7 +23,7 @@ from xiqiao.organisation.models import Unit
 
 
 def _has_words(word_count: int, person: Person) -> ColumnElement[bool]:
-    """Return the condition that each word is in the title, the holder's name, or the readable text of the report.
+    """Return the condition that each word is in the title, code, track, holder's name, or the readable text.
 
     The words themselves are bound later as parameters, so that the statement can be cached.
     """
@@ -48,7 +48,7 @@ def with_words(matters: Select[Matter], person: Person, search_text: str) -> Sel
     return matters.where(or_(is_in_full_text, _has_words(len(words), person))).params(word_parameters(words))
 
 
-def _matching_matters(word_count: int, person: Person) -> Any:
+def _matching_matters(word_count: int, person: Person) -> Rows:
     """Select the matching matters. Those with all words in the title come first, then open ones."""
     matters = select(Matter).join(Unit, Unit.id == Matter.holder_id).where(_has_words(word_count, person))
     is_visible = visible_matters(person).whereclause
@@ -61,7 +61,8 @@ def _matching_matters(word_count: int, person: Person) -> Any:
 
 
 @finds("办事", "read_matters", "matter.index", state="all")
-def matters_called(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def matters_with_words(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    """Find the matters that the person may read. A report without a title is named by its first sentence."""
     for matter_id, title, track, state, holder, text in find_rows(_matching_matters, words, person):
         name = title_of(text) if text and is_provisional_title(title, track) else title
         yield Hit(name, url_for("matter_step.show", matter_id=matter_id), f"{track.label}，{holder}，{state.label}")
@@ -75,13 +76,13 @@ def form_for_report(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
         yield Hit("反映一件事", url_for("matter.new"), f"{object_name}有问题，在这里说")
 
 
-def _own_reports(word_count: int, person: Person) -> Any:
+def _own_reports(word_count: int, person: Person) -> Rows:
     return reported_by(person).where(has_all_words(word_count, Matter.text, Matter.place))
 
 
 @finds("办事", "list_matters")
 def own_reports(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    """Find the person's own reports, without those that `matters_called` finds by the same words."""
+    """Find the person's own reports, without those that `matters_with_words` finds by the same words."""
     for (matter,) in find_rows(_own_reports, words, person):
         if not verdict("read_reporter", person, matter):
             url = url_for("report_receipt.show", code=matter.report.receipt)

@@ -32,7 +32,7 @@ def index_matter(matter: Matter) -> None:
 
 def index_rows(matter: Matter) -> list[str]:
     """Return the index rows of a matter in a fixed order, without any text that reporters wrote."""
-    # Not all readers of a report, or of a project with a responsible unit, may see its original text.
+    # A report's text is for its holder and the office. A project's request is hidden from its responsible unit.
     is_restricted = matter.is_reported or matter.responsible_id is not None
     own_texts = () if is_restricted else (matter.place, matter.text)
     step_texts = sorted(step.text for step in matter.steps if not step.is_of_reporter)

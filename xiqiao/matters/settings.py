@@ -36,8 +36,9 @@ LONGEST_WAIT_AFTER_VOTE = timedelta(days=90)
 MEETING_MINUTE = 19 * 60 + 30
 #: After a matter is dropped, desks show a reminder about it for this long.
 REMINDER_TIME = timedelta(days=7)
-#: Objects that people often report. If a report names several, the earliest in this list is used.
-SMALL_THINGS = [
+#: Default of `THINGS`, the objects that people often report.
+#: If a report names several, the earliest in this list is used.
+FIRST_THINGS = [
     "路灯", "井盖", "公交站", "下水道", "排水沟", "水沟", "水龙头", "水管", "自来水", "垃圾", "公厕", "厕所",
     "停车", "路面", "护栏", "电线", "健身器材", "篮球场", "桥", "树", "灯",
 ]  # fmt: skip
@@ -80,7 +81,7 @@ THINGS: Definition[list[str]] = declare(
     "常见的小事叫什么",
     group=GROUP,
     kind=Lines(10, 60),
-    first=[First(SMALL_THINGS, "“我为群众办实事”台账里常见的叫法")],
+    first=[First(FIRST_THINGS, "“我为群众办实事”台账里常见的叫法")],
     explanation="受理时，别人看到的一句话按“在哪里的什么”先写好，例如“村口牌坊的路灯”；“什么”从这里认，先写的先认。",
 )
 PUBLIC_PLACES: Definition[list[str]] = declare(
@@ -124,14 +125,14 @@ NOTICE_DAYS = declare(
 #: Labels of all voting rules, by key. Stored tables and steps may name a rule that is no longer offered.
 VOTES = {definition.key: definition.label for definition in DECISIONS}
 #: Name of the meeting (会议形式) for each vote of a matter. Votes on membership and elections are not matters.
-MEETING_FORMS = {
+MEETING_NAMES = {
     "voting.village_proposal": "党组织委员会会议", "voting.village_consultation": "村“两委”会议",
     "voting.village_members": "党员大会", "voting.resolution": "党员大会", "voting.committee": "支部委员会会议",
     "voting.villagers": "村民会议", "voting.households": "村民会议（户代表）", "voting.representatives": "村民代表会议",
     "voting.collective": "集体经济组织成员（代表）大会", "voting.cooperative_households": "户代表会议",
 }  # fmt: skip
 #: Labels of the voting rules that the office can choose for a matter.
-OFFERED_VOTES = {key: label for key, label in VOTES.items() if key in MEETING_FORMS}
+OFFERED_VOTES = {key: label for key, label in VOTES.items() if key in MEETING_NAMES}
 #: Labels of the kinds of forms for steps (`Step.entry`).
 ENTRIES = {
     ACCEPT: "受理", HAND: "交办", TEXT: "办理情况", ANSWER: "答复", RATING: "群众评价", NOTICE: "公开",
@@ -147,7 +148,8 @@ class ChoiceWithVotes(Choice[str]):
         return VOTES.get(value) or super().show(value)
 
 
-#: Columns of the table in which the office edits a track. 工作日 is 0 for a step without its own deadline.
+#: Columns of the table in which the office edits a track. 工作日 is 0 for a step without its own deadline. Only the
+#: cells are checked, not whether the steps make a sensible track. What a decision lacks is shown when it ends.
 STEP_TABLE = RuleTable(
     (
         ("步骤", Wording(12)),

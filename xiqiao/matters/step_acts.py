@@ -13,7 +13,7 @@ from xiqiao.matters.actions import (
     store_change,
     update_deadline,
 )
-from xiqiao.matters.deadlines import days_given
+from xiqiao.matters.deadlines import working_days_allowed
 from xiqiao.matters.models import NO_LIMIT, Matter, MatterState, Skipping
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.steps import MatterEvent, steps_now
@@ -24,14 +24,14 @@ def add_note(matter: Matter, text: str, edit: Edit) -> None:
     if matter.state is not MatterState.DROPPED:
         refuse_closed(matter)
     add_event(matter, MatterEvent.NOTE, text=text, edit=edit)
-    index_matter(matter)
+    index_matter(matter)  # the version stays, since a note conflicts with nobody's open form
     record("matter.noted", by=edit.by, about=matter)
 
 
 def skip_step(matter: Matter, text: str, edit: Edit) -> None:
     """Skip the next step with a reason, unless it is mandatory. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
-    step = steps_now(matter.steps)[-1]
+    step = steps_now(matter.steps)[-1]  # as `next_step`; an open matter always has one
     if step.skipping is Skipping.NO:
         raise RuleBroken(f"“{step.name}”是必经的步骤，不能跳过。")
     finish_step(matter, step, text=text, is_skipped=True, edit=edit)
@@ -41,7 +41,7 @@ def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
     """Extend a running deadline (延期): once per step, by at most its original length. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     step = steps_now(matter.steps)[-1]
-    longest = days_given(matter.steps)
+    longest = working_days_allowed(matter.steps)
     if not local(edit.at).date() <= matter.due_on < NO_LIMIT:
         raise RuleBroken("只能在期限以前延期；已经过了的，请尽快办理，并说明情况。")
     if step.more_days or step.until is not None:

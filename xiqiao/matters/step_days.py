@@ -1,11 +1,11 @@
-"""Validation and defaults for the day of a step. A step that is entered late must fit between its neighbours."""
+"""Validation and defaults for the turn and the day of a step. A step entered late must fit between its neighbours."""
 
 from datetime import date
 
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
 from xiqiao.matters.models import ACCEPT, HAND, NOTHING, NOTICE, Matter, Step
-from xiqiao.matters.steps import EVENTS, is_milestone, steps_now, steps_to_do, taken_back_name
+from xiqiao.matters.steps import is_milestone, steps_now, steps_of_track, steps_to_do, taken_back_name
 from xiqiao.matters.vote_records import refuse_after_invalid_vote
 from xiqiao.meetings.settings import OLDEST_MEETING
 
@@ -17,10 +17,10 @@ def day_error(on: date, today: date) -> str:
     return "只能补录十年以内的事。" if today - on > OLDEST_MEETING else ""
 
 
-def first_day(step: Step) -> date | None:
+def ordering_day(step: Step) -> date | None:
     """Return the day by which steps are ordered: the day of posting for a notice, else the day of completion.
 
-    Open, skipped and automatic steps have no such day.
+    Skipped and automatic steps have no such day, nor do open ones other than a posted notice.
     """
     if step.is_skipped or step.entry == NOTHING:
         return None
@@ -29,19 +29,19 @@ def first_day(step: Step) -> date | None:
 
 def raised_on(matter: Matter) -> date:
     """Return the day on which the matter began, or the day of its earliest step if that is earlier."""
-    days = map(first_day, steps_of_track(matter))
+    days = map(ordering_day, steps_of_track(matter.steps))
     return min([matter.begun_on, *filter(None, days)])
 
 
 def neighbours(matter: Matter, step: Step) -> tuple[Step | None, Step | None]:
     """Return the last step done before this one, and the first done after it, by their days."""
     # 受理 and 交办 may have been entered after the work.
-    steps = [other for other in steps_of_track(matter) if other.entry not in (ACCEPT, HAND)]
-    dated_steps = [neighbour for neighbour in steps if neighbour is not step and first_day(neighbour)]
+    steps = [other for other in steps_of_track(matter.steps) if other.entry not in (ACCEPT, HAND)]
+    dated_steps = [neighbour for neighbour in steps if neighbour is not step and ordering_day(neighbour)]
     steps_before = [before for before in dated_steps if before.position <= step.position and before.done_on]
     steps_after = [after for after in dated_steps if after.position > step.position]
     previous = max(steps_before, key=lambda before: (before.done_on or date.min, before.position), default=None)
-    following = min(steps_after, key=lambda after: first_day(after) or date.max, default=None)
+    following = min(steps_after, key=lambda after: ordering_day(after) or date.max, default=None)
     return previous, following
 
 
@@ -65,14 +65,16 @@ def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
 
 
 def order_error(matter: Matter, step: Step, on: date) -> str:
-    """Return the reason why the day is before the previous step or after the following one, or ""."""
+    """Return the reason why the day is before the proposal or the previous step, or after the following one, or ""."""
     previous, following = neighbours(matter, step)
-    # The first step may be earlier than the matter only while the deadline still counts from the matter's first day.
-    if previous is None and matter.begun_on < matter.since and on < matter.begun_on:
+    # A matter is often typed in after its first step, with today as its day. So that step may be earlier than the
+    # matter, but only while the deadline still counts from the matter's first day.
+    is_start_fixed = matter.begun_on < matter.since
+    if previous is None and is_start_fixed and on < matter.begun_on:
         return f"日期早于提出日期{day(matter.begun_on)}。提出日期写错的，登记“不再办理”，重新登记。"
     if previous and previous.done_on and on < previous.done_on:
         return f"日期早于上一步“{previous.name}”的{day(previous.done_on)}。"
-    following_day = first_day(following) if following else None
+    following_day = ordering_day(following) if following else None
     if following and following_day and on > following_day:
         return f"日期晚于下一步“{following.name}”的{day(following_day)}。"
     return ""
@@ -96,9 +98,4 @@ def proposed_day(matter: Matter, step: Step, today: date) -> date:
     previous, following = neighbours(matter, step)
     if previous and previous.done_on:
         on = max(on, previous.done_on)
-    return min(on, (first_day(following) if following else None) or on)
-
-
-def steps_of_track(matter: Matter) -> list[Step]:
-    """Return the steps without other events, such as 延期."""
-    return [step for step in matter.steps if step.entry not in EVENTS]
+    return min(on, (ordering_day(following) if following else None) or on)

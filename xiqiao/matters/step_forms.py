@@ -17,9 +17,10 @@ from xiqiao.matters.actions import Edit, finish_step
 from xiqiao.matters.closing import rate
 from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step
-from xiqiao.matters.notices import end_notice, end_notice_if_over, notice_text, post_notice
+from xiqiao.matters.notices import end_notice, end_notice_if_over, post_notice
 from xiqiao.matters.settings import THEMES
 from xiqiao.matters.steps import last_round
+from xiqiao.matters.village_papers import notice_text
 from xiqiao.matters.wording import proposed_title
 from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
@@ -49,7 +50,7 @@ def _last_step_text(matter: Matter) -> str:
 
 
 class StepForm(EditForm):
-    """Form for a step. Its `version` is that of the matter, so that a change by somebody else is noticed."""
+    """Form for a step or an act. Its `version` is that of the matter, so that a change by somebody else is noticed."""
 
     @property
     def edit(self) -> Edit:
@@ -81,6 +82,8 @@ class StepForm(EditForm):
 
 
 class HandForm(StepForm):
+    """Form for 交办: the unit that is to do the work."""
+
     to = ChosenField("交给谁办", coerce=int, description=HANDED_TO)
     text = text_field("说明", 300)
 
@@ -132,6 +135,8 @@ class CallForm(RatingForm):
 
 
 class NoticeForm(StepForm):
+    """Form to post a notice (公开). One that is entered after its last day is finished at once, with the opinions."""
+
     text = text_field(
         "公开的内容", 2000, "请写明公开的内容。", hint=ReadBy("贴出来谁都看得到；照前面写好的，可以改"), rows=5
     )
@@ -162,6 +167,8 @@ class NoticeForm(StepForm):
 
 
 class NoticeEndForm(StepForm):
+    """Form to finish a posted notice with people's opinions."""
+
     remark = text_field("收到的意见和处理", 2000, "请填写；没有人提意见的写“无”。", hint="没有人提意见的写“无”", rows=2)
     reason = text_field("提前结束的原因", 200)
 
@@ -169,6 +176,7 @@ class NoticeEndForm(StepForm):
     def for_step(cls, matter: Matter, step: Step) -> Self:
         form = super().for_step(matter, step)
         if step.until is not None and today() < step.until:
+            # `end_notice` needs the reason too; asking here names it together with a missing remark.
             form.needs(reason=f"公开到{day(step.until)}才满，提前结束的请写明原因。")
         else:
             form.drop("reason")

@@ -1,4 +1,4 @@
-"""Page of a matter with the form of its next step, and a page for each other act, such as 延期 and 退回."""
+"""Page of a matter with the form of its next step, its files and reporters, and a page for each act, such as 延期."""
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
@@ -11,9 +11,8 @@ from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
-from xiqiao.matters.deadlines import clock, deadline_of
+from xiqiao.matters.deadlines import countdown_today, deadline_of
 from xiqiao.matters.holders import acting_unit
-from xiqiao.matters.joining import similar_reports
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.project_changes import linked_matter
 from xiqiao.matters.project_papers import sheet_facts
@@ -22,14 +21,22 @@ from xiqiao.matters.queries import joined_into, visible_matter
 from xiqiao.matters.receipts import progress_values
 from xiqiao.matters.report_titles import display_title
 from xiqiao.matters.reports import readable_reports
+from xiqiao.matters.similar_reports import similar_reports
 from xiqiao.matters.step_days import proposed_day, raised_on
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.step_forms import StepForm
-from xiqiao.matters.steps import MatterEvent, history, next_step, omissions, open_steps, steps_to_do
+from xiqiao.matters.steps import (
+    MatterEvent,
+    done_in_entry_order,
+    next_step,
+    omitted_step_names,
+    open_steps,
+    steps_to_do,
+)
 from xiqiao.matters.vote_forms import StartRecordForm
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import begin_record, is_members_vote
-from xiqiao.matters.wording import text_for_others
+from xiqiao.matters.wording import forwarding_text
 from xiqiao.meetings.queries import usual_place
 
 MOST_ATTACHMENTS = 20
@@ -38,6 +45,7 @@ bp = Blueprint("matter_step", __name__, url_prefix="/matters/<int:matter_id>")
 
 
 def handled_matter(matter_id: int) -> Matter:
+    """Load a matter that the person may handle, or abort the request."""
     matter = visible_matter(matter_id)
     require_handling(matter)
     return matter
@@ -60,7 +68,7 @@ def go_after_change(matter: Matter) -> Response:
 @bp.route("/<act>", methods=["GET", "POST"])
 def do_act(matter_id: int, act: str) -> Response:
     """Show the form of an act, and do it."""
-    matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # old links use `record`
+    matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # `record` is its former address
     matter = visible_matter(matter_id) if matter_act.is_for_authors else handled_matter(matter_id)
     if matter_act.rule:
         require(matter_act.rule)
@@ -80,41 +88,44 @@ def show(matter_id: int) -> Response:
 
 def matter_page(
     matter: Matter,
-    step_id: int | None = None,
+    step_id: int | None,
+    *,
     refused_form: StepForm | None = None,
     start_form: StartRecordForm | None = None,
 ) -> Response:
     """Show the matter with the form of this step, or else of the next one. A form that is passed shows its errors."""
     possible_steps = steps_to_do(matter.steps) if matter.is_open else []
     proposed_step = next_step(matter.steps) if matter.is_open else None
-    step = next((step for step in possible_steps if step.id == step_id), proposed_step)
+    step = next((possible for possible in possible_steps if possible.id == step_id), proposed_step)
     may_handle = bool(may("handle_matter", matter))
     form = refused_form
     # A refused form stays, unless somebody else has done its step meanwhile.
-    if step is not None and may_handle and (refused_form is None or step.id != step_id):
+    keeps_refused_form = refused_form and step and step.id == step_id
+    if step is not None and may_handle and not keeps_refused_form:
         form = _new_form(matter, step, refused_form)
-    deadline_clock = clock()
+    countdown = countdown_today()
     snapshot = project_snapshot(matter, on=today(), today=today()) if matter.track is Track.PROJECT else None
     has_joins = any(event.entry == MatterEvent.JOINED.value for event in matter.steps)
+    status = max((shown_form.status for shown_form in (form, start_form) if shown_form), default=200)
     return page(
         "matters/show.html",
-        max((sent_form.status for sent_form in (form, start_form) if sent_form), default=200),
+        status,
         matter=matter,
         raised_on=raised_on(matter),
         acting_unit=acting_unit(matter.holder),
-        clock=deadline_clock,
+        countdown=countdown,
         possible_steps=possible_steps,
         open_steps=open_steps(matter.steps),
-        done_steps=history(matter.steps),
+        done_steps=done_in_entry_order(matter.steps),
         step=step if may_handle else None,
-        forwarding_text=text_for_others(matter) if may_handle and may("read_reporter", matter) else "",
+        forwarding_text=forwarding_text(matter) if may_handle and may("read_reporter", matter) else "",
         form=form,
-        deadline=deadline_of(matter.steps, matter.since, deadline_clock.days),
+        deadline=deadline_of(matter.steps, matter.since, countdown.calendar),
         acts=acts_for(matter),
         similar_reports=similar_reports(matter, current_user) if may_handle else [],
         start_form=start_form or _start_form(matter, step),
         invalid_votes=list(invalid_votes(matter.steps)),
-        omissions=omissions(matter.track, matter.steps) if matter.is_decision and matter.ended_on else [],
+        omissions=omitted_step_names(matter.track, matter.steps) if matter.is_decision and matter.ended_on else [],
         snapshot=snapshot,
         sheet=sheet_facts(snapshot) if snapshot else [],
         linked_matter=linked_matter(matter, current_user),
@@ -134,6 +145,7 @@ def _new_form(matter: Matter, step: Step, refused_form: StepForm | None) -> Step
 
 
 def _start_form(matter: Matter, step: Step | None) -> StartRecordForm | None:
+    """Return the form that begins the record of a meeting, if members vote in this step."""
     if step is None or not is_members_vote(step, today()):
         return None
     return StartRecordForm(formdata=None, on=proposed_day(matter, step, today()))
@@ -141,12 +153,14 @@ def _start_form(matter: Matter, step: Step | None) -> StartRecordForm | None:
 
 @bp.post("/steps/<int:step_id>")
 def do_step(matter_id: int, step_id: int) -> Response:
+    """Do a step with the posted form. A refused form is shown on the page of the matter."""
     matter = visible_matter(matter_id)
     step = find_or_404(matter.steps, step_id)
     require_handling(matter)
     form = form_for(matter, step)
     if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
-        say(form.action_result or f"“{step.name}”已登记。", "done" if step.done_on or step.since else "warning")
+        has_moved_on = step.done_on or step.since  # a posted notice has `since`; a failed vote has neither
+        say(form.action_result or f"“{step.name}”已登记。", "done" if has_moved_on else "warning")
         return go_after_change(matter)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 

@@ -1,6 +1,7 @@
-"""Order of the steps of a matter: which come next, and which a decision has omitted.
+"""Steps of a matter: those it begins with, their order and rounds, which come next, and which a decision has omitted.
 
-The office sets the steps of each track in `settings`. A matter keeps the steps that applied on its first day.
+The office sets the steps of each track, and 重要事项清单, in `settings`. A matter keeps the steps that applied on its
+first day.
 """
 
 from collections.abc import Iterable, Sequence
@@ -31,6 +32,7 @@ MEETINGS = {
         "户代表会议决议": ("cooperative_households", "households", "villagers", "representatives", "collective"),
     },
 }
+#: Notices that every decision needs, in their order.
 NOTICES = ("决议公开", "实施结果公开")
 
 
@@ -75,6 +77,7 @@ def decision_list(on: date) -> list[ListedDecision]:
 
 def steps_of(track: Track, decision: ListedDecision | None, on: date) -> list[Step]:
     """Return the steps of a matter that begins that day. A listed decision has the vote that the list asks for."""
+    # Without a listed decision, the representatives (村民代表会议) vote.
     vote = decision.rule if decision else "voting.representatives"
     rows = in_force(TRACK_STEPS[track], on)
     return [
@@ -108,7 +111,7 @@ def is_vote(step: Step) -> bool:
 
 
 def steps_now(steps: Iterable[Step]) -> list[Step]:
-    """Return the steps that can be done now: the next mandatory step, preceded by any open optional steps."""
+    """Return the steps that can be done now: the open ones up to the first that is not optional, or else all."""
     current = []
     for step in open_steps(steps):
         current.append(step)
@@ -145,23 +148,28 @@ def rating_step(steps: Sequence[Step]) -> Step | None:
     return ratings[-1] if ratings and ratings[-1].satisfaction is None else None
 
 
+def steps_of_track(steps: Iterable[Step]) -> list[Step]:
+    """Return the steps without events, such as 延期."""
+    return [step for step in steps if step.entry not in EVENTS]
+
+
 def last_round(steps: Iterable[Step]) -> list[Step]:
     """Return the steps of the latest round, without events."""
-    track_steps = [step for step in steps if step.entry not in EVENTS]
+    track_steps = steps_of_track(steps)
     latest = max((step.position for step in track_steps), default=0) // ROUND
     return [step for step in track_steps if step.position // ROUND == latest]
 
 
-def history(steps: Iterable[Step]) -> list[Step]:
+def done_in_entry_order(steps: Iterable[Step]) -> list[Step]:
     """Return the done steps and events in the order of their entry, without optional steps that were passed over."""
     done_steps = (step for step in steps if step.done_on and not step.is_passed_over)
     return sorted(done_steps, key=lambda step: (step.entered_at, step.position, step.id))
 
 
-def omissions(track: Track, steps: Iterable[Step]) -> list[str]:
-    """Return the names of the steps that a decision left out. Only its last round counts."""
+def omitted_step_names(track: Track, steps: Iterable[Step]) -> list[str]:
+    """Return the names of the steps that a decision left out in its last round, and of notices ended early."""
     round_steps = last_round(steps)
-    done_steps = [step for step in round_steps if step.done_on and not step.is_skipped]
+    done_steps = [step for step in round_steps if step.is_carried_out]
     votes = {step.entry.removeprefix("voting.") for step in done_steps}
     notices = [step for step in done_steps if step.entry == NOTICE]
     names = [name for name, kinds in MEETINGS[track].items() if votes.isdisjoint(kinds)]

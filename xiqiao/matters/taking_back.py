@@ -1,7 +1,7 @@
-"""撤回: take back a step that was entered wrongly, or correct the text of a step.
+"""Correct the history of a matter: take back a step that was entered wrongly (撤回), or rewrite the text of a note.
 
-The step stays on the page, crossed out, with the reason. In a decision any step can be taken back; in reports and
-projects only the last one.
+Both are for the unit that entered the step, and for the office. A step that is taken back stays on the page, crossed
+out, with the reason. In reports and projects only the last one can be taken back; in the other tracks any.
 
 `core/taking_back.py` is not used here, because it keeps an act for only 30 days and a decision takes months.
 """
@@ -13,14 +13,15 @@ from sqlalchemy import select
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.record import record
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import working_days_before
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import brief_day, day
 from xiqiao.matters.actions import Edit, add_event, facts_as_json, open_copy, store_change, update_state
-from xiqiao.matters.deadlines import working_days_before
-from xiqiao.matters.holders import holder_at, working_unit_name
+from xiqiao.matters.holders import author_unit_name, holder_at
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
@@ -37,7 +38,7 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.step_days import first_day
+from xiqiao.matters.step_days import ordering_day
 from xiqiao.matters.steps import (
     EVENT_POSITION,
     EVENTS,
@@ -50,12 +51,14 @@ from xiqiao.matters.steps import (
 )
 from xiqiao.organisation.models import Unit
 
+#: Tracks in which only the last step can be taken back.
 LAST_STEP_ONLY = (Track.SMALL, Track.PROJECT)
 #: Events that change the course of a matter. In `LAST_STEP_ONLY` tracks they block taking back earlier steps.
 TURNING_EVENTS = {
     event.value for event in (MatterEvent.RETURN, MatterEvent.REOPENED, MatterEvent.PARTED, MatterEvent.PLANNED)
 }
-#: Events that cannot be taken back. Notes are listed because the rating of a joined report is stored as a note.
+#: Events that cannot be taken back, unless `is_reopening`.
+#: Notes are listed because the rating of a joined report is stored as a note.
 FIXED_EVENTS = {*TURNING_EVENTS, MatterEvent.NOTE.value}
 
 
@@ -64,7 +67,8 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
     if matter.state not in (MatterState.OPEN, MatterState.DONE):
         return []
     entered_steps = sorted((step for step in matter.steps if _is_entered(step)), key=_entry_order, reverse=True)
-    if matter.track in LAST_STEP_ONLY or (entered_steps and is_reopening(entered_steps[0])):
+    was_just_reopened = entered_steps and is_reopening(entered_steps[0])
+    if matter.track in LAST_STEP_ONLY or was_just_reopened:
         candidates = entered_steps[:1]
     else:
         present_round = last_round(matter.steps)
@@ -82,7 +86,7 @@ def _is_entered(step: Step) -> bool:
     """Return whether a person, rather than the program, did or skipped the step or posted its notice."""
     if step.entry in EVENTS:
         return step.entry in (*TURNING_EVENTS, MatterEvent.FAILED.value) or step.satisfaction is not None
-    return step.entry != NOTHING and not step.is_passed_over and (step.done_on or first_day(step)) is not None
+    return step.entry != NOTHING and not step.is_passed_over and (step.done_on or ordering_day(step)) is not None
 
 
 def _entry_order(step: Step) -> tuple[bool, datetime | None, int]:
@@ -91,7 +95,7 @@ def _entry_order(step: Step) -> tuple[bool, datetime | None, int]:
 
 
 def _steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None) -> list[Step]:
-    """Return the steps entered by the person or their units, or all steps for the office.
+    """Return the steps entered by the person or at their units, or all steps for the office.
 
     A rating belongs only to the person who entered it.
     """
@@ -113,7 +117,7 @@ def _is_author(person: Person, step: Step, matter: Matter) -> bool:
     """
     if step.by_name != person.name:
         return False
-    return not step.by_unit or step.by_unit == working_unit_name(person, holder_at(step, matter))
+    return not step.by_unit or step.by_unit == author_unit_name(person, holder_at(step, matter))
 
 
 def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
@@ -140,10 +144,12 @@ def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
     record("matter.rewritten", by=edit.by, about=matter, step=step.name)
 
 
-def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Edit) -> None:
-    """Reopen the last step, or the step with this id, at the same unit and with the same deadline.
+def take_back(matter: Matter, reason: str, step_id: int | None = None, *, edit: Edit) -> None:
+    """Take back the step with this id, by default the latest that the person may.
 
-    `text` is the reason. Raises Outdated, and RuleBroken if the step is somebody else's or later steps depend on it.
+    The step is open again, at the same unit and with the same deadline. A failed vote is only crossed out, and a
+    reopened matter is closed again. Raises Outdated, and RuleBroken if the step is somebody else's or later steps
+    depend on it.
     """
     matter.check_version(edit.drawn_from)
     step = next((step for step in steps_to_take_back(matter, edit.by) if step_id in (None, step.id)), None)
@@ -156,9 +162,9 @@ def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Ed
         _cross_out(step, matter, edit.at)
     else:
         _reopen_step(matter, step, edit.at)
-    add_event(matter, MatterEvent.NOTE, text=text, edit=edit, name="撤回")
+    add_event(matter, MatterEvent.NOTE, text=reason, edit=edit, name="撤回")
     store_change(matter)
-    record("matter.reopened", by=edit.by, about=matter, reason=f"撤回“{name}”，{text}")
+    record("matter.reopened", by=edit.by, about=matter, reason=f"撤回“{name}”，{reason}")
 
 
 def _cross_out(step: Step, matter: Matter, at: datetime) -> None:
@@ -167,7 +173,7 @@ def _cross_out(step: Step, matter: Matter, at: datetime) -> None:
     if step.entry == NOTICE and step.since and step.posted_until:
         sentences.append(f"{day(step.since)}至{day(step.posted_until)}公开")
     step.sentence = "；".join(filter(None, sentences))
-    step.done_on = first_day(step) or step.done_on or local(at).date()
+    step.done_on = ordering_day(step) or step.done_on or local(at).date()
     step.entered_at = step.entered_at or at
     step.facts = facts_as_json({"of_reporter": step.is_of_reporter, "was_skipped": step.is_skipped})
     step.satisfaction = None
@@ -222,7 +228,7 @@ def _deadline_start_of(matter: Matter, step: Step) -> date:
     """Return the day from which the step's deadline was counted, by counting back from that deadline."""
     if step.due_on is None or not step.days or step.skipping is Skipping.FREELY:
         return matter.since
-    return max(working_days_before(step.due_on, step.days + step.more_days), matter.begun_on)
+    return max(working_days_before(step.due_on, step.days + step.more_days, known_days()), matter.begun_on)
 
 
 def _remove_steps(matter: Matter, steps: Iterable[Step]) -> None:

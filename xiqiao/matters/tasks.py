@@ -19,6 +19,7 @@ MOST_OFFERED = 100
 
 
 def refuse_converted(task: Task) -> None:
+    """Refuse a task that already links to something. Call this before the matter for `convert_task` is begun."""
     if task.target is not None:
         raise RuleBroken("这项任务已经转为事项。")
 
@@ -37,7 +38,7 @@ def copy_title_to_tasks(matter: Matter) -> None:
 
 
 def linkable_matters(unit: Unit, person: Person) -> Sequence[Matter]:
-    """Return the unit's newest open matters. Direct reports are left out, as readers of a task may not see them."""
+    """Return the unit's newest open matters, without direct ones (直接交镇), which readers of a task may not see."""
     matters = visible_matters(person).where(
         Matter.unit_id == unit.id, Matter.state == MatterState.OPEN, Matter.is_direct.is_(False)
     )

@@ -1,4 +1,7 @@
-"""Parsers for the amounts and milestones of projects as people type them. They refuse ambiguous text."""
+"""Parsers for the amounts and milestones of projects as people type them.
+
+They raise ValueError with advice for the user if the unit of an amount, or the day of a milestone, is in doubt.
+"""
 
 import re
 from datetime import date
@@ -9,23 +12,26 @@ from xiqiao.core.dates import parse_day
 from xiqiao.matters.projects import TEN_THOUSAND
 
 MULTIPLIERS = {"百": 100, "千": 1000, "万": TEN_THOUSAND, "百万": 10**6, "千万": 10**7, "亿": 10**8}
+#: Number with or without commas between thousands: 1,000.5.
 FIGURE = r"(?:\d{1,3}(?:,\d{3}){1,3}|\d{1,12})(?:\.\d+)?"
+#: Amount with the words that people put around it: 约12.5万元左右.
 AMOUNT = re.compile(
     rf"(?:约|共|人民币|¥|RMB|\s)*(?P<number>{FIGURE})\s*(?P<multiplier>百万|千万|百|千|万|亿)?"
     r"\s*(?P<yuan>元|块)?(?:整|正|左右)?"
 )
-#: Amount at the start of a text, unless another number follows it, as in 12,5 or 12万5千 or 3万-5万.
+#: Amount at the start of a text. It does not match if another number follows, as in 12,5 or 12万5千 or 3万-5万.
 FIRST_AMOUNT = re.compile(rf"(?>{AMOUNT.pattern})(?![-+~至.,\s]*\d)")
 AMOUNT_ADVICE = "请写成 12.5万元 或 1000元。"
 LONGEST_NAME = 20
+#: Signs that people put between year, month and day.
 DATE_SIGNS = "-—–−./。"
 #: Date and name of a milestone. All characters after the month that could belong to a date are read as its day, so
 #: 6月初, 6月1日至30日 and 6月30日上报 are refused. Other words after the date, such as 左右, become part of the name.
 MILESTONE = re.compile(
     rf"""
-    (?:(?P<year>\d{{4}})[{DATE_SIGNS}年])?
-    (?P<month>\d\d?)(?:月[份末]?|[{DATE_SIGNS}](?=\d))
-    (?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)
+    (?:(?P<year>\d{{4}})[{DATE_SIGNS}年])?  # 2026年 or 2026-
+    (?P<month>\d\d?)(?:月[份末]?|[{DATE_SIGNS}](?=\d))  # 6月, 6月份, or 6. before a digit
+    (?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)  # 30日 or 底; `parse_day` judges it
     (?:[以之]?前(?![期往]))?+              # “by”, unless 前 begins 前期 or 前往
     (?>[\s,，、:：]+|(?<=[月份末日底前]))  # a separator, optional after these words; not after 号, as in 1号楼
     (?P<name>.+)
@@ -41,7 +47,10 @@ YEAR_AND_MONTH = re.compile(rf"^(\d{{4}})[{DATE_SIGNS}](\d\d?)(?=\s)")
 
 
 def amount_of(text: str, bare_unit: int | None = None) -> Decimal:
-    """Parse an amount into yuan. A number without a unit is multiplied by `bare_unit`, as below 资金（万元）."""
+    """Parse an amount into yuan. A number without a unit is multiplied by `bare_unit`, as below 资金（万元）.
+
+    Without `bare_unit` such a number is yuan if it is 0 or at least 10000; any other might mean 万元, and is refused.
+    """
     match = AMOUNT.fullmatch(plain_signs(text))
     if match is None:
         raise ValueError(f"“{text[:20]}”读不出金额，{AMOUNT_ADVICE}")
@@ -55,7 +64,10 @@ def amount_of(text: str, bare_unit: int | None = None) -> Decimal:
 
 
 def parse_milestone(line: str, today: date, default_year: int | None = None) -> tuple[date, str]:
-    """Parse a line such as “6月30日 完成设计” into its day and name. A month alone means its last day."""
+    """Parse a line such as “6月30日 完成设计” into its day and name. A month alone means its last day.
+
+    A day without a year is in `default_year`; without that, `parse_day` chooses the year as for any planned day.
+    """
     text = SPACED_DATE.sub(lambda spaced: "".join(spaced[0].split()), line)
     match = MILESTONE.fullmatch(YEAR_AND_MONTH.sub(r"\1年\2月", text))
     advice = f"“{line[:20]}”请写成：2026-6-30 完成设计（日期写一天；名称最多 {LONGEST_NAME} 个字）。"

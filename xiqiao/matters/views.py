@@ -11,17 +11,17 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.matters import queries
-from xiqiao.matters.deadlines import clock
+from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.listing import MatterFilter, filtered_matters
-from xiqiao.matters.own_units import find_branch, tracks_to_begin
+from xiqiao.matters.own_units import find_branch, tracks_to_begin, units_to_report_for
 from xiqiao.matters.projects import public_projects
 from xiqiao.matters.receipts import reports_with_news
 from xiqiao.matters.report_titles import title_of
-from xiqiao.meetings.policy import units_to_record_for
 
 MOST_OWN_REPORTS = 20
 
 bp = Blueprint("matter", __name__, url_prefix="/matters")
+bp.add_app_template_global(queries.handled_as)
 
 
 @bp.get("")
@@ -32,12 +32,12 @@ def index() -> Response:
     matters = None
     status = 200
     may_read = may("read_matters")
-    staff_units = units_to_record_for(current_user) if may("handle_matters") else []
+    staff_units = units_to_report_for()
     this_month = today().replace(day=1)
     if may_read:
         try:
-            matters = first_rows(filtered_matters(form).options(*queries.ROW), form.number.data)
-        except RuleBroken as error:
+            matters = first_rows(filtered_matters(form, current_user).options(*queries.ROW), form.number.data)
+        except RuleBroken as error:  # too many words to search for
             form.words.errors = [error.sentence]
             status = 422
     own_reports = db.session.scalars(queries.reported_by(current_user).limit(MOST_OWN_REPORTS)).all()
@@ -54,12 +54,9 @@ def index() -> Response:
         decisions=first_rows(queries.public_decisions(branch)).rows,
         projects=[] if may_read else public_projects(branch),
         staff_unit=staff_units[0] if staff_units else None,
-        months=[this_month, eve(this_month)] if staff_units else [],
+        months=[this_month, eve(this_month)] if staff_units else [],  # a day of this month and of the last
         title_of=title_of,
         track_to_begin=next((track for track in tracks if track.value == form.track.data), None),
-        clock=clock(),
+        countdown=countdown_today(),
         filter_arguments=form.filter_arguments(),
     )
-
-
-bp.add_app_template_global(queries.handled_as)

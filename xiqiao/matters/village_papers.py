@@ -1,4 +1,4 @@
-"""Papers of a village or 经济社: notices, 四议两公开登记表, the monthly poster, and 重要事项清单."""
+"""Papers of a village or 经济社: notices and their text, 四议两公开登记表, the monthly poster, and 重要事项清单."""
 
 import re
 from collections.abc import Iterator
@@ -11,19 +11,18 @@ from sqlalchemy.orm import selectinload
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signed, Table, paragraph
+from xiqiao.core.phones import without_phones
 from xiqiao.core.text import day, numeral
 from xiqiao.imports.exports import Sheet, write_workbook
-from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
-from xiqiao.matters.notices import plan_text, without_spaces
 from xiqiao.matters.queries import ROW
-from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM
+from xiqiao.matters.settings import DECISION_LINES, MEETING_NAMES, PUBLIC_FORM
 from xiqiao.matters.step_days import raised_on
 from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.meetings.duties import Period
 from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import ids_inside
+from xiqiao.organisation.queries import ids_inside, public_phone
 from xiqiao.rulebook.queries import in_force
 
 #: Space for handwriting.
@@ -32,7 +31,8 @@ SIGNATURES_IN_A_ROW = 6
 #: More rows would not fit on the sheet.
 MOST_SIGNATURE_ROWS = 4
 FEWEST_SIGNATURE_ROWS = 2
-#: Town officials attend the meetings of this step and of later ones.
+#: Town officials attend the meetings from this place in the track on: in the default tracks, 党员大会审议 and
+#: 户代表会议决议. If the office reorders a track, the line for their signatures stays at this place.
 FIRST_STEP_WITH_TOWN = 3
 #: Width of the column of labels, in millimetres.
 LABEL_WIDTH = 36
@@ -83,6 +83,7 @@ def publisher(unit: Unit) -> str:
 
 
 def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
+    """Yield the label and the text of each line of the 登记表 for this step."""
     yield "单　　位", matter.unit.name
     yield "动议事由", "　".join(f"{'☑' if motive is matter.origin else '□'}{motive.label}" for motive in MOTIVES)
     yield "事　　项", matter.title
@@ -94,7 +95,7 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
         yield "监督人签字", WRITING_SPACE
         return
     if is_vote(step):
-        yield "会议形式", MEETING_FORMS.get(step.entry, "")
+        yield "会议形式", MEETING_NAMES.get(step.entry, "")
         yield "参会人员", _attendance_text(step)
     yield "内　　容", "跳过" if step.is_skipped else plan_text(matter, step.text)
     if is_vote(step):
@@ -125,7 +126,10 @@ def _attendance_text(step: Step) -> str:
 
 
 def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
-    """Return the poster of the matters that were finished in a month, without direct reports."""
+    """Return the poster of the matters that were finished in a month, and for this month the number of open ones.
+
+    Projects and direct reports (直接交镇) are left out, and a report without a public title is not listed.
+    """
     matters = select(Matter).where(Matter.unit_id.in_(ids_inside([unit.path])), Matter.is_direct.is_(False))
     matters = matters.where(Matter.track != Track.PROJECT).order_by(Matter.ended_on, Matter.id).options(*ROW)
     finished = matters.where(Matter.state == MatterState.DONE, Matter.ended_on.between(month.since, month.until))
@@ -141,20 +145,44 @@ def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
         open_matters = db.session.scalars(matters.where(Matter.state == MatterState.OPEN)).all()
         if open_matters:
             content.append(paragraph(f"还有{len(open_matters)}件正在办。"))
+    signed = Signed(publisher(unit), day(min(month.until, today())))
+    return Paper(title, [*content, *_contact_paragraphs(unit), Gap(), signed], is_letter=True)
+
+
+def _contact_paragraphs(unit: Unit) -> list[Block]:
+    """Return the paragraph that says how to report something, if there is a way."""
     phone = public_phone(unit)
     contacts = ["到服务站扫码"] if in_force(PUBLIC_FORM) else []
     if phone:
         contacts.append(f"打{phone}")
-    if contacts:
-        content.append(paragraph(f"有事请{'，或者'.join(contacts)}。"))
-    signed = Signed(publisher(unit), day(min(month.until, today())))
-    return Paper(title, [*content, Gap(), signed], is_letter=True)
+    return [paragraph(f"有事请{'，或者'.join(contacts)}。")] if contacts else []
 
 
 def decision_workbook(on: date) -> bytes:
     """Return the list of important decisions (重要事项清单) that is in force on that day."""
     name = "重要事项清单"
-    headers = [header for header, _ in DECISION_LINES.columns]
-    kinds = [kind for _, kind in DECISION_LINES.columns]
+    headers, kinds = zip(*DECISION_LINES.columns, strict=True)
     rows = [[kind.show(value) for kind, value in zip(kinds, decision, strict=True)] for decision in decision_list(on)]
     return write_workbook([Sheet(name, headers, rows, title=name, footer=[f"{on:%Y-%m-%d} 的清单。"])])
+
+
+def plan_text(matter: Matter, decision: str) -> str:
+    """Return the text of the matter, followed by the meeting's decision unless that only repeats it."""
+    is_repetition = decision == matter.title or decision in matter.text
+    return without_phones(matter.text if is_repetition else f"{matter.text}\n{decision}")
+
+
+def without_spaces(sentence: str) -> str:
+    """Remove all spaces, as printed papers have none around figures: 应到45人."""
+    return sentence.replace(" ", "")
+
+
+def notice_text(matter: Matter) -> str:
+    """Return the default text of the first notice: the plan and the result of the last vote."""
+    votes = [step for step in matter.steps if is_vote(step) and step.is_carried_out]
+    last_vote = votes[-1] if votes else None
+    text = f"主要内容：{plan_text(matter, last_vote.text if last_vote else '')}"
+    if last_vote and last_vote.done_on:
+        meeting = f"{day(last_vote.done_on)}{MEETING_NAMES.get(last_vote.entry, last_vote.name)}"
+        text += f"\n表决结果：{meeting}，{without_spaces(last_vote.sentence)}"
+    return text

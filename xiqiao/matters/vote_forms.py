@@ -26,14 +26,16 @@ NO_VOTE = 0
 
 
 class StartRecordForm(Form):
+    """Form that begins the record of a members' meeting for a step."""
+
     on = DayField("开会日期", [not_blank("请填写开会日期。")], is_past=True, default=today, id="record-on")
 
 
 def is_counted_on_paper(matter: Matter, step: Step) -> bool:
-    """Return whether the form asks for figures rather than for a vote from a meeting record.
+    """Return whether the form of this request asks for figures rather than for a vote from a meeting record.
 
-    A members' vote is chosen from the records if there are any, unless the user asks to enter figures. A posted form is
-    recognised by its fields.
+    A members' vote is chosen from the records if there are any, unless the query argument `on_paper` asks for
+    figures. A posted form is recognised by its fields.
     """
     if "vote" in request.form:
         return False
@@ -62,11 +64,14 @@ class CountForm(StepForm):
         form = cls.for_matter(matter)
         if is_members_vote(step, today()):
             form.entitled.description = "只数有表决权的党员"
-        if not set(decision_rule_on(step.entry, today()).rule.methods) & set(voting.BALLOTS):
+        methods = decision_rule_on(step.entry, today()).rule.methods
+        if set(methods).isdisjoint(voting.BALLOTS):
             form.drop("issued", "returned", "invalid")
         return form
 
     def enter(self, matter: Matter, step: Step) -> str:
+        # The form was drawn by today's rule, so that rule names the method. `enter_votes` counts by the rule of the
+        # meeting's day, and refuses a method which that rule does not allow.
         rule = decision_rule_on(step.entry, today()).rule
         is_of_members = rule.body is Body.VOTERS
         invalid = self.data.get("invalid")

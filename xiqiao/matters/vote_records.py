@@ -50,6 +50,7 @@ def taken_elsewhere(matter: Matter, votes: Sequence[Vote]) -> dict[int, str]:
 class VoteCopy(NamedTuple):
     """Values that a step copies from its vote, besides the subject."""
 
+    #: Never None for a vote; the type is that of `Step.done_on`, with which it is compared.
     on: date | None
     sentence: str
     remark: str

@@ -99,7 +99,7 @@ def recorded_votes(matter: Matter, step: Step) -> list[Vote]:
 
 
 def take_over_vote(matter: Matter, step: Step, vote: Vote, edit: Edit) -> None:
-    """Finish the step with a vote from the record of its meeting.
+    """Finish the step with one of its `recorded_votes`, which have the right unit and rule.
 
     Raises Outdated; RuleBroken if the vote failed, is not final, or belongs to another matter.
     """
@@ -128,9 +128,9 @@ def take_over_vote(matter: Matter, step: Step, vote: Vote, edit: Edit) -> None:
 
 
 def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person, at: datetime) -> Meeting:
-    """Begin the record of the members' meeting with the matter on its agenda.
+    """Begin the record of the members' meeting with the matter on its agenda, and link the step to it.
 
-    If the unit already has a record for that day, add the matter to it. Records kept in another system are ignored,
+    If the unit already has a record for that day, that one is used. Records kept in another system are ignored,
     since they cannot hold votes.
     """
     refuse_closed(matter)
@@ -156,7 +156,7 @@ def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person
 
 
 def _with_item(meeting: Meeting, title: str, by: Person, at: datetime) -> Meeting:
-    """Add the matter to the agenda, unless the record is final or is a single text without items."""
+    """Add the matter to the agenda, unless it stands there, or the record is final or a single text without items."""
     titles = {item.title for item in meeting.sitting.items}
     if titles.isdisjoint({title, MINUTES}) and not refusal_of(refuse_fixed, meeting):
         add_item(meeting, title, by=by, at=at)

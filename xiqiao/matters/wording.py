@@ -1,6 +1,6 @@
 """Default texts for a report: its public title, and a message to other departments.
 
-They never quote the reporter, whose words may name somebody.
+They use only names of units and words from the office's lists, since the reporter's own words may name somebody.
 """
 
 import re
@@ -15,11 +15,11 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import shortened
-from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter
 from xiqiao.matters.settings import PUBLIC_PLACES, THINGS
 from xiqiao.matters.steps import next_step
 from xiqiao.organisation.models import Unit, first_level_of
+from xiqiao.organisation.queries import public_phone
 from xiqiao.rulebook.queries import in_force
 
 LONGEST_TITLE = 60
@@ -37,6 +37,7 @@ def known_place(matter: Matter) -> str:
     most reporters write the place before the object: 村口第二盏路灯不亮.
     """
     places = _alternatives([*in_force(PUBLIC_PLACES), matter.unit.short_name])
+    # One or more places, each perhaps with a position, then perhaps a count such as 第二盏.
     # The atomic group and the possessive quantifier prevent slow backtracking on long texts.
     place_pattern = rf"就?在?(?P<place>(?>(?:{places})(?:{POSITION_WORDS})?)++)(?:第.[盏个根条处])?"
     object_pattern = rf"的?(?:{_alternatives([*in_force(THINGS)])})"
@@ -63,7 +64,7 @@ def known_object(text: str) -> str:
 
 
 def proposed_title(matter: Matter) -> str:
-    """Propose a public title such as 村口牌坊的路灯, using only words from the office's lists; "" if none fit."""
+    """Propose a public title such as 村口牌坊的路灯, from the office's lists and the names of units; "" if none fit."""
     place = known_place(matter)
     object_name = known_object(f"{matter.text}\n{matter.place}")
     if not object_name or object_name in place:
@@ -80,7 +81,7 @@ def _unit_named_in(matter: Matter) -> str:
     return mentioned[0] if len(mentioned) == 1 else matter.unit.short_name
 
 
-def text_for_others(matter: Matter) -> str:
+def forwarding_text(matter: Matter) -> str:
     """Propose a message to 城管办 or 供电所; "" unless the report is accepted and waits for its answer.
 
     The sender adds the exact place, since the reporter's own words may name somebody.

@@ -9,7 +9,7 @@ from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from xiqiao.core.db import db
 from xiqiao.core.search_keys import unit_key_has_words
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, ids_above
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, first_level_of, ids_above
 
 #: The aliases are shared, since SQLAlchemy takes longer to build one than the rest of a statement.
 _DIRECT = aliased(Unit)
@@ -81,10 +81,41 @@ def successors_of(unit: Unit) -> list[Unit]:
     return successors
 
 
+def present_unit(unit: Unit) -> Unit:
+    """Return the unit, or the one that does its work since it has ended: its successor, or else its parent."""
+    while unit.ended_on is not None:
+        unit = db.session.get_one(Unit, unit.successor_id or unit.parent_id)
+    return unit
+
+
+def villages() -> Select[Unit]:
+    """Select the present villages and communities."""
+    return all_units().where(Unit.kind.in_(VILLAGES))
+
+
+def village_of(unit: Unit) -> Unit:
+    """Return the unit directly below the town that is or contains this one; for the town, the town itself.
+
+    This is mostly a village or community, but the branch of an organ or an enterprise stands at that level too.
+    """
+    return db.session.scalar(select(Unit).where(Unit.path == first_level_of(unit.path))) or unit
+
+
+def ids_in_village(branch: Unit | None) -> Select[int]:
+    """Select the ids of the units at or below `village_of` this branch. The town and None select nothing."""
+    village_path = first_level_of(branch.path) if branch else ""
+    return ids_inside([village_path] if village_path else [])
+
+
+def public_phone(unit: Unit) -> str:
+    """Return the public phone number of the unit, or else that of its village."""
+    return unit.phone or village_of(unit).phone
+
+
 def village_names() -> dict[str, str]:
     """Map the path of each village and community, ended ones too, to its short name (see `first_level_of`)."""
-    villages = select(Unit.path, Unit.short_name).where(Unit.kind.in_(VILLAGES))
-    return dict(db.session.execute(villages).all())
+    names = select(Unit.path, Unit.short_name).where(Unit.kind.in_(VILLAGES))
+    return dict(db.session.execute(names).all())
 
 
 def branches() -> Select[Unit]:

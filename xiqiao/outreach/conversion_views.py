@@ -4,7 +4,7 @@ from flask import Response, url_for
 
 from xiqiao.core.authority import person_here, require
 from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.origin_views import ask_text, chosen_form, go_to_new_matter, origins
+from xiqiao.matters.origin_views import ask_and_begin_matter, chosen_form, go_to_new_matter, origins
 from xiqiao.matters.own_units import home_unit
 from xiqiao.members.visit_views import visit_or_404
 from xiqiao.outreach.conversion import may_copy_note, refuse_without_note
@@ -23,7 +23,7 @@ def from_visit(visit_id: int) -> Response:
         return go_to_new_matter(matter)
     endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
     form = chosen_form()
-    return ask_text(
+    return ask_and_begin_matter(
         form,
         lambda: form.begin(unit, MatterOrigin.VISIT, visit.id),
         unit=unit,

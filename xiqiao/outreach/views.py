@@ -21,13 +21,12 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
-from xiqiao.matters.holders import villages
 from xiqiao.matters.own_units import find_home
 from xiqiao.members.models import Visit
 from xiqiao.members.typed_names import members_named, names_of
 from xiqiao.members.visit_views import AdditionForm
 from xiqiao.members.visits import add_to_note, is_writer
-from xiqiao.organisation.queries import town
+from xiqiao.organisation.queries import town, villages
 from xiqiao.outreach.actions import arrange, begin_campaign, withdraw_note, write_visit
 from xiqiao.outreach.queries import (
     arrangements,
