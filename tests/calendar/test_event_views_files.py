@@ -18,3 +18,13 @@ def test_a_paper_is_added_read_by_those_who_come_and_taken_away_again(visitor):
     hebo.open(path.replace("/events/1/", "/events/2/"), status=404)
     feng.fill_in(PAGE, f"{path}/removal")
     hebo.open(path, status=404)
+
+
+def test_only_new_papers_are_announced_as_added_also_beside_a_warning(visitor):
+    feng = visitor("feng")
+    feng.post(f"{PAGE}/files", file=(io.BytesIO(b"%PDF-1"), "通知.pdf"))
+    feng.open(PAGE)
+    feng.post(f"{PAGE}/files", file=[(io.BytesIO(b"%PDF-1"), "副本.pdf"), (io.BytesIO(b"%PDF-2"), "机密.pdf")])
+    page = feng.open(PAGE)
+    for words in ("已添加附件：机密.pdf。", "原来就有：副本.pdf。", "出现密级字样"):
+        assert words in page

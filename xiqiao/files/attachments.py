@@ -51,21 +51,23 @@ class AttachmentViews:
             raise RuleBroken(f"请选择{'照片' if self.only_images else '文件'}。")
         owner = self.find_editable(**url_arguments)  # again, since `inspect_uploads` ended the transaction
         self.refuse_change(owner)
-        count_before = len(owner.files)
-        warnings = self._store_new(received, owner)
+        added = self._store_new(received, owner)
+        warnings = [upload.inspected.warning for upload in added if upload.inspected and upload.inspected.warning]
         if wants_part():  # the script uploads one file per request
             context = {"thing": owner, "feature": request.blueprint, "where": url_arguments, "warnings": warnings}
-            status = 201 if len(owner.files) > count_before else 200
+            status = 201 if added else 200  # tells the script whether it was a duplicate
             return part(self.template, go(self.endpoint, **url_arguments), status=status, **context)
+        if added:
+            say(f"已添加{self.noun}：{'、'.join(upload.name for upload in added)}。")
+        if duplicate_names := [upload.name for upload in received if upload not in added]:
+            say(f"原来就有：{'、'.join(duplicate_names)}。")
         for warning in warnings:
             say(warning, "warning")
-        if not warnings:
-            say(f"已添加{self.noun}：{'、'.join(upload.name for upload in received)}。")
         return go(self.endpoint, **url_arguments)
 
-    def _store_new(self, received: list[Received], owner: Any) -> list[str]:
-        """Store the files that the owner does not have yet; return their warnings."""
-        warnings = []
+    def _store_new(self, received: list[Received], owner: Any) -> list[Received]:
+        """Store and return the uploads whose content the owner does not have yet. Raises RuleBroken."""
+        added = []
         for upload in received:
             if upload.inspected is None:
                 raise RuleBroken(upload.fault)
@@ -75,9 +77,8 @@ class AttachmentViews:
                 raise RuleBroken(self.refusal_if_full)
             owner.files.append(store_file(upload.inspected, upload.name, by=current_user, at=now()))
             self._record(f"{self.kind}.file_added", owner, upload.name)
-            if upload.inspected.warning:
-                warnings.append(upload.inspected.warning)
-        return warnings
+            added.append(upload)
+        return added
 
     def read(self, file_code: str, **url_arguments: Any) -> Response:
         """Send a file; with `?small` the thumbnail of a picture."""
