@@ -169,6 +169,8 @@ def test_the_command_for_an_older_database_names_its_folder(app, tmp_path, monke
     with app.app_context():
         assert f"XIQIAO_INSTANCE='{folder}' " in schema.why_not_started()
     assert command_line("doctor", launch.instance_folder({})).startswith("/"), "none is needed for the usual folder"
+    monkeypatch.setattr("sys.prefix", str(tmp_path))  # as after `pip install --user`
+    assert command_line("doctor", folder) == f"XIQIAO_INSTANCE='{folder}' xiqiao doctor"
 
 
 def test_a_database_that_is_not_up_yet_is_waited_for(context, settings, monkeypatch, capsys):

@@ -25,10 +25,11 @@ def command_line(arguments: str, instance: Path) -> str:
 
 def _direct_command_line(arguments: str, instance: Path) -> str:
     """Return a command line that does not use `COMMAND`, which only root may run."""
-    command = Path(sys.prefix) / "bin/xiqiao"
-    if os.name == "nt" or not command.exists():
+    if os.name == "nt":  # its shells take no variable before a command
         return f"xiqiao {arguments}"
-    return f"{_instance_variable(instance)}{shlex.quote(str(command))} {arguments}"
+    path = Path(sys.prefix) / "bin/xiqiao"
+    program = shlex.quote(str(path)) if path.exists() else "xiqiao"  # `pip install --user` puts it elsewhere
+    return f"{_instance_variable(instance)}{program} {arguments}"
 
 
 def upgrade_command(instance: Path) -> str:
