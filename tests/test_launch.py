@@ -82,13 +82,13 @@ def new_instance(tmp_path, monkeypatch):
 
 def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothing(new_instance, monkeypatch, capsys):
     app = create_app()
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     monkeypatch.setattr("xiqiao.demo.add_work", lambda at: print("会议和评定"))
     launch.finish_demonstration(app)
     printed = capsys.readouterr().out
     assert printed.index("会议和评定") < printed.index("lychee-garden-lane"), "before that nobody can sign in"
     before = rows(new_instance)
-    launch.prepare_database(create_app())
+    launch.prepare_intranet(create_app())
     assert rows(new_instance) == before
 
 
@@ -109,12 +109,12 @@ def rows(folder):
 def test_without_the_demonstration_three_slips_are_printed_once(new_instance, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     printed = capsys.readouterr().out
     assert [name in printed for name in ("系统管理员", "安全管理员", "审计管理员")] == [True] * 3
     assert len(set(CODE.findall(printed))) == 4
     assert "要让同事打开，启动时加上 HOST=0.0.0.0" in printed
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     assert "激活码" not in capsys.readouterr().out
     first = Visitor(app)
     activate(first, CODE.search(printed)[0])
@@ -274,7 +274,7 @@ def test_a_first_start_that_was_broken_off_is_made_good(new_instance, monkeypatc
     with create_app().app_context():
         migrate()
         db.engine.dispose()
-    launch.prepare_database(create_app())
+    launch.prepare_intranet(create_app())
     assert "激活码" in capsys.readouterr().out
 
 
@@ -289,7 +289,7 @@ def test_a_new_postgresql_beside_data_in_sqlite_is_said(new_instance, engine, mo
 
 def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkeypatch, capsys):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
-    launch.prepare_database(create_app())
+    launch.prepare_intranet(create_app())
     first = (new_instance / "secret_key").read_text()
     (new_instance / "secret_key").unlink()
     monkeypatch.setenv("NEW_KEY", "1")
@@ -299,16 +299,16 @@ def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkey
         assert is_other_key()
         assert key_changed_at() is None
     capsys.readouterr()
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     assert "不是这些数据原来的密钥" in capsys.readouterr().err
     with app.app_context():
         assert not is_other_key()
         assert key_changed_at() is not None
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     assert capsys.readouterr().err == ""
     (new_instance / "secret_key").write_text(first)
     app = create_app()
-    launch.prepare_database(app)
+    launch.prepare_intranet(app)
     assert capsys.readouterr().err == "", "as it was advised to do"
     with app.app_context():
         assert key_changed_at() is None

@@ -1,6 +1,6 @@
 """Settings from `instance/config.toml`, then from the environment.
 
-Unknown or malformed settings stop the start.
+An unknown setting in the file, or a value of the wrong type, stops the start. Paths are checked where they are used.
 """
 
 import os
@@ -16,6 +16,7 @@ import click
 from xiqiao.file_owners import owner_fault
 
 PACKAGE = Path(__file__).resolve().parent
+#: Exists only in a package that pip has installed.
 INSTALLED = PACKAGE / "root"
 #: Holds `templates`, `static`, `wsgi.py` …: the top level of the checkout, or its copy in an installed package.
 ROOT = INSTALLED if INSTALLED.exists() else PACKAGE.parent
@@ -23,7 +24,7 @@ ROOT = INSTALLED if INSTALLED.exists() else PACKAGE.parent
 #: Settings that also have a short name in the environment.
 SHORT_NAMES = {"database_url": "DATABASE_URL", "public": "PUBLIC"}
 #: Hint how to write a setting in the file, by its type.
-VALUE_HINTS = {"bool": "只能是 true 或 false，不加引号", "int": "只能是整数，不加引号", "str": "要写在英文双引号里"}
+VALUE_HINTS = {bool: "只能是 true 或 false，不加引号", int: "只能是整数，不加引号", str: "要写在英文双引号里"}
 SYNTAX_HINT = '文字写在英文双引号里，例如 backup_folder = "/mnt/backup"；开关只写 true 或 false。'
 LOST_KEY = (
     "数据还在，密钥文件 {path} 不见了。请停止服务，把保管的那一份 secret_key 放回去，再执行：chmod 600 {path}\n"
@@ -48,8 +49,11 @@ class Settings:
     https: bool = False
     #: Number of proxies that may set X-Forwarded-*.
     trusted_proxies: int = 0
+    #: Whether pages name their sources, and changed files are read again.
     development: bool = False
+    #: Absolute path of an existing folder; empty for `backups` in the instance folder. `~` is not expanded.
     backup_folder: str = ""
+    #: URLs of the group chats and mailboxes that get messages (`jobs/channels.py`).
     channel_urls: str = ""
     #: Whether this process faces the internet, and serves only views that are marked `outward`.
     public: bool = False
@@ -84,9 +88,9 @@ class Settings:
 
 
 def is_public() -> bool:
-    """Return whether this process faces the open net. Raises BadSettings for a value other than 1 and 0."""
+    """Return whether this process faces the internet. Raises BadSettings for a value that is no switch."""
     raw = _variable("public", os.environ)
-    return bool(raw and _parse("public", "bool", raw))
+    return bool(raw and _parse("public", bool, raw))
 
 
 def instance_folder(environment: Mapping[str, str] = os.environ) -> Path:
@@ -98,8 +102,8 @@ def instance_folder(environment: Mapping[str, str] = os.environ) -> Path:
 def load_settings(environment: Mapping[str, str] = os.environ) -> Settings:
     """Read and check the settings. Raises BadSettings, also without a secret key, which `make run` makes."""
     instance = instance_folder(environment)
-    types = {name: kind.__name__ for name, kind in get_type_hints(Settings).items()}
-    del types["instance"], types["secret_key"]
+    types = get_type_hints(Settings)
+    del types["instance"], types["secret_key"]  # these two cannot be set
     values = _values_of_file(instance / "config.toml", types)
     for name, kind in types.items():
         if raw := _variable(name, environment):
@@ -112,13 +116,14 @@ def load_settings(environment: Mapping[str, str] = os.environ) -> Settings:
 
 def _variable(name: str, environment: Mapping[str, str]) -> str | None:
     """Return the text of a setting in the environment. Its short name comes first."""
-    text = environment.get(SHORT_NAMES.get(name, ""))
-    if not text or (name == "public" and "\\" in text):  # Windows itself sets PUBLIC, to a folder
-        return environment.get(f"XIQIAO_{name.upper()}")
-    return text
+    text = environment.get(SHORT_NAMES.get(name, ""), "")
+    is_windows_folder = name == "public" and "\\" in text  # Windows itself sets PUBLIC=C:\Users\Public
+    if text and not is_windows_folder:
+        return text
+    return environment.get(f"XIQIAO_{name.upper()}")
 
 
-def _values_of_file(config: Path, types: Mapping[str, str]) -> dict[str, Any]:
+def _values_of_file(config: Path, types: Mapping[str, type]) -> dict[str, Any]:
     """Return the settings in the file, if there is one. Raises BadSettings."""
     text = _read(config) or ""
     try:
@@ -130,13 +135,16 @@ def _values_of_file(config: Path, types: Mapping[str, str]) -> dict[str, Any]:
     for name, value in values.items():
         if name not in types:
             raise BadSettings(f"{config} 中有不认识的设置“{name}”。")
-        if type(value).__name__ != types[name]:
+        if type(value) is not types[name]:  # `isinstance` would take true for an integer
             raise BadSettings(f"{config} 中的 {name} {VALUE_HINTS[types[name]]}。")
     return values
 
 
 def _unreadable_line(text: str) -> str:
-    """Return a sentence about the first line that is no TOML; each of our settings is one line."""
+    """Return a sentence about the first line that is no TOML; each of our settings is one line.
+
+    If each line is valid by itself, a setting is written twice.
+    """
     for number, line in enumerate(text.splitlines(), 1):
         try:
             tomllib.loads(line)
@@ -145,12 +153,13 @@ def _unreadable_line(text: str) -> str:
     return "里同一个设置写了两次，请删去一行。"
 
 
-def _parse(name: str, kind: str, raw: str) -> Any:
-    if kind == "bool":
+def _parse(name: str, kind: type, raw: str) -> Any:
+    """Convert the text of an environment variable to the type of its setting. Raises BadSettings."""
+    if kind is bool:
         if raw.lower() not in ("1", "0", "true", "false"):
             raise BadSettings(f"XIQIAO_{name.upper()} 只能是 1 或 0。")
         return raw.lower() in ("1", "true")
-    if kind == "int":
+    if kind is int:
         if not raw.isascii() or not raw.isdigit():
             raise BadSettings(f"XIQIAO_{name.upper()} 必须是整数。")
         return int(raw)
@@ -158,7 +167,7 @@ def _parse(name: str, kind: str, raw: str) -> Any:
 
 
 def has_data(instance: Path) -> bool:
-    """Return whether the instance has a database or attachments."""
+    """Return whether the instance folder holds a SQLite database or attachments."""
     return (instance / "xiqiao.sqlite3").exists() or any((instance / "files").glob("*"))
 
 

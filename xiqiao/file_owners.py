@@ -1,26 +1,32 @@
-"""System user who owns the data folder. Files that root leaves there cannot be opened by the service."""
+"""Owners of the data and backup folders: give files back to them, and advise about wrong ones.
+
+Files that a command of root leaves there cannot be opened by the service, which runs as another system user.
+"""
 
 import os
 import shlex
 from contextlib import suppress
 from pathlib import Path
 
+ROOT_UID = 0
 #: Entries that this program makes in a backup folder: backups, unfinished ones, and the mark of the installation.
 BACKUP_ENTRIES = ("20??-??-??-??????", "20??-??-??-??????-[0-9]", ".part-*", "owner")
 
 
 def owner_to_keep(instance: Path) -> os.stat_result | None:
     """Return the `stat` of the instance, for its user and group, if root runs the instance of another user."""
-    if os.name == "nt" or os.geteuid() or not instance.exists():
+    is_root = os.name != "nt" and os.geteuid() == ROOT_UID
+    if not is_root or not instance.exists():
         return None
-    return instance.stat() if instance.stat().st_uid else None
+    owner = instance.stat()
+    return None if owner.st_uid == ROOT_UID else owner
 
 
 def return_to_owner(top: Path, owner: os.stat_result) -> None:
     """Give this path and everything below it to the owner, as far as it belongs to root."""
     if top.exists():
         for path in (top, *top.rglob("*")):
-            if path.lstat().st_uid == 0:
+            if path.lstat().st_uid == ROOT_UID:
                 os.lchown(path, owner.st_uid, owner.st_gid)
 
 
@@ -47,16 +53,19 @@ def mkdir_command(folder: Path) -> str:
     return f"install -d -o {user_name(os.geteuid())} -m 700 {shlex.quote(str(folder))}"
 
 
-def owner_fault(instance: Path) -> str:
-    """Return a sentence about a file of the instance that another user owns, with the remedy; "" if there is none."""
+def owner_fault(folder: Path) -> str:
+    """Return a sentence about a file that another user owns, with the remedy; "" if there is none.
+
+    It looks two levels deep. Root is taken to act for the owner of the folder.
+    """
     if os.name == "nt":
         return ""
     with suppress(OSError):  # the folder itself cannot be read
-        expected_owner = os.geteuid() or instance.stat().st_uid
-        for path in (instance, *sorted(instance.glob("*")), *sorted(instance.glob("*/*"))):
+        expected_owner = folder.stat().st_uid if os.geteuid() == ROOT_UID else os.geteuid()
+        for path in (folder, *sorted(folder.glob("*")), *sorted(folder.glob("*/*"))):
             if (owner := path.lstat().st_uid) != expected_owner:
                 return (
                     f"{path} 属于用户 {user_name(owner)}，本系统以用户 {user_name(expected_owner)} 运行，打不开它。"
-                    f"请用 root 执行：chown -R {user_name(expected_owner)}: {shlex.quote(str(instance))}"
+                    f"请用 root 执行：chown -R {user_name(expected_owner)}: {shlex.quote(str(folder))}"
                 )
     return ""

@@ -1,4 +1,4 @@
-"""`make run` and `xiqiao run`: prepare folder and database, then hand over to `processes`.
+"""`make run` and `xiqiao run`: prepare folder and database, print the addresses, and start server and worker.
 
 With PUBLIC=1 only a web server for the internet is started, on an instance that exists already.
 """
@@ -12,6 +12,7 @@ import signal
 import socket
 import sys
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from flask import current_app
@@ -33,6 +34,7 @@ from xiqiao.serving import serve_programs, server_command
 
 # `xiqiao.demo` is imported where it is needed, which saves memory in a real installation.
 
+#: Module and arguments of the worker, where it is not forked.
 WORKER = ["flask", "--app", "wsgi", "work"]
 
 OTHER_KEY = """
@@ -50,18 +52,19 @@ def port() -> str:
 
 
 def main() -> None:
+    """Prepare the instance, and serve until a signal arrives. Faulty settings end the process with a sentence."""
     os.umask(0o077)  # only this user may read the data
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # Ctrl-C ends the preparation at once
     try:
-        refuse_to_serve_as_root(instance_folder())
+        refuse_to_serve_as_root(instance_folder(), "run")
         refuse_taken_port()
         is_outward = is_public()
-        prepare = check_instance if is_outward else prepare_database
+        prepare = partial(call_when_database_answers, prepare_outward if is_outward else prepare_intranet)
         if not is_outward:
             prepare_instance(instance_folder())
         server_name = os.environ.get("SERVER", "")
         if server_name == "granian" or not hasattr(os, "fork"):
-            with_database(prepare)
+            prepare()
             finish_demonstration(shared_app())
             server = server_command(host(), port(), server_name)
             serve_programs([server] if is_outward else [server, WORKER])
@@ -69,7 +72,7 @@ def main() -> None:
             serve_forked(
                 host(),
                 int(port()),
-                prepare=lambda: with_database(prepare),
+                prepare=prepare,
                 finish=lambda: finish_demonstration(shared_app()),
                 has_worker=not is_outward,
             )
@@ -99,7 +102,7 @@ def prepare_instance(folder: Path) -> None:
             file.write(secrets.token_urlsafe(48))
 
 
-def with_database(prepare: Callable[[Intranet], None]) -> None:
+def call_when_database_answers(prepare: Callable[[Intranet], None]) -> None:
     """Call `prepare` with the application. Raises BadSettings if the database cannot be opened."""
     app = shared_app()
     settings = app.config["SETTINGS"]
@@ -110,14 +113,14 @@ def with_database(prepare: Callable[[Intranet], None]) -> None:
         prepare(app)
 
 
-def prepare_only() -> None:
-    """Make folder, key and an empty database, and print the administrators' slips, without serving."""
+def prepare_without_serving() -> None:
+    """Make folder and key. A new database is filled as DEMO says; a real one prints the administrators' slips."""
     refuse_to_serve_as_root(instance_folder(), "prepare")
     prepare_instance(instance_folder())
-    with_database(make_database)
+    call_when_database_answers(make_database)
 
 
-def prepare_database(app: Intranet) -> None:
+def prepare_intranet(app: Intranet) -> None:
     """Make or check the database, then print the address; for a demonstration `finish_demonstration` prints it."""
     make_database(app)
     with app.app_context():
@@ -128,7 +131,11 @@ def prepare_database(app: Intranet) -> None:
 
 
 def make_database(app: Intranet) -> None:
-    """Make the database if there is none. Raises BadSettings for one that does not fit the program."""
+    """Make and fill the database if there is none, and note the secret key, with a warning if it is another one.
+
+    A new database gets the demonstration, or the first accounts, whose slips are printed. Raises BadSettings for a
+    database that does not fit the program.
+    """
     with app.app_context():
         if stored_revision() is None:
             if is_demo_wanted():
@@ -150,7 +157,7 @@ def make_database(app: Intranet) -> None:
                 db.session.commit()
                 print("\n三位管理员和党建办的一次性激活条（只显示这一次，请分别交给四个人）：")
                 print("\n".join(first_slips(now())))
-        if is_other_key():
+        if is_other_key():  # ask before the present key is noted
             print(OTHER_KEY.format(instance_folder() / "secret_key"), file=sys.stderr)
         note_key()
 
@@ -180,8 +187,11 @@ def finish_demonstration(app: Intranet) -> None:
         print_cast()
 
 
-def check_instance(app: Intranet) -> None:
-    """Raise BadSettings unless the database exists and fits the program; print the public addresses."""
+def prepare_outward(app: Intranet) -> None:
+    """Prepare the start with PUBLIC=1: check the database without changing it, and print the public addresses.
+
+    Raises BadSettings unless the database exists and fits the program.
+    """
     settings = app.config["SETTINGS"]
     if settings.is_sqlite and not settings.sqlite_path.exists():
         raise BadSettings(
@@ -204,7 +214,10 @@ def is_demo_wanted() -> bool:
 
 
 def demo_size() -> int | None:
-    """Return how many townships SIZE asks for, at most 10; None for the usual demonstration."""
+    """Return how many townships SIZE asks for, at most 10.
+
+    None stands for the usual demonstration: SIZE is not set, or is no number of up to three digits.
+    """
     size = os.environ.get("SIZE", "")
     return min(int(size), 10) if size.isascii() and size.isdecimal() and len(size) < 4 else None
 
@@ -247,6 +260,7 @@ def print_cast() -> None:
 
 
 def refuse_taken_port() -> None:
+    """Exit with a sentence if HOST and PORT cannot be listened on, before anything is prepared."""
     with socket.socket(socket.AF_INET6 if ":" in host() else socket.AF_INET) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:

@@ -27,12 +27,15 @@ from xiqiao.serving import end_with_launcher, on_stop_signal, open_listener, ser
 #: Options of glibc's `mallopt`.
 M_MMAP_THRESHOLD = -3
 M_ARENA_MAX = -8
+#: Time that the worker gets to finish its job before it is killed.
+WORKER_STOP_SECONDS = 15
 
 
 @cache
 def shared_app() -> Intranet:
     """Return the application that server and worker share by forks: it has no open connections and no threads."""
     app = create_app()
+    # Both are computed on first use; doing it before the forks does it once for all of them.
     configure_mappers()
     known_revision()
     return app
@@ -66,10 +69,10 @@ def serve_forked(
     on_stop_signal(stop.set)
     if settings.development:
         threading.Thread(target=await_change, args=(restart, stop), daemon=True).start()
-    with running_worker(stop.set, receiver) if has_worker else nullcontext():
+    with worker_process(stop.set, receiver) if has_worker else nullcontext():
         serve_forks(shared_app, open_listener(host, port), stop)
     if has_worker and settings.is_sqlite:
-        # People copy the database without its -wal file.
+        # Write everything into the database file itself, since people copy it without its -wal file.
         with open_sqlite(settings.sqlite_path).connect() as connection:
             connection.exec_driver_sql("PRAGMA wal_checkpoint(TRUNCATE)")
     if restart.is_set():
@@ -80,7 +83,7 @@ def await_change(restart: threading.Event, stop: threading.Event) -> None:
     """Set both events once a Python file has changed."""
 
     def newest() -> float:
-        return max(path.stat().st_mtime for path in PACKAGE.rglob("[!.]*.py"))
+        return max(path.stat().st_mtime for path in PACKAGE.rglob("[!.]*.py"))  # without the lock files of editors
 
     at_start = newest()
     while newest() == at_start:
@@ -98,15 +101,15 @@ def return_freed_memory() -> None:
 
 
 @contextmanager
-def running_worker(stop: Callable[[], None], preparing: Connection) -> Iterator[None]:
+def worker_process(stop: Callable[[], None], receiver: Connection) -> Iterator[None]:
     """Run the worker within this context, in a process of its own. If it ends by itself, `stop` is called.
 
-    It begins when `preparing` is closed, since it would compete with the preparation for the database.
+    It begins when the preparing fork closes the pipe of `receiver`, since both would compete for the database.
     """
     # macOS forbids forked processes to read the settings of its proxies.
     is_macos = sys.platform == "darwin"
     context = multiprocessing.get_context("spawn") if is_macos else multiprocessing.get_context("fork")
-    process = context.Process(target=work_in_process, args=(preparing,))
+    process = context.Process(target=work_in_process, args=(receiver,))
     process.start()
 
     def watch() -> None:
@@ -119,7 +122,7 @@ def running_worker(stop: Callable[[], None], preparing: Connection) -> Iterator[
         yield
     finally:
         process.terminate()
-        watching.join(15)
+        watching.join(WORKER_STOP_SECONDS)
         if watching.is_alive():
             process.kill()
             watching.join()
@@ -139,12 +142,12 @@ def prepare_in_fork(prepare: Callable[[], None], finish: Callable[[], None], sen
     finish()
 
 
-def work_in_process(preparing: Connection) -> None:
-    """Run the worker once `preparing` is closed."""
+def work_in_process(receiver: Connection) -> None:
+    """Run the worker once the preparing fork has closed the pipe of `receiver`."""
     end_with_launcher()
     on_stop_signal(lambda: os._exit(0))  # `sys.exit` would end only the thread that calls it
     with suppress(EOFError):
-        preparing.recv()
+        receiver.recv()
     work(shared_app())
 
 

@@ -3,7 +3,8 @@
 waitress gives a request to a thread when it has arrived completely. So a phone that loses its network while it sends
 holds up nobody; after two silent minutes its connection is closed.
 
-`python -m xiqiao.serving 127.0.0.1 5000 wsgi:app` runs the server alone.
+`python -m xiqiao.serving 127.0.0.1 5000 wsgi:app` runs the server alone. On Windows, which cannot fork, and with
+SERVER=granian, server and worker are started as separate programs (`serve_programs`).
 """
 
 import logging
@@ -33,7 +34,9 @@ OPTIONS: dict[str, Any] = {
     "clear_untrusted_proxy_headers": False,
 }  # fmt: skip
 #: Seconds that running requests get to finish after a stop signal.
-PATIENCE = 10
+STOP_SECONDS = 10
+#: Seconds that waitress itself waits for its threads after a signal.
+WAITRESS_WAIT_SECONDS = 5
 SIGNALS = [getattr(signal, name) for name in ("SIGTERM", "SIGINT", "SIGBREAK") if hasattr(signal, name)]
 
 
@@ -76,7 +79,7 @@ def serve_forks(application: Callable[[], Any], listener: socket.socket, stop: t
         servers = [server if server.is_alive() else start_server() for server in servers]
     for server in servers:
         server.terminate()
-    deadline = time.monotonic() + PATIENCE + 1
+    deadline = time.monotonic() + STOP_SECONDS + 1
     for server in servers:
         server.join(max(0, deadline - time.monotonic()))
         if server.is_alive():
@@ -88,7 +91,7 @@ def run_server(application: Callable[[], Any], listener: socket.socket) -> None:
     is_stopping = threading.Event()
 
     def stop(*_: object) -> None:
-        if not is_stopping.is_set():  # a second signal must not interrupt that
+        if not is_stopping.is_set():  # a second signal must not interrupt the running requests
             is_stopping.set()
             raise SystemExit
 
@@ -97,8 +100,8 @@ def run_server(application: Callable[[], Any], listener: socket.socket) -> None:
     end_with_launcher()
     logging.getLogger("waitress").setLevel(logging.ERROR)  # it logs each request that waits
     server = create_server(application(), sockets=[listener], **OPTIONS)
-    server.run()  # after the signal it waits five seconds for its threads
-    server.task_dispatcher.shutdown(timeout=PATIENCE - 5)
+    server.run()
+    server.task_dispatcher.shutdown(timeout=STOP_SECONDS - WAITRESS_WAIT_SECONDS)
 
 
 # -- without fork: on Windows, or with granian
@@ -110,12 +113,12 @@ def server_command(host: str, port: str, name: str) -> list[str]:
         return ["xiqiao.serving", host, port, "wsgi:app"]
     return (
         f"granian --interface wsgi --host {host} --port {port} --workers {PROCESSES} --blocking-threads {THREADS} "
-        f"--respawn-failed-workers --workers-kill-timeout {PATIENCE} --log-level error wsgi:app"
+        f"--respawn-failed-workers --workers-kill-timeout {STOP_SECONDS} --log-level error wsgi:app"
     ).split()
 
 
 def serve_programs(programs: list[list[str]]) -> None:
-    """Run these modules until one ends or a signal arrives; then stop the others."""
+    """Run these modules until one ends or a signal arrives; then stop the others, and exit this process."""
     children = [subprocess.Popen([sys.executable, "-m", *program], cwd=ROOT) for program in programs]
     stop = threading.Event()
     on_stop_signal(stop.set)
@@ -125,7 +128,8 @@ def serve_programs(programs: list[list[str]]) -> None:
         child.terminate()
     for child in children:
         try:
-            child.wait(timeout=PROCESSES * PATIENCE + 5)  # granian stops its workers one by one
+            # granian stops its workers one by one, and then needs a few seconds for itself.
+            child.wait(timeout=PROCESSES * STOP_SECONDS + 5)
         except subprocess.TimeoutExpired:
             child.kill()
     is_fault = any(child.returncode not in (0, -signal.SIGTERM, -signal.SIGINT) for child in children)

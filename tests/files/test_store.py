@@ -22,9 +22,10 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files import uploads
 from xiqiao.files.models import File
+from xiqiao.files.secrecy import first_page
 from xiqiao.files.settings import DOCX, XLSX
-from xiqiao.files.store import path_of, put, send, store_file
-from xiqiao.files.uploads import clean_file_name, first_page, inspect
+from xiqiao.files.store import path_of, send, store_content, store_file
+from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import refuse_without_fields
 
 
@@ -244,7 +245,7 @@ def test_bytes_are_on_the_disk_before_they_have_their_name(app, monkeypatch):
     monkeypatch.setattr("xiqiao.files.store.os.fsync", lambda descriptor: (steps.append("fsync"), fsync(descriptor)))
     monkeypatch.setattr(Path, "replace", lambda self, target: (steps.append("rename"), replace(self, target))[1])
     with app.app_context():
-        digest = put(b"some bytes")
+        digest = store_content(b"some bytes")
         assert path_of(digest).read_bytes() == b"some bytes"
     assert steps == ["fsync", "rename", "fsync"]
 
@@ -256,7 +257,7 @@ def test_a_crash_before_the_rename_leaves_no_file_of_that_name(app, monkeypatch)
     monkeypatch.setattr(Path, "replace", crash)
     with app.app_context():
         with pytest.raises(KeyboardInterrupt):
-            put(b"other bytes")
+            store_content(b"other bytes")
         assert not path_of(hashlib.sha256(b"other bytes").hexdigest()).exists()
 
 

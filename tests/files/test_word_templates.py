@@ -12,7 +12,7 @@ from tests.files.words import changed, hostile, related, word
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files import filler
 from xiqiao.files import word_templates as templates
-from xiqiao.files.word_templates import fill, refuse_template
+from xiqiao.files.word_templates import fill, refuse_unsafe_template
 
 FIELDS = {"会议名称": None, "议程": {"标题": None, "表决": {"结果": None}}}
 VALUES = {
@@ -38,16 +38,16 @@ def refusal(*paragraphs: str) -> str:
 def test_a_hostile_file_is_refused_with_what_to_do():
     for fault, (content, sentence) in hostile().items():
         with pytest.raises(RuleBroken, match=sentence) as refused:
-            refuse_template(content)
+            refuse_unsafe_template(content)
             pytest.fail(f"taken: {fault}")
         assert refused.value.field == "file", fault
 
 
 def test_an_ordinary_file_passes_also_with_a_web_address_and_a_page_number():
     template = word("西樵镇")
-    refuse_template(template)
-    refuse_template(changed(template, rels=related("hyperlink", "https://www.12371.cn/")))
-    refuse_template(
+    refuse_unsafe_template(template)
+    refuse_unsafe_template(changed(template, rels=related("hyperlink", "https://www.12371.cn/")))
+    refuse_unsafe_template(
         changed(template, document=("<w:body>", '<w:body><w:p><w:fldSimple w:instr=" PAGE \\* MERGEFORMAT "/></w:p>'))
     )
 
@@ -154,7 +154,7 @@ def test_a_loop_that_cuts_through_a_table_is_said_and_not_mended_in_silence():
 
 @pytest.mark.usefixtures("programs_started")
 def test_what_takes_too_long_is_stopped(monkeypatch):
-    monkeypatch.setattr(templates, "PATIENCE_SECONDS", 3)
+    monkeypatch.setattr(templates, "FILLER_TIMEOUT_SECONDS", 3)
     loops = "{% for 项 in 议程 %}" + "字" * 1000 + "{% endfor %}"
     started_at = time.monotonic()
     with pytest.raises(RuleBroken, match=r"模板太复杂|过大"):

@@ -15,7 +15,8 @@ from tests.meetings.ready import finalised, photograph, ready
 from tests.meetings.test_papers import logged
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
-from xiqiao.files.uploads import MARKED, Received, inspect
+from xiqiao.files.secrecy import MARKED
+from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments import add_files, last_removal, remove_file
 from xiqiao.meetings.documents.record_papers import as_jpeg
 from xiqiao.meetings.minutes import write_item

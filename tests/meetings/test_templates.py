@@ -16,8 +16,8 @@ from tests.meetings.test_papers import logged, name_of, words_of
 from tests.meetings.test_papers_layouts import LOST, awkward
 from xiqiao.core.db import db
 from xiqiao.files.models import File
+from xiqiao.files.secrecy import MARKED
 from xiqiao.files.store import path_of
-from xiqiao.files.uploads import MARKED
 from xiqiao.meetings.documents.template_fields import (
     EXAMPLE_MARK,
     SheetSource,

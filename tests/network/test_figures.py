@@ -15,14 +15,14 @@ from xiqiao.members.affiliations import enrol_member, transfer_member
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Sex
 from xiqiao.members.roll_queries import roll
-from xiqiao.network.figures import UNKNOWN, CensusFigures, bands, sentence
+from xiqiao.network.figures import UNKNOWN, CensusFigures, band_labels, summary_text
 from xiqiao.organisation.models import UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import states_on
 from xiqiao.organisation.units import move_unit
 
 
 def test_bands_are_those_of_the_statistics_of_the_party():
-    assert list(bands(AGES, "岁").values()) == [
+    assert list(band_labels(AGES, "岁").values()) == [
         "30岁及以下",
         "31至35岁",
         "36至40岁",
@@ -32,15 +32,15 @@ def test_bands_are_those_of_the_statistics_of_the_party():
         "56至60岁",
         "61岁及以上",
     ]
-    assert list(bands([10], "年").values()) == ["9年及以下", "10年及以上"]
-    assert list(bands([10, 11], "年").values()) == ["9年及以下", "10年", "11年及以上"]
+    assert list(band_labels([10], "年").values()) == ["9年及以下", "10年及以上"]
+    assert list(band_labels([10, 11], "年").values()) == ["9年及以下", "10年", "11年及以上"]
 
 
 @given(st.lists(st.integers(18, 100), min_size=1, max_size=20, unique=True).map(sorted))
 def test_bands_hold_every_age_once(steps):
-    keys = list(bands(steps, "岁"))
+    keys = list(band_labels(steps, "岁"))
     assert keys == [0, *steps]
-    assert len(set(bands(steps, "岁").values())) == len(keys)
+    assert len(set(band_labels(steps, "岁").values())) == len(keys)
 
 
 def cell(people, *, standing="full", sex="male", flow=""):
@@ -62,7 +62,7 @@ def test_the_sentence_names_organisations_and_members():
         ),
         3,
     )
-    assert sentence(census, "西樵镇", D("2026-07-01")) == (
+    assert summary_text(census, "西樵镇", D("2026-07-01")) == (
         "截至2026年7月1日，西樵镇共有党组织8个，其中党委1个、党总支2个、党支部5个；"
         "党员43名，其中正式党员41名、预备党员2名、女党员10名、外出流动党员1名；另有流入党员3名（组织关系在外）。"
     )
@@ -70,11 +70,12 @@ def test_the_sentence_names_organisations_and_members():
 
 def test_the_sentence_of_a_branch_speaks_of_its_members_only():
     organisations = (organisation(UnitKind.COOPERATIVE_BRANCH, UnitForm.BRANCH, False, 1),)
-    assert sentence(CensusFigures((cell(3),), organisations, 0), "东一", D("2026-07-01")) == (
+    assert summary_text(CensusFigures((cell(3),), organisations, 0), "东一", D("2026-07-01")) == (
         "截至2026年7月1日，东一共有党员3名，其中正式党员3名。"
     )
     assert (
-        sentence(CensusFigures((), organisations, 0), "东一", D("2026-07-01")) == "截至2026年7月1日，东一共有党员0名。"
+        summary_text(CensusFigures((), organisations, 0), "东一", D("2026-07-01"))
+        == "截至2026年7月1日，东一共有党员0名。"
     )
 
 

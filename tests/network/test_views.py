@@ -15,7 +15,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind, Standing
 from xiqiao.members.posts import leave_post, take_post
-from xiqiao.network.first_week import MOST_NAMED, inactive_accounts, setup_steps
+from xiqiao.network.first_week import MOST_NAMED, setup_steps, waiting_accounts_by_unit
 from xiqiao.network.units import name_within
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Term, Unit, UnitKind
@@ -340,11 +340,11 @@ def test_guests_and_people_who_left_do_not_wait_for_activation(request_context):
     guest, former = db.session.scalars(of_members.limit(2))
     guest.password_hash = former.password_hash = None
     guest.password_changed_at = former.password_changed_at = None
-    assert sum(count for _, count in inactive_accounts()) == 2
+    assert sum(count for _, count in waiting_accounts_by_unit()) == 2
     assert not setup_steps(today())[-1].is_done
     guest.is_guest = True
     db.session.get_one(Member, former.member_id).standing = Standing.MOVED_OUT
-    assert not inactive_accounts()
+    assert not waiting_accounts_by_unit()
     assert setup_steps(today())[-1].is_done
 
 

@@ -7,7 +7,7 @@ import pytest
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
-from xiqiao.files.store import put
+from xiqiao.files.store import store_content
 from xiqiao.operations.backup import create_backup
 
 Run = Callable[..., tuple[int, str]]
@@ -29,7 +29,7 @@ def run(app) -> Run:
 def attachment(app) -> str:
     """Store an attachment with its row, and return its digest."""
     with app.app_context():
-        digest = put(b"minutes of the meeting")
+        digest = store_content(b"minutes of the meeting")
         facts = {"mime": "application/pdf", "octets": 22, "stored_by_id": 1, "stored_at": now()}
         db.session.add(File(digest=digest, name="a.pdf", **facts))
         db.session.commit()

@@ -263,7 +263,7 @@ def test_the_password_is_never_on_a_command_line(app, monkeypatch, tmp_path):
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
 def test_without_pg_dump_it_says_what_to_install(run, monkeypatch, tmp_path, settings):
     monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(databases, "CLIENTS", ())
+    monkeypatch.setattr(databases, "CLIENT_FOLDERS", ())
     code, output = run("backup", "create")
     assert code == 1
     assert "postgresql-client" in output

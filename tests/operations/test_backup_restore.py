@@ -20,7 +20,7 @@ from xiqiao.cli import main
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
-from xiqiao.files.store import path_of, put
+from xiqiao.files.store import path_of, store_content
 from xiqiao.operations import databases
 from xiqiao.operations.backup import create_backup, list_backups
 from xiqiao.operations.faults import BackupFault
@@ -157,7 +157,7 @@ def test_a_restored_file_is_not_the_backups_own(run, app, backup, attachment):
         with pytest.raises(BackupFault):
             verify(backup)
         path_of(attachment).unlink()
-        put(b"minutes of the meeting")
+        store_content(b"minutes of the meeting")
         (backup.folder / "files" / attachment[:2] / attachment).unlink()
         shutil.copyfile(path_of(attachment), backup.folder / "files" / attachment[:2] / attachment)
         path_of(attachment).write_bytes(b"damaged in place.....!")

@@ -22,7 +22,7 @@ from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.operations import backup_folder, command_lines, doctor, opening, schema, systemd
 from xiqiao.operations.backup import create_backup, find_backup, list_backups
-from xiqiao.operations.command_lines import DATA, command_line
+from xiqiao.operations.command_lines import SERVICE_INSTANCE, command_line
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.opening import wait_for_database
@@ -78,10 +78,10 @@ def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
 
 @pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
 def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
-    monkeypatch.setattr(command_lines, "COMMAND", tmp_path)
+    monkeypatch.setattr(command_lines, "WRAPPER_PATH", tmp_path)
     monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
-    with pytest.raises(BadSettings, match=rf"-- env .*XIQIAO_INSTANCE={DATA} \S+/bin/xiqiao run$"):
-        command_lines.refuse_to_serve_as_root(DATA)
+    with pytest.raises(BadSettings, match=rf"-- env .*XIQIAO_INSTANCE={SERVICE_INSTANCE} \S+/bin/xiqiao run$"):
+        command_lines.refuse_to_serve_as_root(SERVICE_INSTANCE, "run")
 
 
 @pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
@@ -217,9 +217,9 @@ def test_the_service_is_reached_by_the_network_or_by_the_proxy_alone(house):
 
 
 def test_a_second_installation_does_not_take_over_the_first(tmp_path, monkeypatch):
-    monkeypatch.setattr(systemd, "COMMAND", tmp_path / "command")
+    monkeypatch.setattr(systemd, "WRAPPER_PATH", tmp_path / "command")
     former_program = tmp_path / "former town/.venv/bin/xiqiao"
-    command = systemd.WRAPPER.format(user="xiqiao", data=DATA, program=shlex.quote(str(former_program)))
+    command = systemd.WRAPPER.format(user="xiqiao", data=SERVICE_INSTANCE, program=shlex.quote(str(former_program)))
     (tmp_path / "command").write_text(command)
     monkeypatch.delenv("XIQIAO_INSTANCE", raising=False)
     systemd.refuse_second_installation()  # the former program is gone: this one takes its place
@@ -235,6 +235,6 @@ def test_a_second_installation_does_not_take_over_the_first(tmp_path, monkeypatc
 def test_each_line_of_the_doctor_has_its_remedy_in_the_manual():
     manual = (ROOT / "docs/operations.zh-CN.md").read_text("utf-8").rpartition("\n## ")[2]
     explained = {word for row in re.findall(r"^\| (.+?) \|", manual, re.MULTILINE) for word in row.split("、")}
-    subjects = re.findall(r'(?:Finding\(\s*"\w+",|check_result\()\s*"(\w+)"', Path(doctor.__file__).read_text("utf-8"))
+    subjects = re.findall(r'(?:Finding\(\s*"\w+",|\b_finding\()\s*"(\w+)"', Path(doctor.__file__).read_text("utf-8"))
     assert len(subjects) > 30
     assert {*subjects, "备份磁盘", "磁盘"} <= explained

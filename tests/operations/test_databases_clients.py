@@ -19,7 +19,7 @@ def server(version: int) -> object:
 @pytest.fixture
 def install(monkeypatch, tmp_path: Path):
     """`install(18)` puts it into the path; `install(15, own=True)` where the system keeps each version."""
-    monkeypatch.setattr(databases, "CLIENTS", (f"{tmp_path}/{{}}/bin",))
+    monkeypatch.setattr(databases, "CLIENT_FOLDERS", (f"{tmp_path}/{{}}/bin",))
     monkeypatch.setenv("PATH", str(tmp_path / "path"))
 
     def put(version: int, *, is_servers: bool = False) -> str:

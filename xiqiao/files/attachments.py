@@ -5,7 +5,7 @@ Meeting records and score sheets have their own routes, since their files are or
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -13,23 +13,36 @@ from flask_login import current_user
 from xiqiao.audit.models import NOTHING
 from xiqiao.audit.record import record
 from xiqiao.core.clock import now
+from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import go, part, say, wants_part
+from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, file_or_404, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
 
 
+class AttachmentOwner(Protocol):
+    """Row that has attachments. If it also has a `unit_path`, their entries in the log belong to that unit."""
+
+    @property
+    def files(self) -> list[File]: ...
+
+    @property
+    def reference(self) -> Reference: ...
+
+
 @dataclass(frozen=True)
 class AttachmentViews:
-    """Views for the attachments of one model, whose instances (the owners) have the relation `files`."""
+    """Views for the attachments of one model, whose rows are `AttachmentOwner`s."""
 
     #: Prefix of the acts in the log, such as `event` for `event.file_added`.
     kind: str
     #: Endpoint of the owner's page.
     endpoint: str
     #: Both finders take the arguments of the URL, check authority, and return the owner.
-    find_editable: Callable[..., Any]
-    find_readable: Callable[..., Any]
+    find_editable: Callable[..., AttachmentOwner]
+    find_readable: Callable[..., AttachmentOwner]
+    #: Most files of one owner, and the sentence that refuses a further one.
     most_files: int
     refusal_if_full: str
     #: The noun for these files in messages.
@@ -41,7 +54,7 @@ class AttachmentViews:
     template: str = "files/_list.html"
 
     def add(self, **url_arguments: Any) -> Response:
-        """Add all uploaded files to the owner, or none if one is refused. Duplicates are skipped."""
+        """Add all uploaded files to the owner, or none if one is refused. Duplicates are skipped, and named as such."""
         self.find_editable(**url_arguments)  # check authority before the slow check of the files
         # With one file more than the limit, too many files get `refusal_if_full` and not the general refusal.
         received = inspect_uploads(
@@ -65,7 +78,7 @@ class AttachmentViews:
             say(warning, "warning")
         return go(self.endpoint, **url_arguments)
 
-    def _store_new(self, received: list[Received], owner: Any) -> list[Received]:
+    def _store_new(self, received: list[Received], owner: AttachmentOwner) -> list[Received]:
         """Store and return the uploads whose content the owner does not have yet. Raises RuleBroken."""
         added = []
         for upload in received:
@@ -95,7 +108,7 @@ class AttachmentViews:
         say(f"已去掉{self.noun}：{file.name}。")
         return go(self.endpoint, **url_arguments)
 
-    def _record(self, act: str, owner: Any, name: str) -> None:
+    def _record(self, act: str, owner: AttachmentOwner, name: str) -> None:
         unit_path = getattr(owner, "unit_path", NOTHING)
         record(act, by=current_user, about=owner.reference, unit_path=unit_path, file=name)
 

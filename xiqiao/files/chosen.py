@@ -12,7 +12,8 @@ from pathlib import Path
 from flask import Response, current_app, jsonify, make_response, request
 
 from xiqiao.core.clock import now
-from xiqiao.files.uploads import MARKED, SECRECY, Inspected, Received, clean_file_name, inspect_uploads, sniff
+from xiqiao.files.secrecy import secrecy_warning
+from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect_uploads, sniff
 
 RETENTION = timedelta(days=1)
 #: Most photographs in the folder, from all people together. Each has two files, the photograph and its thumbnail.
@@ -22,13 +23,14 @@ CODE = re.compile(r"[\w-]{22}")
 
 
 def waiting_folder() -> Path:
+    """Return the folder of the waiting photographs, and make it if it is missing."""
     path = Path(current_app.config["FILES_FOLDER"]) / "chosen"
     path.mkdir(parents=True, exist_ok=True)
     return path
 
 
 def keep_chosen(field: str) -> Response:
-    """Store the photograph of this field until its form arrives. Respond with its receipt, or with a refusal."""
+    """Store the photograph of this field for a day, and delete older ones. Respond with its receipt or a refusal."""
     received = inspect_uploads(request.files.getlist(field), limit=1, only_images=True)
     if not received:
         return make_response({"refusal": "请先选照片。"}, 422)
@@ -46,7 +48,11 @@ def keep_chosen(field: str) -> Response:
 
 
 def inspect_chosen(field: str, *, limit: int) -> list[Received]:
-    """Check all photographs of a form: those that were sent before it, and those that it contains."""
+    """Check the photographs of a form: first those that were sent before it, then those that it contains.
+
+    Receipts beyond `limit` are ignored; a contained file beyond it is returned as refused. Like `inspect_uploads`,
+    this ends the current transaction.
+    """
     waiting = [_load_waiting(receipt) for receipt in receipts_in(field)[:limit]]
     return waiting + inspect_uploads(request.files.getlist(field), limit=limit - len(waiting), only_images=True)
 
@@ -57,6 +63,7 @@ def receipts_in(field: str) -> list[str]:
 
 
 def _load_waiting(receipt: str) -> Received:
+    """Return the photograph of a receipt. It was checked when it arrived; one that is gone counts as refused."""
     code, _, file_name = receipt.partition(" ")
     name = clean_file_name(file_name)
     path = waiting_folder() / code
@@ -64,17 +71,14 @@ def _load_waiting(receipt: str) -> Received:
     if not (CODE.fullmatch(code) and path.exists() and thumbnail_path.exists()):
         return Received(name, inspected=None, fault="时间太久，没有留住。")
     content = path.read_bytes()
-    inspected = Inspected(
-        content,
-        mime=sniff(content),
-        thumbnail=thumbnail_path.read_bytes(),
-        warning=MARKED if SECRECY.search(name) else None,
-    )
+    mime = sniff(content)
+    warning = secrecy_warning(name, content, mime)
+    inspected = Inspected(content, mime, thumbnail=thumbnail_path.read_bytes(), warning=warning)
     return Received(name, inspected)
 
 
 def sweep_chosen(at: datetime) -> None:
-    """Delete the photographs that are older than a day."""
+    """Delete the photographs that are older than a day, whether or not their form has arrived."""
     for path in waiting_folder().iterdir():
         with suppress(FileNotFoundError):  # another upload may sweep at the same time
             if path.stat().st_mtime < (at - RETENTION).timestamp():

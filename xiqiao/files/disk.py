@@ -39,12 +39,16 @@ def sync_folder(folder: Path) -> None:
 
 
 def sync_file(path: Path) -> None:
+    """Flush the content to the disk. Otherwise a power cut could leave an empty file under its final name."""
     with path.open("rb+") as file:
         os.fsync(file.fileno())
 
 
 def link_or_copy(source: Path, target: Path) -> None:
-    """Make a hard link, or a copy on another disk. Only for files that are never changed in place."""
+    """Make a hard link, or else a copy, as on another disk. The target must be a new name.
+
+    A link shares the content, so this is only for files that are not changed in place afterwards.
+    """
     try:
         os.link(source, target)
     except OSError:

@@ -26,12 +26,12 @@ from jinja2.sandbox import SandboxedEnvironment
 from lxml import etree
 
 CPU_SECONDS = 10
-MEMORY = 512 * 1024 * 1024
+MEMORY_BYTES = 512 * 1024 * 1024
 #: Most characters of one filled part, a hundred times as many as in the longest record.
 LONGEST_PART = 20_000_000
 TOO_LARGE = "按模板填出来的文件过大，请检查模板里的循环。"
 #: The attributes of `loop` that a template may use.
-LOOP = ("index", "first", "last")
+LOOP_ATTRIBUTES = ("index", "first", "last")
 #: Jinja's tags by the class names of their nodes, where the two differ.
 TAGS = {"Assign": "set", "AssignBlock": "set", "CallBlock": "call", "FilterBlock": "filter", "FromImport": "from"}
 #: Elements of a Word file that hold text.
@@ -41,6 +41,7 @@ WORD_NAMESPACE = qn("w:")
 UNPRINTABLE = re.compile("[\x00-\x06\x08\x0b-\x0d\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 #: docxtpl quotes about this many lines before the line of a syntax error.
 QUOTED_LINES_BEFORE = 4
+#: The fields that a template may use at some place, described as above.
 Scope = dict[str, Any]
 
 
@@ -53,7 +54,10 @@ class TemplateRow(dict[str, Any]):
 
 
 def _check_statement(node: nodes.Node, scope: Scope, depth: int) -> None:
-    """Raise TemplateRefused for everything but listed fields, loops over lists of them, and conditions."""
+    """Raise TemplateRefused for everything but listed fields, loops over lists of them, and conditions.
+
+    `depth` is the number of loops around the statement.
+    """
     if isinstance(node, nodes.Output):
         for part in node.nodes:
             if not isinstance(part, nodes.TemplateData) and _field(part, scope) is not None:
@@ -78,7 +82,7 @@ def _check_loop(node: nodes.For, scope: Scope, depth: int) -> None:
         raise TemplateRefused(f"“{_source_text(node.iter)}”不是列表，不能循环。")
     if depth and isinstance(node.iter, nodes.Name):
         raise TemplateRefused(f"循环里面不能再循环整份“{node.iter.name}”，只能循环这一行自己的列表。")
-    inner = {**scope, node.target.name: TemplateRow(rows), "loop": TemplateRow(dict.fromkeys(LOOP))}
+    inner = {**scope, node.target.name: TemplateRow(rows), "loop": TemplateRow(dict.fromkeys(LOOP_ATTRIBUTES))}
     for statement in node.body:
         _check_statement(statement, inner, depth + 1)
     for statement in node.else_:
@@ -86,6 +90,7 @@ def _check_loop(node: nodes.For, scope: Scope, depth: int) -> None:
 
 
 def _check_condition(node: nodes.Node, scope: Scope) -> None:
+    """Raise TemplateRefused for everything but fields, texts and integers, joined by not, and, or, == and !=."""
     if isinstance(node, nodes.Not):
         _check_condition(node.node, scope)
     elif isinstance(node, nodes.And | nodes.Or):
@@ -119,7 +124,7 @@ def _find_field(name: str, scope: Scope, *, source_text: str) -> Any:
 
 
 def _source_text(node: nodes.Node) -> str:
-    """Return an expression roughly as it was written, for an error message."""
+    """Return an expression roughly as it was written, for an error message; a rare one by Jinja's name for it."""
     if isinstance(node, nodes.Name):
         return node.name
     if isinstance(node, nodes.Getattr):
@@ -150,7 +155,7 @@ class OnlyFields(SandboxedEnvironment):
     def getattr(self, obj: Any, attribute: str) -> Any:
         if isinstance(obj, dict) and attribute in obj:
             return obj[attribute]
-        if isinstance(obj, LoopContext) and attribute in LOOP:
+        if isinstance(obj, LoopContext) and attribute in LOOP_ATTRIBUTES:
             return getattr(obj, attribute)
         raise SecurityError(attribute)
 
@@ -188,6 +193,7 @@ def _refuse_stray_text(tree: Any) -> None:
 
 
 def fill(template: bytes, fields: Scope, values: dict[str, Any], mark: str) -> bytes:
+    """Return the filled Word file. A `mark`, such as that of a draft, becomes its first paragraph."""
     document = StrictTemplate(io.BytesIO(template))
     document.render(_printable(values), OnlyFields(fields), autoescape=True)
     content = io.BytesIO()
@@ -196,6 +202,7 @@ def fill(template: bytes, fields: Scope, values: dict[str, Any], mark: str) -> b
 
 
 def _printable(value: Any) -> Any:
+    """Return the value with each leaf as a text that XML can hold."""
     if isinstance(value, list):
         return [_printable(item) for item in value]
     if isinstance(value, dict):
@@ -231,11 +238,11 @@ def set_limits() -> None:
     except ImportError:  # on Windows only the timeout of the parent process applies
         return
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS))
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+    resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES, MEMORY_BYTES))
 
 
 def answer(request: dict[str, Any]) -> dict[str, str]:
-    """Return the filled template, or a refusal."""
+    """Return the filled template in Base64 under "content", or the sentence of a refusal under "fault"."""
     try:
         content = fill(
             base64.b64decode(request["template"]), request["fields"], values=request["values"], mark=request["mark"]

@@ -15,6 +15,7 @@ class File(Model):
 
     __table_args__ = (CheckConstraint("octets > 0", name="not_empty"),)
 
+    #: SHA-256 of the content, and its name on the disk.
     digest: Mapped[str] = mapped_column(String(64), index=True)
     thumbnail_digest: Mapped[str | None] = mapped_column(String(64))
     name: Mapped[str] = mapped_column(String(120))
@@ -27,7 +28,10 @@ class File(Model):
 
     @property
     def code(self) -> str:
-        """Return the key of the file in URLs. The id would reveal how many files other people have stored."""
+        """Return the key of the file in URLs. The id would reveal how many files other people have stored.
+
+        Rows with the same content share it, so it is looked up only among the files of one owner.
+        """
         return self.digest[:16]
 
     @property

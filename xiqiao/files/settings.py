@@ -1,4 +1,4 @@
-"""Limits and allowed types of uploaded files."""
+"""Sizes and allowed types of uploaded files. The limits against hostile files stand with their checks."""
 
 #: Largest upload, in bytes.
 LARGEST = 20 * 1024 * 1024
@@ -13,6 +13,7 @@ DOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 #: Format names of Pillow, by MIME type.
 IMAGES = {"image/jpeg": "JPEG", "image/png": "PNG", "image/webp": "WEBP"}
+#: All allowed types, each with the suffix of its downloads.
 SUFFIXES = {
     "image/jpeg": "jpg",
     "image/png": "png",

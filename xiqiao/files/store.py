@@ -33,8 +33,8 @@ def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> 
 def store_unlogged(inspected: Inspected, name: str, *, by: Person | None, at: datetime) -> File:
     """Store a file for an action that writes its own entry in the log."""
     file = File(
-        digest=put(inspected.content),
-        thumbnail_digest=put(inspected.thumbnail) if inspected.thumbnail else None,
+        digest=store_content(inspected.content),
+        thumbnail_digest=store_content(inspected.thumbnail) if inspected.thumbnail else None,
         name=name,
         mime=inspected.mime,
         octets=len(inspected.content),
@@ -54,8 +54,11 @@ def digest_of(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()
 
 
-def put(content: bytes) -> str:
-    """Write content to the disk under its digest, and return the digest. The same content is stored once."""
+def store_content(content: bytes) -> str:
+    """Write content to the disk under its digest, and return the digest.
+
+    A file that has this name already is kept unread. The doctor finds damaged ones, and a restore replaces them.
+    """
     digest = digest_of(content)
     target = path_of(digest)
     if target.exists():
@@ -72,20 +75,32 @@ def put(content: bytes) -> str:
     return digest
 
 
+def is_intact(path: Path) -> bool:
+    """Return whether stored content can be read, and still has the digest that is its name."""
+    try:
+        return digest_of(path.read_bytes()) == path.name
+    except OSError:
+        return False
+
+
 def file_or_404(files: Iterable[File], code: str) -> File:
     """Return the file with this code. Raises NotFound."""
     return next((file for file in files if file.code == code), None) or abort(404)
 
 
 def send(file: File, *, thumbnail: bool = False) -> Response:
-    """Send a file: an image inline, any other as a download. The caller checks authority."""
+    """Send a file: an image inline, any other as a download. The caller checks authority.
+
+    Content that is missing on the disk ends in a server error; the doctor lists such files.
+    """
     digest = file.thumbnail_digest if thumbnail and file.thumbnail_digest else file.digest
     response = make_response(path_of(digest).read_bytes())
     response.mimetype = file.mime
     disposition = "inline" if file.is_image else "attachment"
     suffix = f".{SUFFIXES[file.mime]}"
     # A computer opens a download by its suffix, so that must be the suffix of the checked type.
-    name = file.name if file.name.lower().replace(".jpeg", ".jpg").endswith(suffix) else file.name + suffix
+    has_suffix = file.name.lower().replace(".jpeg", ".jpg").endswith(suffix)
+    name = file.name if has_suffix else file.name + suffix
     ascii_name = f"file-{file.digest[:8]}{suffix}"  # an id would reveal how many files there are
     response.headers["Content-Disposition"] = (
         f"{disposition}; filename={ascii_name}; filename*=UTF-8''{quote(name, safe='')}"

@@ -30,7 +30,10 @@ def inspect_upload(*, only_images: bool = False) -> list[Received]:
 
 
 def store_upload(received: list[Received]) -> File | None:
-    """Store the file from `inspect_upload`, if there is one. Raises RuleBroken if it was refused."""
+    """Store the file from `inspect_upload`, if there is one, and show its warning on the next page.
+
+    Raises RuleBroken if the file was refused.
+    """
     if not received:
         return None
     upload = received[-1]  # if several were sent, the last item is the refusal

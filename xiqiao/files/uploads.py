@@ -5,7 +5,6 @@ unpacked before its declared size is known.
 """
 
 import io
-import re
 import threading
 import zipfile
 from collections.abc import Iterable
@@ -17,7 +16,8 @@ from PIL import Image, ImageOps
 from werkzeug.datastructures import FileStorage
 
 from xiqiao.core.db import reading_aside
-from xiqiao.core.exceptions import RuleBroken, refusal_of
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.files.secrecy import secrecy_warning
 from xiqiao.files.settings import DOCX, IMAGES, LARGEST, LONGEST_SIDE, QUALITY, THUMBNAIL_SIDE, XLSX
 
 #: Most pixels of a photograph: the resolution of a phone camera with 50 megapixels.
@@ -31,18 +31,7 @@ MEMBERS_MOST = 5_000
 #: Unpacked bytes that are allowed on top of the ratio, since small documents compress very well.
 RATIO_ALLOWANCE = 1_000_000
 
-#: Markings of classified documents (保密法), which must not be on this network. 手机密码 and 杜绝密切 are none.
-SECRECY = re.compile(
-    r"[绝机]\s*密(?![码切])|(?m:^\s*秘\s*密\s*$)|秘\s*密\s*(?:[★☆*级件（(）)】\]\d]|\.[A-Za-z]|文件|$)|内部秘密|密级[:：]"
-)
-#: Warning about a file with such a marking in its name or on its first page.
-MARKED = "文件名或首页出现密级字样。本系统严禁存储、处理、传输涉密信息；如确属涉密，请立即删除并报告保密员。"
-#: Characters of a document that are searched for such a marking.
-FIRST_PAGE = 3_000
-#: Largest PDF page whose text is read, in bytes. Larger pages are drawings, and take up to a minute.
-PAGE_MOST = 1_000_000
-#: Bytes of XML that are read to find the first page of an office document.
-FIRST_PAGE_XML = 400_000
+#: Length of the column `File.name`. A longer name is cut to `LONGEST_STEM`, which leaves room for its suffix.
 LONGEST_NAME = 120
 LONGEST_STEM = 110
 
@@ -66,8 +55,7 @@ def inspect(content: bytes, name: str, largest: int = LARGEST) -> Inspected:
         content, thumbnail = clean_image(content, IMAGES[mime])
     elif mime in (DOCX, XLSX):
         refuse_bomb(content)
-    is_marked = SECRECY.search(name) or SECRECY.search(first_page(content, mime))
-    return Inspected(content, mime, thumbnail=thumbnail, warning=MARKED if is_marked else None)
+    return Inspected(content, mime, thumbnail=thumbnail, warning=secrecy_warning(name, content, mime))
 
 
 def refuse_size(content: bytes, largest: int) -> None:
@@ -80,17 +68,17 @@ def refuse_size(content: bytes, largest: int) -> None:
 
 
 def sniff(content: bytes) -> str:
-    """Return the type of a file by its content. Its name may be wrong."""
+    """Return the MIME type of a file by its content, since its name may be wrong. Raises RuleBroken unless allowed."""
     if content[:5] == b"%PDF-":
         return "application/pdf"
-    if content[:4] == b"PK\x03\x04":
+    if content[:4] == b"PK\x03\x04":  # a zip archive
         names = _members(content)
         if "word/document.xml" in names:
             return DOCX
         if "xl/workbook.xml" in names:
             return XLSX
         raise RuleBroken("这是压缩包或其他文件，只能上传 Word（docx）和 Excel（xlsx）文件。", "file")
-    if content[:8] == b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1":
+    if content[:8] == b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1":  # the container of Office before 2007
         raise RuleBroken("这是旧版 Office 文件（.doc/.xls），请另存为 .docx 或 .xlsx 后再传。", "file")
     kind = filetype.guess(content)
     if kind is None or kind.mime not in IMAGES:
@@ -107,7 +95,7 @@ def _members(content: bytes) -> dict[str, zipfile.ZipInfo]:
 
 
 def refuse_bomb(content: bytes, unpacked_limit: int = UNPACKED_MOST) -> None:
-    """Refuse archives that would unpack to too much, and macros. It reads only the directory of the archive."""
+    """Refuse archives that would unpack to too much, or hold macros or programs. Only their directory is read."""
     members = _members(content)
     unpacked = sum(member.file_size for member in members.values())
     if (
@@ -121,7 +109,7 @@ def refuse_bomb(content: bytes, unpacked_limit: int = UNPACKED_MOST) -> None:
 
 
 def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
-    """Encode an image again without metadata or hidden content. Return it and its thumbnail."""
+    """Shrink an image, and encode it again without metadata or hidden content. Return it and its thumbnail."""
     try:
         original = Image.open(io.BytesIO(content), formats=[image_format])
         if original.width * original.height > PIXELS_MOST:
@@ -141,6 +129,7 @@ def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
 
 
 def _encode(image: Image.Image, image_format: str) -> bytes:
+    """Encode the pixels alone: they are pasted into a new image, which has none of the metadata."""
     if image_format == "JPEG" and image.mode not in ("RGB", "L"):
         image = image.convert("RGB")
     copy = Image.new(image.mode, image.size)
@@ -152,29 +141,10 @@ def _encode(image: Image.Image, image_format: str) -> bytes:
     return target.getvalue()
 
 
-def first_page(content: bytes, mime: str) -> str:
-    """Return the beginning of the text of a document; "" if it cannot be read."""
-    try:
-        if mime == "application/pdf":
-            from pypdf import PdfReader  # here, since it would slow down each start
-
-            page = PdfReader(io.BytesIO(content)).pages[0]
-            page_content = page.get_contents()
-            is_drawing = page_content is not None and len(page_content.get_data()) > PAGE_MOST
-            return "" if is_drawing else page.extract_text()[:FIRST_PAGE]
-        member = {DOCX: "word/document.xml", XLSX: "xl/sharedStrings.xml"}.get(mime)
-        if member is None:
-            return ""
-        with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(member) as part:
-            xml = part.read(FIRST_PAGE_XML).decode(errors="ignore")
-        return re.sub(r"<[^<>]*>", "", re.sub("</w:p>|</si>", "\n", xml))[:FIRST_PAGE]
-    except Exception:  # the text is only for a warning, so a file whose text cannot be read is accepted
-        return ""
-
-
 def clean_file_name(name: str) -> str:
     """Return the name of an upload without folders and control characters, shortened to fit its column."""
-    name = "".join(character for character in name.replace("\\", "/").split("/")[-1] if character.isprintable()).strip()
+    base_name = name.replace("\\", "/").split("/")[-1]
+    name = "".join(filter(str.isprintable, base_name)).strip()
     if len(name) > LONGEST_NAME:
         name = name[:LONGEST_STEM] + Path(name).suffix
     return name[:LONGEST_NAME] or "附件"
@@ -205,11 +175,18 @@ def inspect_uploads(
     return received
 
 
+def _is_image(content: bytes) -> bool:
+    try:
+        return sniff(content) in IMAGES
+    except RuleBroken:  # a type that is allowed nowhere
+        return False
+
+
 def _inspect_upload(upload: FileStorage, *, only_images: bool, largest: int) -> Received:
     name = clean_file_name(upload.filename or "")
     content = upload.stream.read()
     try:
-        if only_images and (refusal_of(sniff, content) or sniff(content) not in IMAGES):  # it refuses unknown types
+        if only_images and not _is_image(content):
             raise RuleBroken("这里只收照片（jpg、png、webp）。苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。")
         return Received(name, inspect(content, name, largest))
     except RuleBroken as error:

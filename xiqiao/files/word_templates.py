@@ -15,16 +15,21 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.settings import DOCX
 from xiqiao.files.uploads import refuse_bomb, refuse_size, sniff
 
+#: Most bytes of the uploaded file.
 LARGEST = 5 * 1024 * 1024
 #: Most bytes of all parts together, unpacked.
 UNPACKED_MOST = 40 * 1024 * 1024
 #: Most bytes of an XML part.
 PART_MOST = 15 * 1024 * 1024
 FILLER = Path(__file__).with_name("filler.py")
-PATIENCE_SECONDS = 20
-#: Field codes with which Word fetches other files, runs programs, or writes such a code (QUOTE).
-#: They are found anywhere in a code, so also in a bookmark such as OLE_LINK1.
-UNSAFE_FIELD_CODE = re.compile(r"DDE|INCLUDETEXT|INCLUDEPICTURE|MACROBUTTON|(?<!HYPER)LINK|QUOTE|DATABASE|IMPORT")
+FILLER_TIMEOUT_SECONDS = 20
+#: Words of Word's field codes (域代码). To be safe they are found anywhere, so also in a bookmark such as OLE_LINK1.
+UNSAFE_FIELD_CODE = re.compile(
+    r"DDE|MACROBUTTON"  # run programs
+    r"|INCLUDETEXT|INCLUDEPICTURE|DATABASE|IMPORT"  # fetch other files
+    r"|(?<!HYPER)LINK"  # fetches a file, whereas a HYPERLINK waits for a click
+    r"|QUOTE"  # can spell any of these by the numbers of its letters
+)
 EMBEDDED = "模板里嵌有其他文件或控件，已拒绝。请删去后另存为普通的 .docx 再传。"
 MACROS = "模板含有宏（.docm），已拒绝。请另存为不含宏的 .docx 再传。"
 #: Types of relationships to parts that hold other files or programs.
@@ -45,7 +50,7 @@ PRINTED_PART = re.compile(r"word/(document|header|footer)\d*\.xml$")
 Fields = dict[str, Any]
 
 
-def refuse_template(content: bytes) -> None:
+def refuse_unsafe_template(content: bytes) -> None:
     """Raise RuleBroken unless the template is a plain Word file of limited size that refers to no other file."""
     refuse_size(content, LARGEST)
     if sniff(content) != DOCX:
@@ -71,6 +76,7 @@ def refuse_without_fields(content: bytes) -> None:
 
 
 def _refuse_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> None:
+    """Raise RuleBroken if this part of the archive is embedded, too large, broken, or has an unsafe field code."""
     name = member.filename.lower()
     if "/embeddings/" in name or "/activex/" in name:
         raise RuleBroken(EMBEDDED, "file")
@@ -87,6 +93,7 @@ def _refuse_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> None:
     except Exception as error:  # zipfile, zlib and expat each have errors of their own
         raise RuleBroken("文件已损坏，打不开。请重新保存后再传。", "file") from error
     codes = "".join(part.codes).upper()
+    # Search also without the separators, since nested fields can put a word together.
     if UNSAFE_FIELD_CODE.search(codes) or UNSAFE_FIELD_CODE.search(codes.replace("\0", "")):
         raise RuleBroken("域代码可能引用外部文件，已拒绝。请删去链接和交叉引用再传。", "file")
     if "{" in codes:  # text that people type would become a command
@@ -130,16 +137,18 @@ def _refuse_doctype(*_: Any) -> None:
 
 
 def _refuse_relationship(attributes: dict[str, str]) -> None:
-    """Refuse links that Word opens or runs by itself. Addresses to click are harmless."""
+    """Refuse embedded files, macros, and links that Word opens by itself. Addresses to click are harmless."""
     kind = attributes.get("Type", "").rpartition("/")[2]
     target = attributes.get("Target", "")
     if kind in EMBEDDING_RELATIONSHIPS:
         raise RuleBroken(MACROS if "vba" in kind.lower() else EMBEDDED, "file")
     is_address = kind == "hyperlink" and target.lower().startswith(("http://", "https://", "mailto:"))
-    if kind == "attachedTemplate" or (attributes.get("TargetMode", "").lower() == "external" and not is_address):
-        what = kind[:40] or "未写明"
+    is_external = attributes.get("TargetMode", "").lower() == "external"
+    if kind == "attachedTemplate" or (is_external and not is_address):
+        kind_text = kind[:40] or "未写明"
         raise RuleBroken(
-            f"模板引用了外部文件（{what}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。", "file"
+            f"模板引用了外部文件（{kind_text}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。",
+            "file",
         )
 
 
@@ -164,5 +173,5 @@ def run_filler(request: dict[str, Any]) -> Any:
     """Run the filler as a process of its own, with limits of time and memory, and return its answer."""
     command = [sys.executable, "-I", str(FILLER)]
     message = json.dumps(request).encode()
-    process = subprocess.run(command, input=message, capture_output=True, timeout=PATIENCE_SECONDS, check=False)  # noqa: S603
+    process = subprocess.run(command, input=message, capture_output=True, timeout=FILLER_TIMEOUT_SECONDS, check=False)  # noqa: S603
     return json.loads(process.stdout)

@@ -19,7 +19,10 @@ def save_brand(
     drawn_from: int | None,
     by: Person,
 ) -> None:
-    """Save the card of a unit. Its photo is kept unless it is replaced, removed, or the brand is cleared."""
+    """Save the card of a unit. Its photo is kept unless it is replaced, removed, or the brand is cleared.
+
+    The log lists only changes of the two texts; a new photo got its own entry when it was stored.
+    """
     unit.check_version(drawn_from)
     if photo and not brand:
         raise RuleBroken("请填写特色项目，照片才能保存。", "brand")

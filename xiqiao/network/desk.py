@@ -19,6 +19,7 @@ from xiqiao.organisation.terms import announced_until
 
 
 def _term_items(account: Account) -> Iterator[TodoItem]:
+    """Yield one item for all terms of office that end soon or have ended (换届)."""
     terms = db.session.execute(terms_to_watch(account, announced_until(today()))).all()
     if not terms:
         return
@@ -34,7 +35,7 @@ def _setup_items(_account: Account) -> Iterator[TodoItem]:
     if has_people and is_enabled:
         return
     open_steps = [step for step in setup_steps(today()) if not step.is_done]
-    if has_people:  # only the 启用日期 are missing
+    if has_people:  # skip to the step for the 启用日期, which is known by its page
         open_steps = [step for step in open_steps if step.url == url_for("network.enable")]
     if open_steps:
         step = open_steps[0]

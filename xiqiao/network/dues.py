@@ -1,6 +1,6 @@
-"""Things that are due in a unit (需要办理): vacant posts, terms that end, and rules about its size.
+"""Things that are due in a unit (需要办理): vacant posts, ending terms, rules of size, members without a 党小组.
 
-They are advice only, and block nothing (docs/rules.md#size-and-terms).
+They are advice only, and block nothing (docs/rules.md#size-and-terms). They have nothing to do with 党费.
 """
 
 from collections.abc import Iterator, Mapping
@@ -27,7 +27,9 @@ from xiqiao.rulebook.queries import in_force
 #: Minimum numbers of members of a 党总支 and of a 基层党委, and the regulation that sets them.
 GENERAL_BRANCH_LEAST = 50
 COMMITTEE_LEAST = 100
-SIZE_RULES = "《中国共产党党和国家机关基层组织工作条例》等：党员50人以上设总支部，100人以上设基层委员会，经批准可以不足"
+SIZE_SOURCE = (
+    "《中国共产党党和国家机关基层组织工作条例》等：党员50人以上设总支部，100人以上设基层委员会，经批准可以不足"
+)
 
 
 @dataclass(frozen=True)
@@ -55,16 +57,16 @@ def dues_of(unit: Unit, on: date, posts: list[Post], term: Term | None, counts: 
     return [
         *_post_dues(unit, posts, lost_posts=lost_posts, on=on),
         *_term_dues(unit, term, on),
-        *_size_dues(unit.form, counts, has_own_committee),
+        *_size_dues(unit.form, counts, has_own_committee=has_own_committee),
         *_group_dues(unit),
     ]
 
 
 def _post_dues(unit: Unit, posts: list[Post], lost_posts: Mapping[int, str], on: date) -> Iterator[Due]:
+    """Yield advice for a missing leader, and for each post in `lost_posts` (the reasons, by member id)."""
     leading_post = PostKind.GROUP_LEADER if unit.form is UnitForm.GROUP else PostKind.SECRETARY
-    if leading_post in post_kinds_for(unit) and leading_post not in {
-        post.kind for post in (*posts, *posts_to_come(unit.id, on))
-    }:
+    filled_kinds = {post.kind for post in (*posts, *posts_to_come(unit.id, on))}
+    if leading_post in post_kinds_for(unit) and leading_post not in filled_kinds:
         yield Due(f"还没有登记{leading_post.label}。", action="登记任职", url=url_for("post.take", unit_id=unit.id))
     for post in posts:
         if post.member_id in lost_posts:
@@ -84,16 +86,16 @@ def _term_dues(unit: Unit, term: Term | None, on: date) -> Iterator[Due]:
         yield Due(f"本届{day(term.due_on)}任期届满，请筹备换届。", term.basis, **link)
 
 
-def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee: bool) -> Iterator[Due]:
+def _size_dues(form: UnitForm, counts: Mapping[Standing, int], *, has_own_committee: bool) -> Iterator[Due]:
     """Yield the rules about size that the unit breaks."""
     full_members = counts[Standing.FULL]
     total = sum(counts.values())
     if total == 0:
         return
     if form is UnitForm.GENERAL_BRANCH and total < GENERAL_BRANCH_LEAST:
-        yield Due(f"党总支一般应有党员 {GENERAL_BRANCH_LEAST} 名以上，现有 {total} 名。", SIZE_RULES)
+        yield Due(f"党总支一般应有党员 {GENERAL_BRANCH_LEAST} 名以上，现有 {total} 名。", SIZE_SOURCE)
     if form is UnitForm.COMMITTEE and total < COMMITTEE_LEAST:
-        yield Due(f"基层党委一般应有党员 {COMMITTEE_LEAST} 名以上，现有 {total} 名。", SIZE_RULES)
+        yield Due(f"基层党委一般应有党员 {COMMITTEE_LEAST} 名以上，现有 {total} 名。", SIZE_SOURCE)
     if form not in BRANCH_FORMS:
         return
     fewest_members = in_force(BRANCH_LEAST)
@@ -116,9 +118,10 @@ def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee
 
 
 def _group_dues(unit: Unit) -> Iterator[Due]:
+    """Yield advice if a branch has groups and members outside them. Only people who may assign them get a link."""
     is_ungrouped = (Member.branch_id == unit.id, Member.group_id.is_(None), Member.standing.in_(PRESENT))
     count = db.session.scalar(select(func.count(Member.id)).where(*is_ungrouped)) if unit.is_branch else 0
     if count and (groups := groups_of(unit.id)):
-        target = groups[0] if len(groups) == 1 else unit
+        target = groups[0] if len(groups) == 1 else unit  # a single group need not be chosen
         url = url_for("fact_group.assign", unit_id=target.id) if may("enrol_member", unit) else ""
         yield Due(f"{count} 名党员还没有编入党小组。", action="编组", url=url)

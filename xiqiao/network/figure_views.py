@@ -14,9 +14,10 @@ from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.meetings.unit_choice import unit_for
 from xiqiao.members.models import Sex, Standing
 from xiqiao.members.party_age import party_age
-from xiqiao.network.figures import AWAY, UNKNOWN, Census, age_bands, branch_names, party_age_bands, sentence, tables
+from xiqiao.network.figures import AWAY, UNKNOWN, Census, age_bands, branch_names, party_age_bands, summary_text, tables
 from xiqiao.organisation.queries import state_on
 
+#: Bound for the bands in a query. A number that starts no band selects nobody.
 MOST_YEARS = 200
 
 
@@ -70,7 +71,7 @@ def show(unit_id: int) -> Response:
         is_ahead=on > today(),
         form=form,
         figures=figures,
-        sentence=sentence(figures, state.short_name, on) if state and figures else "",
+        sentence=summary_text(figures, state.short_name, on) if state and figures else "",
         tables=tables(figures) if figures else [],
     )
 
@@ -82,7 +83,7 @@ def people(unit_id: int) -> Response:
     form = FigureQuery.read()
     on = form.on.data or today()
     state = state_on(unit, on) or abort(404)
-    members = first_rows(Census(state, on).people(form.values), form.number.data, LONG_PAGE)
+    members = first_rows(Census(state, on).select_members(form.values), form.number.data, LONG_PAGE)
     return page(
         "network/figure_people.html",
         unit=unit,

@@ -46,23 +46,24 @@ MALE = MemberGroup("男", {"sex": "male"})
 FEMALE = MemberGroup("女", {"sex": "female"})
 AWAY = MemberGroup("外出流动", {"flow": "away"})
 NO_BIRTH = MemberGroup("未登记", {"age": UNKNOWN})
+#: 预备党员, and the rare full member for whom the start of the Party age (党龄) is not registered.
 NO_PARTY_AGE = MemberGroup("无党龄（预备）", {"party_age": UNKNOWN})
 
 
-def bands(steps: list[int], unit: str) -> dict[int, str]:
+def band_labels(steps: list[int], year_word: str) -> dict[int, str]:
     """Return the labels of bands by their first full year: 30岁及以下, 31至35岁, …, 61岁及以上."""
-    labels = {0: f"{steps[0] - 1}{unit}及以下"}
+    labels = {0: f"{steps[0] - 1}{year_word}及以下"}
     for low, high in pairwise(steps):
-        labels[low] = f"{low}至{high - 1}{unit}" if high - low > 1 else f"{low}{unit}"
-    return labels | {steps[-1]: f"{steps[-1]}{unit}及以上"}
+        labels[low] = f"{low}至{high - 1}{year_word}" if high - low > 1 else f"{low}{year_word}"
+    return labels | {steps[-1]: f"{steps[-1]}{year_word}及以上"}
 
 
 def age_bands() -> dict[int, str]:
-    return bands(in_force(AGE_BANDS), "岁")
+    return band_labels(in_force(AGE_BANDS), "岁")
 
 
 def party_age_bands() -> dict[int, str]:
-    return bands(in_force(PARTY_AGE_BANDS), "年")
+    return band_labels(in_force(PARTY_AGE_BANDS), "年")
 
 
 @dataclass(frozen=True)
@@ -115,7 +116,7 @@ def tables(figures: CensusFigures) -> list[FigureTable]:
     ]
 
 
-def sentence(figures: CensusFigures, unit_name: str, on: date) -> str:
+def summary_text(figures: CensusFigures, unit_name: str, on: date) -> str:
     """Return a sentence such as 截至2026年7月1日，西樵镇共有党组织43个，其中党委7个、党总支2个；党员18名，其中…"""
     parts = []
     if figures.units() > 1:
@@ -140,23 +141,23 @@ class Census:
     on: date
 
     @property
-    def units(self) -> Select[UnitState]:
+    def unit_states(self) -> Select[UnitState]:
         """Select the states of the unit and of all units below it on that day."""
         return states_on(self.on).where(UnitState.path.startswith(self.state.path, autoescape=True))
 
     @property
-    def belonging(self) -> ColumnElement[bool]:
+    def is_registered(self) -> ColumnElement[bool]:
         """Return the condition that a member is registered here (组织关系), or belongs to this 党小组."""
         kind = FactKind.GROUP if self.state.kind is UnitKind.PARTY_GROUP else FactKind.AFFILIATION
-        unit_ids = self.units.where(UnitState.is_functional.is_(False)).with_only_columns(UnitState.unit_id)
+        unit_ids = self.unit_states.where(UnitState.is_functional.is_(False)).with_only_columns(UnitState.unit_id)
         return and_(belongs_to(unit_ids, self.on, kind), is_in_party(self.on))
 
     @property
-    def hosted(self) -> ColumnElement[bool]:
+    def is_hosted(self) -> ColumnElement[bool]:
         """Return the condition that a member is a guest here (流入) and is registered elsewhere."""
-        units = self.units.with_only_columns(UnitState.unit_id)
-        is_guest = belongs_to(units, self.on, FactKind.HOSTED)
-        return and_(is_guest, ~belongs_to(units, self.on), ~has_fact(self.on, *ENDED))
+        unit_ids = self.unit_states.with_only_columns(UnitState.unit_id)
+        is_guest = belongs_to(unit_ids, self.on, FactKind.HOSTED)
+        return and_(is_guest, ~belongs_to(unit_ids, self.on), ~has_fact(self.on, *ENDED))
 
     @property
     def columns(self) -> dict[str, ColumnElement[Any]]:
@@ -172,26 +173,30 @@ class Census:
 
     def _band(self, column: Any, labels: dict[int, str]) -> ColumnElement[int]:
         """Return the key of the band into which the years since this date fall."""
+        # The highest band comes first, since the first true condition wins. Band 0 takes the rest.
         steps = [(is_years_ago(column, key, self.on), key) for key in reversed(labels) if key]
         return case((column.is_(None), UNKNOWN), *steps, else_=0)
 
-    def people(self, values: Mapping[str, Any]) -> Select[Member]:
-        """Select the members who have these values of `columns`, in name order. flow="hosted" selects the guests."""
+    def select_members(self, values: Mapping[str, Any]) -> Select[Member]:
+        """Select the members who have these values of `columns`, in name order.
+
+        flow="hosted" selects all guests instead, whatever the other values are.
+        """
         value_conditions = [column == values[name] for name, column in self.columns.items() if name in values]
-        conditions = [self.hosted] if values.get("flow") == "hosted" else [self.belonging, *value_conditions]
+        conditions = [self.is_hosted] if values.get("flow") == "hosted" else [self.is_registered, *value_conditions]
         return select(Member).where(*conditions).options(joinedload(Member.branch)).order_by(*name_order())
 
     def figures(self) -> CensusFigures:
         """Count members, organisations and guests, with a statement for each."""
         member_columns = (
-            select(*(column.label(name) for name, column in self.columns.items())).where(self.belonging).subquery()
+            select(*(column.label(name) for name, column in self.columns.items())).where(self.is_registered).subquery()
         )
         cells = select(*member_columns.c, func.count().label("people")).group_by(*member_columns.c)
         organisation_columns = (UnitState.kind, UnitState.form, UnitState.is_functional)
-        units = self.units.where(UnitState.form.in_(ORGANISATIONS))
+        units = self.unit_states.where(UnitState.form.in_(ORGANISATIONS))
         unit_counts = units.with_only_columns(*organisation_columns, func.count().label("units"))
         organisations = unit_counts.group_by(*organisation_columns)
-        hosted = db.session.scalar(select(func.count(Member.id)).where(self.hosted)) or 0
+        hosted = db.session.scalar(select(func.count(Member.id)).where(self.is_hosted)) or 0
         return CensusFigures(
             cells=db.session.execute(cells).all(), organisations=db.session.execute(organisations).all(), hosted=hosted
         )

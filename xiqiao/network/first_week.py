@@ -1,4 +1,4 @@
-"""Initial setup (建档): the steps that a new office has to do, and the progress of each."""
+"""Initial setup (建档), the work of an office's first week: its steps, the progress of each, and what is left."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -47,10 +47,11 @@ class FirstWeekStep:
 
 
 def _is_active() -> ColumnElement[bool]:
+    """Return the condition that a unit has not ended and is no functional (功能型) branch, which registers nobody."""
     return and_(Unit.ended_on.is_(None), ~Unit.is_functional)
 
 
-def holds_meetings() -> ColumnElement[bool]:
+def _holds_meetings() -> ColumnElement[bool]:
     """Return the condition that a unit exists today and holds meetings of its own."""
     return and_(_is_active(), Unit.form.not_in((UnitForm.GROUP, UnitForm.OFFICE)))
 
@@ -64,10 +65,10 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
     is_enabled = Unit.enabled_on.is_not(None)
     branch_count = _count(Unit, is_branch)
     units_url = _import_url("units")
-    unit_step = partial(_step, model=Unit, condition=holds_meetings())
+    unit_step = partial(_step, model=Unit, condition=_holds_meetings())
     grouping = _grouping_step()
     return [
-        FirstWeekStep(
+        FirstWeekStep(  # the number of branches is unknown, so one is enough
             "录入村、社区和党支部", done=branch_count, total=max(branch_count, 1), action="导入单位", url=units_url
         ),
         _step("党支部登记了党员", Unit, is_branch, is_done=has_member, action="导入党员", url=_import_url("members")),
@@ -103,7 +104,7 @@ def _activation_step() -> FirstWeekStep:
     )
 
 
-def inactive_accounts() -> Sequence[Any]:
+def waiting_accounts_by_unit() -> Sequence[Any]:
     """Return each unit with its number of accounts that wait for activation."""
     counts = select(Unit, func.count(Account.id)).join(Account, Account.unit_id == Unit.id)
     waiting = counts.where(STATES["waiting"].condition)
@@ -111,8 +112,10 @@ def inactive_accounts() -> Sequence[Any]:
 
 
 def units_to_enable() -> Sequence[Unit]:
-    """Return the units that lack their 启用日期."""
-    return db.session.scalars(select(Unit).where(holds_meetings(), Unit.enabled_on.is_(None)).order_by(Unit.path)).all()
+    """Return the units that lack their 启用日期, the day from which their meetings are due."""
+    return db.session.scalars(
+        select(Unit).where(_holds_meetings(), Unit.enabled_on.is_(None)).order_by(Unit.path)
+    ).all()
 
 
 def proposed_first_day() -> date:

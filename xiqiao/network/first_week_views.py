@@ -9,7 +9,7 @@ from xiqiao.core.fields import DayField, label_of, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.text import first_five
-from xiqiao.network.first_week import inactive_accounts, proposed_first_day, setup_steps, units_to_enable
+from xiqiao.network.first_week import proposed_first_day, setup_steps, units_to_enable, waiting_accounts_by_unit
 from xiqiao.network.views import bp
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.units import enable_units
@@ -18,7 +18,9 @@ from xiqiao.organisation.units import enable_units
 @bp.get("/first-week")
 def first_week() -> Response:
     require("read_first_week")
-    return page("network/first_week.html", steps=setup_steps(today()), inactive_accounts=inactive_accounts())
+    return page(
+        "network/first_week.html", steps=setup_steps(today()), waiting_accounts_by_unit=waiting_accounts_by_unit()
+    )
 
 
 class EnableForm(Form):

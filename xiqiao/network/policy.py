@@ -11,11 +11,13 @@ from xiqiao.core.authority import No, Person, Verdict, by_roles, rule
 by_roles(
     "read_first_week",
     "查看建档进度（缺什么、下一步）：党建办、系统管理员。",
-    (*OFFICE, "system_admin"),
-    "建档进度由党建办和系统管理员查看。",
+    roles=(*OFFICE, "system_admin"),
+    refusal="建档进度由党建办和系统管理员查看。",
 )
 
-by_unit("keep_brand", "填写和撤下一村一品：党建办；本单位或上级的书记、文书、审核人。", "一村一品由本单位填写。")
+by_unit(
+    "keep_brand", "填写和撤下一村一品：党建办；本单位或上级的书记、文书、审核人。", refusal="一村一品由本单位填写。"
+)
 
 
 @rule
@@ -27,8 +29,8 @@ def may_give_pledge(person: Person) -> Verdict:
 by_unit(
     "withdraw_pledge",
     "撤下三亮卡：本人，随时；党建办；本支部或上级的书记、文书。",
-    "三亮卡由本人撤下。",
-    BRANCH,
+    refusal="三亮卡由本人撤下。",
+    roles=BRANCH,
     unit_of=attrgetter("branch"),
     is_own=True,
 )

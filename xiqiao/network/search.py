@@ -21,7 +21,11 @@ from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
 
 #: Filler after the name of a unit, such as 支部的 in 东一支部的党课.
-UNIT_SUFFIX = re.compile("^((股份|经济|合作)+社)?(党?总支部?|(联合)?党?支部|党委|村?委会|居委会)?的?")
+UNIT_SUFFIX = re.compile(
+    "^((股份|经济|合作)+社)?"  # a cooperative: 经济社, 股份合作经济社
+    "(党?总支部?|(联合)?党?支部|党委|村?委会|居委会)?"  # the form of a Party organisation, or a village's committee
+    "的?"
+)
 POST_LABELS = tuple(kind.label for kind in PostKind)
 
 
@@ -29,11 +33,13 @@ POST_LABELS = tuple(kind.label for kind in PostKind)
 def _units(on: date) -> Catalogue[Any]:
     """List the units with their secretaries on that day. Short names come first, as they match most closely."""
     parent = aliased(Unit)
-    heads = posts_on(on).join(Member).where(Post.kind == PostKind.SECRETARY)
-    head = heads.with_only_columns(Post.unit_id, func.min(Member.name).label("name")).group_by(Post.unit_id).subquery()
+    posts = posts_on(on).join(Member).where(Post.kind == PostKind.SECRETARY)
+    one_name = func.min(Member.name).label("secretary")  # one row for each unit, even if it has two secretaries
+    secretaries = posts.with_only_columns(Post.unit_id, one_name).group_by(Post.unit_id).subquery()
     parent_columns = parent.short_name.label("parent_name"), parent.parent_id.label("grandparent_id")
-    columns = Unit.id, Unit.short_name, Unit.search_key, Unit.kind, *parent_columns, head.c.name.label("secretary")
-    units = select(*columns).outerjoin(parent, parent.id == Unit.parent_id).outerjoin(head, head.c.unit_id == Unit.id)
+    columns = Unit.id, Unit.short_name, Unit.search_key, Unit.kind, *parent_columns, secretaries.c.secretary
+    units = select(*columns).outerjoin(parent, parent.id == Unit.parent_id)
+    units = units.outerjoin(secretaries, secretaries.c.unit_id == Unit.id)
     current_units = units.where(Unit.ended_on.is_(None)).order_by(func.length(Unit.short_name), Unit.path)
     return Catalogue((unit, unit.search_key) for unit in db.session.execute(current_units))
 
@@ -49,7 +55,7 @@ def _split_after_unit(word: str) -> list[str]:
     names = _unit_names()
     if word.isascii() or unit_word(word) in names:
         return [word]
-    for end in range(len(word), 1, -1):
+    for end in range(len(word), 1, -1):  # the longest name wins; people leave out its 村 or 社区
         if any(f"{word[:end]}{form}" in names for form in ("", "村", "社区")):
             remainder = UNIT_SUFFIX.sub("", word[end:], count=1)
             return [word[:end], remainder] if remainder and remainder not in POST_LABELS else [word[:end]]

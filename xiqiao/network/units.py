@@ -24,6 +24,7 @@ NUMBERED = re.compile("第?[一二三四五六七八九十0-9]+.")
 class Tile(NamedTuple):
     """Unit directly below the town, with the units inside it and their shortened names (`name_within`)."""
 
+    #: Like those inside, a row with the few columns that `tiles_below` selects: whole units would be slow to load.
     unit: Any
     inside: list[tuple[Any, str]]
 

@@ -53,7 +53,7 @@ def index() -> Response:
 
 @bp.get("/network/<int:unit_id>/below")
 def below(unit_id: int) -> Response:
-    """Redirect an obsolete URL to the page of the unit."""
+    """Redirect a former address, which bookmarks may still hold, to the page of the unit."""
     require("read_network")
     return go("network.show", unit_id=unit_or_404(unit_id).id)
 
@@ -85,7 +85,7 @@ def show(unit_id: int) -> Response:
         newest_term=newest_term,
         future_posts=posts_to_come(unit.id, today()),
         counts=counts,
-        branch=duty_board,
+        branch=duty_board,  # the name by which `home/_branch_board.html` knows it
         dues=dues,
         successor=unit_or_404(unit.successor_id) if unit.successor_id else None,
     )

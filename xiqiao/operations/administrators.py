@@ -1,4 +1,4 @@
-"""Accounts and activation slips of administrators, which only a command on the server can issue."""
+"""Activation slips (激活条) that are issued on the server: for the first accounts, and for a locked-out one."""
 
 from datetime import datetime
 
@@ -44,9 +44,9 @@ def _issue_slip_text(account: Account, reason: str, at: datetime) -> str:
 
 
 def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None) -> str:
-    """Issue a slip to an account that is locked out, commit, and return the text of the slip.
+    """Unlock any open account, issue a slip to it, commit, and return the text of the slip. Raises RuleBroken.
 
-    A `role` is granted as well. If the login is valid but does not exist yet, an account is opened for that role.
+    With a `role`, it is granted for the town unless the account holds it, and a missing account is opened first.
     """
     reason = required_text(reason, "请写明原因。")
     town_unit = town()

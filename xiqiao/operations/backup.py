@@ -31,6 +31,7 @@ from xiqiao.operations.replacing import RESTORING
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
+#: Hexadecimal digits of SHA-256, and so the length of an attachment's name.
 DIGEST_LENGTH = 64
 MANIFEST = "manifest.json"
 MANIFEST_KEYS = {"made_at", "engine", "contents", "counts", "head", "revision"}
@@ -71,7 +72,7 @@ def damaged_backups() -> list[str]:
 
 
 def backup_folders() -> list[Path]:
-    """Return the folders of the backups, newest first, or none if they belong to another installation."""
+    """Return the folders of the backups by descending name, or none if they belong to another installation."""
     if other_owner_fault():
         return []
     folders = (path for path in settings().backups.glob("*") if path.is_dir() and not path.name.startswith("."))
@@ -80,16 +81,23 @@ def backup_folders() -> list[Path]:
 
 
 def load_backup(folder: Path) -> Backup | None:
+    """Return the backup in this folder; None unless its manifest has all keys and a time with a zone.
+
+    The files are not compared with the manifest here: `restore.verify` does that.
+    """
     try:
         manifest = json.loads((folder / MANIFEST).read_text("utf-8"))
         backup = Backup(folder, manifest)
         return backup if manifest.keys() >= MANIFEST_KEYS and backup.made_at.tzinfo else None
-    except (OSError, ValueError, AttributeError, TypeError):
+    except (OSError, ValueError, AttributeError, TypeError):  # missing, no JSON, or JSON of another shape
         return None
 
 
 def create_backup() -> Backup:
-    """Make a backup and remove the oldest ones beyond BACKUPS_KEPT. Raises BackupFault."""
+    """Make a backup, log it, commit, and remove the oldest ones beyond BACKUPS_KEPT.
+
+    Raises BackupFault if it cannot be made or logged.
+    """
     root = settings().backups
     if why_not := folder_fault():
         raise BackupFault(f"没有备份：{why_not}")
@@ -119,7 +127,7 @@ def write_backup(part: Path) -> Backup:
     refuse_without_room(part.parent, octets_of_copy() + octets_of(copied_files), "备份")
     manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     copy_files(part / "files")  # after the dump, so that every row has its file
-    manifest["contents"] = {path.relative_to(part).as_posix(): describe(path) for path in contents(part)}
+    manifest["contents"] = {path.relative_to(part).as_posix(): manifest_entry(path) for path in files_below(part)}
     (part / MANIFEST).write_text(json.dumps(manifest, ensure_ascii=False, indent=1), "utf-8")
     sync_tree(part)
     folder = free_name(part.parent)
@@ -153,7 +161,10 @@ def remove_backup(folder: Path) -> None:
 
 
 def delete_leftovers(is_alone: bool) -> None:
-    """Remove the unfinished files of killed backups, drills and restores."""
+    """Remove the unfinished files of killed backups, drills, restores and uploads.
+
+    Unless this process `is_alone` (`copy_lock.py`), only old ones are removed.
+    """
     database = settings().sqlite_path
     files = settings().files_folder
     delete_unfinished(settings().backups.glob(f"{PART}*"), is_alone=is_alone)
@@ -166,6 +177,7 @@ def delete_leftovers(is_alone: bool) -> None:
 
 
 def free_name(root: Path) -> Path:
+    """Return the path for a new backup: the local time, and a number if a backup has that name already."""
     stamp = f"{local(now()):%Y-%m-%d-%H%M%S}"
     names = chain([stamp], (f"{stamp}-{number}" for number in count(2)))
     return next(root / name for name in names if not (root / name).exists())
@@ -182,13 +194,13 @@ def copy_files(target: Path) -> None:
             link_or_copy(path, copy)
 
 
-def contents(folder: Path) -> list[Path]:
+def files_below(folder: Path) -> list[Path]:
     """Return all files below the folder except the manifest. Symbolic links are included: `verify` refuses them."""
     paths = (path for path in folder.rglob("*") if path.is_symlink() or not path.is_dir())
     return sorted(path for path in paths if path != folder / MANIFEST)
 
 
-def describe(path: Path) -> dict[str, Any]:
+def manifest_entry(path: Path) -> dict[str, Any]:
     with path.open("rb") as file:
         return {"sha256": hashlib.file_digest(file, "sha256").hexdigest(), "octets": path.stat().st_size}
 
@@ -213,7 +225,10 @@ def find_backup(name: str | None) -> Backup:
 
 
 def backups_fault() -> str:
-    """Return a sentence if the backups belong to another installation or system user; else ""."""
+    """Return a sentence if the backups belong to another installation or system user; else "".
+
+    Owners of files are only looked at if they may be why backups cannot be read.
+    """
     if why_not := other_owner_fault():
         return why_not
     folder = settings().backups

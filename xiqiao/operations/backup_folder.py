@@ -8,7 +8,7 @@ from xiqiao.file_owners import mkdir_command
 from xiqiao.operations.settings import settings
 
 #: File beside the backups with the fingerprint of their installation.
-OWNER = "owner"
+OWNER_FILE = "owner"
 
 
 def folder_fault() -> str:
@@ -23,6 +23,7 @@ def folder_fault() -> str:
     if not folder.is_dir():
         command = mkdir_command(folder)
         return f"找不到备份文件夹 {folder}。请检查备份盘是否接好、挂载；第一次使用，请先用 root 建立它：{command}"
+    # The note names this folder as one on another disk, but now it is on ours.
     if is_on_our_disk(folder) and note.exists() and note.read_text("utf-8") == str(folder):
         return f"{folder} 原来在另一块磁盘上，那块盘现在没有挂载。请接好备份盘；不再用它的，请删除 {note}。"
     return other_owner_fault()
@@ -30,8 +31,9 @@ def folder_fault() -> str:
 
 def other_owner_fault() -> str:
     """Return a sentence if another installation keeps its backups in the configured folder; else ""."""
-    owner = settings().backups / OWNER
+    owner = settings().backups / OWNER_FILE
     with suppress(OSError):  # the file is missing, or unreadable, which `backups_fault` reports
+        # An empty file is a mark whose writing was interrupted.
         if settings().backup_folder and owner.read_bytes() not in (b"", owner_mark()):
             return (
                 f"{owner.parent} 里是另一个安装的备份。请在 config.toml 里把 backup_folder 改成另一个文件夹。"
@@ -41,7 +43,7 @@ def other_owner_fault() -> str:
 
 
 def owner_mark() -> bytes:
-    """Return the fingerprint of this installation. A trial copy has the same key, but another folder."""
+    """Return the fingerprint of this installation. It includes the folder, since a trial copy has the same key."""
     return hashlib.sha256(f"{settings().instance} {settings().secret_key}".encode()).hexdigest().encode()
 
 
@@ -54,13 +56,14 @@ def disk_note() -> Path:
 
 
 def is_on_our_disk(folder: Path) -> bool:
+    """Return whether the folder is on the same disk as the data."""
     return folder.stat().st_dev == settings().instance.stat().st_dev
 
 
 def claim_folder() -> None:
     """Mark the configured folder as belonging to this installation."""
     if settings().backup_folder:
-        (settings().backups / OWNER).write_bytes(owner_mark())
+        (settings().backups / OWNER_FILE).write_bytes(owner_mark())
 
 
 def note_other_disk() -> None:

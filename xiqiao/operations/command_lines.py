@@ -1,4 +1,7 @@
-"""Shell commands for error messages, made to fit this installation so that the administrator can copy them."""
+"""Shell commands that fit this installation, so that the administrator can copy them from a message.
+
+Also the refusal to serve as root, whose message is such a command.
+"""
 
 import os
 import shlex
@@ -10,21 +13,21 @@ from xiqiao.config import ROOT, BadSettings, instance_folder
 from xiqiao.file_owners import owner_to_keep, user_name
 
 #: The data folder and the wrapper command that `xiqiao install` creates.
-DATA = Path("/var/lib/xiqiao")
-COMMAND = Path("/usr/local/bin/xiqiao")
+SERVICE_INSTANCE = Path("/var/lib/xiqiao")
+WRAPPER_PATH = Path("/usr/local/bin/xiqiao")
 #: Environment variables that a proposed start command must repeat.
 START_VARIABLES = ("HOST", "PORT", "DEMO", "SIZE", "PUBLIC", "SERVER", "NEW_KEY")
 
 
 def command_line(arguments: str, instance: Path) -> str:
-    """Return a command line for this instance that works in any folder."""
-    if instance == DATA and COMMAND.exists():
-        return f"{as_root()}xiqiao {arguments}"
+    """Return a command line for this instance that works in any folder. On Windows it does not name the instance."""
+    if instance == SERVICE_INSTANCE and WRAPPER_PATH.exists():
+        return f"{sudo_prefix()}xiqiao {arguments}"
     return _direct_command_line(arguments, instance)
 
 
 def _direct_command_line(arguments: str, instance: Path) -> str:
-    """Return a command line that does not use `COMMAND`, which only root may run."""
+    """Return a command line that does not use `WRAPPER_PATH`, which only root may run."""
     if os.name == "nt":  # its shells take no variable before a command
         return f"xiqiao {arguments}"
     path = Path(sys.prefix) / "bin/xiqiao"
@@ -33,25 +36,27 @@ def _direct_command_line(arguments: str, instance: Path) -> str:
 
 
 def upgrade_command(instance: Path) -> str:
-    """Return the command that upgrades packages and database of this instance."""
-    if Path(sys.prefix) != ROOT / ".venv" or os.name == "nt":
+    """Return the command that upgrades the database of this instance; in a checkout, the packages too."""
+    is_checkout = Path(sys.prefix) == ROOT / ".venv" and os.name != "nt"
+    if not is_checkout:
         return command_line("upgrade", instance)
-    if instance == DATA and COMMAND.exists():
-        return f"{as_root()}make -C {shlex.quote(str(ROOT))} upgrade XIQIAO_INSTANCE={DATA}"
+    if instance == SERVICE_INSTANCE and WRAPPER_PATH.exists():
+        return f"{sudo_prefix()}make -C {shlex.quote(str(ROOT))} upgrade XIQIAO_INSTANCE={SERVICE_INSTANCE}"
     return f"{_instance_variable(instance)}make -C {shlex.quote(str(ROOT))} upgrade"
 
 
-def as_root() -> str:
+def sudo_prefix() -> str:
     """Return "sudo ", or "" on a machine without sudo."""
     return "sudo " if shutil.which("sudo") else ""
 
 
 def _instance_variable(instance: Path) -> str:
+    """Return the assignment that makes a command use this instance; "" for the default instance."""
     return "" if instance == instance_folder({}) else f"XIQIAO_INSTANCE={shlex.quote(str(instance))} "
 
 
-def refuse_to_serve_as_root(instance: Path, command: str = "run") -> None:
-    """Raise BadSettings if root starts an instance of another user. Its message has the right command."""
+def refuse_to_serve_as_root(instance: Path, command: str) -> None:
+    """Raise BadSettings if root starts an instance of another user. Its message repeats `command` for that user."""
     if owner := owner_to_keep(instance):
         options = [f"{name}={shlex.quote(os.environ[name])}" for name in START_VARIABLES if os.environ.get(name)]
         user = user_name(owner.st_uid)

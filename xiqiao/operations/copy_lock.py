@@ -28,7 +28,7 @@ STALE_SECONDS = 2 * 86400
 def copying(root: Path, clean_up: Callable[[bool], None]) -> Iterator[None]:
     """Call `clean_up(is_alone)` to delete the leftovers of crashes, then hold the shared lock for the block.
 
-    Within the block, SIGTERM and SIGHUP raise SystemExit.
+    Without locks, as on Windows, `is_alone` is false. Within the block, SIGTERM and SIGHUP raise SystemExit.
     """
     descriptor = None if fcntl is None else os.open(root, os.O_RDONLY)
     try:
@@ -55,6 +55,7 @@ def try_lock(descriptor: int, operation: int) -> bool:
 def delete_unfinished(paths: Iterable[Path], *, is_alone: bool) -> None:
     """Delete unfinished copies; while others may be copying, only old ones."""
     for path in paths:
+        # `abs`, since a file that is dated in the future by a wrong clock would otherwise stay for ever.
         if is_alone or abs(time.time() - path.lstat().st_mtime) >= STALE_SECONDS:
             delete_path(path)
 

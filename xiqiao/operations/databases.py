@@ -1,4 +1,4 @@
-"""Dump the database and open a dump again, on SQLite and on PostgreSQL."""
+"""The database as a whole, on SQLite and on PostgreSQL: dump it, open a dump again, and check that it is unused."""
 
 import os
 import re
@@ -29,7 +29,7 @@ from xiqiao.operations.settings import settings
 SQLITE_COPY = "database.sqlite3"
 POSTGRESQL_COPY = "database.dump"
 #: Folders of PostgreSQL's clients by major version, on Debian and on Red Hat.
-CLIENTS = ("/usr/lib/postgresql/{}/bin", "/usr/pgsql-{}/bin")
+CLIENT_FOLDERS = ("/usr/lib/postgresql/{}/bin", "/usr/pgsql-{}/bin")
 #: From this version on, pg_restore sends settings that older servers do not know.
 INCOMPATIBLE_CLIENT = 17
 TOOL_TIMEOUT_SECONDS = 6 * 3600
@@ -70,6 +70,7 @@ def octets_of_copy() -> int:
 
 
 def dump_sqlite(target: Path) -> dict[str, Any]:
+    """Copy the database, and return the facts of the copy. Raises BackupFault if the copy is inconsistent."""
     with open_sqlite(settings().sqlite_path).connect() as connection:
         connection.exec_driver_sql("VACUUM INTO ?", (str(target),))
     with open_sqlite(target).connect() as connection:
@@ -98,7 +99,7 @@ def client_path(tool: str, connection: Connection) -> str:
     advice = (
         f"请安装 PostgreSQL {server_version} 的客户端（Debian：apt-get install postgresql-client-{server_version}）。"
     )
-    folders = os.pathsep.join(folder.format(server_version) for folder in CLIENTS)
+    folders = os.pathsep.join(folder.format(server_version) for folder in CLIENT_FOLDERS)
     program = shutil.which(tool, path=folders) or shutil.which(tool)
     if program is None:
         raise BackupFault(f"没有找到 {tool}。{advice}")
@@ -112,7 +113,10 @@ def client_path(tool: str, connection: Connection) -> str:
 
 
 def run_postgres_tool(program: str, *arguments: str, database: str | None = None) -> None:
-    """Run pg_dump or pg_restore. The password goes into the environment: everybody can read command lines."""
+    """Run pg_dump or pg_restore on `database`, by default the application's. Raises BackupFault.
+
+    The password goes into the environment, since everybody can read command lines.
+    """
     url = database_url()
     password = url.password or url.query.get("password")
     # `URL.set(password=None)` would keep the password, since it treats None as "unchanged".
@@ -187,7 +191,7 @@ def scratch_prefix() -> str:
 
 def drop_scratch_databases() -> None:
     """Drop the scratch databases that a crash left behind. The caller must hold the exclusive copy lock."""
-    with suppress(DBAPIError):
+    with suppress(DBAPIError):  # a backup must not fail for this; the next one tries again
         with administration_engine().connect() as connection:
             names = connection.scalars(text("SELECT datname FROM pg_database")).all()
         for name in names:
@@ -201,7 +205,10 @@ def drop_database(name: str) -> None:
 
 
 def refuse_if_in_use() -> None:
-    """Raise BackupFault while another process has the database open: a server would go on writing into the old one."""
+    """Close our own connections, and raise BackupFault if another process has the database open.
+
+    A running server would go on writing into the database that is being replaced or upgraded.
+    """
     db.session.remove()
     db.engine.dispose()
     if settings().is_sqlite:
@@ -218,7 +225,10 @@ def refuse_if_in_use() -> None:
 
 
 def is_sqlite_in_use(path: Path) -> bool:
-    """Return whether another connection is open. It tries to leave WAL mode, which needs exclusive access."""
+    """Return whether another connection is open, by trying to leave WAL mode, which needs exclusive access.
+
+    An unused database is left in the other mode; the application's next connection sets WAL again.
+    """
     if not path.exists():
         return False
     try:

@@ -25,13 +25,14 @@ from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
+from xiqiao.files.store import is_intact
 from xiqiao.jobs.channels import is_apprise_missing
 from xiqiao.jobs.lock import is_working
 from xiqiao.jobs.queue import count_overdue_jobs
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
-from xiqiao.meetings.search_index import differences
+from xiqiao.meetings.search_index import differences as meeting_differences
 from xiqiao.meetings.snapshot import is_unchanged
 from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backup import backups_fault, damaged_backups, list_backups
@@ -39,14 +40,13 @@ from xiqiao.operations.backup_folder import folder_fault, is_on_our_disk
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.installation import Installation, is_other_key, key_changed_at
 from xiqiao.operations.job_status import dead_letters, open_failures
-from xiqiao.operations.restore import is_intact
 from xiqiao.operations.schema import why_not_started
 from xiqiao.operations.settings import (
-    BACKUP_AGE,
-    CERTIFICATE_ENDS,
-    CERTIFICATE_WARNS,
-    FREE_WANTED,
-    KEY_IS_NEW,
+    CERTIFICATE_FAULT_WITHIN,
+    CERTIFICATE_WARNING_WITHIN,
+    LEAST_FREE_BYTES,
+    LONGEST_BACKUP_AGE,
+    NEW_KEY_REMINDER_TIME,
     settings,
 )
 
@@ -79,7 +79,10 @@ class DoctorFinding:
 
 
 def examine(*, quick: bool = False) -> list[DoctorFinding]:
-    """Run all checks. A quick run skips those that read the whole database."""
+    """Run all checks. A quick run skips the slow ones and that of the triggers.
+
+    If the schema does not fit the program, only the checks that need no database are added to that finding.
+    """
     findings = [*_check_disk(), *_check_settings(), *_check_certificate(), *_check_backups()]  # these need no database
     schema_findings = _run_check(_check_schema)
     findings += schema_findings
@@ -115,17 +118,17 @@ def _run_check(check: Callable[[], Iterator[DoctorFinding]]) -> list[DoctorFindi
         return [DoctorFinding("bad", "数据库", f"检查没有做完：{error.orig}")]
 
 
-def command(arguments: str) -> str:
+def _command_text(arguments: str) -> str:
     return command_line(arguments, settings().instance)
 
 
-def check_result(subject: str, fault: str | None, success: str, level: Level = "bad") -> DoctorFinding:
+def _finding(subject: str, *, fault: str | None, success: str, level: Level = "bad") -> DoctorFinding:
     """Return a finding of this level for a fault, or a good finding with the sentence `success` without one."""
     return DoctorFinding(level, subject, fault) if fault else DoctorFinding("good", subject, success)
 
 
 def _check_schema() -> Iterator[DoctorFinding]:
-    yield check_result("数据库结构", fault=why_not_started(), success="与程序一致。")
+    yield _finding("数据库结构", fault=why_not_started(), success="与程序一致。")
 
 
 def _check_engine() -> Iterator[DoctorFinding]:
@@ -137,22 +140,23 @@ def _check_engine() -> Iterator[DoctorFinding]:
     mode = db.session.scalar(text("PRAGMA journal_mode"))
     synchronous = db.session.scalar(text("PRAGMA synchronous"))
     fault = "" if mode == "wal" and synchronous == SYNCHRONOUS_FULL else f"不安全：{mode}、{synchronous}。"
-    yield check_result("写入方式", fault=fault, success="WAL，同步写盘。")
+    yield _finding("写入方式", fault=fault, success="WAL，同步写盘。")
 
 
 def sync_finding(fsync: str) -> DoctorFinding:
     """Check PostgreSQL's setting `fsync`, without which a commit does not reach the disk."""
     fault = "PostgreSQL 的 fsync 已关闭，断电会丢失已保存的内容。请在服务器上打开。"
-    return check_result("写入方式", fault="" if fsync == "on" else fault, success="同步写盘。")
+    return _finding("写入方式", fault="" if fsync == "on" else fault, success="同步写盘。")
 
 
 def sqlite_finding(version: str) -> DoctorFinding:
     is_fixed = tuple(int(part) for part in version.split(".")[:3]) >= FIXED_SQLITE
     fault = f"版本 {version} 在多进程写入时有极小概率损坏数据库，应为 3.51.3 或更新；请安装 pysqlite3。"
-    return check_result("SQLite", fault="" if is_fixed else fault, success=f"版本 {version}。", level="warn")
+    return _finding("SQLite", fault="" if is_fixed else fault, success=f"版本 {version}。", level="warn")
 
 
 def _check_disk() -> Iterator[DoctorFinding]:
+    """Check that the backup folder is usable and on another disk, and that both disks have room."""
     if why_not := folder_fault():
         yield DoctorFinding("bad", "备份磁盘", why_not)
     elif settings().backup_folder and is_on_our_disk(settings().backups):
@@ -162,10 +166,10 @@ def _check_disk() -> Iterator[DoctorFinding]:
             free = shutil.disk_usage(folder).free
             free_text = f"剩余 {free / GIGABYTE:.1f} GB。"
             advice = (
-                f"不足 {FREE_WANTED // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
+                f"不足 {LEAST_FREE_BYTES // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
                 f" {settings().sqlite_path}.before-restore-* 这样的旧数据库；不要动 {settings().files_folder}。"
             )
-            yield check_result(subject, fault=free_text + advice if free < FREE_WANTED else "", success=free_text)
+            yield _finding(subject, fault=free_text + advice if free < LEAST_FREE_BYTES else "", success=free_text)
 
 
 def _check_key() -> Iterator[DoctorFinding]:
@@ -176,7 +180,7 @@ def _check_key() -> Iterator[DoctorFinding]:
     changed_at = key_changed_at()
     if is_other_key():
         yield DoctorFinding("bad", "密钥", f"secret_key 不是这些数据原来用的那一把，{consequence}")
-    elif changed_at is not None and now() - changed_at < KEY_IS_NEW:
+    elif changed_at is not None and now() - changed_at < NEW_KEY_REMINDER_TIME:
         yield DoctorFinding("warn", "密钥", f"secret_key 在 {local(changed_at):%Y-%m-%d} 换过，{consequence}")
 
 
@@ -184,7 +188,7 @@ def _check_clock() -> Iterator[DoctorFinding]:
     newest = db.session.scalar(select(Entry.at).order_by(Entry.seq.desc()).limit(1))
     is_behind = newest is not None and is_ahead(newest, now())
     clock = f"服务器现在是 {local(now()):%Y-%m-%d %H:%M}"  # only a person can tell if it is fast
-    yield check_result(
+    yield _finding(
         "时钟",
         fault=f"{clock}，早于最近一条日志，请校准时间。" if is_behind else "",
         success=f"{clock}，没有发现倒退。",
@@ -203,7 +207,7 @@ def _check_messages() -> Iterator[DoctorFinding]:
             f"有 {len(letters)} 条没有发出或不知是否送达，例如“{letters[-1].subject}”（{letters[-1].fault}）。"
             "请在系统状态页决定是否再发。"
         )
-    yield check_result("待发通知", fault=fault, success="没有发不出去的。", level="warn")
+    yield _finding("待发通知", fault=fault, success="没有发不出去的。", level="warn")
 
 
 def _check_settings() -> Iterator[DoctorFinding]:
@@ -233,11 +237,11 @@ def _check_certificate() -> Iterator[DoctorFinding]:
         yield DoctorFinding("warn", "证书", f"读不出 {path} 的有效期：{error}。请核对 config.toml 里的 certificate。")
         return
     time_left = expires_at - now()
-    level: Level = "bad" if time_left < CERTIFICATE_ENDS else "warn"
+    level: Level = "bad" if time_left < CERTIFICATE_FAULT_WITHIN else "warn"
     advice = "到期后所有人都打不开网页。请向发证单位换新的，放到原来的位置，再重启代理。"
     until = f"{path} 有效期到 {local(expires_at):%Y-%m-%d}。"
-    yield check_result(
-        "证书", fault=until + advice if time_left < CERTIFICATE_WARNS else "", success=until, level=level
+    yield _finding(
+        "证书", fault=until + advice if time_left < CERTIFICATE_WARNING_WITHIN else "", success=until, level=level
     )
 
 
@@ -282,20 +286,26 @@ def _check_backups() -> Iterator[DoctorFinding]:
         )
     if len(backups) > len(future_names):  # otherwise `_check_first_backup` reports
         age = now() - backups[0].made_at
-        fault = f"最近一份备份已是 {age.days} 天前。请执行：{command('backup create')}" if age > BACKUP_AGE else ""
-        yield check_result("备份", fault=fault, success=f"最近一份：{backups[0].name}。")
+        fault = (
+            f"最近一份备份已是 {age.days} 天前。请执行：{_command_text('backup create')}"
+            if age > LONGEST_BACKUP_AGE
+            else ""
+        )
+        yield _finding("备份", fault=fault, success=f"最近一份：{backups[0].name}。")
 
 
 def _check_first_backup() -> Iterator[DoctorFinding]:
+    """Report that there is no backup: a warning in a new installation, and a fault later."""
     if folder_fault() or backups_fault() or any(not backup.is_ahead for backup in list_backups()):
         return
     installation = db.session.get(Installation, 1)
-    is_late = installation is not None and abs(now() - installation.created_at) > BACKUP_AGE
-    yield DoctorFinding("bad" if is_late else "warn", "备份", f"还没有备份。请执行：{command('backup create')}")
+    # `abs`, since an installation that is dated far ahead by a wrong clock is not new either.
+    is_late = installation is not None and abs(now() - installation.created_at) > LONGEST_BACKUP_AGE
+    yield DoctorFinding("bad" if is_late else "warn", "备份", f"还没有备份。请执行：{_command_text('backup create')}")
 
 
 def _check_worker() -> Iterator[DoctorFinding]:
-    """Check that the worker runs. A missing worker is only a warning as long as no job is overdue."""
+    """Check that the worker runs, and report failed jobs. A missing worker is a fault once a job is overdue."""
     overdue_count = count_overdue_jobs(now())
     if is_working():
         yield DoctorFinding("good", "后台任务", "在运行。")
@@ -321,8 +331,9 @@ def _check_roles() -> Iterator[DoctorFinding]:
         grants = undelegated_grants({role})
         has_holder = any(use_of(grant) is not RoleUse.NONE for grant in grants)
         first_logins = {first_role: login for login, _, first_role in FIRST_ADMINISTRATORS}
+        # Propose the latest holder of the role, or else the account that had it at the first start.
         login = grants[-1].account.login if grants else first_logins[role]
-        remedy = command(f"admin-slip {login} --role {role.value} --reason 原因")
+        remedy = _command_text(f"admin-slip {login} --role {role.value} --reason 原因")
         sentence = f"没有在职的{role.label}能登录。有激活条的请先激活；没有的，请执行：{remedy}"
         yield DoctorFinding("warn" if has_holder else "bad", "角色", sentence)
     if not vacant_roles:
@@ -330,20 +341,20 @@ def _check_roles() -> Iterator[DoctorFinding]:
 
 
 def _check_guards() -> Iterator[DoctorFinding]:
-    """Check the triggers that protect the log. A missing trigger suggests tampering."""
+    """Check the triggers that protect the log and final records. A missing trigger suggests tampering."""
     if settings().is_sqlite:
         expected = GUARDS | SQLITE_GUARDS
         query = "SELECT name FROM sqlite_master WHERE type = 'trigger'"
     else:
         expected = GUARDS | POSTGRESQL_GUARDS
-        query = "SELECT tgname FROM pg_trigger WHERE tgenabled = 'O'"
+        query = "SELECT tgname FROM pg_trigger WHERE tgenabled = 'O'"  # O stands for enabled
     missing = sorted(expected - set(db.session.scalars(text(query))))
     fault = f"数据库里的保护被去掉了：{'、'.join(missing)}。请查明是谁做的。" if missing else ""
-    yield check_result("日志保护", fault=fault, success="数据库拒绝修改和删除日志、定稿的会议记录。")
+    yield _finding("日志保护", fault=fault, success="数据库拒绝修改和删除日志、定稿的会议记录。")
 
 
 def _check_chain() -> Iterator[DoctorFinding]:
-    yield check_result("审计链", fault=first_fault(), success=f"共 {head().seq} 条，首尾相接。")
+    yield _finding("审计链", fault=first_fault(), success=f"共 {head().seq} 条，首尾相接。")
 
 
 def _check_records() -> Iterator[DoctorFinding]:
@@ -357,7 +368,7 @@ def _check_records() -> Iterator[DoctorFinding]:
             "请从备份核对。"
         )
     count = db.session.scalar(select(func.count(MeetingVersion.id)))
-    yield check_result("会议定稿", fault=fault, success=f"共 {count} 份，都与校验码一致。")
+    yield _finding("会议定稿", fault=fault, success=f"共 {count} 份，都与校验码一致。")
 
 
 def _check_documents() -> Iterator[DoctorFinding]:
@@ -365,14 +376,14 @@ def _check_documents() -> Iterator[DoctorFinding]:
     digests = db.session.execute(select(FinalDocument.sha256, File.digest).join(FinalDocument.file)).all()
     changed_count = sum(original != present for original, present in digests)
     fault = f"有 {changed_count} 份 Word 文件被换过。请从备份核对。" if changed_count else ""
-    yield check_result("定稿件", fault=fault, success=f"共 {len(digests)} 份 Word 文件，都是定稿时的。")
+    yield _finding("定稿件", fault=fault, success=f"共 {len(digests)} 份 Word 文件，都是定稿时的。")
 
 
 def _check_integrity() -> Iterator[DoctorFinding]:
     if settings().is_sqlite:
         verdict = db.session.scalar(text("PRAGMA integrity_check"))
         fault = db.session.execute(text("PRAGMA foreign_key_check")).first() if verdict == "ok" else verdict
-        yield check_result("数据库完整性", fault=f"检查没有通过：{fault}" if fault else "", success="检查通过。")
+        yield _finding("数据库完整性", fault=f"检查没有通过：{fault}" if fault else "", success="检查通过。")
 
 
 def _check_files() -> Iterator[DoctorFinding]:
@@ -395,6 +406,8 @@ def _check_files() -> Iterator[DoctorFinding]:
 
 def _check_search() -> Iterator[DoctorFinding]:
     """Compare the search index with the records. This is only a warning, since one command rebuilds the index."""
-    faults = [*differences(), *matter_differences()]
-    fault = f"有 {len(faults)} 处与记录不一致，例如{faults[0]}请执行：{command('search rebuild')}" if faults else ""
-    yield check_result("检索", fault=fault, success="与记录一致。", level="warn")
+    faults = [*meeting_differences(), *matter_differences()]
+    fault = (
+        f"有 {len(faults)} 处与记录不一致，例如{faults[0]}请执行：{_command_text('search rebuild')}" if faults else ""
+    )
+    yield _finding("检索", fault=fault, success="与记录一致。", level="warn")

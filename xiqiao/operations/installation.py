@@ -70,7 +70,7 @@ def _key_entries() -> Sequence[Entry]:
 def is_other_key() -> bool:
     """Return whether cards, feeds and printed codes were issued under another key, so that they open nothing.
 
-    The first key counts as ours too: it was lost, replaced, and then found again.
+    Besides the key that was noted last, the first one counts as ours: it was lost, replaced, and then found again.
     """
     entries = _key_entries()
     return bool(entries) and _key_digest() not in (entries[0].facts["digest"], entries[-1].facts["digest"])
@@ -83,7 +83,7 @@ def key_changed_at() -> datetime | None:
 
 
 def note_key() -> None:
-    """Log the digest of the present key, unless it was logged last."""
+    """Log the digest of the present key and commit, unless it was logged last."""
     entries = _key_entries()
     if not entries or entries[-1].facts["digest"] != _key_digest():
         record("installation.key_noted", by=None, digest=_key_digest())

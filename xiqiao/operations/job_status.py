@@ -30,6 +30,7 @@ def latest_jobs() -> Sequence[Job]:
 
 
 def open_failures() -> Sequence[Job]:
+    """Return the failed jobs that nobody has dismissed."""
     return db.session.scalars(failed_jobs()).all()
 
 

@@ -19,7 +19,8 @@ RESTORING = ".restoring"
 def replace_database(backup_folder: Path, copy: Engine) -> str | None:
     """Replace the database in one step. Return the path or name of the former one, if there was one.
 
-    On PostgreSQL the scratch database `copy` (from `restored_copy`) is renamed, which saves a second restore.
+    On SQLite the file in `backup_folder` is copied. On PostgreSQL the scratch database `copy` (from `restored_copy`)
+    is renamed instead, which saves a second restore.
     """
     return replace_sqlite(backup_folder) if settings().is_sqlite else replace_postgresql(str(copy.url.database))
 

@@ -11,13 +11,13 @@ from sqlalchemy import Engine
 from xiqiao.audit.record import record
 from xiqiao.core.db import db
 from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
-from xiqiao.files.store import path_of
-from xiqiao.operations.backup import Backup, contents, delete_leftovers, describe, octets_of
+from xiqiao.files.store import is_intact, path_of
+from xiqiao.operations.backup import Backup, delete_leftovers, files_below, manifest_entry, octets_of
 from xiqiao.operations.copy_lock import copying
 from xiqiao.operations.databases import SQLITE_COPY, database_facts, refuse_if_in_use, restored_copy
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
 from xiqiao.operations.replacing import replace_database
-from xiqiao.operations.schema import is_older, why_not_fitting, why_not_served
+from xiqiao.operations.schema import is_older, revision_fault, why_not_served
 from xiqiao.operations.settings import settings
 
 #: Values of the manifest that a restored database must have, with their labels.
@@ -30,13 +30,13 @@ def verify(backup: Backup) -> None:
     Names in the manifest are only compared, never opened, so it cannot point outside its folder.
     """
     expected = backup.manifest["contents"]
-    actual_files = {path.relative_to(backup.folder).as_posix(): path for path in contents(backup.folder)}
+    actual_files = {path.relative_to(backup.folder).as_posix(): path for path in files_below(backup.folder)}
     for name in sorted(expected.keys() | actual_files.keys()):
         if name not in actual_files:
             raise BackupFault(f"备份缺少 {name}。")
         if name not in expected:
             raise BackupFault(f"备份里多出了 {name}。")
-        if actual_files[name].is_symlink() or describe(actual_files[name]) != expected[name]:
+        if actual_files[name].is_symlink() or manifest_entry(actual_files[name]) != expected[name]:
             raise BackupFault(f"备份里的 {name} 被改动过。")
 
 
@@ -63,20 +63,22 @@ def checked_copy(backup: Backup) -> Iterator[Engine]:
 
 
 def restore(backup: Backup) -> str | None:
-    """Check the backup, and replace the present data with it. Return where the former database is kept.
+    """Check the backup, and replace the present data with it. Return where the former database is kept, if any.
 
     Attachments that were added after the backup stay on the disk, and `xiqiao doctor` reports them as unregistered.
+    Raises BackupFault.
     """
     revision = backup.manifest["revision"]
-    if (why_not := why_not_fitting(revision)) and not is_older(revision):
+    if (why_not := revision_fault(revision)) and not is_older(revision):  # an older one can be upgraded afterwards
         raise BackupFault(f"这份备份不能恢复：{why_not}")
     refuse_if_in_use()
     with as_backup_fault("恢复"), checked_copy(backup) as copy:
-        missing_files = [path for path in contents(backup.folder / "files") if not is_intact(path_of(path.name))]
+        # Attachments that are missing or damaged here; the others need no copy.
+        lost_files = [path for path in files_below(backup.folder / "files") if not is_intact(path_of(path.name))]
         # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.
         database_files = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []
-        refuse_without_room(settings().instance, octets_of([*database_files, *missing_files]), "恢复")
-        restore_files(missing_files)  # before the rows that need them
+        refuse_without_room(settings().instance, octets_of([*database_files, *lost_files]), "恢复")
+        restore_files(lost_files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
     try:
         if why_not_served() is None:  # an older database must be upgraded before it can take the entry
@@ -86,14 +88,6 @@ def restore(backup: Backup) -> str | None:
         db.session.rollback()
         current_app.logger.exception("the restore is not in the log")
     return former_database
-
-
-def is_intact(attachment: Path) -> bool:
-    """Return whether the attachment can be read and its content still has the digest that is its name."""
-    try:
-        return bool(describe(attachment)["sha256"] == attachment.name)
-    except OSError:
-        return False
 
 
 def restore_files(paths: list[Path]) -> None:

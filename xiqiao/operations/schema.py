@@ -1,4 +1,4 @@
-"""Compare the schema of the database with the program, and migrate it. A start never migrates by itself."""
+"""Compare the schema of the database with the program, and migrate it. A start migrates only an empty database."""
 
 import os
 from functools import cache
@@ -34,8 +34,8 @@ def revision_of(connection: Connection) -> str | None:
 
 
 def why_not_served() -> str | None:
-    """Return why the program must not serve its database; None if they fit."""
-    return why_not_fitting(stored_revision())
+    """Return the `revision_fault` of the program's own database; None if they fit. Visitors may read it."""
+    return revision_fault(stored_revision())
 
 
 def is_older(revision: str | None) -> bool:
@@ -47,7 +47,7 @@ def _revisions() -> set[str]:
     return {script.revision for script in ScriptDirectory(str(MIGRATIONS)).walk_revisions()}
 
 
-def why_not_fitting(revision: str | None) -> str | None:
+def revision_fault(revision: str | None) -> str | None:
     """Return why the program must not serve a database with this revision, which may be that of a backup."""
     if revision == known_revision():
         return None
@@ -62,7 +62,7 @@ def why_not_fitting(revision: str | None) -> str | None:
 
 
 def why_not_started() -> str | None:
-    """Return `why_not_served` with the upgrade command. It contains paths, so it is not shown to visitors."""
+    """Return `why_not_served` for the administrator: with the upgrade command, whose paths visitors must not see."""
     why_not = why_not_served()
     if not is_older(stored_revision()):
         return why_not

@@ -13,15 +13,15 @@ BACKUPS_LISTED = 10
 JOBS_LISTED = 20
 MESSAGES_LISTED = 10
 #: Bytes of free disk space below which the doctor reports a fault.
-FREE_WANTED = 1 << 30
+LEAST_FREE_BYTES = 1 << 30
 #: The doctor warns this long before a certificate expires, since a new one takes weeks to get.
-CERTIFICATE_WARNS = timedelta(days=21)
+CERTIFICATE_WARNING_WITHIN = timedelta(days=21)
 #: This long before it expires, the warning becomes a fault.
-CERTIFICATE_ENDS = timedelta(days=7)
+CERTIFICATE_FAULT_WITHIN = timedelta(days=7)
 #: Age of the newest backup from which the doctor reports a fault. It allows for one failed night.
-BACKUP_AGE = timedelta(days=2)
+LONGEST_BACKUP_AGE = timedelta(days=2)
 #: Time after a new key for which the doctor reminds people to issue cards again.
-KEY_IS_NEW = timedelta(days=30)
+NEW_KEY_REMINDER_TIME = timedelta(days=30)
 
 
 def settings() -> Settings:

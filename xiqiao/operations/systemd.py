@@ -11,17 +11,19 @@ import sys
 from pathlib import Path
 
 from xiqiao.config import ROOT, BadSettings, Settings, load_settings
-from xiqiao.operations.command_lines import COMMAND, DATA, as_root
+from xiqiao.operations.command_lines import SERVICE_INSTANCE, WRAPPER_PATH, sudo_prefix
 
 USER = "xiqiao"
-UNIT = Path("/etc/systemd/system/xiqiao.service")
+UNIT_PATH = Path("/etc/systemd/system/xiqiao.service")
 PROGRAM = Path(sys.prefix) / "bin/xiqiao"
 
+#: Script that lets root run any command of `xiqiao` as the user of the service, on its instance.
 WRAPPER = """#!/bin/sh
 [ "$(id -u)" = 0 ] || {{ echo "请在前面加上 sudo：sudo xiqiao $*" >&2; exit 1; }}
 exec runuser -u {user} -- env XIQIAO_INSTANCE={data} {program} "$@"
 """
-SETTINGS = """# 要用哪一行，就删去它前面的 # 号。改完以后执行：sudo make -C {root} install
+#: The first `config.toml`.
+CONFIG_TEMPLATE = """# 要用哪一行，就删去它前面的 # 号。改完以后执行：sudo make -C {root} install
 # https = true
 # trusted_proxies = 1
 # certificate = "/etc/ssl/xiqiao.pem"
@@ -54,24 +56,26 @@ def install() -> str:
     if os.name == "nt" or os.geteuid() != 0:
         raise BadSettings("要由 root 执行，请在前面加上 sudo。")
     refuse_second_installation()
-    if not _can_run(["id", USER]):
-        _run(["useradd", "--system", "--home-dir", str(DATA), "--shell", "/usr/sbin/nologin", USER])
+    if not _succeeds(["id", USER]):
+        _run(["useradd", "--system", "--home-dir", str(SERVICE_INSTANCE), "--shell", "/usr/sbin/nologin", USER])
     as_user = ["runuser", "-u", USER, "--"]
-    if not _can_run([*as_user, "test", "-r", str(ROOT / "wsgi.py")]):
+    if not _succeeds([*as_user, "test", "-r", str(ROOT / "wsgi.py")]):
         raise BadSettings(f"用户 {USER} 打不开 {ROOT}。请把程序放到 /opt/xiqiao，在那里再执行一次。")
-    if not _can_run([*as_user, sys.executable, "-c", ""]):
+    if not _succeeds([*as_user, sys.executable, "-c", ""]):
         remedy = f"rm -r {shlex.quote(sys.prefix)} && make -C {shlex.quote(str(ROOT))} install PYTHON=/usr/bin/python3"
         raise BadSettings(f"用户 {USER} 打不开 {os.path.realpath(sys.executable)}。请换系统的 Python：{remedy}")
-    _run(["install", "-d", "-o", USER, "-g", USER, "-m", "700", str(DATA)])
-    COMMAND.write_text(WRAPPER.format(user=USER, data=DATA, program=shlex.quote(str(PROGRAM))), "utf-8")
-    COMMAND.chmod(0o755)
-    if not (config := DATA / "config.toml").exists():
-        config.write_text(SETTINGS.format(root=shlex.quote(str(ROOT))), "utf-8")
+    _run(["install", "-d", "-o", USER, "-g", USER, "-m", "700", str(SERVICE_INSTANCE)])
+    WRAPPER_PATH.write_text(
+        WRAPPER.format(user=USER, data=SERVICE_INSTANCE, program=shlex.quote(str(PROGRAM))), "utf-8"
+    )
+    WRAPPER_PATH.chmod(0o755)
+    if not (config := SERVICE_INSTANCE / "config.toml").exists():
+        config.write_text(CONFIG_TEMPLATE.format(root=shlex.quote(str(ROOT))), "utf-8")
         _run(["chown", f"{USER}:", str(config)])
         config.chmod(0o600)
-    _run([str(COMMAND), "prepare"])
-    settings = load_settings({"XIQIAO_INSTANCE": str(DATA)})
-    UNIT.write_text(unit_file(settings), "utf-8")
+    _run([str(WRAPPER_PATH), "prepare"])
+    settings = load_settings({"XIQIAO_INSTANCE": str(SERVICE_INSTANCE)})
+    UNIT_PATH.write_text(unit_file(settings), "utf-8")
     return f"{_start_service(settings)}\n{_address_text(settings)}"
 
 
@@ -79,9 +83,9 @@ def refuse_second_installation() -> None:
     """Raise BadSettings for a second installation: it would take over service, command and data of the first."""
     advice = "要同时用两个的，第二个请自己启动：make run DEMO=0 PORT=5002 XIQIAO_INSTANCE=另一个文件夹"
     folder = os.environ.get("XIQIAO_INSTANCE")
-    if folder and Path(folder).resolve() != DATA.resolve():
-        raise BadSettings(f"服务的数据只能放在 {DATA}，不能放在 {folder}。{advice}")
-    wrapper_words = shlex.split(COMMAND.read_text("utf-8")) if COMMAND.exists() else []
+    if folder and Path(folder).resolve() != SERVICE_INSTANCE.resolve():
+        raise BadSettings(f"服务的数据只能放在 {SERVICE_INSTANCE}，不能放在 {folder}。{advice}")
+    wrapper_words = shlex.split(WRAPPER_PATH.read_text("utf-8")) if WRAPPER_PATH.exists() else []
     installed_program = next((Path(word) for word in wrapper_words if word.endswith("/bin/xiqiao")), PROGRAM)
     if installed_program != PROGRAM and installed_program.exists():
         raise BadSettings(
@@ -104,7 +108,7 @@ def _host(settings: Settings) -> str:
 def _start_service(settings: Settings) -> str:
     """Enable and start the service. Return a confirmation, or the start command if there is no systemd."""
     if not Path("/run/systemd/system").exists():
-        start = f"{as_root()}xiqiao run --no-demo --host {_host(settings)}"
+        start = f"{sudo_prefix()}xiqiao run --no-demo --host {_host(settings)}"
         return f"这台机器没有 systemd，不能自动启动。请执行：{start}"
     _run(["systemctl", "daemon-reload"])
     _run(["systemctl", "enable", "--quiet", USER])
@@ -132,5 +136,5 @@ def _run(command: list[str]) -> None:
         raise BadSettings(f"没有装完，原因见上。这一步是：{shlex.join(command)}")
 
 
-def _can_run(command: list[str]) -> bool:
+def _succeeds(command: list[str]) -> bool:
     return subprocess.run(command, capture_output=True, check=False).returncode == 0  # noqa: S603

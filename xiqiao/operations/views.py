@@ -30,7 +30,7 @@ by_roles(
     roles=("system_admin", "audit_admin"),
     refusal="系统状态由系统管理员查看。",
 )
-by_roles(
+by_roles(  # also for failed jobs, as its description says
     "settle_messages",
     "处理没有发出的通知和失败的后台任务：系统管理员。",
     roles=["system_admin"],
@@ -106,5 +106,5 @@ def healthz() -> Response:
 @bp.get("/readyz")
 @public
 def readyz() -> tuple[Response, int]:
-    """Answer whether the database can be reached and fits the program."""
+    """Answer whether the database fits the program. If it cannot be reached, the general error page answers 503."""
     return (jsonify(status="not ready"), 503) if why_not_served() else (jsonify(status="ok"), 200)

@@ -1,7 +1,7 @@
 """Declarations of rules, and the kinds of their values.
 
 A kind parses typed text into a value, and formats a value for display. Values are plain JSON, so that one column can
-store all of them.
+store all of them. A feature declares each of its rules with a kind, and the registry at the end finds them by key.
 """
 
 import re
@@ -22,6 +22,7 @@ YEARS = range(2000, 2101)
 #: Owners of rules: the office, and the system administrator for sign-in and security.
 OFFICE = "office"
 SYSTEM = "system"
+#: Most numbers in a value of the kind `Steps`.
 MOST_STEPS = 20
 
 
@@ -41,6 +42,7 @@ class RuleKind(Generic[T]):
         return str(value)
 
     def hint(self) -> str:
+        """Return the help text below the field of the editor."""
         raise NotImplementedError
 
     def source_in(self, text: str) -> str:
@@ -99,7 +101,7 @@ class Steps(RuleKind[list[int]]):
 
 @dataclass(frozen=True)
 class Choice(RuleKind[T]):
-    """Type of rule with a few stored values, each with its Chinese label."""
+    """One of a few stored values, each with its Chinese label."""
 
     options: Mapping[T, str]
 
@@ -123,6 +125,7 @@ YES_NO = Choice({True: "是", False: "否"})
 class Wording(RuleKind[str]):
     """A short wording, such as the public name of the appraisal."""
 
+    #: Most characters.
     most: int = 40
 
     def parse(self, text: str) -> str:
@@ -149,7 +152,9 @@ def refuse_rows(names: Sequence[str], limit: int) -> None:
 class Lines(RuleKind[list[str]]):
     """List of short texts, typed one per line."""
 
+    #: Most characters of a line.
     longest: int = 20
+    #: Most lines.
     most: int = 30
     lines = 8
 
@@ -174,10 +179,12 @@ class Lines(RuleKind[list[str]]):
 class RuleTable(RuleKind[list[list[Any]]]):
     """Table that is typed or pasted one row per line, with tabs, commas or spaces between the cells.
 
-    The first column is the key: its values must be unique, and they order the rows if `is_sorted` is set.
+    The first column is the key: its values must be unique, and order the rows as texts if `is_sorted` is set.
     """
 
+    #: Heading and kind of each column.
     columns: Sequence[tuple[str, RuleKind[Any]]]
+    #: Most rows.
     most: int = 500
     is_sorted: bool = True
     lines = 14
@@ -189,7 +196,8 @@ class RuleTable(RuleKind[list[list[Any]]]):
 
     def _parse_row(self, number: int, line: str) -> list[Any]:
         cells = re.split(r"[\s,，]+", line.strip(), maxsplit=len(self.columns) - 1)
-        if len(cells) != len(self.columns) or "\t" in cells[-1]:  # a space in a pasted cell has shifted the others
+        is_shifted = "\t" in cells[-1]  # a space in a pasted cell has split it, and pushed two cells into the last
+        if len(cells) != len(self.columns) or is_shifted:
             raise ValueError(f"第 {number} 行应有 {len(self.columns)} 项。{self.hint()}。")
         row = []
         for cell, (name, kind) in zip(cells, self.columns, strict=True):
@@ -228,6 +236,7 @@ class Definition(Generic[T]):
     group: str
     kind: RuleKind[T]
     first: tuple[First[T], ...]
+    #: `OFFICE` or `SYSTEM`.
     owner: str
     explanation: str
     #: Calendar year of a yearly rule (`declare_yearly`).

@@ -23,7 +23,7 @@ def in_force(definition: Definition[T], on: date | None = None) -> T:
 
 
 def setting_in_force(definition: Definition[Any], on: date | None = None) -> First[Any] | RuleRow:
-    """Return the built-in value or the stored row that is in force on a day, with its source."""
+    """Return the built-in value or the stored row that is in force on a day, by default today, with its source."""
     day = definition.effective_day(on or today())
     for setting in history(definition):
         if setting.valid_from <= day:
@@ -43,6 +43,7 @@ def changed_rows() -> dict[str, list[RuleRow]]:
 
 
 def forget_read_rows() -> None:
+    """Drop the cache of `changed_rows`, so that this transaction sees the row that it has added."""
     db.session().info.pop(CACHE_KEY, None)
 
 

@@ -8,7 +8,10 @@ CAMPAIGN_WORDS = ("创建", "示范", "授牌")
 
 
 def campaign_doubts(text: str, text_name: str = "名称") -> list[str]:
-    """Return a warning if the text has words that a township may not use without a basis."""
+    """Return a warning if the text has words that a township may not use without a basis.
+
+    The warning calls the text by `text_name`.
+    """
     quoted_words = "、".join(f"“{word}”" for word in CAMPAIGN_WORDS if word in text)
     if not quoted_words:
         return []

@@ -41,12 +41,13 @@ class RuleForm(Form):
     valid_from = DayField("从哪天起生效", [not_blank("请填写生效日期。")], is_planned=True)
     source = text_field("依据", 200, "请写明依据，例如文件名和文号。")
     reason = text_field("修改原因", 200, "请写明修改原因。")
-    #: The `last_row_id` of the rule when the form was rendered. It detects concurrent changes.
+    #: The `last_row_id` of the rule when the form was rendered. Like `version` elsewhere, it detects stale forms.
     seen = IntegerField(widget=HiddenInput(), default=0)
 
     def __init__(self, definition: Definition[Any], **values: Any) -> None:
         super().__init__(**values)
         self.definition = definition
+        #: The value as it is stored; `validate_value` sets it.
         self.parsed: Any = None
         self.value.description = definition.kind.hint()
         self.value.render_kw = {"rows": definition.kind.lines}
@@ -58,6 +59,7 @@ class RuleForm(Form):
                 field.description = "不填的按通知写"
 
     def validate(self, extra_validators: Any = None) -> bool:
+        """Fill an empty source and reason with the defaults of the rule's kind, then validate."""
         kind = self.definition.kind
         self.source.data = self.source.data or kind.source_in(self.value.data or "")
         self.reason.data = self.reason.data or kind.usual_reason
@@ -87,7 +89,7 @@ class RuleForm(Form):
             Conflict(label=self.value.label.text, mine=self.value.data, theirs=stored_value, field_id=self.value.id)
         ]
         self.seen.data = last_row_id(self.definition)
-        self.seen.raw_data = None
+        self.seen.raw_data = None  # or the field would show the posted number again
 
 
 bp = Blueprint("rules", __name__, url_prefix="/rules")
@@ -134,7 +136,8 @@ def edit(key: str) -> Response:
     """Show the editor, or save the change that was confirmed on the preview."""
     definition = definition_or_404(key)
     require("change_rule", definition)
-    form = RuleForm(definition, **(_proposed_change(definition) if request.method != "POST" else {}))
+    initial_values = {} if request.method == "POST" else _proposed_change(definition)
+    form = RuleForm(definition, **initial_values)
     if form.accepts(
         lambda: change_rule(
             definition,
@@ -167,7 +170,7 @@ def _proposed_change(definition: Definition[Any]) -> dict[str, Any]:
 
 @bp.post("/<key>/preview")
 def preview(key: str) -> Response:
-    """Show the old and the new value before the change is saved."""
+    """Show the old and the new value before the change is saved; or the editor again, for a fault or on request."""
     definition = definition_or_404(key)
     require("change_rule", definition)
     form = RuleForm(definition)

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from xiqiao.core.text import day
-from xiqiao.files.word_templates import Fields, fill, refuse_template, refuse_without_fields
+from xiqiao.files.word_templates import Fields, fill, refuse_unsafe_template, refuse_without_fields
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.documents.summary_paper import attendance_names
 from xiqiao.meetings.documents.templates import DocumentKind, Template, bytes_of
@@ -217,7 +217,7 @@ def try_template(content: bytes, kind: str) -> bytes:
     Raises RuleBroken if anything is wrong with the file. It takes about a second, so call it outside the write
     queue.
     """
-    refuse_template(content)
+    refuse_unsafe_template(content)
     refuse_without_fields(content)
     fill_template(content, empty_record(kind), kind, mark="")
     return fill_template(content, example_record(kind), kind, mark=EXAMPLE_MARK)
