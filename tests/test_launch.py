@@ -55,6 +55,9 @@ def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
         assert f"http://{address}:" in launch.address_text()
+    monkeypatch.setenv("HOST", "fd00::2")
+    monkeypatch.setattr(launch, "is_demo", lambda: False)
+    assert launch.address_text() == "http://[fd00::2]:5000/"
 
 
 def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):

@@ -51,6 +51,11 @@ def port() -> str:
     return os.environ.get("PORT") or ("5001" if is_public() else "5000")
 
 
+def host_url() -> str:
+    name = f"[{host()}]" if ":" in host() else host()  # IPv6
+    return f"http://{name}:{port()}/"
+
+
 def main() -> None:
     """Prepare the instance, and serve until a signal arrives. Faulty settings end the process with a sentence."""
     os.umask(0o077)  # only this user may read the data
@@ -166,10 +171,10 @@ def address_text() -> str:
     """Return the address of the pages, with a hint if only this machine can open it."""
     if not host().strip("0.:"):  # 0.0.0.0 or ::
         return f"http://{own_address()}:{port()}/"
-    address = f"http://{host()}:{port()}/"
+    # A demonstration is for this machine only, and behind a proxy colleagues use another address.
     if is_demo() or not is_loopback() or current_app.config["SETTINGS"].https:
-        return address
-    return f"{address}（只有这台机器能打开；要让同事打开，启动时加上 HOST=0.0.0.0，或在前面配置 HTTPS 代理）"
+        return host_url()
+    return f"{host_url()}（只有这台机器能打开；要让同事打开，启动时加上 HOST=0.0.0.0，或在前面配置 HTTPS 代理）"
 
 
 def finish_demonstration(app: Intranet) -> None:
@@ -202,7 +207,7 @@ def prepare_outward(app: Intranet) -> None:
             raise BadSettings(why_not)
         if is_demo():
             refuse_public_demo()
-    print(f"\n对外服务：http://{host()}:{port()}/，只有下面这些地址，其余一律没有：")
+    print(f"\n对外服务：{host_url()}，只有下面这些地址，其余一律没有：")
     print("\n".join(f"  {path}" for path in outward_paths(app)))
     if not settings.public_url:
         print("还没有设置 public_url：纸质卡和海报上的二维码仍指向内网地址。")
