@@ -97,7 +97,9 @@ def withdraw_a_return(history, n):
 def adjust(history, n):
     kind = list(AdjustmentKind)[n % 3]
     points = None if kind is AdjustmentKind.VETO else Decimal(n % 7 + 1)
-    make_adjustment(history.station(n // 3), kind, points, "评审会议定", "纪要4号", **history.office)
+    make_adjustment(
+        history.station(n // 3), kind, points=points, reason="评审会议定", minute="纪要4号", **history.office
+    )
 
 
 def withdraw_an_adjustment(history, n):

@@ -72,8 +72,8 @@ def decided(points=None, **more) -> tuple[Round, list[Station]]:
     return together(round_, stations)
 
 
-def adjustment(kind=AdjustmentKind.MALUS, points="2", reason="安全隐患", minute="纪要3号") -> tuple:
-    return (kind, Decimal(points) if points else None, reason, minute)
+def adjustment(kind=AdjustmentKind.MALUS, points="2", reason="安全隐患", minute="纪要3号") -> dict:
+    return {"kind": kind, "points": Decimal(points) if points else None, "reason": reason, "minute": minute}
 
 
 def signed(round_: Round, at=None) -> None:
@@ -98,8 +98,8 @@ def contested() -> Round:
     """公示 with an objection, a bonus that the meeting gave, and results computed again with it."""
     round_, (first, *_) = announced()
     receive_objection(round_, ObjectionFacts(first, "何秀芳", "党员作用分数偏低", today()), **office())
-    bonus = (AdjustmentKind.BONUS, Decimal(1), "创新做法", "纪要〔2026〕4号")
-    make_adjustment(loaded_station(first.id), *bonus, **office())
+    bonus = adjustment(AdjustmentKind.BONUS, "1", "创新做法", "纪要〔2026〕4号")
+    make_adjustment(loaded_station(first.id), **bonus, **office())
     round_ = loaded(round_.id)
     compute_results(round_, "加分", **office())
     db.session.commit()

@@ -20,7 +20,7 @@ from xiqiao.core.clock import today
 class TestADecidedStar:
     def test_is_to_be_decided_again_when_the_computed_one_changes(self, context):
         round_, (first, *_) = decided()
-        make_adjustment(first, *adjustment(AdjustmentKind.VETO, None), **office())
+        make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
         assert "请重新计算" in "".join(blockers(round_))
         recompute(round_, "一票否决", **office())
         assert changes_between(1, 2)[0].name == first.name, "changed stars come first"
@@ -82,7 +82,7 @@ def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a
     round_, (_, _, third) = decided(rules=replace(ONE_OF_FIVE, most=2))
     decide_star(third, 3, reason="进步明显", minute="纪要3号", **office())
     assert "评定了星级的有 3 个站点，超过上限 2 个。" in blockers(round_)
-    make_adjustment(third, *adjustment(AdjustmentKind.VETO, None), **office())
+    make_adjustment(third, **adjustment(AdjustmentKind.VETO, None), **office())
     recompute(round_, "一票否决", **office())
     assert "还有 1 个站点没有确定星级" in "".join(blockers(round_)), "though the computed star is none, as before"
 

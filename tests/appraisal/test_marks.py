@@ -17,7 +17,6 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.inapplicable import declare_inapplicable
-from xiqiao.appraisal.results.result_papers import score_sheet_paper
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
@@ -29,6 +28,7 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import SheetState
 from xiqiao.appraisal.sheets.queries import current_marks, inapplicable_ids, stations_to_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
+from xiqiao.appraisal.sheets.sheet_paper import score_sheet_paper
 from xiqiao.appraisal.sheets.submissions import (
     reopen_sheet,
     submit_sheet,

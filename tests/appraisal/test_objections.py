@@ -46,10 +46,14 @@ class TestAnObjection:
         recompute_deadlines()
         assert working_days_between(today(), made.due_on, known_days()) == 5
         with refused("还没有答复"):
-            correct_answer(made, ObjectionState.DISMISSED, "不属实", "写错", drawn_from=1, **office())
+            correct_answer(
+                made, ObjectionState.DISMISSED, "不属实", "写错", changes_results=False, drawn_from=1, **office()
+            )
         with pytest.raises(Outdated):
-            answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=99, **office())
-        answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=1, **office())
+            answer_objection(
+                made, ObjectionState.DISMISSED, "经查不属实", changes_results=False, drawn_from=99, **office()
+            )
+        answer_objection(made, ObjectionState.DISMISSED, "经查不属实", changes_results=False, drawn_from=1, **office())
         assert (made.reply, made.replied_on, made.replied_by_name, made.version) == ("经查不属实", today(), "林素芬", 2)
         made.due_on = today()
         recompute_deadlines()
@@ -61,7 +65,9 @@ class TestAnObjection:
         made = received("3")
         answer_objection(made, ObjectionState.DISMISSED, "不属实", changes_results=True, drawn_from=1, **office())
         assert made.recount_since is None, "only an upheld objection changes results"
-        correct_answer(made, ObjectionState.DISMISSED, "不属实", "没有改", drawn_from=2, **office())
+        correct_answer(
+            made, ObjectionState.DISMISSED, "不属实", "没有改", changes_results=False, drawn_from=2, **office()
+        )
         assert (made.corrected_on, made.version) == (None, 3)
         for version, reply in ((3, "属实"), (4, "经查属实")):
             correct_answer(
@@ -104,12 +110,19 @@ class TestAnObjection:
         assert "公示还没有结束" in "".join(blockers(round_))
         later_day = today() + timedelta(days=21)
         assert blockers(round_, later_day) == ["还有 1 件异议没有答复。", "还没有登记镇党委会议纪要。"]
-        answer_objection(objection, ObjectionState.DISMISSED, "经查不属实", drawn_from=objection.version, **office())
+        answer_objection(
+            objection,
+            ObjectionState.DISMISSED,
+            "经查不属实",
+            changes_results=False,
+            drawn_from=objection.version,
+            **office(),
+        )
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]
 
     def test_is_settled_by_withdrawing_what_the_meeting_took_off(self, context):
         round_, (first, *_) = announced()
-        taken_off = make_adjustment(first, *adjustment(), **office())
+        taken_off = make_adjustment(first, **adjustment(), **office())
         objection = receive_objection(round_, _facts(first), **office())
         uphold(objection)
         assert not has_correction(objection)
@@ -142,7 +155,7 @@ class TestAnObjection:
             form = ObjectionForm()
             form.set_choices(round_)
             assert bonus.id in [choice.value for choice in form.indicator_id.choices]
-        make_adjustment(first, AdjustmentKind.BONUS, Decimal(1), "创新做法", "纪要5号", bonus, **office())
+        make_adjustment(first, **adjustment(AdjustmentKind.BONUS, "1", "创新做法"), indicator=bonus, **office())
         assert has_correction(objection)
 
     def test_has_correction_while_it_is_open_and_the_log_keeps_what_stood_there(self, context):
@@ -160,7 +173,14 @@ class TestAnObjection:
         assert log_entry["changes"]["电话"] == ["138****9999", "138****8888"]
         assert "何秀芳" not in str(log_entry)
         assert "13800009999" not in str(log_entry)
-        answer_objection(objection, ObjectionState.DISMISSED, "不属实", drawn_from=objection.version, **office())
+        answer_objection(
+            objection,
+            ObjectionState.DISMISSED,
+            "不属实",
+            changes_results=False,
+            drawn_from=objection.version,
+            **office(),
+        )
         with refused("已经办结"):
             correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
 

@@ -78,7 +78,7 @@ def test_what_happens_in_one_round_is_nothing_to_another(in_db, visitor):
         closed(EQUAL, rules=ONE_OF_FIVE)
         announced({"东一": ["20"] * 5}, title="另一轮")
         record_votes(loaded(1), {1: 3, 2: 6}, "纪要3号", **office())
-        make_adjustment(loaded_station(1), *adjustment(), **office())
+        make_adjustment(loaded_station(1), **adjustment(), **office())
         assert (outdated_ids(), adjustments_of(2), ballots_of(loaded(2))) == ([1], [], [])
         amended(loaded_station(4), 3, today())
         upheld(2, "4", station=4)
@@ -102,7 +102,7 @@ def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, visitor)
     lin = visitor("lin")
     ji = visitor("ji")
     assert [path for path in paths if TOLD in lin.open(path)] == []
-    in_db(lambda: make_adjustment(loaded_station(1), *adjustment(), **office()))
+    in_db(lambda: make_adjustment(loaded_station(1), **adjustment(), **office()))
     for reader, readable in ((lin, paths), (ji, paths[:-1])):
         for path in readable:
             page = reader.open(path)
@@ -110,7 +110,7 @@ def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, visitor)
 
 
 def test_no_paper_to_sign_is_drawn(in_db, visitor):
-    in_db(lambda: make_adjustment(announced()[1][0], *adjustment(), **office()))
+    in_db(lambda: make_adjustment(announced()[1][0], **adjustment(), **office()))
     path = "/rounds/1/results"
     lin = visitor("lin")
     for name in ("sheet.docx", "summary.xlsx"):

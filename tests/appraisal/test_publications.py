@@ -125,7 +125,9 @@ class TestTheDecision:
         with refused("不受理异议"):
             receive_objection(round_, ObjectionFacts(first, "何秀芳", "偏低", today()), **office())
         with refused("答复不能再改"):
-            correct_answer(objection, ObjectionState.UPHELD, "属实", "迟了", drawn_from=1, **office())
+            correct_answer(
+                objection, ObjectionState.UPHELD, "属实", "迟了", changes_results=False, drawn_from=1, **office()
+            )
 
 
 class TestTheLedger:
@@ -172,7 +174,9 @@ class TestTheWorkbook:
         dismiss_judge(left, "调离", **office())
         moved_to(loaded(round_.id), Stage.DELIBERATING)
         for station, kind, points in ((first, AdjustmentKind.MALUS, "9"), (second, AdjustmentKind.BONUS, "0.37")):
-            make_adjustment(loaded_station(station.id), kind, Decimal(points), "评审会", "纪要3号", **office())
+            make_adjustment(
+                loaded_station(station.id), kind, points=Decimal(points), reason="评审会", minute="纪要3号", **office()
+            )
         round_, _ = together(round_, stations)
         recompute(round_, "加减分", **office())
         results = valid_set(round_)
@@ -211,7 +215,7 @@ class TestTheWorkbook:
 
     def test_has_no_star_that_was_decided_before_a_veto(self, context):
         round_, (first, *_) = decided()
-        make_adjustment(first, AdjustmentKind.VETO, None, "安全事故", "纪要5号", **office())
+        make_adjustment(first, AdjustmentKind.VETO, points=None, reason="安全事故", minute="纪要5号", **office())
         recompute(round_, "一票否决", **office())
         _, *rows = load_workbook(io.BytesIO(summary_document(round_, valid_set(round_))))["汇总"].values
         assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}

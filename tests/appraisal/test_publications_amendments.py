@@ -75,7 +75,7 @@ class TestAnAmendment:
         second_amendment = prepared(round_, first)
         with refused("重新准备过"):
             confirm_amendment(amendment, **office("wu"))
-        malus = make_adjustment(first, *adjustment(), **office())
+        malus = make_adjustment(first, **adjustment(), **office())
         with refused("不是最新"):
             confirm_amendment(second_amendment, **office("wu"))
         db.session.delete(malus)

@@ -22,14 +22,14 @@ ADJUSTMENT_KINDS = (
 class TestBonusAndMalus:
     def test_count_no_more_once_withdrawn_and_stand_once_the_stars_are_decided(self, context):
         round_, (first, *_) = closed()
-        made = make_adjustment(first, *adjustment(AdjustmentKind.VETO, None), **office())
+        made = make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
         withdraw_adjustment(made, "查无此事", **office())
         results = compute_results(round_, "复核", **office())
         assert results.digest == valid_set(round_).digest
         with refused("已经撤销"):
             withdraw_adjustment(made, "再撤", **office())
         round_.stage = Stage.DECIDED
-        for action in (partial(withdraw_adjustment, made, "再撤"), partial(make_adjustment, first, *adjustment())):
+        for action in (partial(withdraw_adjustment, made, "再撤"), partial(make_adjustment, first, **adjustment())):
             with refused("不能办理评审"):
                 action(**office())
 
@@ -52,7 +52,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     withdrawal = "/rounds/1/review/adjustments/1/withdrawal"
     clerk.fill_in(withdrawal, reason="重复登记")
     assert "已撤销：重复登记" in clerk.open("/rounds/1")
-    in_db(lambda: make_adjustment(loaded_station(2), *adjustment(), **office()))
+    in_db(lambda: make_adjustment(loaded_station(2), **adjustment(), **office()))
     clerk.submit(page, action, status=303, **form_values)
     assert "第 3 次计算以后" in clerk.open("/stations/1/star"), "results that were outdated wait for the office"
 
@@ -61,7 +61,7 @@ def test_a_line_of_the_table_gives_its_points_in_steps_to_each_station_and_again
     round_, (first, other, _) = closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的指标表"))
 
     def give(points, station=first, kind=AdjustmentKind.BONUS, number="6"):
-        return make_adjustment(station, *adjustment(kind, points), indicator(round_, number), **office())
+        return make_adjustment(station, **adjustment(kind, points), indicator=indicator(round_, number), **office())
 
     for points, refusal in (("0.7", "加分按 1 分一档，加满填 2.5。"), ("4.37", "“创新做法”最多 2.5 分。")):
         with refused(refusal):

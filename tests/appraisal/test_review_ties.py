@@ -50,7 +50,7 @@ class TestEqualStations:
             ("西一", "3", 3),
         ]
         for kind in (AdjustmentKind.MALUS, AdjustmentKind.VETO):
-            make_adjustment(first, *adjustment(kind), **office())
+            make_adjustment(first, **adjustment(kind), **office())
             recompute(round_, "复核", **office())
             assert offered(round_) == [], "they are equal no more"
         round_.stage = Stage.STOPPED
@@ -66,7 +66,7 @@ class TestEqualStations:
         assert voted(round_, {first: 2, second: 5}) == [(2, 4), (1, 5), (3, 4)]
         assert voted(round_, {first: 5, second: 2}) == [(1, 5), (2, 4), (3, 4)]
         assert voted(round_, {first: 2, second: 3, third: 2}) == [(2, 4), (1, 5), (2, 4)]
-        signs = [words for line in lines_of(valid_set(round_)) for words, _ in line.signs]
+        signs = [words for line in lines_of(valid_set(round_)) for words, _ in line.remarks]
         assert signs == ["同分，按评审会表决分先后", "并列", "并列"]
         assert tied_groups(round_)[-1].votes == {first: 2, second: 3, third: 2}, "the run-off is void"
         assert len(offered(round_)) == 1, "only votes to correct: no star hangs on who of the others is second"
@@ -88,7 +88,7 @@ class TestEqualStations:
     def test_are_not_settled_by_a_star_that_was_decided_before_they_were_equal(self, context):
         almost = {**EQUAL, "东二": ["19"] * 5}
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
-        make_adjustment(second, *adjustment(AdjustmentKind.BONUS, "1"), **office())
+        make_adjustment(second, **adjustment(AdjustmentKind.BONUS, "1"), **office())
         recompute(round_, "加分", **office())
         assert "东一服务站、东二服务站在名额边缘并列" in "".join(blockers(round_))
 

@@ -25,7 +25,7 @@ from xiqiao.appraisal.results.indicator_lines import StationMarks, marks_of, rea
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objection_queries import is_to_correct, upheld_objections, whole_objections
 from xiqiao.appraisal.results.objections import answer_objection, correct_answer, note_answers_read, object_for_station
-from xiqiao.appraisal.results.published import notice_in
+from xiqiao.appraisal.results.published import published_notice
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.second_looks import returned_sheets, sheets_to_return
@@ -156,7 +156,7 @@ class TestTheTalk:
         feng = visitor("feng")
         for days in (0, 1):
             with in_db:
-                notice_in(1).until = today() - timedelta(days=days)
+                published_notice(1).until = today() - timedelta(days=days)
             page = feng.open(f"{PLACE}?about=1")
             assert ("提交异议" in page, "没扣分的 2 项" in page) == (not days, True)
         late = object_(feng, 3)
@@ -232,14 +232,30 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
     assert (names(sheets_to_return(first)), names(returned_sheets(first))) == (["评委a"], ["评委b", "评委c"])
     hand_in_again(2, "30")
     second = upheld(1, "3")
-    correct_answer(first, ObjectionState.DISMISSED, "没有活动", "看错了", drawn_from=first.version, **office())
+    correct_answer(
+        first,
+        ObjectionState.DISMISSED,
+        "没有活动",
+        "看错了",
+        changes_results=False,
+        drawn_from=first.version,
+        **office(),
+    )
     assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
 def test_sheets_stay_out_only_for_an_objection_that_still_waits_for_them(context):
     def submitted_after_dismissing(objection):
         objection = db.session.scalars(whole_objections().where(Objection.id == objection.id)).one()
-        correct_answer(objection, ObjectionState.DISMISSED, "没有", "看错了", drawn_from=objection.version, **office())
+        correct_answer(
+            objection,
+            ObjectionState.DISMISSED,
+            "没有",
+            "看错了",
+            changes_results=False,
+            drawn_from=objection.version,
+            **office(),
+        )
         return len(submitted_sheets(1))
 
     announced()

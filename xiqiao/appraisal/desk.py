@@ -19,13 +19,13 @@ from xiqiao.appraisal.desk_queries import (
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.results.models import SignOff
 from xiqiao.appraisal.results.objection_queries import (
-    address_of,
     answered_objections,
     objections_to_correct,
     unread_answers,
     upheld_objections,
 )
 from xiqiao.appraisal.results.sign_offs import MEETINGS, waiting_sign_off
+from xiqiao.appraisal.results.station_star import objection_address
 from xiqiao.appraisal.rounds.queries import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
@@ -103,7 +103,7 @@ def _answer_items(account: Account) -> Iterator[TodoItem]:
     for objection in unread_answers(account.id):
         subject = f"第 {objection.indicator.number} 项" if objection.indicator else "整个结果"
         yield appraisal_todo(
-            f"{subject}的异议有答复了", detail=objection.station.name, action="去查看", url=address_of(objection)
+            f"{subject}的异议有答复了", detail=objection.station.name, action="去查看", url=objection_address(objection)
         )
 
 
@@ -179,7 +179,7 @@ def _correction_items(_account: Account) -> Iterator[TodoItem]:
     for objection in objections_to_correct():
         subject = objection.indicator.name if objection.indicator else "整个结果"
         detail = f"{objection.station.name}，{subject}"
-        yield appraisal_todo("异议成立，还没有更正", detail=detail, action="去更正", url=address_of(objection))
+        yield appraisal_todo("异议成立，还没有更正", detail=detail, action="去更正", url=objection_address(objection))
 
 
 def _round_items(_account: Account) -> Iterator[TodoItem]:

@@ -20,15 +20,19 @@ from xiqiao.core.exceptions import RuleBroken
 def make_adjustment(
     station: Station,
     kind: AdjustmentKind,
+    *,
     points: Decimal | None,
     reason: str,
     minute: str,
     indicator: Indicator | None = None,
-    *,
     by: Person,
     at: datetime,
 ) -> Adjustment:
-    """Register 加分, 减分 or 一票否决, optionally under an indicator of the rubric. Raises RuleBroken."""
+    """Register 加分, 减分 or 一票否决. Raises RuleBroken.
+
+    `points` has no sign: the kind says whether it is added or deducted, and a veto ignores it. Under an `indicator`
+    of the rubric, the points must also keep to that indicator's steps and maximum.
+    """
     refuse_unreviewable(station.round)
     if kind is AdjustmentKind.VETO:
         points = Decimal(0)

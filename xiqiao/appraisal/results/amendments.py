@@ -9,16 +9,16 @@ from datetime import date, datetime
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.blockers import Blocker, notice_blockers
-from xiqiao.appraisal.results.models import AmendedStar, Amendment
+from xiqiao.appraisal.results.models import AmendedStar, Amendment, PublicationKind
 from xiqiao.appraisal.results.publications import (
     letter_paper,
     notice_documents,
+    notice_period_text,
     result_documents,
-    span_of_notice,
     store_document,
     store_documents,
 )
-from xiqiao.appraisal.results.published import amendments_of, end_of_notice, notice_in, unpublished_stars
+from xiqiao.appraisal.results.published import amendments_of, end_of_notice, published_notice, unpublished_stars
 from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.sign_offs import sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS
@@ -28,7 +28,7 @@ from xiqiao.audit.record import record
 from xiqiao.core import clock, text
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.paper import Paper, paragraph
 from xiqiao.rulebook.queries import in_force
 
@@ -55,18 +55,18 @@ def prepare_amendment(
 
     Raises RuleBroken.
     """
-    notice = notice_in(round_.id)
-    blockers = amendment_blockers(round_)
-    if blockers or notice is None:  # a missing notice always gives a blocker
-        raise RuleBroken("".join(blockers))
+    refuse("".join(amendment_blockers(round_)))
+    notice = published_notice(round_.id)
+    if notice is None:
+        raise RuleBroken("这一轮还没有公示。")
     stars = []
-    for position, difference in enumerate(unpublished_stars(round_), 1):
+    for position, unpublished in enumerate(unpublished_stars(round_), 1):
         star = AmendedStar(
-            station=difference.station,
+            station=unpublished.station,
             position=position,
-            old_star=difference.published_star,
-            new_star=difference.decision.decided_star,
-            reason=reasons[difference.station.id],
+            old_star=unpublished.published_star,
+            new_star=unpublished.decision.decided_star,
+            reason=reasons[unpublished.station.id],
         )
         stars.append(star)
     sign_off = sign_first(round_, Stage.NOTICE, minute=minute, met_on=met_on, by=by, at=at)
@@ -80,7 +80,10 @@ def prepare_amendment(
 
 
 def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None:
-    """Confirm an amendment as a second person, which publishes it. Raises RuleBroken."""
+    """Confirm an amendment as a second person, which publishes it. Raises RuleBroken.
+
+    The office's summaries and the stations' explanations are published anew with it.
+    """
     round_ = amendment.round
     if waiting_amendment(round_.id) is not amendment:
         raise RuleBroken("这份更正公告已经发布，或者又重新准备过。请重新打开页面。")
@@ -89,9 +92,10 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
     day = clock.local(at).date()
     amendment.until = end_of_notice(round_, day).day
     documents = notice_documents(amendment_paper(amendment, day), results)
-    amendment.page, amendment.document, amendment.copy = (
-        store_document(document, by=by, at=at) for document in documents
-    )
+    files = {document.kind: store_document(document, by=by, at=at) for document in documents}
+    amendment.page = files[PublicationKind.NOTICE]
+    amendment.document = files[PublicationKind.NOTICE_FILE]
+    amendment.copy = files[PublicationKind.OFFICE_COPY]
     amendment.published_at = at
     store_documents(round_, results, result_documents(round_, results), by=by, at=at)
     record(
@@ -100,8 +104,8 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
 
 
 def amendment_paper(amendment: Amendment, day: date) -> Paper:
-    """Return the text of an amendment for publication on the given day."""
-    notice = notice_in(amendment.round_id)
+    """Return the text of an amendment for publication on the given day. Raises RuleBroken without a notice."""
+    notice = published_notice(amendment.round_id)
     title = amendment.round.title
     if notice is None or notice.until is None:
         raise RuleBroken("这一轮还没有公示。")
@@ -110,7 +114,7 @@ def amendment_paper(amendment: Amendment, day: date) -> Paper:
         f"{text.day(clock.local(notice.at))}发布的{title}结果公示，有 {len(amendment.stars)} 个站点的星级更正如下：",
         *map(_amended_star_text, amendment.stars),
         f"更正依据：评审会会议纪要（{amendment.sign_off.minute}）。",
-        f"更正的站点重新公示，时间：{span_of_notice(amendment.round, day, until=until)}。"
+        f"更正的站点重新公示，时间：{notice_period_text(amendment.round, day, until=until)}。"
         f"对更正有异议的，请在这段时间内实名向{in_force(CONTACT, day)}反映。",
         f"原公示的其他内容和公示时间不变，到{text.day(notice.until)}为止。",
     )

@@ -6,7 +6,7 @@ from datetime import date
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.objection_queries import is_to_correct, objections_of
-from xiqiao.appraisal.results.published import last_objection_day, notice_in, unpublished_stars
+from xiqiao.appraisal.results.published import last_objection_day, published_notice, unpublished_stars
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.results.review import decisions_of
@@ -19,7 +19,7 @@ from xiqiao.core.text import day, first_five
 class Blocker(str):
     """Sentence that says why the next stage cannot begin."""
 
-    #: Key of the page that resolves the blocker; see `next_steps.REMEDIES`.
+    #: Part of the round's work that resolves the blocker. `next_steps.REMEDIES` has a button for some of the parts.
     part: str
 
     def __new__(cls, sentence: str, part: str) -> "Blocker":
@@ -29,7 +29,7 @@ class Blocker(str):
 
     @property
     def subject(self) -> str:
-        """Return the sentence up to its colon, without the details."""
+        """Return the sentence up to its first colon, which as a rule leaves out a list of names."""
         return self.partition("：")[0].removesuffix("。")
 
 
@@ -66,6 +66,11 @@ def decision_blockers(round_: Round, today: date) -> Iterator[Blocker]:
     if names := [star.station.name for star in unpublished_stars(round_)]:
         yield Blocker(f"{first_five(names)}的星级和公布的不同，还没有发布更正公告。", "amendments")
     yield from _notice_period_blockers(round_, today)
+    yield from _objection_blockers(round_)
+
+
+def _objection_blockers(round_: Round) -> Iterator[Blocker]:
+    """Block 定级 while an objection is unanswered, or upheld but not yet corrected and recomputed."""
     objections = db.session.scalars(objections_of(round_)).all()
     if open_count := sum(objection.is_open for objection in objections):
         yield Blocker(f"还有 {open_count} 件异议没有答复。", "objections")
@@ -82,7 +87,7 @@ def decision_blockers(round_: Round, today: date) -> Iterator[Blocker]:
 
 def _notice_period_blockers(round_: Round, today: date) -> Iterator[Blocker]:
     """Block 定级 until the first working day after the notice, when the last objections are registered."""
-    notice = notice_in(round_.id)
+    notice = published_notice(round_.id)
     until = last_objection_day(round_.id)
     if notice is None or until is None:
         yield Blocker("还没有公示。", "notice")

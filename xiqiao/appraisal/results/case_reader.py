@@ -9,12 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station
-from xiqiao.appraisal.results.ledger import (
-    Case,
-    CaseStation,
-    Extra,
-    Shared,
-)
+from xiqiao.appraisal.results.ledger import Case, CaseStation, Extra, Shared
 from xiqiao.appraisal.results.queries import adjustments_of, ballots_of
 from xiqiao.appraisal.rounds.queries import exclusion_reasons, participating_stations, teams_of
 from xiqiao.appraisal.rubrics.models import item_of
@@ -33,7 +28,7 @@ def case_of(round_: Round) -> Case:
     stations = db.session.scalars(participating_stations(round_).options(selectinload(Station.inapplicable))).all()
     sheets = _marks_on_sheets(round_, numbers_by_id)
     shared_marks = _shared_marks(round_, numbers_by_id)
-    reasons_without_sheet = _reasons_without_sheet(round_, stations, sheets)
+    reasons_aside = _reasons_aside(round_, stations, sheets)
     extras: dict[int, list[Extra]] = defaultdict(list)
     for adjustment in adjustments_of(round_.id):
         if adjustment.withdrawn_at is None:
@@ -46,7 +41,7 @@ def case_of(round_: Round) -> Case:
             extras[adjustment.station_id].append(extra)
     case_stations = []
     for station in stations:
-        reasons = reasons_without_sheet[station.id]
+        reasons = reasons_aside[station.id]
         case_station = CaseStation(
             key=str(station.id),
             name=station.name,
@@ -68,16 +63,18 @@ def case_of(round_: Round) -> Case:
 
 
 def _marks_on_sheets(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Marks]:
-    """Return the marks of all handed-in sheets by station id."""
+    """Return the marks of all handed-in sheets by station id. It is a defaultdict: other stations have no marks."""
     sheets: dict[int, dict[str, dict[str, Decimal]]] = defaultdict(lambda: defaultdict(dict))
     query = select(ScoreSheet.station_id, Judge.letter, Mark.indicator_id, Mark.points).select_from(Mark)
     query = query.join(ScoreSheet).join(Judge).where(Judge.round_id == round_.id, HANDED_IN, Mark.is_current)
     for station_id, letter, indicator_id, points in db.session.execute(query):
+        # The column is optional, but a judge has a letter before any sheet is handed in.
         sheets[station_id][letter or ""][numbers_by_id[indicator_id]] = points
     return sheets
 
 
 def _shared_marks(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Mapping[str, Shared]]:
+    """Return the marks that are the same for all judges, by station id and indicator number."""
     marks: dict[int, dict[str, Shared]] = defaultdict(dict)
     query = select(SharedMark).join(Station).where(Station.round_id == round_.id, SharedMark.is_current)
     for mark in db.session.scalars(query):
@@ -86,7 +83,7 @@ def _shared_marks(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[in
     return marks
 
 
-def _reasons_without_sheet(
+def _reasons_aside(
     round_: Round, stations: Sequence[Station], sheets: Mapping[int, Marks]
 ) -> Mapping[int, Mapping[str, str]]:
     """Return why judges do not count at a station (keys of `ASIDE`), by station id and judge's letter."""
@@ -97,10 +94,11 @@ def _reasons_without_sheet(
         if judge.letter is None:  # the judge left before scoring began
             continue
         is_in_team = teams is None or judge.id in teams[station.id]
+        has_sheet = judge.letter in sheets[station.id]
         if reason := recusals_and_absences[station.id].get(judge.id):
             reasons[station.id][judge.letter] = reason
         elif judge.is_active and not is_in_team:
             reasons[station.id][judge.letter] = "elsewhere"
-        elif is_in_team and not judge.is_active and judge.letter not in sheets[station.id]:
+        elif not judge.is_active and is_in_team and not has_sheet:  # a sheet handed in before leaving still counts
             reasons[station.id][judge.letter] = "left"
     return reasons

@@ -1,6 +1,7 @@
-"""Compute the results of a round, and compare two computations.
+"""Compute the results of a round and make them valid, and compare two computations.
 
-Each computation covers the whole round and is stored as a new ResultSet.
+Each computation covers the whole round and is stored as a new ResultSet. The comparison decides whether a signed
+list stays signed, and is shown on the page of an earlier computation.
 """
 
 from collections.abc import Iterator
@@ -11,12 +12,7 @@ from datetime import datetime
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.explanation import derivation_of
-from xiqiao.appraisal.results.ledger import (
-    StationOutcome,
-    digest_of,
-    ledger_of,
-    outcomes_of,
-)
+from xiqiao.appraisal.results.ledger import StationOutcome, digest_of, ledger_of, outcomes_of
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.queries import results_of, sets_of, valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of
@@ -29,7 +25,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 
 
 def _refuse_unready(round_: Round) -> None:
-    """Refuse a computation outside the review stage, or while marks are missing."""
+    """Refuse a computation before scoring has closed, after the round has ended, or while marks are missing."""
     if not round_.switches.shows_results:
         raise RuleBroken("评分还没有结束，不能计算结果。")
     if round_.stage in (Stage.DECIDED, Stage.STOPPED):
@@ -40,7 +36,10 @@ def _refuse_unready(round_: Round) -> None:
 
 
 def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> ResultSet:
-    """Store a new set of results, which `apply_results` makes valid. Raises RuleBroken while marks are missing."""
+    """Store a new set of results, which `apply_results` makes valid.
+
+    Raises RuleBroken while marks are missing, or if the stage allows no computation.
+    """
     _refuse_unready(round_)
     case = case_of(round_)
     outcomes = outcomes_of(case)
@@ -51,7 +50,7 @@ def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> 
         "rubric": round_.rubric.digest if round_.rubric else None,
     }
     ledger = ledger_of(case, outcomes, head)
-    results = ResultSet(
+    result_set = ResultSet(
         round_id=round_.id,
         number=len(sets_of(round_.id)) + 1,
         state=SetState.PROPOSED,
@@ -62,39 +61,17 @@ def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> 
         made_by_name=by.name,
         results=[_result(position, outcome, round_) for position, outcome in enumerate(outcomes, 1)],
     )
-    db.session.add(results)
+    db.session.add(result_set)
     db.session.flush()
     record(
         "results.computed",
         by=by,
         about=round_.reference,
-        number=results.number,
-        reason=results.reason,
-        digest=results.digest,
+        number=result_set.number,
+        reason=result_set.reason,
+        digest=result_set.digest,
     )
-    return results
-
-
-def recompute(round_: Round, reason: str, *, by: Person, at: datetime) -> None:
-    """Compute the results and make them valid. A signed list stays signed if no star changes."""
-    old_results = valid_set(round_)
-    results = compute_results(round_, reason, by=by, at=at)
-    apply_results(results, by=by, at=at)
-    if old_results is None or round_.signed_number != old_results.number:
-        return
-    changes = changes_between(old_set_id=old_results.id, new_set_id=results.id)
-    if not any(change.needs_new_decision for change in changes) and all(line.decision for line in lines_of(results)):
-        round_.signed_number = results.number
-
-
-@contextmanager
-def recomputing(round_: Round, reason: str, *, by: Person, at: datetime) -> Iterator[None]:
-    """Recompute the results after the block, unless the stars are public or the results were already outdated."""
-    results = valid_set(round_)
-    is_current = results is not None and not why_outdated(results)
-    yield
-    if is_current and round_.stage is Stage.DELIBERATING:
-        recompute(round_, reason, by=by, at=at)
+    return result_set
 
 
 def _result(position: int, outcome: StationOutcome, round_: Round) -> Result:
@@ -127,6 +104,32 @@ def apply_results(results: ResultSet, *, by: Person, at: datetime) -> None:
     record("results.applied", by=by, about=results.round.reference, number=results.number, digest=results.digest)
 
 
+def recompute(round_: Round, reason: str, *, by: Person, at: datetime) -> None:
+    """Compute the results and make them valid. A signed list stays signed if no star changes."""
+    old_results = valid_set(round_)
+    results = compute_results(round_, reason, by=by, at=at)
+    apply_results(results, by=by, at=at)
+    if old_results is None or round_.signed_number != old_results.number:
+        return
+    changes = changes_between(old_set_id=old_results.id, new_set_id=results.id)
+    are_stars_unchanged = not any(change.needs_new_decision for change in changes)
+    if are_stars_unchanged and all(line.decision for line in lines_of(results)):  # a veto can void a decision too
+        round_.signed_number = results.number
+
+
+@contextmanager
+def recomputing(round_: Round, reason: str, *, by: Person, at: datetime) -> Iterator[None]:
+    """Recompute the results after the block, if they were up to date before it and the 公示 has not begun.
+
+    Otherwise the office recomputes by hand.
+    """
+    results = valid_set(round_)
+    is_current = results is not None and not why_outdated(results)
+    yield
+    if is_current and round_.stage is Stage.DELIBERATING:
+        recompute(round_, reason, by=by, at=at)
+
+
 @dataclass(frozen=True)
 class ResultChange:
     """Results of a station in two computations. A blank Result fills in if it was in only one of them."""
@@ -150,7 +153,7 @@ class ResultChange:
 
 
 def changes_between(old_set_id: int | None, new_set_id: int) -> list[ResultChange]:
-    """Return all stations of both computations: changed stars first, then other changes, then the rest."""
+    """Return all stations of both computations: changed stars first, then changed scores, then the rest."""
     old = {result.station: result for result in results_of(old_set_id)}
     new = {result.station: result for result in results_of(new_set_id)}
     no_result = Result(computed_star=0, is_undecided=False)

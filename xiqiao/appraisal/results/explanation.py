@@ -1,7 +1,10 @@
 """星级由来: explain the computation of a station's star, with figures that can be checked by hand.
 
-`Result.derivation` stores the steps as plain data, with each judge as a letter that is the same throughout the round.
-The office and supervisors also see the judges' names. For other readers the letters are reassigned per station.
+`derivation_of` writes the steps as plain data, which `Result.derivation` stores. The other functions turn these data
+into words: `steps_of_stations` for a whole page, `next_star_text` and `computed_star_text` for cells of tables.
+
+Each judge is stored as a letter that is the same throughout the round. The office and supervisors also see the
+judges' names. For other readers the letters are reassigned per station.
 """
 
 from collections import defaultdict
@@ -15,11 +18,11 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.ledger import ASIDE, StationOutcome, two_places
+from xiqiao.appraisal.results.ledger import ASIDE, StationOutcome
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.review import decisions_of
-from xiqiao.appraisal.results.scoring import Missed, rounded_text
+from xiqiao.appraisal.results.scoring import Missed, rounded_text, two_places_text
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, STARS, RoundRules, Star, TieStep
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
@@ -43,10 +46,12 @@ def derivation_of(outcome: StationOutcome, rules: RoundRules) -> dict[str, Any]:
     return {
         "vetoes": [[extra.reason, extra.minute] for extra in station.vetoes],
         "inapplicable": sorted(station.inapplicable),
+        # Each judge's total by letter: rounded for display, and as an exact fraction.
         "totals": {judge: rounded_text(total) for judge, total in sorted(score.totals.items())},
         "exact": {judge: str(total) for judge, total in sorted(score.totals.items())},
         "aside": dict(sorted(station.aside.items())),
         "dropped": list(score.dropped),
+        # The sentence on how the totals were averaged.
         "how": averaging_text(len(score.totals), rules),
         "mean": None if score.mean is None else rounded_text(score.mean),
         "extras": [
@@ -60,13 +65,15 @@ def derivation_of(outcome: StationOutcome, rules: RoundRules) -> dict[str, Any]:
             number: [points_text(mark.points), mark.origin, mark.note]
             for number, mark in sorted(station.shared.items())
         },
-        "published": two_places(score.published),
+        "published": two_places_text(score.published),
         "place": None if place is None else place.place,
         "decided_by": place.decided_by.label if place and place.decided_by else "",
-        "compared": [[step, two_places(figure)] for step, figure in place.compared] if place else [],
+        # The station's figure in each tie-breaking step; read by `compared_in`.
+        "compared": [[step, two_places_text(figure)] for step, figure in place.compared] if place else [],
+        # These five are the values of `scoring.Starred`. Older releases did not store "highest_star" and "missed".
         "star": starred.level,
         "highest_star": starred.highest,
-        "gap": two_places(starred.gap),
+        "gap": two_places_text(starred.gap),
         "is_undecided": starred.is_undecided,
         "missed": {str(level): reason.value for level, reason in starred.missed.items()},
     }
@@ -87,12 +94,12 @@ def with_new_letters(derivation: Mapping[str, Any]) -> dict[str, Any]:
     exclusion_reasons = derivation["aside"]
 
     def rank(judge: str) -> tuple[bool, Fraction, str, str]:
+        """Sort the highest total first, and judges without a total last."""
         return judge not in totals, -Fraction(totals.get(judge, 0)), exclusion_reasons.get(judge, ""), judge
 
     letters = dict(zip(sorted(totals.keys() | exclusion_reasons.keys(), key=rank), ascii_uppercase, strict=False))
     by_letter = {
-        name: {letters[judge]: value for judge, value in derivation[name].items()}
-        for name in ("totals", "exact", "aside")
+        key: {letters[judge]: value for judge, value in derivation[key].items()} for key in ("totals", "exact", "aside")
     }
     return {**derivation, **by_letter, "dropped": [letters[judge] for judge in derivation["dropped"]]}
 
@@ -100,29 +107,29 @@ def with_new_letters(derivation: Mapping[str, Any]) -> dict[str, Any]:
 def derivation_steps(
     derivation: Mapping[str, Any],
     rules: RoundRules,
-    titles: Mapping[str, str],
+    indicator_names: Mapping[str, str],
     *,
     station: str,
     decided: Decision | None,
-    names: Mapping[str, str] | None = None,
+    judge_names: Mapping[str, str] | None = None,
     listings: Mapping[str, Sequence[str]] | None = None,
 ) -> SimpleNamespace:
     """Return the values for the template `_derivation.html`.
 
-    `titles` maps indicator numbers to indicator names, and `listings` maps them to the records behind system data.
-    `names` maps letters to the judges' names; without it the judges stay anonymous.
+    `indicator_names` and `listings` (the records behind system data) are by indicator number. `judge_names` is by
+    letter; without it the judges stay anonymous.
     """
-    derivation = derivation if names else with_new_letters(derivation)
+    derivation = derivation if judge_names else with_new_letters(derivation)
     return SimpleNamespace(
         station=station,
         vetoes=derivation["vetoes"],
-        inapplicable=[title for number, title in titles.items() if number in derivation["inapplicable"]],
-        judges=_judge_lines(derivation, names or {}),
+        inapplicable=[name for number, name in indicator_names.items() if number in derivation["inapplicable"]],
+        judges=_judge_lines(derivation, judge_names or {}),
         how=derivation["how"],
         arithmetic=arithmetic_of(derivation),
         extras=[(AdjustmentKind(kind).label, *details) for kind, *details in derivation["extras"]],
         caps=f"加分合计最多 {points_text(rules.bonus_cap)} 分，减分合计最多 {points_text(rules.malus_cap)} 分。",
-        shared=_shared_marks(derivation, titles, listings or {}),
+        shared=_shared_marks(derivation, indicator_names, listings or {}),
         published=derivation["published"] or "",
         ties=list(_tie_lines(derivation, rules)),
         stars=_star_lines(derivation, rules),
@@ -163,7 +170,7 @@ def arithmetic_of(derivation: Mapping[str, Any]) -> list[str]:
     return [*lines, f"四舍五入到两位小数：{derivation['published']}"]
 
 
-def _judge_lines(derivation: Mapping[str, Any], names: Mapping[str, str]) -> list[SimpleNamespace]:
+def _judge_lines(derivation: Mapping[str, Any], judge_names: Mapping[str, str]) -> list[SimpleNamespace]:
     """Return the judges by letter, each with the total and how it was used."""
     totals = derivation["exact"]
     dropped_judges = derivation["dropped"]  # the first half are the lowest, the second half the highest
@@ -174,7 +181,7 @@ def _judge_lines(derivation: Mapping[str, Any], names: Mapping[str, str]) -> lis
     uses |= dict.fromkeys(dropped_judges[middle:], HIGHEST)
     return [
         SimpleNamespace(
-            name=f"{letter} {names[letter]}" if letter in names else f"评委 {letter}",
+            name=f"{letter} {judge_names[letter]}" if letter in judge_names else f"评委 {letter}",
             total=exact_text(Fraction(totals[letter])) if letter in totals else "",
             use=use,
         )
@@ -183,16 +190,16 @@ def _judge_lines(derivation: Mapping[str, Any], names: Mapping[str, str]) -> lis
 
 
 def _shared_marks(
-    derivation: Mapping[str, Any], titles: Mapping[str, str], listings: Mapping[str, Sequence[str]]
+    derivation: Mapping[str, Any], indicator_names: Mapping[str, str], listings: Mapping[str, Sequence[str]]
 ) -> list[SimpleNamespace]:
     """Return the marks that are the same for all judges."""
     origins = {origin.value: origin.label for origin in SharedOrigin}
     marks = []
-    for number, title in titles.items():
+    for number, name in indicator_names.items():
         if number in derivation["shared"]:
             points, origin, note = derivation["shared"][number]
             mark = SimpleNamespace(
-                indicator=title,
+                indicator=name,
                 points=points,
                 origin=origins.get(origin, origin),
                 note=note,
@@ -213,7 +220,7 @@ def _tie_lines(derivation: Mapping[str, Any], rules: RoundRules) -> Iterator[tup
 
 
 def _star_lines(derivation: Mapping[str, Any], rules: RoundRules) -> list[SimpleNamespace]:
-    """Return threshold, quota and the station's outcome for each star level."""
+    """Return threshold, quota and the station's outcome for each star level; nothing for a station without a place."""
     if derivation["place"] is None:
         return []
     return [
@@ -251,7 +258,10 @@ def _star_outcome(star: Star, derivation: Mapping[str, Any], rules: RoundRules) 
 
 
 def next_star_text(derivation: Mapping[str, Any], rules: RoundRules) -> str:
-    """Describe why the station missed the next higher star. Return "" if no higher star has a threshold."""
+    """Describe why the station missed the next higher star.
+
+    Return "" if the station has no place, or if there is no such star or it has no threshold.
+    """
     if derivation["place"] is None or not rules.asks_threshold:
         return ""
     level = derivation.get("highest_star", derivation["star"])
@@ -276,20 +286,23 @@ def compared_in(derivation: Mapping[str, Any]) -> list[tuple[int, str | None]]:
 
 
 def steps_of_stations(
-    round_: Round, set_id: int, station_id: int | None = None, *, names: Mapping[str, str] | None = None
+    round_: Round, set_id: int, station_id: int | None = None, *, judge_names: Mapping[str, str] | None = None
 ) -> dict[int, SimpleNamespace]:
-    """Return `derivation_steps` by station id, for all stations of a computation or for one."""
-    titles = {indicator.number: indicator.name for indicator in judged_indicators(round_)}
+    """Return `derivation_steps` by station id, for all stations of a computation or for one.
+
+    Without `judge_names` (by letter) the judges stay anonymous.
+    """
+    indicator_names = {indicator.number: indicator.name for indicator in judged_indicators(round_)}
     decisions = decisions_of(round_.id)
     listings = _listings(round_.id)
     return {
         result.station_id: derivation_steps(
             result.derivation,
             round_.rules,
-            titles,
+            indicator_names,
             station=result.station.name,
             decided=decisions.get(result.station_id),
-            names=names,
+            judge_names=judge_names,
             listings=listings[result.station_id],
         )
         for result in results_of(set_id, station_id)

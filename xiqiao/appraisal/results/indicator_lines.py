@@ -35,7 +35,7 @@ class StationMarks:
     sheets: Mapping[str, Mapping[str, str]]
 
     def means(self, dropped: Sequence[str]) -> dict[str, Decimal]:
-        """Return the mean of each indicator without the dropped judges."""
+        """Return the mean of each indicator without the dropped judges; with too few judges, only the shared marks."""
         means = {number: Decimal(points) for number, points in self.shared.items()}
         sheets = [sheet for letter, sheet in self.sheets.items() if letter not in dropped]
         if len(sheets) >= LEAST_JUDGES:
@@ -77,7 +77,7 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
     """Return the reasons that these judges had given when the results were computed, by indicator id.
 
     If any judge deducted points, remarks beside full marks are omitted, since they would look like reasons for the
-    deduction.
+    deduction. With fewer than `LEAST_JUDGES` judges there are none, since the author could be guessed.
     """
     if len(letters) < LEAST_JUDGES:
         return {}
@@ -90,6 +90,7 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
             ScoreSheet.submitted_at <= results.made_at,
         )
     )
+    # Of several versions of a judge's sheet, the last one stays in the dict.
     last_sheets = {letter: sheet_id for sheet_id, letter in db.session.execute(sheets.order_by(ScoreSheet.number))}
     marks = select(Mark.indicator_id, Mark.reason, Mark.points < Indicator.most).join(Indicator)
     marks = marks.where(Mark.sheet_id.in_(last_sheets.values()), Mark.is_current, Mark.reason != "")
@@ -99,10 +100,13 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
     return {indicator_id: sorted(set(reasons)) for indicator_id, reasons in (remarks | deductions).items()}
 
 
-def star_lines(
+def indicator_lines_of(
     result: Result, results: ResultSet, objections: Sequence[Objection], *, with_marks: bool
 ) -> list[IndicatorLine]:
-    """Return the indicators that apply to the station, in the order of the table."""
+    """Return the indicators that apply to the station, in the order of the table.
+
+    Each judge's own points are included only `with_marks`.
+    """
     objections_by_indicator = grouped_rows((objection.indicator_id, objection) for objection in objections)
     dropped_judges = result.derivation["dropped"]
     marks = marks_of(results, result.station_id)

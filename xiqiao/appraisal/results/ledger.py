@@ -31,6 +31,7 @@ from xiqiao.appraisal.results.scoring import (
     score_from,
     score_of,
     stars_of,
+    two_places_text,
 )
 from xiqiao.appraisal.rounds.rules import RoundRules, as_plain
 from xiqiao.appraisal.rubrics.indicators import points_text
@@ -84,6 +85,7 @@ class CaseStation:
 
     @cached_property
     def standing(self) -> StationStanding:
+        """Return the input for the score, in which each judge's marks include the shared ones."""
         shared_points = {number: Fraction(mark.points) for number, mark in self.shared.items()}
         marks = {
             judge: shared_points | {number: Fraction(points) for number, points in sheet.items()}
@@ -190,6 +192,7 @@ def lines_of_ledger(ledger: str) -> list[str]:
 
 
 def digest_of(ledger: str) -> str:
+    """Return the SHA-256 of a ledger, which papers print as 校验码."""
     return hashlib.sha256(ledger.encode()).hexdigest()
 
 
@@ -225,8 +228,8 @@ def _line_of_outcome(outcome: StationOutcome) -> str:
         mean=None if score.mean is None else str(score.mean),
         bonus=str(score.bonus),
         malus=str(score.malus),
-        published=two_places(score.published),
-        compared=[[step, two_places(figure)] for step, figure in place.compared] if place else [],
+        published=two_places_text(score.published),
+        compared=[[step, two_places_text(figure)] for step, figure in place.compared] if place else [],
         place=place.place if place else None,
         joint=place.is_joint if place else False,
         star=outcome.starred.level,
@@ -234,9 +237,6 @@ def _line_of_outcome(outcome: StationOutcome) -> str:
     )
 
 
-def two_places(value: Decimal | None) -> str | None:
-    return None if value is None else f"{value:.2f}"
-
-
 def _line(line_kind: str, **content: Any) -> str:
+    """Return one line of the ledger. Keys are sorted and spaces left out, so that equal input has an equal digest."""
     return json.dumps({"line": line_kind, **content}, ensure_ascii=False, sort_keys=True, separators=(",", ":"))

@@ -78,6 +78,7 @@ class ResultSet(Model):
     digest: Mapped[str] = mapped_column(String(64))
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
+    #: Time at which the set became valid.
     settled_at: Mapped[datetime | None]
     settled_by_name: Mapped[str] = mapped_column(String(64), default="")
 
@@ -92,15 +93,18 @@ class Result(Base):
 
     set_id: Mapped[int] = mapped_column(ForeignKey("result_set.id", ondelete="CASCADE"), primary_key=True)
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id"), primary_key=True)
+    #: Order in the list, the best first. Unlike `place`, it is unique and never missing.
     position: Mapped[int]
-    #: The rounded score; None if there are too few judges (评委不足).
+    #: The rounded score (得分), whether or not the round is public yet; None if there are too few judges (评委不足).
     published: Mapped[Decimal | None] = mapped_column(Points)
     #: Number of judges whose sheets count.
     judges: Mapped[int]
     #: None for a station without a score or with a veto.
     place: Mapped[int | None]
+    #: Whether the station shares its place (并列).
     is_joint: Mapped[bool] = mapped_column(default=False)
     computed_star: Mapped[int] = mapped_column(default=0)
+    #: Whether the station ties at the end of a quota (名额边缘并列), so that the review meeting has to decide.
     is_undecided: Mapped[bool] = mapped_column(default=False)
     #: Steps of the computation, as written by `explanation.derivation_of`.
     derivation: Mapped[dict[str, Any]] = mapped_column(JsonText)
@@ -142,6 +146,8 @@ class TieBallot(Model, EnteredBy):
 
 
 class TieVote(Base):
+    """Number of votes for one station in a ballot."""
+
     __table_args__ = (CheckConstraint("votes >= 0", name="votes_counted"),)
 
     ballot_id: Mapped[int] = mapped_column(ForeignKey("tie_ballot.id"), primary_key=True)
@@ -150,7 +156,7 @@ class TieVote(Base):
 
 
 class SignOff(Model):
-    """会签: two signatures that allow a round to enter the stage `step`."""
+    """会签: two signatures that allow a round to enter the stage `step`, or an amendment to be published."""
 
     __table_args__ = (
         Index("ix_sign_off_round", "round_id", "id"),
@@ -324,7 +330,10 @@ class Objection(Model, EnteredBy, Versioned):
 
     @property
     def outcome(self) -> str:
-        """Return the value of the state, or "settled" for an upheld objection that changes no result."""
+        """Return the choice of `ObjectionAnswerForm` that stands for the answer.
+
+        It is the value of the state, except that an upheld objection that changes no result is "settled".
+        """
         return "settled" if self.state is ObjectionState.UPHELD and self.recount_since is None else self.state.value
 
     @property

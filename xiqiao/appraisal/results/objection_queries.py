@@ -1,8 +1,7 @@
-"""Queries for objections (异议), and the address at which each is shown."""
+"""Queries for objections (异议), and for the work and the news that they leave: corrections and unread answers."""
 
 from collections.abc import Iterator, Sequence
 
-from flask import url_for
 from sqlalchemy import Select, select
 from sqlalchemy.orm import joinedload
 
@@ -25,15 +24,15 @@ def objections_of(round_: Round) -> Select[Objection]:
     return whole_objections().where(Objection.round_id == round_.id)
 
 
-def objections_about(station_id: int, *, with_registered: bool = False) -> Select[Objection]:
-    """Select the objections made on the station's page, and optionally those that the office registered."""
+def objections_about(station_id: int, *, with_registered: bool) -> Select[Objection]:
+    """Select the objections made on the station's page, and `with_registered` those that the office registered."""
     query = whole_objections().where(Objection.station_id == station_id)
     return query if with_registered else query.where(Objection.objector_id.is_not(None))
 
 
 def own_objections(station_id: int, account_id: int) -> Select[Objection]:
     """Select the objections that this person made on the page of the station."""
-    return objections_about(station_id).where(Objection.objector_id == account_id)
+    return objections_about(station_id, with_registered=False).where(Objection.objector_id == account_id)
 
 
 def unread_answers(account_id: int) -> Sequence[Objection]:
@@ -47,6 +46,7 @@ def unread_answers(account_id: int) -> Sequence[Objection]:
 
 
 def answered_objections(account_id: int) -> Select[Objection]:
+    """Select this objector's objections that were upheld or dismissed."""
     is_answered = Objection.state.not_in((ObjectionState.WITHDRAWN, ObjectionState.OPEN))
     return select(Objection).where(Objection.objector_id == account_id, is_answered)
 
@@ -84,8 +84,3 @@ def is_to_correct(objection: Objection) -> bool:
 
 def objections_to_correct() -> Iterator[Objection]:
     return filter(is_to_correct, db.session.scalars(upheld_objections()).all())
-
-
-def address_of(objection: Objection) -> str:
-    """Return the address of an objection, on the page of the station's star."""
-    return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")

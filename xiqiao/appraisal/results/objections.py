@@ -1,4 +1,7 @@
-"""异议: receive, answer and correct objections. The stars cannot become final while one is unanswered."""
+"""异议: receive, answer, correct and withdraw objections, and keep their deadlines and the time of reading.
+
+The stars cannot become final while an objection is unanswered.
+"""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -45,13 +48,9 @@ def _store_facts(objection: Objection, facts: ObjectionFacts, *, today: date) ->
     refuse(round_.why_not("不受理异议", unless=is_open_to_objections(round_)))
     if received_on > today:
         raise RuleBroken("收到日期在今天以后。", "received_on")
-    if (facts.station.id, received_on) != (objection.station_id, objection.received_on):  # periods can move later
-        periods = objection_periods(round_, facts.station)
-        if all(received_on < first for first, _ in periods):
-            raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
-        if not any(first <= received_on <= last for first, last in periods):
-            span = "提异议的期限" if round_.is_signed else "公示期"
-            raise RuleBroken(f"{span}已过。{span}以后的反映按信访办理，不在这里登记。", "received_on")
+    # Signing the list again moves the period, so a day that was accepted for this station is not checked again.
+    if (facts.station.id, received_on) != (objection.station_id, objection.received_on):
+        _refuse_outside_periods(round_, facts.station, received_on)
     objection.station = facts.station
     objection.indicator = facts.indicator
     objection.objector_name = facts.objector_name
@@ -59,6 +58,15 @@ def _store_facts(objection: Objection, facts: ObjectionFacts, *, today: date) ->
     objection.text = facts.text
     objection.received_on = received_on
     objection.due_on = reply_due(received_on)
+
+
+def _refuse_outside_periods(round_: Round, station: Station, received_on: date) -> None:
+    periods = objection_periods(round_, station)
+    if all(received_on < first for first, _ in periods):
+        raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
+    if not any(first <= received_on <= last for first, last in periods):
+        period_label = "提异议的期限" if round_.is_signed else "公示期"
+        raise RuleBroken(f"{period_label}已过。{period_label}以后的反映按信访办理，不在这里登记。", "received_on")
 
 
 def receive_objection(round_: Round, facts: ObjectionFacts, *, by: Person, at: datetime) -> Objection:
@@ -74,9 +82,12 @@ def receive_objection(round_: Round, facts: ObjectionFacts, *, by: Person, at: d
 def object_for_station(
     station: Station, indicator: Indicator | None, text: str, *, by: Person, at: datetime
 ) -> Objection:
-    """Add an objection from the station's page. Raises RuleBroken, also if one about the same item is still open."""
+    """Add an objection from the station's page.
+
+    Raises RuleBroken, also if one that was made there about the same indicator is still open.
+    """
     indicator_id = indicator.id if indicator else None
-    unanswered = objections_about(station.id).where(Objection.state == ObjectionState.OPEN)
+    unanswered = objections_about(station.id, with_registered=False).where(Objection.state == ObjectionState.OPEN)
     if db.session.scalars(unanswered.where(Objection.indicator_id == indicator_id)).first():
         raise RuleBroken("这一项的异议已经提交，还在等答复。", "text")
     received_on = clock.local(at).date()
@@ -89,6 +100,7 @@ def object_for_station(
 
 
 def reply_due(received_on: date) -> date:
+    """Return the last day for the answer."""
     return add_working_days(received_on, in_force(REPLY_DAYS, received_on), known_days()).day
 
 
@@ -103,14 +115,15 @@ def answer_objection(
     state: ObjectionState,
     reply: str,
     *,
-    changes_results: bool = False,
+    changes_results: bool,
     drawn_from: int | None,
     by: Person,
     at: datetime,
 ) -> None:
     """Answer an objection, or record its withdrawal. Raises Outdated, RuleBroken.
 
-    If it is upheld with `changes_results`, the stars cannot become final until the results are recomputed.
+    If it is upheld with `changes_results`, the judges get their sheets back where they gave the disputed mark, and the
+    stars cannot become final until the results are recomputed. Any other answer ignores `changes_results`.
     """
     objection.check_version(drawn_from)
     is_withdrawn = state is ObjectionState.WITHDRAWN
@@ -129,7 +142,15 @@ def withdraw_own_objection(objection: Objection, *, by: Person, at: datetime) ->
     """Withdraw an objection as the person who made it. Raises RuleBroken if it is answered."""
     if objection.state is not ObjectionState.WITHDRAWN:
         note = f"本人{clock.local(at):%-m月%-d日}在站点的星级页面撤回。"
-        answer_objection(objection, ObjectionState.WITHDRAWN, reply=note, drawn_from=objection.version, by=by, at=at)
+        answer_objection(
+            objection,
+            ObjectionState.WITHDRAWN,
+            reply=note,
+            changes_results=False,
+            drawn_from=objection.version,
+            by=by,
+            at=at,
+        )
 
 
 def correct_objection(
@@ -167,7 +188,7 @@ def correct_answer(
     reply: str,
     reason: str,
     *,
-    changes_results: bool = False,
+    changes_results: bool,
     drawn_from: int | None,
     by: Person,
     at: datetime,
@@ -209,5 +230,9 @@ def _answer_for_log(objection: Objection) -> dict[str, str]:
 
 
 def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
+    """Mark the answers to this person's objections at the station as read.
+
+    It takes its own session because it runs after a GET request, which cannot write.
+    """
     answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
     session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))

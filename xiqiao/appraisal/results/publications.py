@@ -1,7 +1,7 @@
-"""Publish 公示 and 结果. Each document is rendered once and stored.
+"""Publish 公示 and 结果: word the notice, render its documents once, store them and read them back.
 
 The 公示 names stations and stars, without scores, places or judges. Its last day is fixed on publication, even if
-holidays are announced later.
+holidays are announced later. Amendments are worded and stored with the same functions.
 """
 
 import re
@@ -12,8 +12,6 @@ from typing import Any, NamedTuple
 
 from flask import current_app, url_for
 from markupsafe import Markup
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import steps_of_stations
@@ -54,7 +52,7 @@ def notice_paper(round_: Round, day: date, step: Stage) -> Paper:
     application_steps = "" if round_.is_short else "申报、审核、"
     sentences = (
         f"经{application_steps}实地评分和评审会评议，{title}拟评定 {len(stars)} 个站点的星级，现予公示。",
-        f"公示时间：{span_of_notice(round_, day, until=end_of_notice(round_, day).day)}。",
+        f"公示时间：{notice_period_text(round_, day, until=end_of_notice(round_, day).day)}。",
         f"对公示内容有异议的，请在公示期内实名向{in_force(CONTACT, day)}反映。",
     )
     return letter_paper(f"{title}结果公示", [*map(paragraph, sentences), *star_blocks(stars)], day)
@@ -73,7 +71,8 @@ def letter_paper(title: str, blocks: Sequence[Block], day: date) -> Paper:
     return Paper(title, [*blocks, Gap(), Signed(publisher.name if publisher else "", text.day(day))], is_letter=True)
 
 
-def span_of_notice(round_: Round, day: date, *, until: date) -> str:
+def notice_period_text(round_: Round, day: date, *, until: date) -> str:
+    """Describe the period of a notice that is published on `day`, with its number of working days."""
     return f"{text.day(day)}至{text.day(until)}（{notice_days(round_, day)} 个工作日）"
 
 
@@ -87,6 +86,7 @@ class Rendered(NamedTuple):
 
 
 def store_document(document: Rendered, *, by: Person, at: datetime) -> File:
+    """Store a rendered document as a file. The ending of its name gives its type."""
     mime = MIMES[document.name.rpartition(".")[2]]
     inspected = Inspected(document.content, mime, thumbnail=None, warning=None)
     return store_file(inspected, document.name, by=by, at=at)
@@ -101,7 +101,7 @@ def publish(round_: Round, *, by: Person, at: datetime) -> None:
         *result_documents(round_, results),
     ]
     publications = store_documents(round_, results, documents, by=by, at=at)
-    notice = publications[0]  # `notice_documents` yields it first
+    notice = publications[0]  # `notice_documents` promises the page first
     notice.until = end_of_notice(round_, day).day if round_.stage is Stage.NOTICE else None
     notice.last_decision_id = max((decision.id for decision in decisions_of(round_.id).values()), default=None)
     record(
@@ -135,7 +135,7 @@ def store_documents(
 
 
 def notice_documents(notice: Paper, results: ResultSet) -> Iterator[Rendered]:
-    """Yield the notice as a page and as a Word file, and the office's copy."""
+    """Yield, in this order, the notice as a page and as a Word file, and the office's copy."""
     digest = Note(f"存档件。评分底稿校验码：{results.digest}", is_small=True)
     copy = replace(notice, blocks=[*notice.blocks, Gap(), digest, Signatures(("审核人", "复核人"))])
     template: Any = current_app.jinja_env.get_template("papers/_blocks.html").module
@@ -157,12 +157,6 @@ def result_documents(round_: Round, results: ResultSet) -> Iterator[Rendered]:
         yield Rendered(PublicationKind.DERIVATION, name, content.encode(), station_id=station_id)
 
 
-def publications_of(round_: Round, step: Stage, kinds: Iterable[PublicationKind]) -> Sequence[Publication]:
-    """Return the documents of one step in their order. Each amendment adds new ones."""
-    query = select(Publication).filter_by(round_id=round_.id, step=step).where(Publication.kind.in_(kinds))
-    return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id)).all()
-
-
 def read_stored(file: File) -> Markup:
     """Read a stored page, which was escaped when it was rendered."""
     return Markup(path_of(file.digest).read_text("utf-8"))  # noqa: S704  # no one else writes these files
@@ -171,7 +165,8 @@ def read_stored(file: File) -> Markup:
 def phone_warnings(step: Stage) -> Iterator[Markup]:
     """Warn if the contact for objections has no phone number, since a published notice cannot be changed."""
     contact = in_force(CONTACT)
-    has_phone = re.search(r"\d{5}", re.sub(r"[-\s()（）]", "", contact))  # hotlines such as 12345 have five digits
+    without_separators = re.sub(r"[-\s()（）]", "", contact)
+    has_phone = re.search(r"\d{5}", without_separators)  # hotlines such as 12345 have five digits
     if step is Stage.NOTICE and not has_phone:
         warning = Markup(
             "反映异议的联系方式是“{}”，没有电话。要写的先在<a href='{}'>规则“{}”</a>里补上，发布以后不能再改。"

@@ -1,9 +1,10 @@
-"""Published stars: the notice (公示), its amendments, and the periods for objections.
+"""Queries for what a round has published: documents, stars, amendments, and the periods that they open.
 
-The notice opens an objection period for all stations. Each amendment opens another for the stations that it names.
+The notice (公示) opens an objection period for all stations. Each amendment opens another for the stations that it
+names. A short round has no notice; its period begins when its list is signed.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -31,7 +32,14 @@ def latest_publication(
     return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id.desc())).first()
 
 
-def notice_in(round_id: int) -> Publication | None:
+def publications_of(round_: Round, step: Stage, kinds: Iterable[PublicationKind]) -> Sequence[Publication]:
+    """Return the documents of one step in their order. Each amendment adds new ones."""
+    query = select(Publication).filter_by(round_id=round_.id, step=step).where(Publication.kind.in_(kinds))
+    return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id)).all()
+
+
+def published_notice(round_id: int) -> Publication | None:
+    """Return the page of the 公示; None before it is published."""
     return latest_publication(round_id, PublicationKind.NOTICE, step=Stage.NOTICE)
 
 
@@ -70,7 +78,7 @@ class UnpublishedStar:
 
 def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
     """Return the stations whose decided star differs from the published one. Outside the 公示 there are none."""
-    notice = notice_in(round_.id) if round_.stage is Stage.NOTICE else None
+    notice = published_notice(round_.id) if round_.stage is Stage.NOTICE else None
     if notice is None:
         return []
     amended = {
@@ -90,9 +98,12 @@ def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
     ]
 
 
-def periods_of(round_id: int, station_id: int | None = None) -> Iterator[tuple[date, date]]:
-    """Yield the first and last day of each objection period, for the whole round or for one station."""
-    notice = notice_in(round_id)
+def notice_periods(round_id: int, station_id: int | None = None) -> Iterator[tuple[date, date]]:
+    """Yield first and last day of the notice and of each published amendment.
+
+    With `station_id`, amendments that do not name this station are left out.
+    """
+    notice = published_notice(round_id)
     if notice is None or notice.until is None:
         return
     yield clock.local(notice.at).date(), notice.until
@@ -103,12 +114,14 @@ def periods_of(round_id: int, station_id: int | None = None) -> Iterator[tuple[d
 
 
 def last_objection_day(round_id: int) -> date | None:
-    """Return the last day on which somebody may object to a star."""
-    return max((until for _, until in periods_of(round_id)), default=None)
+    """Return the last day of the notice or of its amendments; None if there is no notice."""
+    return max((until for _, until in notice_periods(round_id)), default=None)
 
 
 def published_notice_end(round_id: int) -> date | None:
-    return next((until for _, until in periods_of(round_id)), None)
+    """Return the last day of the notice itself, which amendments do not move; None if there is no notice."""
+    notice = published_notice(round_id)
+    return notice.until if notice else None
 
 
 def notice_days(round_: Round, day: date) -> int:
@@ -133,11 +146,11 @@ def objection_periods(round_: Round, station: Station) -> Sequence[tuple[date, d
     """
     if round_.signed_on and round_.is_signed:
         return [(round_.signed_on, end_of_notice(round_, round_.signed_on).day)]
-    return list(periods_of(round_.id, station.id))
+    return list(notice_periods(round_.id, station.id))
 
 
 def last_day_to_object(station: Station) -> date | None:
-    """Return the last day for objections; None once it is over."""
+    """Return the last day for objections to this station; None if no period is open today."""
     if not is_open_to_objections(station.round):
         return None
     periods = objection_periods(station.round, station)

@@ -1,7 +1,8 @@
-"""Queries for results, adjustments and ballots, and checks for outdated results.
+"""Queries for the results of a round, for their input, and for whether that input has changed since.
 
-Results are outdated if marks, data or adjustments were entered after they were computed. They must be recomputed before
-anybody decides stars or signs. The results of a decided round are final and never outdated.
+Results are outdated if marks, data, adjustments or ballots were entered after they were computed. They must be
+recomputed before anybody decides stars or signs. The results of a decided round are final and never outdated.
+`has_correction` looks for the same changes since an objection was upheld.
 """
 
 from collections.abc import Sequence
@@ -27,11 +28,12 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lists import grouped_rows
 
-#: A point in time, as a value or as an SQL expression.
+#: A point in time, as a value or as an SQL expression. None is never passed; it only admits optional columns.
 Since = datetime | SQLColumnExpression[datetime] | None
 
 
 def valid_set(round_: Round) -> ResultSet | None:
+    """Return the results that are in force, even if outdated; None before the first computation."""
     query = select(ResultSet).where(ResultSet.round_id == round_.id, ResultSet.state == SetState.VALID)
     return db.session.scalars(query).first()
 
@@ -51,7 +53,7 @@ def sets_of(round_id: int) -> Sequence[ResultSet]:
 
 
 def results_of(set_id: int | None, station_id: int | None = None) -> Sequence[Result]:
-    """Return the results of a computation, the best first, or the result of one station."""
+    """Return the results of a computation, the best first, or that of one station. Without a set there are none."""
     query = select(Result).where(Result.set_id == set_id).options(joinedload(Result.station))
     query = query if station_id is None else query.where(Result.station_id == station_id)
     return db.session.scalars(query.order_by(Result.position)).all()
@@ -103,10 +105,10 @@ def _changed_since(round_id: int | SQLColumnExpression[int], made_at: Since) -> 
 
 
 def has_correction(objection: Objection) -> bool:
-    """Return whether a correction was entered after the objection was upheld.
+    """Return whether a correction was entered after the objection was upheld. It must have a `recount_since`.
 
-    If the objection is about a mark, only a change of that mark, of 回避 or of 不适用 counts. Otherwise any change at
-    the station counts.
+    If the objection is about a mark, only a change of that mark, of 回避 or of 不适用 counts. Otherwise any change
+    at the station counts.
     """
     since = objection.recount_since
     indicator = objection.marked_indicator

@@ -1,4 +1,4 @@
-"""Rows of the table of results, with the decisions of the 评审会."""
+"""Rows of the table of results with the decisions of the 评审会, and the list of awarded stars without scores."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -26,6 +26,7 @@ class ResultLine:
     name: str
     village: str
     decision: Decision | None
+    #: Whether the round's rules show places (名次).
     is_ranked: bool
 
     @property
@@ -38,7 +39,7 @@ class ResultLine:
         return str(self.result.place or "")
 
     @property
-    def signs(self) -> Iterator[tuple[str, str]]:
+    def remarks(self) -> Iterator[tuple[str, str]]:
         """Yield the remarks on the result, each with the style of its badge."""
         if self.result.is_vetoed:
             yield "一票否决", "bad"

@@ -1,21 +1,15 @@
-"""Papers of a round: score sheets and the list of stars for signing, 成绩汇总表 (Word) and 星级名单 (Excel)."""
+"""Papers of a round's results: the list of stars for signing, 成绩汇总表 (Word) and 星级名单 (Excel)."""
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.ledger import two_places
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.result_lines import ResultLine, decided_stars, lines_of
+from xiqiao.appraisal.results.scoring import two_places_text
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rules_in_words import star_text
-from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, stretch_of
-from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.texts import entry_text, shared_text
 from xiqiao.core.paper import Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import moment
 from xiqiao.core.word import word_of
 from xiqiao.imports.exports import Sheet, write_workbook
-
-SCORE_SHEET_HEADS = ("序号", "指标", "满分", "评分", "得分", "原因或说明")
 
 
 def lines_by_station(results: ResultSet) -> list[ResultLine]:
@@ -30,9 +24,9 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
         (
             str(number),
             line.name,
-            two_places(line.result.published) or "",
+            two_places_text(line.result.published) or "",
             STARS[line.star],
-            "、".join(remark for remark, _ in line.signs),
+            "、".join(remark for remark, _ in line.remarks),
         )
         for number, line in enumerate(lines, 1)
     ]
@@ -64,10 +58,10 @@ def result_document(round_: Round, results: ResultSet) -> bytes:
             line.name,
             line.village,
             str(line.result.judges),
-            two_places(line.result.published) or "",
+            two_places_text(line.result.published) or "",
             STARS[line.result.computed_star],
             STARS[line.decision.decided_star] if line.decision else "",
-            "、".join(remark for remark, _ in line.signs),
+            "、".join(remark for remark, _ in line.remarks),
         )
         for line in lines
     ]
@@ -93,41 +87,3 @@ def certificates_document(round_: Round, results: ResultSet) -> bytes:
     footer = [f"依据 {round_.title} 第 {results.number} 次计算，底稿校验码 {results.digest}"]
     heads = ("站点", "单位", "星级", "年度")
     return write_workbook([Sheet("星级名单", heads, rows, title=f"{round_.title}星级名单", footer=footer)])
-
-
-def score_sheet_paper(sheet: ScoreSheet) -> Paper:
-    cards = cards_of(sheet)
-    scaling_note = "（不适用的项目已折算）" if stretch_of(cards) != 1 else ""
-    submission_note = f"　　{moment(sheet.submitted_at)}提交" if sheet.submitted_at else ""
-    return Paper(
-        "评分表",
-        [
-            Note(sheet.station.round.title),
-            Note(f"站点：{sheet.station.name}　　评委：{sheet.judge.name}"),
-            Table(
-                SCORE_SHEET_HEADS,
-                [_cells_of_card(card) for card in cards],
-                widths=(14, 41, 14, 24, 17, 46),
-                left=(1, 5),
-                size=12,
-            ),
-            Note(f"合计：{points_so_far(cards):.2f} 分{scaling_note}{submission_note}"),
-            Signatures(("评委",)),
-        ],
-    )
-
-
-def _cells_of_card(card: IndicatorCard) -> tuple[str, ...]:
-    """Return the cells of an indicator under `SCORE_SHEET_HEADS`."""
-    indicator = card.indicator
-    mark = card.mark
-    shared_mark = card.shared
-    head = (indicator.number, indicator.title, points_text(indicator.most))
-    if card.inapplicable is not None:
-        return *head, "—", "不适用", card.inapplicable.reason
-    points = "没评" if card.points is None else points_text(card.points)
-    if card.is_asked and mark:
-        return *head, entry_text(mark.entry, indicator.scale, indicator.kind), points, mark.reason
-    if shared_mark and not card.is_asked:
-        return *head, shared_mark.origin.label, points, shared_text(shared_mark, indicator.scale, indicator.kind)
-    return *head, "—", points, ""

@@ -1,4 +1,4 @@
-"""评审会: decide the stars of a round.
+"""评审会: decide the stars of a round, and read these decisions.
 
 A star that differs from the computed one needs a reason.
 """
@@ -65,7 +65,7 @@ def possible_stars(round_: Round) -> list[int]:
 
 
 def decide_star(station: Station, star: int, *, reason: str = "", minute: str, by: Person, at: datetime) -> Decision:
-    """Decide the star of a station. Raises RuleBroken, also if the results are outdated.
+    """Decide the star of a station. Raises RuleBroken, also if the results are outdated or the review is over.
 
     A star that is changed on a signed list counts at once, and the list has to be signed again.
     """
@@ -82,7 +82,7 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
         raise RuleBroken(f"{station.name}在名额边缘并列，要写明评审会怎样决定。", "reason")
     previous = decisions_of(round_.id).get(station.id)
     if round_.is_signed and previous and previous.decided_star != star:
-        round_.signed_number = None
+        round_.signed_number = None  # see `signed_lists.has_outdated_signature`
     decision = _add_decision(station, result, star, reason=reason, minute=minute, by=by, at=at)
     record(
         "star.decided",
@@ -97,7 +97,10 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
 
 
 def decide_as_computed(round_: Round, stations: Sequence[Station], *, minute: str, by: Person, at: datetime) -> None:
-    """Give these stations their computed stars, with one entry in the log. Raises RuleBroken for a tie."""
+    """Give these stations their computed stars, with one entry in the log.
+
+    Raises RuleBroken for a tie, for outdated results, and outside the stages of the review.
+    """
     refuse_outdated(valid_set(round_))
     results = results_by_station(round_)
     for station in stations:
@@ -118,6 +121,7 @@ def decide_as_computed(round_: Round, stations: Sequence[Station], *, minute: st
 def _add_decision(
     station: Station, result: Result, star: int, *, reason: str = "", minute: str, by: Person, at: datetime
 ) -> Decision:
+    """Add the station's next decision. Raises RuleBroken outside the stages of the review."""
     refuse_unreviewable(station.round)
     decision = Decision(
         station_id=station.id,

@@ -1,4 +1,4 @@
-"""评审会: pages to register adjustments and decide stars."""
+"""评审会: pages to register and withdraw adjustments, and to decide stars."""
 
 from collections.abc import Mapping, Sequence
 
@@ -59,6 +59,7 @@ review = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review
 def adjustment_form(
     round_: Round, kind: AdjustmentKind, *, stations: Sequence[Station], indicators: Mapping[int, Indicator]
 ) -> AdjustmentForm:
+    """Build the form for this kind. The query arguments `station_id` and `indicator_id` preselect its choices."""
     minute = latest_minute(round_) or (SIGNED_LIST if round_.stage is Stage.DELIBERATING else "")
     indicator_id = request.args.get("indicator_id", NO_INDICATOR, type=int)
     station_id = request.args.get("station_id", type=int)
@@ -137,6 +138,7 @@ def withdraw(round_id: int, adjustment_id: int) -> Response:
 
 @review.route("/stars/<int:station_id>", methods=["GET", "POST"])
 def decide(round_id: int, station_id: int) -> Response:
+    """Decide the star of one station. Each decision has its own reason, so that field starts empty."""
     round_ = round_for(round_id, "keep_review", "read_results")
     results = valid_set(round_) or abort(404)
     line = next((line for line in lines_of(results) if line.result.station_id == station_id), None) or abort(404)

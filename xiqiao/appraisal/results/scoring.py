@@ -1,5 +1,8 @@
 """计分、名次、星级: pure functions from the marks of a panel to a station's score, place and star.
 
+The three steps follow each other: `score_of`, `places_of`, `stars_of`. Other programs import them from here, so
+their names and parameters stay as they were released.
+
 Sums and means are exact fractions. Only the published score is rounded (四舍五入, two places), and places and stars are
 based on it, so that anybody can check them by hand. See docs/rules.md#scores.
 
@@ -69,10 +72,15 @@ def rounded_text(value: Fraction) -> str:
     return f"{half_up(value):.2f}"
 
 
+def two_places_text(value: Decimal | None) -> str | None:
+    """Format a figure that is already rounded. None stays None, which the ledger writes as null."""
+    return None if value is None else f"{value:.2f}"
+
+
 def total_of(items: Sequence[Item], marks: Mapping[str, Fraction], inapplicable: frozenset[str]) -> Fraction:
     """Return a judge's weighted total. The weights of inapplicable indicators are spread over the others.
 
-    Raises KeyError if an indicator has no mark.
+    Raises KeyError if an indicator has no mark, and ValueError if no indicator applies.
     """
     applying = [item for item in items if item.number not in inapplicable]
     total_weight = sum((item.weight for item in items), Fraction(0))
@@ -115,6 +123,7 @@ def score_from(totals: Mapping[str, Fraction], standing: StationStanding, rules:
 
 
 def clamp(points: Fraction, cap: Decimal) -> Fraction:
+    """Limit the points to between zero and the cap."""
     return min(max(points, Fraction(0)), Fraction(cap))
 
 
@@ -234,6 +243,7 @@ def figures_of(
 
 
 def _tie_figure(tie: Tie, items: Sequence[Item], *, standing: StationStanding, score: Score) -> Decimal | None:
+    """Return the mean that this step compares; None for a vote, or if none of the step's indicators applies."""
     if tie.step is TieStep.VOTE:
         return None
     if tie.step is TieStep.UNTRIMMED:
@@ -305,7 +315,7 @@ def _give_stars(
     levels: dict[str, int] = {}
     missed: dict[str, dict[int, Missed]] = {place.station: {} for place in places}
     unused_places = 0
-    remaining = rules.most
+    remaining = rules.most  # places left under the overall cap; None if there is no cap
     for star in rules.stars:
         eligible = [place for place in places if place.station not in levels and reaches(place.score, star, rules)]
         quota = star.quota + unused_places if rules.asks_quota and star.quota is not None else None
@@ -331,8 +341,9 @@ def fill(
 ) -> Sequence[StationPlace]:
     """Return the eligible stations (`able`, the best first) that get one of `room` places.
 
-    `remaining` is the number of places left under the overall cap. If admitting all tied stations (并列的都入围) would
-    exceed it, the order of `able` decides.
+    If the last station inside has the same score as the first outside, `at_the_edge` decides: all tied stations are
+    admitted (并列的都入围), or none of them (并列的都不入围), or the order of `able` holds.
+    That order also holds if admitting all would exceed `remaining`, the number of places left under the overall cap.
     """
     inside = able[:room]
     outside = able[room:]
@@ -351,19 +362,20 @@ def _why_missed(
 ) -> Missed:
     """Return why an eligible station did not get the star.
 
-    There are more eligible stations than `room`. The quota exceeds `room` if the overall cap is the tighter limit.
+    There are more eligible stations than `room`, the smaller of the quota and what the overall cap leaves.
     """
     is_edge_tied = room > 0 and eligible[room - 1].score == eligible[room].score
     is_tied = is_edge_tied and place.score == eligible[room].score
     if is_tied and at_the_edge is AtTheEdge.ALL_OUT:
         return Missed.TIED
-    if quota is None or quota > room or (is_tied and at_the_edge is AtTheEdge.ALL_IN):
+    if is_tied and at_the_edge is AtTheEdge.ALL_IN:  # only the cap keeps `fill` from admitting all tied stations
         return Missed.CAP
-    return Missed.QUOTA
+    is_cap_tighter = quota is None or quota > room
+    return Missed.CAP if is_cap_tighter else Missed.QUOTA
 
 
 def _next_star(score: Decimal, rules: RoundRules) -> tuple[int | None, Decimal | None]:
-    """Return the next higher star and the points missing for it; (None, None) if there is no such star."""
+    """Return the nearest star whose threshold is above the score, and the missing points; else (None, None)."""
     gaps = [
         (star.threshold - score, star.level)
         for star in rules.stars

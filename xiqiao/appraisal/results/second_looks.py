@@ -29,7 +29,10 @@ def is_for_second_look(objection: Objection) -> bool:
 
 
 def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
-    """Return the sheets that have not yet been sent back to their judges for this objection."""
+    """Return the sheets that have not yet been sent back to their judges for this objection.
+
+    Each judge is asked once, even if that return was withdrawn afterwards.
+    """
     if not is_for_second_look(objection):
         return []
     asked_judge_ids = {sheet.judge_id for sheet in returned_sheets(objection)}
@@ -45,7 +48,10 @@ def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
 
 
 def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
-    """Return all sheets that were returned for the disputed mark since this objection was upheld, even if replaced."""
+    """Return all sheets that were returned for the disputed mark since this objection was upheld, even if replaced.
+
+    The objection must have a `recount_since`.
+    """
     return db.session.scalars(_returned_for_mark(objection).where(SecondLook.at >= objection.recount_since)).all()
 
 
@@ -80,12 +86,14 @@ def withdraw_returns(objection: Objection, *, by: Person, at: datetime) -> None:
     A sheet stays with its judge while another upheld objection to the same mark still waits for that judge.
     """
     same_mark = select(Objection).filter_by(station_id=objection.station_id, indicator_id=objection.indicator_id)
+    # For each other upheld objection, the ids of the judges who have resubmitted since.
     resubmitted_by_objection = [
         {sheet.judge_id for sheet in returned_sheets(other) if sheet.submitted_at}
         for other in db.session.scalars(same_mark).all()
         if other.recount_since and other is not objection
     ]
     for sheet in db.session.scalars(_returned_for_mark(objection).where(ScoreSheet.is_effective)).all():
-        if sheet.is_draft and all(sheet.judge_id in judge_ids for judge_ids in resubmitted_by_objection):
+        is_awaited = any(sheet.judge_id not in judge_ids for judge_ids in resubmitted_by_objection)
+        if sheet.is_draft and not is_awaited:
             with suppress(RuleBroken):
                 withdraw_reopening(sheet, "异议的答复更正了", by=by, at=at)

@@ -1,4 +1,4 @@
-"""Forms of the review meeting: signatures, which are refused if their page is stale, and votes on a tie."""
+"""Forms of the review meeting: sealed forms for signatures, and an ordinary one for the votes on a tie."""
 
 from collections.abc import Callable
 from typing import Any
@@ -34,12 +34,14 @@ class SealedForm(Form):
 
 
 class SignOffForm(SealedForm):
+    """Form for the first signature of a 会签, which cites a meeting and its minutes."""
+
     minute = minute_field("会议纪要编号")
     met_on = DayField("会议日期", [not_blank("请填写会议日期。")], is_past=True)
 
 
-class SignForm(SignOffForm):
-    """Form to sign the list of stars. The minute is optional here; `sign_list` requires it where it is needed."""
+class SignedListForm(SignOffForm):
+    """Form to register the signed list of stars. `sign_list` requires the minute where it is needed."""
 
     minute = text_field("会议纪要编号", 60)
     met_on = DayField("日期", [not_blank("请填写日期。")], is_past=True)

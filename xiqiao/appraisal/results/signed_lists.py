@@ -18,10 +18,10 @@ from xiqiao.core.text import day
 
 
 def sign_list(round_: Round, met_on: date, minute: str = "", *, by: Person, at: datetime) -> None:
-    """Register the signed list, and decide all undecided stars as computed.
+    """Register the signed list, and decide all undecided stars as computed. Raises RuleBroken.
 
-    In a short round without a minute, the stars take effect on that day. Otherwise the list counts as the first of two
-    signatures.
+    In a short round without a minute, the stars take effect on that day. Otherwise the list counts as the first of
+    two signatures. During the 公示 there is no list, and this is only the first signature for 定级.
     """
     results = valid_set(round_)
     if results and round_.stage is Stage.DELIBERATING:
@@ -29,15 +29,17 @@ def sign_list(round_: Round, met_on: date, minute: str = "", *, by: Person, at: 
         if undecided := [line.result.station for line in lines_of(results) if line.decision is None]:
             decide_as_computed(round_, undecided, minute=minute or f"{day(met_on)}{SIGNED_LIST}", by=by, at=at)
         if round_.is_short and not minute:
-            _note_signing(round_, results, met_on, by=by, at=at)
+            _register_signing(round_, results, met_on, by=by, at=at)
             return
     prepare_sign_off(round_, minute=minute, met_on=met_on, by=by, at=at)
 
 
-def _note_signing(round_: Round, results: ResultSet, signed_on: date, *, by: Person, at: datetime) -> None:
+def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by: Person, at: datetime) -> None:
+    """End a short round with the signed list. Raises RuleBroken."""
     if round_.signed_on and not has_outdated_signature(round_, results):
         raise RuleBroken(f"这份名单{day(round_.signed_on)}已经签好。")
     refuse("".join(star_blockers(round_, results)))
+    # A list that is signed again cannot be older than the former signature.
     earliest = round_.signed_on or clock.local(round_.stage_since).date()
     if not earliest <= signed_on <= clock.local(at).date():
         raise RuleBroken(f"签字日期要在{day(earliest)}到今天之间。", "met_on")
@@ -54,7 +56,7 @@ def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
 
 
 def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
-    """Remove the signature of a short round. Its stars are no longer valid."""
+    """Remove the signature of a short round. Its stars are no longer valid. Raises Outdated, RuleBroken."""
     round_.check_version(drawn_from)
     if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:
         raise RuleBroken("没有可以撤回的签字登记。")

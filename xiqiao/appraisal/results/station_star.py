@@ -1,14 +1,15 @@
-"""星级由来 of one station: the star, results and computation that a reader may see."""
+"""星级由来: the star, results and computation of a station that a reader may see, and links into that page."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from types import SimpleNamespace
 
+from flask import url_for
 from markupsafe import Markup
 
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.explanation import next_star_text, steps_of_stations
-from xiqiao.appraisal.results.indicator_lines import IndicatorLine, star_lines
+from xiqiao.appraisal.results.indicator_lines import IndicatorLine, indicator_lines_of
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result, ResultSet
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import latest_publication, unpublished_stars
@@ -28,7 +29,7 @@ def readable_results(round_: Round, station: Station) -> ResultSet | None:
     return db.session.get(ResultSet, publication.set_id) if publication else valid_set(round_)
 
 
-def public_stars(round_: Round) -> dict[int, int]:
+def shown_stars(round_: Round) -> dict[int, int]:
     """Return the last decided star of each station id; during the 公示, the published one.
 
     Before the 公示 the stars are not public, so the caller has to check who may read them.
@@ -66,9 +67,13 @@ class ExplainedStar:
 
 
 def explained_star(station: Station, objections: Sequence[Objection], *, may_read_all: bool) -> ExplainedStar:
-    """Explain the star of a station. Names and marks of judges are included only with `may_read_all`."""
+    """Explain the star of a station.
+
+    Names and marks of judges are included only with `may_read_all`. Other readers get the steps of the computation
+    only once they have been published.
+    """
     round_ = station.round
-    star = public_stars(round_).get(station.id)
+    star = shown_stars(round_).get(station.id)
     results = valid_set(round_) if may_read_all else readable_results(round_, station)
     result = next(iter(results_of(results.id, station.id)), None) if results else None
     if results is None or result is None:
@@ -78,22 +83,27 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
     is_announced = publication or round_.signed_on
     if not is_announced and not is_valid_for(decisions_of(round_.id).get(station.id), result):
         star = None
-    # The office sees the computation with names. Others see it only once it is published: as the published file if
-    # that shows these results, otherwise without names.
     steps = None
     published_steps = None
-    if publication and publication.set_id == results.id and not may_read_all:
+    if may_read_all:
+        judge_names = {judge.letter: judge.name for judge in round_for(round_.id).judges if judge.letter}
+        steps = steps_of_stations(round_, results.id, station.id, judge_names=judge_names)[station.id]
+    elif publication and publication.set_id == results.id:
         published_steps = read_stored(publication.file)
-    elif publication or may_read_all:
-        names = {judge.letter: judge.name for judge in round_for(round_.id).judges if judge.letter and may_read_all}
-        steps = steps_of_stations(round_, results.id, station.id, names=names).get(station.id)
+    elif publication:  # the results were recomputed after the publication
+        steps = steps_of_stations(round_, results.id, station.id)[station.id]
     return ExplainedStar(
         star=star,
         departure=departure_reason(station, star),
         results=results,
         result=result,
         gap=next_star_text(result.derivation, round_.rules),
-        lines=star_lines(result, results, objections, with_marks=may_read_all),
+        lines=indicator_lines_of(result, results, objections, with_marks=may_read_all),
         steps=steps,
         published_steps=published_steps,
     )
+
+
+def objection_address(objection: Objection) -> str:
+    """Return the address of an objection, on the page of the station's star."""
+    return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")

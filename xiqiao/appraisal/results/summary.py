@@ -56,7 +56,10 @@ def summary_workbook(ledger: str, titles: Mapping[str, str], decided: Mapping[st
 
 
 def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRules, *, row: int) -> list[Value]:
-    """Return a station's cells under `SUMMARY_HEADS`. 核对 compares the formulas' score with the program's."""
+    """Return a station's cells under `SUMMARY_HEADS`, up to 计算星级.
+
+    核对 compares the formulas' score with the program's.
+    """
     key = result["station"]
     name = next(station["name"] for station in lines["station"] if station["station"] == key)
     sheet_rows = [number for number, sheet in enumerate(lines["sheet"], FIRST_ROW) if sheet["station"] == key]
@@ -65,6 +68,7 @@ def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRu
         return [name, len(sheet_rows), None, None, None, "评委不足", None, None, star]
     extras = grouped_rows((extra["kind"], extra["points"]) for extra in lines["extra"] if extra["station"] == key)
     total_column = get_column_letter(LABEL_COLUMNS + len(lines["indicator"]) + 1)
+    # The ledger lists a station's sheets one after the other, so their rows form one range.
     totals = f"{MARKS_SHEET}!{total_column}{sheet_rows[0]}:{total_column}{sheet_rows[-1]}"
     mean = f"=SUM({totals})/COUNT({totals})"
     if dropped := rules.dropped(len(sheet_rows)):
@@ -76,6 +80,7 @@ def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRu
         Formula(mean, "0.00"),
         Formula(f"=MIN({rules.bonus_cap},{'+'.join(extras['bonus']) or 0})"),
         Formula(f"=MIN({rules.malus_cap},{'+'.join(extras['malus']) or 0})"),
+        # Columns C to G are 去掉后平均, 加分, 减分, 得分 and 系统得分 of `SUMMARY_HEADS`.
         # Rounded to ten places first, since a binary fraction may lie just below half a hundredth.
         Formula(f"=ROUND(ROUND(MAX(0,C{row}+D{row}-E{row}),10),2)", "0.00"),
         Formula(f"={result['published']}", "0.00"),
@@ -106,7 +111,7 @@ def _marks_sheet(lines: LedgerLines, titles: Mapping[str, str]) -> Sheet:
         total = Formula(total_formula(row, indicator_count=len(indicators)))
         rows.append([station["name"], sheet["judge"], *marks, total])
     for line in lines["aside"]:
-        if line["why"] != "elsewhere":
+        if line["why"] != "elsewhere":  # judges of the other team were never meant to mark this station
             name = stations[line["station"]]["name"]
             rows.append([name, line["judge"], *(None for _ in indicators), ASIDE[line["why"]]])
     heads = [titles.get(indicator["number"], indicator["number"]) for indicator in indicators]
@@ -116,6 +121,7 @@ def _marks_sheet(lines: LedgerLines, titles: Mapping[str, str]) -> Sheet:
 def total_formula(row: int, *, indicator_count: int) -> str:
     """Return the spreadsheet formula that corresponds to `scoring.total_of`."""
     last = get_column_letter(LABEL_COLUMNS + indicator_count)
+    # C is the first column after the label columns.
     weights = f"$C${WEIGHT_ROW}:${last}${WEIGHT_ROW}"
     full_points = f"$C${MOST_ROW}:${last}${MOST_ROW}"
     marks = f"C{row}:{last}{row}"

@@ -31,7 +31,10 @@ class TiedGroup:
 
 
 def tied_groups(round_: Round) -> list[TiedGroup]:
-    """Return the groups that tie for the last places of a quota, then the groups that were voted on."""
+    """Return the groups that tie for the last places of a quota, then the groups that were voted on.
+
+    There are none if the round's rules have no vote among their tie-breaking steps.
+    """
     if not round_.rules.asks_votes:
         return []
     placed = [result for result in results_by_station(round_).values() if result.place]
@@ -44,7 +47,8 @@ def tied_groups(round_: Round) -> list[TiedGroup]:
     for station_ids in dict.fromkeys([*map(frozenset, undecided.values()), *ballots]):
         tied = [result for result in placed if result.station_id in station_ids]
         # After a ballot, new results may have separated its stations or left one without a place.
-        if len(tied) == len(station_ids) and len({result.published for result in tied}) == 1:
+        has_one_score = len({result.published for result in tied}) == 1
+        if has_one_score and len(tied) == len(station_ids):
             is_joint = len({result.place for result in tied}) == 1
             groups.append(TiedGroup([result.station for result in tied], is_joint, votes=ballots.get(station_ids, {})))
     return groups

@@ -10,7 +10,7 @@ from xiqiao.appraisal.results.publications import notice_paper, phone_warnings
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
 from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
 from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute
-from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
+from xiqiao.appraisal.results.sign_off_forms import SignedListForm, votes_form
 from xiqiao.appraisal.results.sign_offs import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.results.ties import tied_groups
@@ -28,7 +28,7 @@ def default_minute(round_: Round) -> str:
     return latest_minute(round_) if is_before_notice else ""
 
 
-def review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[int], Form]) -> dict[str, Any]:
+def review_values(round_: Round, form: SignedListForm, vote_forms: Mapping[frozenset[int], Form]) -> dict[str, Any]:
     """Return the template values for the list of stars and for the work of the review meeting."""
     results = valid_set(round_)
     if results is None:
@@ -56,7 +56,7 @@ def review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[i
     }
 
 
-def _signature_values(round_: Round, results: ResultSet, form: SignForm) -> dict[str, Any]:
+def _signature_values(round_: Round, results: ResultSet, form: SignedListForm) -> dict[str, Any]:
     """Return the template values for signing the list and checking a first signature. Put the seal into `form`."""
     stage_to_sign = step_to_sign(round_)
     sign_off = waiting_sign_off(round_, stage_to_sign) if stage_to_sign else None

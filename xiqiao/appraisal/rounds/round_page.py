@@ -6,8 +6,8 @@ from typing import Any
 from flask import Response
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.sign_off_forms import SignForm
-from xiqiao.appraisal.results.station_star import public_stars
+from xiqiao.appraisal.results.sign_off_forms import SignedListForm
+from xiqiao.appraisal.results.station_star import shown_stars
 from xiqiao.appraisal.rounds.blockers import warnings
 from xiqiao.appraisal.rounds.next_steps import next_step
 from xiqiao.appraisal.rounds.review_part import default_minute, review_values
@@ -37,12 +37,12 @@ def round_page(
     round_: Round,
     *,
     opinion: OpinionForm | None = None,
-    signing: SignForm | None = None,
+    signing: SignedListForm | None = None,
     votes: Mapping[frozenset[int], Form] | None = None,
 ) -> Response:
     """Show the round. A view whose form was refused passes that form, so that the page shows its errors."""
     opinion = opinion or OpinionForm(formdata=None)
-    signing = signing or SignForm(data={"met_on": today(), "minute": default_minute(round_)}, formdata=None)
+    signing = signing or SignedListForm(data={"met_on": today(), "minute": default_minute(round_)}, formdata=None)
     votes = votes or {}
     shows_progress = round_.switches.scores and may("read_progress", round_)
     shows_results = may("read_results", round_)
@@ -81,7 +81,7 @@ def _readable_stars(round_: Round, stations: Sequence[Station]) -> dict[int, int
     }
     if not readable_ids:
         return {}
-    return {station_id: star for station_id, star in public_stars(round_).items() if station_id in readable_ids}
+    return {station_id: star for station_id, star in shown_stars(round_).items() if station_id in readable_ids}
 
 
 def _title_warnings(round_: Round) -> list[str]:

@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.queries import refuse_outdated, required_set
 from xiqiao.appraisal.results.result_papers import signed_list
-from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
+from xiqiao.appraisal.results.sign_off_forms import SignedListForm, votes_form
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off
 from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
 from xiqiao.appraisal.results.ties import record_votes, tied_group
@@ -47,14 +47,14 @@ def redirect_to_round(round_id: int) -> Response:
 @signings.post("/review/stars")
 def ask_minute(round_id: int) -> Response:
     """Show the form that signs the whole list when a page of an earlier release posts single stars."""
-    return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignForm())
+    return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignedListForm())
 
 
 @signings.post("/signing")
 @signings.post("/sign-off", endpoint="sign_at_former_address")
 def sign(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
-    form = SignForm()
+    form = SignedListForm()
 
     def save_signing() -> None:
         sign_list(round_, met_on=form.met_on.data, minute=form.minute.data, by=current_user, at=now())
