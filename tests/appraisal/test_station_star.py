@@ -353,10 +353,12 @@ def test_a_second_look_that_changes_nothing_is_told_too(visitor, there, in_db):
 
 def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed_in(visitor, there, in_db):
     in_db(lambda: upheld(1, "3"))
-    in_db(lambda: upheld(1, "5"))
+    object_(visitor("feng"), 5)
+    lin = visitor("lin")
+    lin.fill_in(PLACE, "/rounds/1/objections/2", outcome="upheld", reply="请重看")
+    assert "已答复。还有 5 张评分表没有退回" in lin.open(PLACE)
     in_db(lambda: hand_in_again(2, "30"))
     judge = visitor(JUDGES[1])
-    lin = visitor("lin")
     assert "评分表被退回" not in judge.open("/")
     lin.fill_in(PLACE, "/rounds/1/second-looks/2")
     assert "请重看“" in judge.open("/")
