@@ -56,6 +56,7 @@ def test_once_another_unit_has_finalised_only_chair_and_recorder_are_corrected(c
             correct(meeting, replace(stored, **{name: value}))
     correct(meeting, replace(stored, chair_name="何炳坤"))
     void(meeting, "重复")
+    assert sibling_records(sibling) == []
     with pytest.raises(RuleBroken, match="已作废"):
         correct(meeting, stored)
 

@@ -103,11 +103,12 @@ def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
         published("东一", today() + timedelta(days), title="不用记的", kinds=(kind,))
     urls = []
-    for title in "甲乙乙丙":
+    for title, days in zip("甲乙乙丙", (2, 1, 1, 1), strict=True):
         assert [url for _, _, url, _ in lines(person("feng"), "去记录")] == urls
-        urls.append(f"/calendar/events/{published('东一', YESTERDAY, title=title).id}")
+        urls.append(f"/calendar/events/{published('东一', ago(days), title=title).id}")
     (folded,) = (line for line in lines_of(person("feng")) if line.title == "4 次会议还没有记录")
     assert (folded.detail, folded.url, [line.url for line in folded.sub_items]) == ("甲、乙、丙", urls[0], urls)
+    assert folded.due == min(line.due for line in folded.sub_items)
     assert [lines(person(login), "看是哪些") for login in ("jie", "hebo", "zhou")] == [[]] * 3
 
 
@@ -159,12 +160,14 @@ def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visit
         enable("东一", on=ago(800))
         published("东一", ago(500), title="去年的主题党日")
         published("第一小组", YESTERDAY, title="小组的会", kinds=("group_meeting",))
-        published("东一", YESTERDAY, title="也是党课", kinds=("party_day", "party_lecture"))
+        for title, kind in (("也是党课", "party_lecture"), ("也是支委会", "committee_meeting")):
+            published("东一", YESTERDAY, title=title, kinds=("party_day", kind))
         for short, kind in (("东一", "party_day"), ("第二小组", "group_meeting")):
             waived = published(short, YESTERDAY, title="免计的会", kinds=(kind,))
             key = {"unit_id": waived.unit_id, "kind_key": kind, "period_since": YESTERDAY.replace(day=1)}
             db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
-    assert re.findall("请记录：(\\w+)", visitor("feng").open("/").html) == ["去年的主题党日", "小组的会", "也是党课"]
+    asked = re.findall("请记录：(\\w+)", visitor("feng").open("/").html)
+    assert asked == ["去年的主题党日", "小组的会", "也是党课", "也是支委会"]
     in_db(lambda: begin(today()))
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
 
@@ -210,11 +213,13 @@ def test_a_task_stands_on_the_desk_of_its_owner_from_a_week_before_its_day_and_o
     assert lines(person("jie"), "去办理") == []
 
 
-def test_a_recorder_who_also_works_in_the_office_sees_what_her_branch_missed(in_db, on, visitor):
+def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_branch_missed(in_db, on, visitor):
     on(LAST)
     with in_db:
         given = {"since": today(), "reason": "借调", "given_by_name": "林", "given_at": now()}
-        db.session.add(Grant(account_id=account("feng").id, role=Role.CLERK, unit=unit_named("西樵镇"), **given))
+        for role, short in ((Role.CLERK, "西樵镇"), (Role.VILLAGE_REVIEWER, "樵东村")):
+            db.session.add(Grant(account_id=account("feng").id, role=role, unit=unit_named(short), **given))
     page = visitor("feng").open("/")
     assert "2 项应开会议没有记录" in page
+    assert 'href="#board-4"' in page
     assert "6月应开会议" in page

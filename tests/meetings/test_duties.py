@@ -40,8 +40,8 @@ def branch(**more) -> Debtor:
     return Debtor(**{"unit_id": 1, "name": "东一", "is_group": False, "stood": EVER, "enabled": EVER, **more})
 
 
-def held(day: date, *kinds: str, state=MeetingState.FINAL, key=1, unit=1) -> CountedRecord:
-    return CountedRecord(key, unit, day, state, kinds or ("assembly",))
+def held(day: date, *kinds: str, state=MeetingState.FINAL, key=1, unit=1, **more) -> CountedRecord:
+    return CountedRecord(key, unit, day, state, kinds or ("assembly",), **more)
 
 
 def day(text: str) -> date:
@@ -204,7 +204,7 @@ def board():
         held(FIRST, state=MeetingState.DRAFT, unit=5),
         held(FIRST, state=MeetingState.VOID, unit=2),
         held(FIRST, "assembly", "tea", key=7),
-        held(MIDDLE, "group", unit=3, key=8),
+        held(MIDDLE, "group", "tea", unit=3, key=8, too_few={"tea": "人不够"}),
         held(FIRST, "group", unit=4),
         held(day("06-01"), "group", unit=3),
     ]
@@ -222,7 +222,7 @@ def test_a_board_sums_up_each_duty_and_knows_the_records_that_do_not_count_yet(b
         ("2026年", 2, 2, "待办"),
     ]
     assert [record.meeting_id for record in board.open_records(board.lacking(FIRST)[0])] == [6]
-    assert [record.meeting_id for record, _ in board.uncounted(SPRING)] == [6, 1, 1]
+    assert [record.meeting_id for record, _ in board.uncounted(SPRING)] == [6, 1, 1, 8]
     assert {duty.period.label for duty in board.within(Period(FIRST, 1))} == {"2026年5月", "2026年第2季度", "2026年"}
 
 

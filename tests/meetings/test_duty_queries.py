@@ -169,4 +169,6 @@ def test_a_rule_of_two_meetings_is_two_that_are_owed(person):
     change_rule(
         FREQUENCIES, rows, date(YEAR, 4, 1), source="通知", reason="加开", drawn_from=0, by=person("lin"), at=now()
     )
-    assert completed(PARTY_DAY, [branch], WHOLE.since, date(YEAR, 6, 30))[branch.id].owed_count == 3 + 3 * 2
+    for month in (4, 4, 5):
+        final("东一", date(YEAR, month, 9), "party_day")
+    assert completed(PARTY_DAY, [branch], WHOLE.since, date(YEAR, 6, 30))[branch.id][:2] == (3, 3 + 3 * 2)

@@ -117,12 +117,17 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     assert "樵东村的 4 个单位" in zhou.open(zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}").location)
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     assert zhou.open(f"/duties/{town}?{QUARTER}").html.count("撤回提醒：东") == 2, "all other reminders stay"
+    single = zhou.post(f"/duties/{town}/below/{key_of(in_db, '东二')}/reminder?{QUARTER}")
+    assert "已提醒东二，显示" in zhou.open(single.location)
     assert "不用提醒" in zhou.post(f"/duties/{key_of(in_db, '东二')}/{MAY}/reminder")
     for unknown in (f"members_meeting/{BEFORE}/5", f"party_day/{BEFORE}/13", "party_day/0/1"):
         zhou.open(f"/duties/{town}/{unknown}", status=404)
     zhou.open(f"/duties/{village}/party_day/{BEFORE}/1/waiver", status=404)
     zhou.open(f"/duties/{branch}/party_day/{BEFORE}/12/waiver")
-    visitor("feng").post(f"/duties/{branch}/below/{village}/reminder?{QUARTER}", status=403)
+    with in_db:
+        given = {"since": today(), "until": None, "reason": "兼任", "by": None, "at": now()}
+        give_grant(account("chen"), Role.RECORDER, unit_named("东一"), **given)
+    visitor("chen").post(f"/duties/{branch}/below/{village}/reminder?{QUARTER}", status=403)  # he only reads there
     assert in_db(lambda: logged("duty.reminder_withdrawn")[0]).endswith(f"提醒：{BEFORE}年4月的党小组会")
 
 

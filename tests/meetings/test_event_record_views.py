@@ -7,6 +7,7 @@ import pytest
 from tests.actions import cancel_event
 from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
+from tests.cast import account
 from tests.meetings.conftest import ago, loaded, logged, started
 from tests.meetings.duties import bare, enable, final
 from xiqiao.calendar.models import Event, EventState
@@ -33,7 +34,7 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
     cancel_event(published("东一", held), "台风")
     meeting = final("东一", held, "members_meeting", "party_day", source=Source.WORKBOOK)
     final("东一", held)
-    final("东二", held, "party_day")
+    final("第一小组", held, "party_day")
     for event_id in (None, event.id):
         loaded(final("东一", held, "party_day", state=MeetingState.VOID).id).sitting.event_id = event_id
     later = published("东一", ago(10))
@@ -58,12 +59,15 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
         enable("东一", on=ago(200))
         planned, second = (published("东一", ago(days), title=f"{days}天前的党日").id for days in (50, 70))
         record = final("东一", ago(48), "party_day").id
+        chaired = final("东二", ago(48), chair_id=account("feng").member_id).id
 
     def state():
         return in_db(lambda: db.session.get(Event, planned).state)
 
     feng, url = visitor("feng"), f"/calendar/events/{planned}"
     assert "请记录：50天前的党日" in feng.open("/")
+    for action in ("", "/withdrawal"):
+        feng.post(f"/meetings/{chaired}/event/{planned}{action}", status=403)
     choose = f"/meetings/{record}/event/{planned}"
     page = feng.open(url)
     feng.submit(page, choose, status=303)
@@ -85,10 +89,12 @@ def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_o
     event = published("东一", ago(3), title="会议")
     for short, state in (("东一", MeetingState.VOID), ("西一", MeetingState.FINAL)):
         loaded(final(short, today(), state=state).id).sitting.event_id = event.id
+    final("东一", today())
     assert (readable_record(event), doubtful_record(event)) == (None, None)
     meeting = loaded(final("东一", event.day).id)
     meeting.sitting.event_id = event.id
     assert (readable_record(event), doubtful_record(event)) == (meeting, None)
+    assert event not in unrecorded_events([event.unit_id], ["party_day"], ago(9), now())
     for meeting.day, meeting.sitting.title in ((today(), "会议"), (event.day, "别的会")):
         assert doubtful_record(event) is meeting
 

@@ -104,6 +104,7 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     in_db(bare)
     fields["kinds"] = in_db(lambda: kinds_of("committee_meeting")[0].id)
     office = in_db(lambda: one(Unit, form=UnitForm.OFFICE).id)
+    assert f'unit={office}"' not in visitor("lin").open("/meetings/briefs/new")
     assert "工作机构不开" in visitor("lin").post(f"/meetings/briefs/new?unit={office}", expected=3, **fields)
     assert "请填写应到人数" in feng.fill_in(path, status=422, **fields), "no committee is registered"
     assert "请核对" not in feng.open(feng.fill_in(path, expected="3", **fields).location)

@@ -40,6 +40,8 @@ def test_a_new_member_and_an_extension_are_entered_from_the_day_of_the_meeting(m
     meeting.votes.append(a_vote(position=2, decision_key=EXTENSION, person_name=mai.name, member_id=mai.id))
     meeting.votes.append(a_vote(position=3, decision_key=ADMISSION, person_name="陈未过", outcome=Outcome.FAILED))
     meeting.votes.append(a_vote(position=4, decision_key=CONFIRMATION, person_name="黄转正", member_id=confirmed.id))
+    meeting.votes.append(a_vote(position=5, person_name="何炳坤", member_id=member("何炳坤").id))
+    meeting.votes.append(a_vote(position=6, decision_key=CONFIRMATION, person_name="不在名册"))
     for name, joined, short, born in (
         ("黄示例", eve, "东一", 1),
         ("黄示例", day, "东二", 2),
@@ -59,7 +61,8 @@ def test_a_new_member_and_an_extension_are_entered_from_the_day_of_the_meeting(m
     probationer("黄示例", day, short="东一")
     extension.since = meeting.day
     assert to_register(meeting) == []
-    assert [step.action for step in next_steps(meeting) if not step.is_done] == ["打印", "去录入"]
+    assert [step.action for step in next_steps(meeting) if not step.is_done] == ["打印", "打印决议、请示", "去录入"]
+    meeting.votes.pop()  # nothing can be registered of somebody who is on no roll
     meeting.state, meeting.finalised_at, meeting.on_platform_at = MeetingState.ARCHIVED, now(), now()
     assert all(step.is_done for step in next_steps(meeting))
 

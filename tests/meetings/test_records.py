@@ -4,7 +4,7 @@ from tests.meetings.ready import finalised
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import MINUTES, Confirmation
 from xiqiao.meetings.pasted_headings import headings_in
-from xiqiao.meetings.records import Record
+from xiqiao.meetings.records import Record, attendance_text
 from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED, content_in
 from xiqiao.meetings.votes.models import Outcome
 
@@ -20,6 +20,9 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
     assert record.confirmation.endswith("日），系统登记")
     unmarked = [content["roll"][0] | {"presence": "", "is_expected": due} for due in (True, False)]
     assert "还有 1 人没有登记" in Record(content | {"roll": unmarked}).figures_text
+    assert attendance_text(9, 0) == "应到 9 人，实到 0 人"
+    brief = Record(content | times | {"source": "简录", "ends_at": None})
+    assert brief.time_text == "2026年5月9日（周六）23:00起"
     record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："]
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
     for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章", "19:30的党课"):

@@ -26,7 +26,7 @@ from xiqiao.meetings.upper_platform import set_platform_tick
 
 ON = date(YEAR - 1, 5, 9)
 HEAD = ["党支部", "召开日期", "会议类型", "应到人数", "实到人数", "会议名称", "存放处"]
-ASSEMBLY = ["东一", f"{ON}", "党员大会、党课", "12", "10人", "第二季度党员大会", "平台编号 17"]
+ASSEMBLY = ["东一", f"{ON}", "党员大会、党课、大会", "12", "10人", "第二季度党员大会", "平台编号 17"]
 COMMITTEE = ["东一", f"{ON}", "支委", "", "", "", ""]
 
 
@@ -50,7 +50,7 @@ def records():
 def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in, person):
     bare()
     enable("东一", on=date(ON.year, 1, 1))
-    batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党课", *COMMITTEE[3:]])
+    batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党日、党课", "", "", "党课", ""])
     assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW), ("党课", Action.CONFLICT)]
     assert [new for _, new in staged_rows(batch)[0].changed.values()] == [
         day(ON),

@@ -57,13 +57,17 @@ def test_the_recorder_says_which_matter_it_became(visitor, given, stored, matter
     assert in_db(lambda: logged("task.pointed")) == ["任务 把路量好 转为：修村口的桥", "任务 把路量好 转为：无"]
 
 
-def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told(visitor, given, stored, matters):
+def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told(
+    visitor, given, stored, matters, monkeypatch
+):
     feng, wen, address = visitor("feng"), visitor("wen"), f"/tasks/{given}/target"
     theirs = wen.open(f"/tasks/{given}")
     feng.fill_in(f"/tasks/{given}", address, target="matter:7")
     stale = wen.submit(theirs, address, status=409, target="matter:8")
     assert "重要事项：村道路灯" in stale
     assert stored() == BRIDGE
+    monkeypatch.setattr(Matters, "targets_for", lambda *_: [ROAD])
+    assert feng.open(f"/tasks/{given}").form(address)["fields"]["target"] == "matter:7"
     task_targets._target_kinds.clear()
     feng.fill_in(f"/tasks/{given}", address)
     assert stored() == BRIDGE

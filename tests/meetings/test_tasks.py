@@ -111,6 +111,8 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
     in_db(lambda: confirm(made_ready(loaded(evening))))
     feng.post(f"/tasks/{given}/reopening", text="再办")
     assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}"), "as it was finalised"
+    feng.fill_in(f"/meetings/{evening}/void", reason="重复")
+    assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}")
 
 
 def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db):

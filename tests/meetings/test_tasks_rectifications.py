@@ -78,6 +78,7 @@ def test_a_task_from_criticism_is_withheld_on_all_pages_also_if_it_hangs_on_no_i
     assert f"/tasks/{task}/edit" not in liang.open(f"/meetings/{key}/minutes").html
     for page in ("edit", "owner"):
         liang.open(f"/tasks/{task}/{page}", status=403)
+    liang.post(f"/tasks/{task}/withdrawal", status=403)
     visitor("feng").fill_in(f"/tasks/{task}/edit", owner_name="甲、何炳坤、麦小苗")
     assert "不及时" in visitor("hebo").open(f"/tasks/{task}"), "an owner reads it"
 
@@ -96,6 +97,7 @@ def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, 
     )
     feng = visitor("feng")
     assert "每月公开站务" in feng.open(f"/meetings/{key}/documents/rectification")
+    assert "公开不及时" in visitor("liang").open("/tasks/1"), "its item is not marked as criticism"
     words = words_of(feng.client.get(f"/meetings/{key}/documents/rectification.docx").data)
     for text in ("整改清单", "每月公开站务", "=站务公开不及时", "党支部书记（签字）"):
         assert text in words

@@ -7,6 +7,7 @@ import pytest
 from tests.actions import confirm, reopen
 from tests.cast import account
 from tests.meetings.conftest import ago, loaded
+from tests.meetings.posts import of_item
 from tests.meetings.ready import a_vote, awaiting, criticised, finalised, photograph, ready
 from tests.members.people import enrol
 from xiqiao.core.clock import now
@@ -14,6 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments import add_files
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.records import record_of
 from xiqiao.meetings.workflow import can_chair_sign_in
 
 
@@ -82,6 +84,14 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
     assert "东一祠堂" not in feng.open(f"/meetings/{key}/versions/1")
     assert "看与第 1 版的差别" in visitor("wen").open(f"/meetings/{key}/confirmation")
     feng.open(f"/meetings/{key}/versions/2", status=404)
+    feng.fill_in(f"/meetings/{key}/confirmation/paper")
+    assert "打印签字，和" not in feng.open(f"/meetings/{key}"), "the last version is signed"
+    with in_db:
+        meeting = loaded(key)
+        assert record_of(meeting, reads_criticism=True).confirmation.endswith("冯月好登记")
+        reopen(meeting, "又写错")
+        meeting.sitting.place = "村委会"
+    assert "地点 东一祠堂 村委会" in feng.open(f"/meetings/{key}/versions").words
 
 
 def attach_page(key):
@@ -98,7 +108,11 @@ def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
     mai.open(f"/meetings/{draft}", status=404)
     assert all(words not in mai.open(f"/meetings/{final}") for words in ("重新打开", "去录入"))
     visitor("jie").open(f"/meetings/{final}", status=404)
-    assert visitor("mai").post(f"/meetings/{final}/reopening", reason="看看").status == 403
+    for action in ("reopening", "void", "restoration", "archive"):
+        mai.post(f"/meetings/{final}/{action}", status=403, reason="看看")
+    inspector = visitor("ji")
+    inspector.open(f"/meetings/{draft}/versions")
+    inspector.post(f"/meetings/{draft}/items/1", status=403, **in_db(lambda: of_item(loaded(draft))))
 
 
 def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor, hold, in_db):

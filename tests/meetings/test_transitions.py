@@ -141,8 +141,10 @@ def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhe
         final("东二", last),
         final("东一", date(2026, 1, 1)),
         final("东一", last, state=MeetingState.DRAFT, number=2),
+        final("东二", last, number=5),
+        final("东二", first, state=MeetingState.DRAFT),
     ]
-    assert [*numbers_of(meetings).values()] == [3, 2, 1, 1, 1, 1, 4]
+    assert [*numbers_of(meetings).values()] == [3, 2, 1, 1, 1, 1, 4, 5, 6]
     assert numbers_of(meetings[:1]) == {1: 3}
     assert first_kind(loaded(1).sitting.kinds) == kinds_of("members_meeting")[0].id
 

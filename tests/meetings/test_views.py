@@ -162,6 +162,9 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
     for chosen in ({"group": group}, {"units": [unit, group], "is_another": "y"}):
         key = key_in(feng.submit(asked, action, status=303, **chosen))
         assert in_db(lambda key=key: [each.unit_id for each in sat_together(key)]) == [group]
+    beside = in_db(lambda: unit_named("东二").id)
+    key = key_in(feng.submit(asked, action, status=303, units=[unit, beside], group=group, is_another="y"))
+    assert in_db(lambda: {each.unit_id for each in sat_together(key)}) == {beside, group}
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
@@ -221,7 +224,9 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
     yearly = f"/meetings/new?unit={unit}&since={year}-01-01"
     begun = feng.submit(feng.open(yearly), yearly, status=303, text="组织生活会记录\n时间：12月20日晚上8点")
     assert f"{year}年12月20日" in feng.open(begun.location)
-    begun = feng.submit(feng.open(yearly), yearly, status=303, starts="19:30", text="党课记录\n12月21日，9:00散会。")
+    typed = {"starts": "19:30", "kinds": in_db(lambda: kinds_of("party_day")[0].id)}
+    begun = feng.submit(feng.open(yearly), yearly, status=303, **typed, text="党课记录\n12月21日，9:00散会。")
+    assert in_db(lambda: loaded(key_in(begun)).sitting.title) == "主题党日", "a ticked kind goes before the text"
     assert "19:30–21:00" in feng.open(begun.location), "the typed start says that it was evening"
 
 
