@@ -329,7 +329,6 @@ class WholeNumberField(IntegerField):
 class DecimalNumberField(DecimalField):
     """Number as people type it: 3。5."""
 
-    data: Any
     widget = TextInput()
     keyboard = "decimal"
     data: Decimal | None
