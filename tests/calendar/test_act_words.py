@@ -6,7 +6,8 @@ from sqlalchemy import select
 
 from tests.actions import plan_event
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.act_words import MOST_NAMED, Selection, message, selection_of, title_of
+from xiqiao.calendar.act_selection import Selection, selection_of
+from xiqiao.calendar.act_words import MOST_NAMED, message, title_of
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import start_of_day

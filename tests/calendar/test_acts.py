@@ -10,10 +10,9 @@ from tests.calendar.answers import answer, enter, excuse, member, states
 from tests.calendar.conftest import at, events_of, loaded, log_of, told_of, unit_named
 from tests.cast import account, one
 from xiqiao.calendar import acts
-from xiqiao.calendar.act_models import ActEventState, ActKind, ActState
+from xiqiao.calendar.act_models import OWN_HALL, ActEventState, ActKind, ActState
 from xiqiao.calendar.act_queries import ActCounts, counts_of, lacking_events, lacking_rows, rows_of, units_by_outcome
-from xiqiao.calendar.act_words import OWN_HALL
-from xiqiao.calendar.acts import store_act, take_back
+from xiqiao.calendar.acts import store_act, undo_act
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.holidays import KEEP_UP
@@ -54,7 +53,7 @@ def work():
 
 
 def undo(act):
-    take_back(act, by=account("zhou"), at=now())
+    undo_act(act, by=account("zhou"), at=now())
     work()
 
 
@@ -84,7 +83,7 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(publish, repeat
     act = act_on([*events, dated], by=account("lin"), by_days=-1, day_off=str(new_day))
     assert {(event.day, event.day_off, event.state) for event in events} == {(new_day, new_day, EventState.MOVED)}
     assert (act.unit.short_name, act.by_name, of_series.is_own_way) == ("樵东村", "林素芬", True)
-    take_back(act, by=account("zhou"), at=now())
+    undo_act(act, by=account("zhou"), at=now())
     assert stored(events) == before
     assert (dated.version, dated.sequence, dated.changed_at) == (4, 2, act.undone_at), "programs take the newer one"
     assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=2))
@@ -157,10 +156,10 @@ def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, monkeypatch)
     work()
     assert (act.state, counts_of(act.id)) == (ActState.DONE, ActCounts(done=2, left=1))
     assert all_of(act, ActEventState.LEFT) == [(three[1].id, f"已经另外改到{short_day(DAY + 9 * ONE_DAY)}。")]
-    take_back(act, by=account("zhou"), at=now())
+    undo_act(act, by=account("zhou"), at=now())
     assert units_by_outcome(act) == (["东一"], ["东二", "西一"]), "so far"
     for _ in range(2):
-        take_back(act, by=account("lin"), at=now())
+        undo_act(act, by=account("lin"), at=now())
         work()
     assert (
         [change.by_name for change in changes_of(three[2].id)]
@@ -203,7 +202,7 @@ def test_what_cannot_follow_is_left_with_the_reason(publish, draw_up):
 def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act, other = act_on(three), act_on(three, ActKind.PUBLISH)
-    take_back(act, by=account("zhou"), at=now())
+    undo_act(act, by=account("zhou"), at=now())
     assert counts_of(other.id).waiting == 2
     work()
     assert {event.day for event in three} == {DAY}
@@ -332,5 +331,5 @@ def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(pub
     for by_days in (1, -1):
         event = publish("东二", DAY)
         act = act_on([event], by_days=by_days)
-        take_back(act, by=account("zhou"), at=min(at(DAY), event.starts_at))
+        undo_act(act, by=account("zhou"), at=min(at(DAY), event.starts_at))
         assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]

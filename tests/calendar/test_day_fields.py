@@ -12,7 +12,7 @@ from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import drawn_up, published, unit_named
 from tests.cast import member, one
 from xiqiao.calendar import date_views, day_fields, day_picker, free_days
-from xiqiao.calendar.day_fields import MonthDayField, PickedDayField
+from xiqiao.calendar.day_fields import BlankDayField, PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
@@ -187,7 +187,7 @@ def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
 class Form(QueryForm):
     day = PickedDayField("日期")
     opened = fields.field_of(Place.opened_on)
-    moved = MonthDayField("改到")
+    moved = BlankDayField("改到")
 
 
 def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatch):

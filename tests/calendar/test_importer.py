@@ -18,16 +18,17 @@ from tests.members.people import refused
 from tests.organisation.conftest import branch, end
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
-from xiqiao.calendar.acts import store_act, take_back
+from xiqiao.calendar.acts import store_act, undo_act
 from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import as_feed_event
 from xiqiao.calendar.ical import render_feed
-from xiqiao.calendar.import_matches import plan_values
+from xiqiao.calendar.import_matches import values_of_event
 from xiqiao.calendar.import_rows import PlanRegister
-from xiqiao.calendar.importer import drafts_to_publish, lines_of_plan
+from xiqiao.calendar.importer import drafts_to_publish
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.plan_download import lines_of_plan
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series_upkeep import provisional_corrections
 from xiqiao.core.clock import now, today
@@ -142,7 +143,7 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
         return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == first.id))]
 
     first = confirmed(plan(FIRST))
-    old_values = [plan_values(draft) for draft in drafts()]
+    old_values = [values_of_event(draft) for draft in drafts()]
     batch = confirmed(previewed(MENDED))
     talk = event_called("学习")
     assert (talk.place.name, talk.place_words, talk.content) == ("听音湖广场", "", "带本子")
@@ -154,7 +155,7 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
     ]
     assert set(actions(plan("\n".join(line for line, _ in cases(MENDED))))) == {Action.SAME}
     rolled_back(batch)
-    assert ([plan_values(draft) for draft in drafts()], talk.version) == (old_values, 3)
+    assert ([values_of_event(draft) for draft in drafts()], talk.version) == (old_values, 3)
     assert [draft.is_whole_day for draft in drafts()] == [False] * 2 + [True] * 4
     assert set(actions(plan(FIRST))) == {Action.SAME}
     rolled_back(first)
@@ -188,7 +189,7 @@ def test_a_plan_that_was_published_is_taken_back_after_its_publication():
     talk = event_called("专题学习会")
     act = store_act(ActKind.PUBLISH, [(talk.id, talk.unit_id)], title="计划", by=lin, at=now(), asked={})
     assert importers()["events"].why_not_undo(traces_of(batch))
-    take_back(act, by=lin, at=now())
+    undo_act(act, by=lin, at=now())
     publish_event(talk := event_called("专题学习会"))
     take_back_event(talk, by=lin, at=now())
     rolled_back(batch)

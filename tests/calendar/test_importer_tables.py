@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 from tests.conftest import cases
 from tests.imports.books import book, on_disk
 from tests.imports.test_cells import anything, attempt
-from xiqiao.calendar.importer import EventsImporter, read_state, split_meetings
+from xiqiao.calendar.importer import EventsImporter
+from xiqiao.calendar.plan_cells import read_state, split_meetings
 from xiqiao.calendar.plan_times import times_of
 from xiqiao.core.clock import local
 from xiqiao.imports.cells import paragraphs

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.conftest import cases
-from xiqiao.calendar.plan_days import OWN_WORDS, part_of_year, planned_apart, planned_days
+from xiqiao.calendar.plan_days import OWN_WORDS, part_of_year, planned_days, split_days
 from xiqiao.imports.day_cells import FEASTS, is_yearless, with_year
 
 #: Cell of a plan for 2027; its days.
@@ -100,16 +100,16 @@ FEAST_DAYS = (
 
 def days_of(cell):
     return [
-        planned_days(with_year(part, 2027)).partition(OWN_WORDS)[0].replace("2027-", "") for part in planned_apart(cell)
+        planned_days(with_year(part, 2027)).partition(OWN_WORDS)[0].replace("2027-", "") for part in split_days(cell)
     ]
 
 
 def test_an_open_day_takes_the_time_in_which_it_can_be():
     for cell, *days in cases(PLANNED):
-        assert all(map(is_yearless, planned_apart(cell))), "so that the title says it"
+        assert all(map(is_yearless, split_days(cell))), "so that the title says it"
         assert days_of(cell) == days, cell
     assert days_of("3月5日\n4月2日") == ["03-05", "04-02"]
-    assert [planned_apart(cell) for cell in ("5日、6日", "3月5日、待定")] == [["5日、6日"], ["3月5日、待定"]]
+    assert [split_days(cell) for cell in ("5日、6日", "3月5日、待定")] == [["5日、6日"], ["3月5日、待定"]]
 
 
 def test_each_month_is_twelve_events():
@@ -120,7 +120,7 @@ def test_each_month_is_twelve_events():
         每月中旬（半天） | 中旬
         每月份一次 |
     """):
-        assert planned_apart(cell) == [f"{month}月{part}" for month in range(1, 13)]
+        assert split_days(cell) == [f"{month}月{part}" for month in range(1, 13)]
 
 
 def test_a_day_that_is_not_exact_has_a_remark_and_keeps_the_words_that_say_more():

@@ -59,4 +59,4 @@ def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
     ],
 )
 def test_a_rhythm_in_words(rhythm, words):
-    assert rhythm.words() == words
+    assert rhythm.as_text() == words

@@ -13,7 +13,7 @@ from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import Audience, EventState
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.series import checked_dates, days_ahead, preview_of
+from xiqiao.calendar.series import checked_dates, coming_days, preview_of
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.series_upkeep import (
     DUPLICATE_REASON,
@@ -78,7 +78,7 @@ def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
     assert log_of(series) == ["系统安排了系列活动 每月主题党日：每月5日，2 个单位，共 8 次"]
     for event in events[:2]:
         move_event(event, at(YEAR_END), at(YEAR_END, "16:00"), "台风")
-    assert [(event.day.day, count) for event, count in days_ahead(series, date(2026, 11, 5))] == [
+    assert [(event.day.day, count) for event, count in coming_days(series, date(2026, 11, 5))] == [
         (5, 2),
         (7, 2),
         (31, 1),

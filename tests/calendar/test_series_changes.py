@@ -15,7 +15,7 @@ from xiqiao.audit.models import Entry
 from xiqiao.calendar import acts, series_rewriting
 from xiqiao.calendar.act_queries import ActCounts, counts_of
 from xiqiao.calendar.act_words import message
-from xiqiao.calendar.acts import take_back
+from xiqiao.calendar.acts import undo_act
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft, take_back_event
 from xiqiao.calendar.event_plan import audience_text, plan_of, texts_of
@@ -194,7 +194,7 @@ def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat):
         == f"【不再举行】每月主题党日从{short_day(monday)}起不再举行\n原因：停办\n\n{series.unit.name}　8月25日"
     )
     assert log_of(series)[1] == "周小敏系列活动 每月主题党日 从2026年12月7日起不再举行，涉及 9 次：停办"
-    take_back(act, by=account("zhou"), at=LATE)
+    undo_act(act, by=account("zhou"), at=LATE)
     assert (series.until, series.planned_until, series.version) == (None, date(2027, 9, 1), 3)
     assert counts_of(end(series, date(2028, 1, 1)).id) == ActCounts()
     assert series.planned_until == date(2027, 9, 1)
@@ -223,7 +223,7 @@ def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, 
         pass
     assert dates_of(series) == "09-07已发布 10-08已取消 11-05已发布 12-07已取消"
     end(series, date(2026, 9, 20))
-    take_back(act, by=account("zhou"), at=LATE)
+    undo_act(act, by=account("zhou"), at=LATE)
     assert (units_waiting(series), series.until) == (1, date(2026, 9, 19)), "it was ended again since"
 
 
@@ -231,7 +231,7 @@ def test_an_undoing_in_portions_counts_the_units_that_are_left(repeat, monkeypat
     series = repeat(**BOTH)
     act = end(series, date(2026, 12, 1))
     monkeypatch.setattr(acts, "PORTION", 1)
-    take_back(act, by=account("zhou"), at=LATE)
+    undo_act(act, by=account("zhou"), at=LATE)
     assert units_waiting(series) == 1
 
 
@@ -252,7 +252,7 @@ def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat)
     before = list(map(texts_of, events)), dates_of(series)
     act = end(series, SEPTEMBER, at=moment)
     assert dates_of(series) == "12-07已取消", "answered"
-    take_back(act, by=account("zhou"), at=moment)
+    undo_act(act, by=account("zhou"), at=moment)
     assert (list(map(texts_of, events_of(series))), dates_of(series)) == before, "ended by mistake, it runs on"
 
 

@@ -20,7 +20,7 @@ MONTH = [week_of(MONDAY + timedelta(days=7 * number - 7)) for number in range(5)
 def single(title, day, last=None, unit=1, place="祠堂", layer=Layer.TOWN, hours=("14:30", "16:00")):
     """The line of one event that is in no database."""
     event = Event(title=title, place_words=place, online="", layer=layer, unit_id=unit, unit=Unit(short_name="东一"))
-    set_times(event, at(day, hours[0]), at(last or day, hours[1]))
+    set_times(event, at(day, hours[0]), at(last or day, hours[1]), is_whole_day=False)
     return AgendaLine(day, event.starts_at, title, THEME, event.id, event)
 
 

@@ -38,7 +38,7 @@ def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(conte
     next_series = telling.arranged(names=["林素芬", "区文杰"], weekday=3)
     db.session.flush()
     assert [series.weekday for series in arrangements(telling.unit("樵东村"))] == [1, 3]
-    assert (next_series.since, next_series.rhythm.words()) == (today() + timedelta(days=1), "每周四")
+    assert (next_series.since, next_series.rhythm.as_text()) == (today() + timedelta(days=1), "每周四")
     assert on_team(person, "chen")
     assert on_team(person, "jie")
     assert (next_series.contact, next_series.contact_phone) == ("周小敏", "13800001002")

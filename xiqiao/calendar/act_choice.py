@@ -1,7 +1,7 @@
 """Queries of 管理活动: the list of events to choose from, and the events chosen for an act or for printing.
 
-Events are chosen by a line of the calendar, by a filter, or by ticks.
-The choice is always in the URL, so that a page can be loaded again or sent to a colleague.
+An act (一起办的) changes many events at once. They are chosen by a line of the calendar, by a filter, or by ticks. The
+choice is always in the URL, so that a page can be loaded again or sent to a colleague.
 """
 
 from collections import defaultdict
@@ -38,6 +38,8 @@ ALLOWED_STATES: dict[ActKind, Sequence[EventState]] = {
 }
 #: Acts that leave out events that have begun, unless all of them have.
 NOT_BEGUN_ONLY = (ActKind.MOVE, ActKind.PLACE, ActKind.CANCEL)
+
+SeriesAndState = tuple[int | None, EventState]
 
 
 class EventChoice(EventFilter):
@@ -79,6 +81,7 @@ def listed_events(form: EventChoice) -> Select[Event]:
 
 def first_of_series(events: Select[Event], *, each_day: bool) -> Select[Event]:
     """Keep the first event of each series and state; with `each_day`, the first one of each day."""
+    # A single event is a group of its own: its negative id equals no id of a series.
     group: list[Any] = [func.coalesce(Event.series_id, -Event.id), Event.state]
     if each_day:
         group.append(Event.day)
@@ -94,12 +97,12 @@ def with_others_of_series(events: Select[Event], event_ids: Sequence[int]) -> Se
     return events.where(select(first.id).where(first.id.in_(event_ids), is_alike).exists())
 
 
-def counts_by_day(events: Select[Event], rows: Iterable[Event]) -> dict[Any, dict[date, int]]:
+def counts_by_day(events: Select[Event], rows: Iterable[Event]) -> dict[SeriesAndState, dict[date, int]]:
     """Count the events of each series that is among these rows: (series, state) → day → number."""
     series_ids = {event.series_id for event in rows if event.series_id}
     columns = (Event.series_id, Event.state, Event.day)
     of_series = events.where(Event.series_id.in_(series_ids)).order_by(None).group_by(*columns)
-    counts = defaultdict[Any, dict[date, int]](dict)
+    counts = defaultdict[SeriesAndState, dict[date, int]](dict)
     for series_id, state, day, count in db.session.execute(of_series.with_only_columns(*columns, func.count())):
         counts[series_id, state][day] = count
     return counts
@@ -123,7 +126,7 @@ def _matches(words: str) -> Iterator[ColumnElement[bool]]:
 
 def chosen_events(form: EventChoice) -> Select[Event]:
     """Select the events that the address names. Raises RuleBroken for an invalid condition, which would add events."""
-    if "unread_condition" in g:
+    if "unread_condition" in g:  # set by `QueryForm.read`, which has dropped the condition
         raise RuleBroken(f"{g.unread_condition}更正后再勾选。")
     if form.chosen.data:
         return plannable_events_by_ids(filter(None, map(id_of, form.chosen.data.split(","))))
@@ -141,7 +144,11 @@ def chosen_events(form: EventChoice) -> Select[Event]:
 
 
 def allowed_events(events: Select[Event], kind: ActKind) -> Select[Event]:
-    """Keep the events that allow the act. If all of them have begun, the act is entered late."""
+    """Keep the events that allow the act.
+
+    The acts in `NOT_BEGUN_ONLY` skip events that have begun. If all have begun, they are kept: the person is then
+    recording what has already happened.
+    """
     allowed = events.where(Event.state.in_(ALLOWED_STATES[kind]))
     not_begun = allowed.where(Event.starts_at > now())
     return not_begun if kind in NOT_BEGUN_ONLY and db.session.scalar(select(not_begun.exists())) else allowed
@@ -152,6 +159,7 @@ def ids_of(events: Select[Event]) -> list[int]:
 
 
 def first_day_of(events: Select[Event]) -> date | None:
+    """Return the day of the first of these events, which must be ordered by day; None if there are none."""
     return db.session.scalar(events.with_only_columns(Event.day))
 
 

@@ -12,8 +12,7 @@ from typing import Any
 from sqlalchemy import exists, inspect
 
 from xiqiao.audit.record import record
-from xiqiao.calendar.act_models import Act, ActEvent, ActKind
-from xiqiao.calendar.act_words import OWN_HALL
+from xiqiao.calendar.act_models import OWN_HALL, Act, ActEvent, ActKind
 from xiqiao.calendar.bookings import events_with
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import (
@@ -63,7 +62,10 @@ def values_of(event: Event) -> dict[str, Any] | None:
 
 
 def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None, at: datetime) -> str:
-    """Apply the act to one event, and return a remark on what it lacks now. Raises RuleBroken."""
+    """Apply the act to one event, and store its values before and after in `row`.
+
+    Return a remark on what the event lacks now, or "". Raises RuleBroken if the event cannot be changed.
+    """
     if event is None:
         raise RuleBroken("已经删除。")
     old_values = values_of(event)
@@ -89,7 +91,7 @@ def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None
 
 def _move(act: Act, row: ActEvent, event: Event, *, by: Person | None, at: datetime) -> str:
     """Move an event to another day. It loses a place or lecturer that is booked then; return a remark about that."""
-    if act.asked["day"] not in (None, to_json_value(event.day)):
+    if act.asked["day"] not in (None, to_json_value(event.day)):  # None: the events were on different days
         raise RuleBroken(f"已经另外改到{short_day(event.day)}。")
     if event.has_open_day:
         raise RuleBroken("具体日子还没有定，请在活动页面定。")
@@ -98,8 +100,9 @@ def _move(act: Act, row: ActEvent, event: Event, *, by: Person | None, at: datet
     ends_at = event.ends_at + by_days
     losses: dict[str, str] = {}
     is_moved_along = exists().where(ActEvent.act_id == act.id, ActEvent.event_id == Event.id)
-    meanwhile = (Event.starts_at < ends_at, Event.ends_at > starts_at, ~is_moved_along)
-    for booking in db.session.scalars(events_with(event.place_id, event.lecturer_id, *meanwhile)).all():
+    overlaps = (Event.starts_at < ends_at, Event.ends_at > starts_at, ~is_moved_along)
+    bookings = events_with(*overlaps, place_id=event.place_id, lecturer_id=event.lecturer_id)
+    for booking in db.session.scalars(bookings).all():
         if max(booking.last_day - booking.day, event.last_day - event.day) >= CAMPAIGN_LENGTH:
             continue  # campaigns do not clash
         is_public = booking.state is not EventState.DRAFT and booking.audience is not Audience.INVITED
@@ -123,6 +126,7 @@ def _move(act: Act, row: ActEvent, event: Event, *, by: Person | None, at: datet
 
 
 def _change_place(act: Act, event: Event, *, by: Person | None) -> None:
+    """Give the event the place of the act. `OWN_HALL` stands for the 党群服务站 of the event's unit."""
     place_id = act.asked["place_id"]
     place = hall_of(event.unit) if place_id == OWN_HALL else db.session.get(Place, place_id or 0)
     if place_id and place is None:
@@ -132,17 +136,17 @@ def _change_place(act: Act, event: Event, *, by: Person | None) -> None:
 
 
 def _end(act: Act, event: Event, *, by: Person | None, at: datetime) -> None:
-    """Cancel an event of a series that ends. One that nobody can know yet is deleted."""
+    """Cancel an event of a series that ends. Delete it instead if it is a draft, or can still become one again."""
     if event.starts_at <= at:
         raise RuleBroken("已经开始。")
     if event.state is not EventState.DRAFT and event.id not in revocable_ids([event], at):
         cancel_event(event, act.reason, by=by, at=at)
         return
-    with remembered(_deletion(act, event.id), at):
+    with remembered(_deletion_subject(act, event.id), at):
         drop_events([event], act.reason, by=by, at=at)
 
 
-def _deletion(act: Act, event_id: int) -> str:
+def _deletion_subject(act: Act, event_id: int) -> str:
     """Return the subject under which the deletion of an event is remembered."""
     return f"event_act:{act.id}:{event_id}"
 
@@ -150,28 +154,29 @@ def _deletion(act: Act, event_id: int) -> str:
 def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None, at: datetime) -> str:
     """Restore an event as it was before the act, and tell people if it is published.
 
-    Later changes of other columns stay, and are returned as a sentence. Raises RuleBroken for later changes of the
-    columns that the act changed. The former place and lecturer come back even if they were booked meanwhile.
+    Raises RuleBroken if somebody has since changed one of the `WATCHED_COLUMNS` that the act changed too. Other
+    later changes stay; if they concern a watched column, a sentence about them is returned, else "". The former
+    place and lecturer come back even if they were booked meanwhile.
     """
-    if event is None:
-        deletion = remembered_act(_deletion(act, row.event_id), act.at)
+    if event is None:  # it comes back only if the act itself deleted it
+        deletion = remembered_act(_deletion_subject(act, row.event_id), act.at)
         if deletion is None or not restore_rows(deletion):
             raise RuleBroken("已经删除。")
         return ""
-    old_values = row.before or {}
-    act_values = row.after or {}
+    before_act = row.before or {}
+    after_act = row.after or {}
     present_values = values_of(event) or {}
-    changed_since = [name for name in WATCHED_COLUMNS if present_values[name] != act_values[name]]
-    changed_by_act = {name: value for name, value in old_values.items() if value != act_values[name]}
-    restored = to_column_values(Event.__table__, changed_by_act)
+    changed_since = [name for name in WATCHED_COLUMNS if present_values[name] != after_act[name]]
+    former_values = {name: value for name, value in before_act.items() if value != after_act[name]}
+    restored = to_column_values(Event.__table__, former_values)
     if any(name in restored for name in changed_since):
         raise RuleBroken(_later_change_text(event))
     if act.kind is ActKind.PUBLISH:
         take_back_event(event, by=by, at=at)
         return ""
     # A start that had passed before the act is no obstacle: such an act was entered late, and may be corrected.
-    starts = (event.starts_at, restored.get("starts_at", event.starts_at))
-    if any(act.at < moment <= at for moment in starts):
+    former_start = restored.get("starts_at", event.starts_at)
+    if any(act.at < start <= at for start in (event.starts_at, former_start)):
         raise RuleBroken("已经开始或者过了日子。")
     old_day = event.day
     _write_back(event, restored)

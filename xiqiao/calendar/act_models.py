@@ -9,6 +9,9 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.core.db import Base, JsonText, Labelled, Model, Reference, enum_type
 from xiqiao.organisation.models import Unit
 
+#: Value of `place_id` in an act that stands for each unit's own hall (党群服务站).
+OWN_HALL = -1
+
 
 class ActKind(Labelled):
     MOVE = "move", "改期"
@@ -62,7 +65,11 @@ class Act(Model):
 
 
 class ActEventState(Labelled):
-    """State of one event in an act. LEFT: the act did not change it. KEPT: the undo did not change it."""
+    """State of one event in an act.
+
+    LEFT (没有动): the act did not change the event.
+    KEPT (撤回时没有动): the act changed it, and the undo could not change it back.
+    """
 
     WAITING = "waiting", "还没办"
     DONE = "done", "已办"
@@ -93,7 +100,7 @@ class ActEvent(Base):
     #: A moved event loses its place or its lecturer if that is booked on the new day.
     has_lost_place: Mapped[bool] = mapped_column(default=False)
     has_lost_lecturer: Mapped[bool] = mapped_column(default=False)
-    #: Whether the event still waited when the act was taken back.
+    #: True if the event still waited when the act was taken back.
     was_stopped: Mapped[bool] = mapped_column(default=False)
 
     unit: Mapped[Unit] = relationship(lazy="raise_on_sql")

@@ -18,7 +18,7 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Most units that the page of an act names: all branches of a town. The others are counted.
+#: Most events of one state that the page of an act lists: one for each branch of a town. The others are counted.
 MOST_NAMED = 400
 # `coalesce` keeps SQLite from using the index on these columns, which are empty for most events.
 _without_place = func.coalesce(Event.place_id, 0) == 0
@@ -29,9 +29,12 @@ LACKS_RESOURCE = or_(
     and_(ActEvent.has_lost_lecturer, _without_lecturer),
 )
 
+#: Id, title, state and moment of an act.
+ActSummary = Row[int, str, ActState, datetime]
+
 
 def units_in_acts(series: Series) -> int:
-    """Count the units that wait for an act which ends the series, or continues it."""
+    """Count the units whose events still wait for an act that ends the series, or for the undo of that act."""
     is_waiting = or_(
         ActEvent.state == ActEventState.WAITING,
         and_(Act.state == ActState.UNDOING, ActEvent.state == ActEventState.DONE),
@@ -62,6 +65,7 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
     """
     is_as_wanted: ColumnElement[bool] = ActEvent.state.in_((ActEventState.DONE, ActEventState.WAITING))
     if act.state in (ActState.UNDOING, ActState.UNDONE):
+        # `why` has a sentence if later changes of the event have stayed.
         is_restored = and_(ActEvent.state == ActEventState.UNDONE, ActEvent.why == "")
         is_as_wanted = or_(is_restored, ActEvent.was_stopped)
     unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
@@ -92,14 +96,14 @@ def act_or_404(act_id: int) -> Act:
 
 
 @cached(Act)
-def last_act_of(account_id: int) -> Row[int, str, ActState, datetime] | None:
-    """Return id, title, state and moment of the last act of an account; None if it has none."""
+def last_act_of(account_id: int) -> ActSummary | None:
+    """Return the last act of an account; None if it has none."""
     acts = select(Act.id, Act.title, Act.state, Act.at).where(Act.by_id == account_id)
     return db.session.execute(acts.order_by(Act.id.desc()).limit(1)).first()
 
 
 def rows_of(act: Act, state: ActEventState, *conditions: ColumnElement[bool]) -> Sequence[ActEvent]:
-    """Return the events of an act that are in this state, as far as its page names them."""
+    """Return the first `MOST_NAMED` events of an act that are in this state."""
     rows = select(ActEvent).where(ActEvent.act_id == act.id, ActEvent.state == state, *conditions)
     loaded = rows.options(joinedload(ActEvent.unit)).order_by(ActEvent.event_id)
     return db.session.scalars(loaded.limit(MOST_NAMED)).all()

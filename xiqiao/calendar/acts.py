@@ -16,8 +16,9 @@ from sqlalchemy import Select, insert, select, update
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.act_events import apply_act, put_back
-from xiqiao.calendar.act_models import Act, ActEvent, ActEventState, ActKind, ActState
-from xiqiao.calendar.act_words import OWN_HALL, selection_of, title_of
+from xiqiao.calendar.act_models import OWN_HALL, Act, ActEvent, ActEventState, ActKind, ActState
+from xiqiao.calendar.act_selection import selection_of
+from xiqiao.calendar.act_words import title_of
 from xiqiao.calendar.event_actions import refuse_outside
 from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Event
@@ -38,6 +39,7 @@ from xiqiao.resources.models import Place
 PORTION = 20
 #: Seconds between two transactions, in which others can write.
 PAUSE = 0.05
+#: Kind of the job that processes the next portion.
 CONTINUE = "calendar.act"
 
 
@@ -57,13 +59,13 @@ def store_act(
     `events` has pairs of event id and unit id. An act that ends a `series` may have none. `Act` lists the keys
     that each kind needs in `asked`.
     """
-    keys = list(dict.fromkeys(events))
+    id_pairs = list(dict.fromkeys(events))
     act = Act(
         kind=kind,
         title=shortened(title, 200),
         reason=reason,
         asked=asked,
-        unit_id=series.unit_id if series else _common_unit_id({unit_id for _, unit_id in keys}),
+        unit_id=series.unit_id if series else _common_unit_id({unit_id for _, unit_id in id_pairs}),
         series_id=series.id if series else None,
         at=at,
         by_id=by.id if by else None,
@@ -71,11 +73,11 @@ def store_act(
     )
     db.session.add(act)
     db.session.flush()
-    record("event_act.begun", by=by, about=act.reference, count=len(keys))
-    if keys:
+    record("event_act.begun", by=by, about=act.reference, count=len(id_pairs))
+    if id_pairs:
         db.session.execute(
             insert(ActEvent),
-            [{"act_id": act.id, "event_id": event_id, "unit_id": unit_id} for event_id, unit_id in keys],
+            [{"act_id": act.id, "event_id": event_id, "unit_id": unit_id} for event_id, unit_id in id_pairs],
         )
     _process_portion(act, by=by, at=at)
     return act
@@ -93,9 +95,11 @@ def begin_act(
     place_id: int = 0,
     place_words: str = "",
 ) -> Act:
-    """Begin an act on these events, with the facts for its message. Raises RuleBroken if there are none.
+    """Begin an act on these events, with the facts for its message.
 
-    `day_off` is the new day in ISO format, if it is a holiday and the person confirmed it.
+    MOVE needs `by_days`; `day_off` is its new day in ISO format, if that is a holiday and the person confirmed it.
+    PLACE needs `place_id` or `place_words`. Other kinds ignore these four. Raises RuleBroken if there are no events,
+    or if the new day or place is invalid.
     """
     selection = selection_of(events)
     if selection is None:
@@ -125,6 +129,7 @@ def begin_act(
 
 
 def _refuse_move(events: Select[Event], first_day: date, shift: timedelta) -> None:
+    """Refuse a move by no days, into the past or too far ahead, or out of the window of one of the events."""
     if not shift:
         raise RuleBroken("日子没有变。", "day")
     if not today() <= first_day + shift <= today() + MOST_AHEAD:
@@ -134,7 +139,7 @@ def _refuse_move(events: Select[Event], first_day: date, shift: timedelta) -> No
 
 
 def _new_place(place_id: int, words: str) -> str:
-    """Return the place to which events are moved, in words."""
+    """Return the place to which events are moved, in words. Raises RuleBroken if none is given."""
     if place_id == OWN_HALL:
         return "各单位自己的党群服务站"
     place = db.session.get(Place, place_id) if place_id else None
@@ -146,10 +151,11 @@ def _new_place(place_id: int, words: str) -> str:
 def _common_unit_id(unit_ids: set[int]) -> int:
     """Return the id of the lowest unit that contains all of these."""
     paths = db.session.scalars(select(Unit.path).where(Unit.id.in_(unit_ids))).all()
+    # A path has the ids from the town down to the unit, separated by slashes.
     return int(commonpath(paths).rpartition("/")[2])
 
 
-def take_back(act: Act, *, by: Person, at: datetime) -> None:
+def undo_act(act: Act, *, by: Person, at: datetime) -> None:
     """Undo an act, also while it runs: events that still wait stay as they are. A second call does nothing."""
     if act.state in (ActState.UNDOING, ActState.UNDONE):
         return
@@ -198,17 +204,17 @@ def _process_portion(act: Act, *, by: Person | None, at: datetime) -> None:
 def _process(act: Act, row: ActEvent, event: Event | None, *, by: Person | None, at: datetime) -> None:
     """Apply the act to one event, or take it back. An error does not stop the other events."""
     is_undo = act.state is ActState.UNDOING
-    unchanged = ActEventState.KEPT if is_undo else ActEventState.LEFT
+    failed_state = ActEventState.KEPT if is_undo else ActEventState.LEFT
     change = put_back if is_undo else apply_act
     try:
         with db.session.begin_nested():
             remark = change(act, row, event, by=by, at=at)
     except RuleBroken as error:
-        row.state = unchanged
+        row.state = failed_state
         row.why = shortened(error.sentence, 200)
-    except Exception:
+    except Exception:  # a fault in one event must not leave the act running for ever
         current_app.logger.exception("event %s in act %s", row.event_id, act.id)
-        row.state = unchanged
+        row.state = failed_state
         row.why = "系统出错，没有办成，请逐项办理。"
     else:
         row.state = ActEventState.UNDONE if is_undo else ActEventState.DONE
@@ -217,6 +223,7 @@ def _process(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
 
 @job(CONTINUE)
 def continue_act(act_id: int) -> None:
+    """Process the next portion in the name of the person who began the act, or who took it back."""
     sleep(PAUSE)
     act = db.session.get_one(Act, act_id)
     if act.state in (ActState.RUNNING, ActState.UNDOING):

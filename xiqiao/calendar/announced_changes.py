@@ -44,19 +44,20 @@ def _changes(viewer: Viewer) -> Select[EventChange]:
     return loaded.order_by(EventChange.id.desc()).limit(MOST_CHANGES)
 
 
-def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -> list[tuple[EventChange, int]]:
+def merged_changes(changes: Iterable[EventChange], at: datetime | None) -> list[tuple[EventChange, int]]:
     """Merge changes, given newest first. Return those that still matter, each with its number of events.
 
     A cancellation or restoration replaces all earlier changes of its event, and any change replaces the publication.
     Changes made together to a series, or to the events of one unit, are represented by the change of the earliest
-    event. If `at` is given, changes of events that are over by then are dropped.
+    event. Unless `at` is None, changes of events that are over by then are dropped.
     """
     replaced_ids = set[int]()
     changed_ids = set[int]()
     groups = defaultdict[object, list[EventChange]](list)
     for change in changes:
         event = change.event
-        if event.id not in replaced_ids and not (change.what is Change.PUBLISHED and event.id in changed_ids):
+        is_outdated_publication = change.what is Change.PUBLISHED and event.id in changed_ids
+        if event.id not in replaced_ids and not is_outdated_publication:
             groups[_merge_key(change), change.what, change.at].append(change)
         changed_ids.add(event.id)
         if change.what in (Change.CANCELLED, Change.RESTORED):
@@ -70,6 +71,7 @@ def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -
 
 
 def _merge_key(change: EventChange) -> tuple[str, int]:
+    """Return the key under which changes are merged. Moves and cancellations of single events are never merged."""
     event = change.event
     if event.series_id:
         return "series", event.series_id

@@ -49,12 +49,15 @@ class PickerQuery(QueryForm):
 
 @bp.get("/pick")
 def pick() -> Response:
-    """Redraw the day picker after month, time, place, lecturer or audience changed."""
+    """Redraw the day picker after month, time, place, lecturer or audience changed.
+
+    The request has the fields of whichever planning form it comes from; `?event=` names the event that is changed.
+    """
     require("plan_events")
     form = PickerQuery.read()
     event_id = id_of(request.args.get("event", ""))
     # Drop the fields that the page does not have, so that their values are taken from the event.
-    for name in set(form.data) - {"day", "starts"} - set(request.args):
+    for name in set(form.data) - {"day", "starts"} - set(request.args):  # every planning form has these two
         del form[name]
-    picker = picker_of(form, unit_from_query(), editable_event(event_id) if event_id else None)
+    picker = picker_of(form, unit=unit_from_query(), event=editable_event(event_id) if event_id else None)
     return make_response(render_template("calendar/_pick_day.html", form=form, picker=picker))

@@ -36,19 +36,22 @@ class PickedDayField(DayField):
 
     def process_formdata(self, valuelist: list[str]) -> None:
         typed_text = valuelist[0].strip() if valuelist else ""
+        is_newly_picked = self.picked_day != self.drawn_day
+        is_only_in_picker = self.is_drawn_empty and not typed_text
         if self.suggested_day:
             valuelist = [self.suggested_day]
             self.raw_data = valuelist
-        elif self.picked_day and (self.picked_day != self.drawn_day or (self.is_drawn_empty and not typed_text)):
-            if typed_text and typed_text != self.drawn_day and self.parse(typed_text).isoformat() != self.picked_day:
+        elif self.picked_day and (is_newly_picked or is_only_in_picker):
+            is_newly_typed = typed_text not in ("", self.drawn_day)
+            if is_newly_typed and self.parse(typed_text).isoformat() != self.picked_day:
                 raise ValueError(f"写的是{typed_text}，点的是{short_day(self.parse(self.picked_day))}，请只留一个。")
             valuelist = [self.picked_day]
             self.raw_data = valuelist
         super().process_formdata(valuelist)
 
 
-class MonthDayField(PickedDayField):
-    """Date field whose text box starts empty."""
+class BlankDayField(PickedDayField):
+    """Date field whose text box starts empty, for pages on which people mostly tap a day."""
 
     is_drawn_empty = True
 
@@ -58,6 +61,7 @@ def refuse_unlikely_year(day: date, *, is_meant: bool) -> None:
     years_ahead = day.year - today().year
     if is_meant or (day >= today() and years_ahead <= 1):  # plans are made for this year and the next
         return
+    # Suggest the next time that this day and month come round.
     likely_day = later(day, years=today().year - day.year)
     if likely_day < today():
         likely_day = later(likely_day, years=1)
@@ -75,6 +79,9 @@ def refuse_day_off(day: date, *, is_meant: bool) -> None:
 
 
 def store_confirmed_day_off(event: Event, form: Any) -> None:
-    """Store that the event is meant to take place on this holiday, so that nobody is asked again."""
+    """Store the event's day as a confirmed holiday if `is_off` is ticked, so that nobody is asked again.
+
+    `form` is a `DayQuestionsForm`, whose module imports this one.
+    """
     if form.is_off.data:
         event.day_off = event.day

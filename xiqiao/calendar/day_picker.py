@@ -31,6 +31,7 @@ TURN_MONTH = "turn-to"
 class Picker:
     """Month of days to choose from. HTMX redraws it from `url`."""
 
+    #: First day of the month; on the page of an act, the Monday of the first week.
     first: date
     days: Sequence[DayChoice]
     url: str
@@ -38,7 +39,7 @@ class Picker:
 
     @property
     def month_links(self) -> list[tuple[str, str, date]]:
-        """Return arrow, label and first day of the previous and the next month, if events can be planned in them."""
+        """Return arrow, label and first day of the previous and the next month, unless it is over or has no rules."""
         links = (("‹", "上个月", later(self.first, months=-1)), ("›", "下个月", later(self.first, months=1)))
         return [
             (arrow, label, first)
@@ -48,10 +49,11 @@ class Picker:
 
     @property
     def has_notice(self) -> bool:
+        """Return whether the official notice of holidays (放假安排) for this year is known."""
         return self.first.year in known_days().official
 
     def next_free(self, day: date) -> date | None:
-        """Return the first working day after this one without a clash."""
+        """Return the first working day after this one without a clash; None if there is none soon."""
         choices = days_to_choose(
             self.search, viewer_of(person_here()), since=day + ONE_DAY, until=day + FREE_DAY_SEARCH_LENGTH
         )
@@ -63,8 +65,12 @@ def is_month_turned() -> bool:
     return TURN_MONTH in request.form
 
 
-def picker_of(form: Any, unit: Unit | None = None, event: Event | None = None) -> Picker:
-    """Return the month for choosing a day in this form."""
+def picker_of(form: Any, *, unit: Unit | None = None, event: Event | None = None) -> Picker:
+    """Return the month for choosing a day in this form.
+
+    `form` is any planning form, or a `PickerQuery`; it needs only the fields `day` and `starts`. The values of
+    fields that it lacks come from `event`, the stored event that is changed. `unit` is the default audience.
+    """
     search = _search_of(form, unit, event)
     first = _first_of_month(request.values.get(TURN_MONTH, "")) or (form.day.data or today()).replace(day=1)
     monday = today() - timedelta(days=today().weekday())
@@ -80,15 +86,17 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
     """Return time, place, lecturer and audience of the form. Values without a field are taken from the event."""
     values = form.data
     starts = form.starts.data
-    length = (event.ends_at - event.starts_at).seconds // 60 if event else 0  # 改期 keeps it; whole days give 0
+    # Without an end, 改期 keeps the length. `seconds` leaves out whole days, so a whole-day event gives 0.
+    old_minutes = (event.ends_at - event.starts_at).seconds // 60 if event else 0
     minutes = (0, MINUTES_PER_DAY)
     if starts is not None:
-        ends = values.get("ends") or starts + (length or USUAL_MINUTES)
-        minutes = (starts, ends if ends > starts else MINUTES_PER_DAY)
+        ends = values.get("ends") or starts + (old_minutes or USUAL_MINUTES)
+        minutes = (starts, ends if ends > starts else MINUTES_PER_DAY)  # an end on the next day counts as midnight
     lecturer_id = values.get("lecturer_id", event and event.lecturer_id)
-    if "topic" in form:
+    if "topic" in form:  # the form of a lecture, whose value begins with the lecturer's id and a colon
         lecturer_id = id_of((form.topic.data or "").partition(":")[0])
-    is_for_units = values.get("audience", event and event.audience) in (None, "", Audience.UNITS, Audience.UNITS.value)
+    audience = values.get("audience", event and event.audience)  # `PickerQuery` has it as text
+    is_for_units = audience in (None, "", Audience.UNITS, Audience.UNITS.value)
     return DaySearch(
         audience_units=_audience_of(form, unit, event) if is_for_units else [],
         place_id=values.get("place_id", event and event.place_id),
@@ -99,7 +107,10 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
 
 
 def _audience_of(form: Any, unit: Unit | None, event: Event | None) -> list[Unit]:
-    """Return the units of the audience for which this person may plan."""
+    """Return the units of the audience for which this person may plan.
+
+    If the form has no field for them, they are the event's. If none is ticked, the audience is the planning unit.
+    """
     if "audience_units" not in form and event:
         return event.units_as(Part.AUDIENCE)
     unit_ids = form.audience_units.data if "audience_units" in form else None

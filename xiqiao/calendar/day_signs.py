@@ -35,6 +35,7 @@ class DaySign:
     kind: LineKind
     #: Name of the day in the official notice of holidays, if it is listed there.
     notice_name: str
+    #: Full names for the notes of the year's sheet: festivals, commemorations, the solar term, a new lunar month.
     other_names: tuple[str, ...]
 
     @property
@@ -69,23 +70,25 @@ def signs_of(since: date, until: date) -> Mapping[date, DaySign]:
 
 
 def sign_of(day: date | None) -> DaySign | None:
-    """Return the calendar sign of a day, to be shown beside a field; None outside the calendar."""
+    """Return the labels of a day, to be shown beside a field; None without a day, or outside `YEARS`."""
     return signs_of(day, day)[day] if day and day.year in YEARS else None
 
 
 @cached(RuleRow)
 def _signs(since: date, until: date, on: date) -> Mapping[date, DaySign]:
-    days = known_days(on)
+    """Return the labels by the holidays that are known on the day `on`, which is thus part of the cache key."""
+    holidays = known_days(on)
     years = (year for year in range(since.year, until.year + 1) if year in YEARS)  # other years have no rules
     commemorated = {day: names for year in years for day, names in commemorations(year).items()}
-    return {day: _day_sign(day, days, commemorated.get(day, ())) for day in days_between(since, until)}
+    return {day: _day_sign(day, holidays, commemorated.get(day, ())) for day in days_between(since, until)}
 
 
-def _day_sign(day: date, days: Days, commemorated: Sequence[tuple[str, str]]) -> DaySign:
+def _day_sign(day: date, holidays: Days, commemorated: Sequence[tuple[str, str]]) -> DaySign:
+    """Return the labels of a day. `commemorated` has the short and the full name of each 纪念日 on it."""
     lunar = lunar_day(day)
-    notice_name = days.arranged[day].name if day in days.arranged else ""
-    names = [*festivals(day.year).get(day, ()), *([lunar.festival] if lunar and lunar.festival else [])]
-    short_names = [*names, *(name for name, _ in commemorated)]
+    notice_name = holidays.arranged[day].name if day in holidays.arranged else ""
+    festival_names = [*festivals(day.year).get(day, ()), *([lunar.festival] if lunar and lunar.festival else [])]
+    short_names = [*festival_names, *(name for name, _ in commemorated)]
     line = lunar.short if lunar else ""
     kind: LineKind = "lunar"
     if short_names:
@@ -94,14 +97,14 @@ def _day_sign(day: date, days: Days, commemorated: Sequence[tuple[str, str]]) ->
     elif lunar and lunar.term:
         line = lunar.term
         kind = "term"
-    names += [full_name for _, full_name in commemorated]
-    if lunar and lunar.term and f"{lunar.term}节" not in names:
+    names = [*festival_names, *(full_name for _, full_name in commemorated)]
+    if lunar and lunar.term and f"{lunar.term}节" not in names:  # 清明 is a festival too
         names.append(lunar.term)
     if lunar and lunar.day == 1:
         names.append(f"农历{lunar.text}")
     return DaySign(
         day=day,
-        is_holiday=is_holiday(day, days),
+        is_holiday=is_holiday(day, holidays),
         line=line,
         kind=kind,
         notice_name=notice_name,

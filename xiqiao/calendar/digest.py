@@ -81,7 +81,7 @@ def _changes(*conditions: ColumnElement[bool]) -> Sequence[tuple[EventChange, in
     """Return changes of the town's events in the order of the events, as `merged_changes` groups them."""
     changes = select(EventChange).join(EventChange.event).where(_is_for_town(), *conditions)
     loaded = changes.options(contains_eager(EventChange.event).joinedload(Event.unit))
-    groups = merged_changes(db.session.scalars(loaded.order_by(EventChange.id.desc())))
+    groups = merged_changes(db.session.scalars(loaded.order_by(EventChange.id.desc())), at=None)
     return sorted(groups, key=lambda group: (group[0].event.starts_at, group[0].id))
 
 

@@ -1,6 +1,7 @@
-"""Actions on one event: plan, publish, change, move and cancel.
+"""Actions on one event, from planning it to its end or deletion, with the announcements of its changes.
 
-`acts` applies them to many events at once, and `series_actions` to a series.
+`acts` applies them to many events at once, and `series_actions` to a series. An event with an open day (日子待定) has
+only a period so far.
 """
 
 from collections.abc import Iterable, Sequence
@@ -90,27 +91,30 @@ def edit_event(
 
 
 def apply_plan(
-    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, is_by_hand: bool = False
+    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, is_by_hand: bool
 ) -> dict[str, tuple[str, str]]:
     """Write the plan into the event and announce the changes. Return them as label → (old, new).
 
-    A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day.
+    A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day. `is_by_hand` is
+    true if a person edits this one event, and false if its series changes: only a time set by hand fixes an open
+    day, or stops the event from following its series.
     """
     refuse_plan(plan)
     _refuse_for_sign_ups(event, plan)
     old_hours = event.hours
     was_whole_day = event.is_whole_day
     had_open_day = event.has_open_day
-    old_rows = _rows_of(event)
+    old_rows = _related_rows(event)
     old_texts = texts_of(event)
     fill_event(event, plan)
     if is_by_hand and event.hours != old_hours:
         _update_series_flags(event)
     new_texts = texts_of(event)
+    new_rows = _related_rows(event)
     changes = {
         name: (text, new_texts[name])
         for name, text in old_texts.items()
-        if text != new_texts[name] or old_rows.get(name) != _rows_of(event).get(name)
+        if text != new_texts[name] or old_rows.get(name) != new_rows.get(name)
     }
     if not changes:
         return {}
@@ -127,8 +131,8 @@ def apply_plan(
     return {LABELS[name]: texts for name, texts in changes.items()}
 
 
-def _rows_of(event: Event) -> dict[str, object]:
-    """Return the values that can change while their text stays the same."""
+def _related_rows(event: Event) -> dict[str, object]:
+    """Return invitees, place and lecturer, by their keys in `texts_of`. Their texts alone may hide a change."""
     return {"audience": set(event.invitees), "place": event.place, "lecturer": event.lecturer}
 
 
@@ -166,7 +170,7 @@ def _refuse_for_sign_ups(event: Event, plan: Plan) -> None:
 
 
 def invite_anew(event: Event, members: Sequence[Member], *, by: Person | None, at: datetime) -> None:
-    """Replace the invited members, and tell them."""
+    """Replace the invited members, and announce that if the event is published."""
     refuse_settled(event)
     old_audience = audience_text(event)
     if set(event.invitees) == set(members):
@@ -228,7 +232,7 @@ def move_event(
     if not was_cancelled:
         refuse_settled(event)
     refuse_times(event.theme, starts_at, ends_at)
-    had_open_day = event.has_open_day and not was_cancelled
+    had_open_day = event.has_open_day and not was_cancelled  # a cancelled event needs the state that a move sets
     if (starts_at, ends_at) == (event.starts_at, event.ends_at):
         raise RuleBroken("时间没有变。", "day")
     old_hours = event.hours
@@ -237,7 +241,8 @@ def move_event(
     has_hours = minute_of(starts_at) or minute_of(ends_at)
     set_times(event, starts_at, ends_at, is_whole_day=event.is_whole_day and not has_hours)
     _update_series_flags(event)
-    event.artworks_until = event.artworks_until and min(event.artworks_until, event.last_day)
+    if event.artworks_until:
+        event.artworks_until = min(event.artworks_until, event.last_day)
     _touch(event, at)
     if event.state is not EventState.DRAFT:
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)
@@ -255,7 +260,10 @@ def move_event(
 def move_by_hand(
     event: Event, starts_at: datetime, ends_at: datetime, reason: str, *, by: Person, at: datetime
 ) -> None:
-    """Move one event within its window, unless its place is closed."""
+    """Move one event for a person. Refuse a day outside its window, or on which one of its resources is closed.
+
+    A draft may keep a closed place, route or lecturer until it is published.
+    """
     refuse_outside(event, starts_at)
     move_event(event, starts_at, ends_at, reason, by=by, at=at)
     if event.state is not EventState.DRAFT:
@@ -270,7 +278,7 @@ def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) 
     reason = required_text(reason, "请写明取消的原因。")
     event.state = EventState.CANCELLED
     event.reason = reason
-    event.is_provisional = event.has_open_day
+    event.is_provisional = event.has_open_day  # holidays no longer move it, but an open day stays open
     _touch(event, at)
     tell_change(event, Change.CANCELLED, f"{event_time_text(event)}的活动取消。原因：{reason}", by=by, at=at)
     record("event.cancelled", by=by, about=event, reason=reason)
@@ -347,7 +355,7 @@ def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
 
 
 def drop_events(events: Iterable[Event], reason: str, *, by: Person | None, at: datetime) -> None:
-    """Delete drafts and events that were just published; cancel the others."""
+    """Delete drafts and the events among `revocable_ids`; cancel the others."""
     events = list(events)
     revocable = revocable_ids(events, at)
     for event in events:
@@ -380,7 +388,10 @@ def refuse_outside(event: Event, starts_at: datetime) -> None:
 
 
 def _update_series_flags(event: Event) -> None:
-    """Set `is_own_way` and `is_provisional` for a new time, by comparing it with the time that the series gives."""
+    """Set `is_own_way` and `is_provisional` for a new time, by comparing it with the time that the series gives.
+
+    For a single event both become false, which fixes an open day.
+    """
     event.is_own_way = False
     event.is_provisional = False
     if event.series_id is None or event.nominal is None:
@@ -403,7 +414,7 @@ def tell_change(
     """Store a change, which reminders, copied texts and channels then announce. Pass `old_day` after a move."""
     if change is not Change.PUBLISHED:
         event.sequence += 1
-    if event.id is None:
+    if event.id is None:  # a new event of a series
         db.session.flush()
     row = EventChange(
         event_id=event.id,

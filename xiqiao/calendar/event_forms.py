@@ -16,15 +16,14 @@ from xiqiao.calendar.forms import (
     DayForm,
     DayQuestionsForm,
     PlannedForm,
-    adjusted_end,
     common_plan,
     fill_planned_choices,
     planned_form_values,
-    span_of,
     unit_choices,
 )
 from xiqiao.calendar.models import Audience, Event, EventState, Part
 from xiqiao.calendar.queries import units_by_ids, units_to_join
+from xiqiao.calendar.time_spans import adjusted_end, span_of
 from xiqiao.core.clock import at_minute, local, minute_of, start_of_day
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
@@ -68,7 +67,7 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
     def missing_answers(self) -> Iterator[RuleBroken]:
         """Yield missing values and contradictions, so that the page shows all errors at once."""
         for error in super().missing_answers():
-            if error.field != "starts" or not self.is_whole_day.data:
+            if error.field != "starts" or not self.is_whole_day.data:  # a whole day needs no start
                 yield error
         yield from refusals(self.chosen_co_holders)
         if self.audience.data is Audience.INVITED:
@@ -82,11 +81,15 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
             yield from refusals(lambda: span_from(self))
 
     def fix_open_day(self, event: Event) -> None:
-        """Clear 全天 and 最后一天 of an event without a fixed day, as far as the entered day and start replace them."""
+        """Clear 全天 and 最后一天 in the form of an event without a fixed day, where the entries replace them.
+
+        The form was drawn with the event's whole period. Call this before validation: a start ends 全天, and a start
+        or another day ends the period, unless 最后一天 was changed too.
+        """
         if self.starts.data is not None:
             self.is_whole_day.data = False
-        is_set = self.starts.data is not None or self.day.data != event.day
-        if is_set and self.last_day.data == event.last_day:
+        is_fixed = self.starts.data is not None or self.day.data != event.day
+        if is_fixed and self.last_day.data == event.last_day:
             self.last_day.data = None
 
     def chosen_co_holders(self) -> list[Unit]:
@@ -139,13 +142,14 @@ def _audience_without_co_holders(event: Event) -> list[Unit]:
 
 
 def plan_from(form: EventForm, unit: Unit) -> Plan:
-    """Return the plan that the form describes. Raises RuleBroken for people who are not found."""
+    """Return the plan that the valid form describes. Raises RuleBroken for people or units that are not found."""
     starts_at, ends_at = span_from(form)
     holders = form.chosen_co_holders()
     guest = form.event.guest if form.event else ""
+    default_units = [] if guest else [unit]  # an event for an outside organisation needs no units
     return replace(
         common_plan(form, unit, form.audience.data, starts_at=starts_at, ends_at=ends_at),
-        audience_units=[*(units_by_ids(form.audience_units.data) or ([] if guest else [unit])), *holders],
+        audience_units=[*(units_by_ids(form.audience_units.data) or default_units), *holders],
         is_whole_day=form.is_whole_day.data,
         co_holders=holders,
         reply_until=_reply_deadline(form, starts_at),
@@ -155,7 +159,10 @@ def plan_from(form: EventForm, unit: Unit) -> Plan:
 
 
 def span_from(form: EventForm) -> tuple[datetime, datetime]:
-    """Return start and end of the event. Raises RuleBroken if it ends before it begins."""
+    """Return start and end of the event. Raises RuleBroken if it ends before it begins.
+
+    The form must have a day, and a start or 全天; `missing_answers` checks that.
+    """
     day = form.day.data
     last_day = form.last_day.data or day
     if last_day < day:
@@ -175,7 +182,7 @@ def span_from(form: EventForm) -> tuple[datetime, datetime]:
 
 
 def moved_span(form: EventMoveForm, event: Event) -> tuple[datetime, datetime]:
-    """Return start and end after 改期. With empty fields the event keeps its length."""
+    """Return start and end after 改期. With empty fields the event keeps its length; an open day becomes one day."""
     day = form.day.data
     starts = form.starts.data
     ends = form.ends.data
@@ -186,13 +193,17 @@ def moved_span(form: EventMoveForm, event: Event) -> tuple[datetime, datetime]:
     if keeps_length:
         starts_at = at_minute(day, starts or 0)
         return starts_at, starts_at + (ONE_DAY if event.has_open_day else event.ends_at - event.starts_at)
+    # An event of several days keeps their number.
     is_of_one_day = event.has_open_day or last_evening(event) == event.day
     last_day = day if is_of_one_day else day + (event.last_day - event.day)
     return span_of(day, last_day, starts=starts, ends=ends)
 
 
 def _reply_deadline(form: EventForm, starts_at: datetime) -> datetime | None:
-    """Return the deadline for replies: the end of the chosen day, or the event's start if it is on that day."""
+    """Return the deadline for replies: the end of the chosen day, or the event's start if it is on that day.
+
+    Return None if no day was chosen, or if people neither reply nor sign up.
+    """
     last_day = form.reply_until.data
     is_asked = form.wants_reply.data or form.audience.data is Audience.OPEN
     if not (is_asked and last_day):
@@ -223,7 +234,7 @@ class ProposedDay(QueryForm):
 
 
 def move_form(event: Event) -> EventMoveForm:
-    """Return the form for 改期. It requires a reason if the old time was published."""
+    """Return the form for 改期. It requires a reason if a fixed time was published."""
     day = ProposedDay.read().to.data or event.day
     starts = None if event.is_whole_day else minute_of(event.starts_at)
     form = EventMoveForm(day=day, starts=starts, hours=hours_value(event))
@@ -239,7 +250,7 @@ def move_form(event: Event) -> EventMoveForm:
 
 
 def hours_value(event: Event) -> str:
-    """Return the current time of the event for the hidden field `hours`."""
+    """Return the value of the hidden field `hours`, which changes when the event is moved or cancelled."""
     return CANCELLED_HOURS if event.state is EventState.CANCELLED else str(event.hours)
 
 

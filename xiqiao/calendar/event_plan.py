@@ -1,4 +1,7 @@
-"""The `Plan` value object: its validation, and its conversion to and from an `Event`."""
+"""The `Plan` value object: its validation, and its conversion to and from an `Event`.
+
+The conditions for publishing an event are here too, and so are the texts by which two versions of it are compared.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -63,7 +66,9 @@ LABELS = COLUMN_LABELS | {"time": "时间", "kinds": "类别", "holders": "承�
 def plan_of(event: Event) -> Plan:
     """Return the current values of an event as a plan."""
     return replace(
-        read_plan(event, event.unit, event.units_as(Part.AUDIENCE), starts_at=event.starts_at, ends_at=event.ends_at),
+        shared_plan_of(
+            event, event.unit, event.units_as(Part.AUDIENCE), starts_at=event.starts_at, ends_at=event.ends_at
+        ),
         is_whole_day=event.is_whole_day,
         co_holders=event.co_holders,
         reply_until=event.reply_until,
@@ -72,7 +77,7 @@ def plan_of(event: Event) -> Plan:
     )
 
 
-def read_plan(
+def shared_plan_of(
     row: "Event | Series", unit: Unit, audience_units: Sequence[Unit], *, starts_at: datetime, ends_at: datetime
 ) -> Plan:
     """Return a plan with the values that events and series have in common."""
@@ -101,7 +106,7 @@ def read_plan(
     )
 
 
-def write_plan(row: "Event | Series", plan: Plan) -> None:
+def write_shared_values(row: "Event | Series", plan: Plan) -> None:
     """Write the values that events and series have in common."""
     row.title = plan.title
     row.theme = plan.theme
@@ -141,8 +146,8 @@ def new_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
 
 
 def fill_event(event: Event, plan: Plan) -> None:
-    """Write the plan into the row, with the columns that are computed from it."""
-    write_plan(event, plan)
+    """Write the whole plan into the event, with the columns that are computed from it and the links to its units."""
+    write_shared_values(event, plan)
     event.reply_until = plan.reply_until
     event.artworks_until = plan.artworks_until
     event.guest = plan.guest
@@ -158,7 +163,7 @@ def fill_event(event: Event, plan: Plan) -> None:
     ]
 
 
-def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_day: bool = False) -> None:
+def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_day: bool) -> None:
     """Set start and end of an event, and the columns `day` and `last_day` that are derived from them."""
     event.starts_at = starts_at
     event.ends_at = ends_at
@@ -168,10 +173,14 @@ def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_
 
 
 def moved_deadline(event: Event, starts_at: datetime) -> datetime | None:
-    """Return the deadline for replies after a move. It moves by whole days, unless it is the start."""
+    """Return the deadline for replies after a move to `starts_at`; None if the event has none.
+
+    A deadline at the start stays at the start. Any other moves by whole days, but never past the start.
+    """
     if event.reply_until == event.starts_at:
         return starts_at
-    return event.reply_until and min(event.reply_until + (local(starts_at).date() - event.day), starts_at)
+    shift = local(starts_at).date() - event.day
+    return min(event.reply_until + shift, starts_at) if event.reply_until else None
 
 
 def whose_of(kinds: Sequence[Kind]) -> Whose:
@@ -181,8 +190,9 @@ def whose_of(kinds: Sequence[Kind]) -> Whose:
 
 
 def layer_of(plan: Plan) -> Layer:
-    """Return the layer of an event by the largest unit in its audience."""
-    kinds = {unit.kind for unit in plan.audience_units or ([plan.unit] if plan.guest else ())}
+    """Return the layer of an event by the largest unit in its audience; for outside guests alone, by its holder."""
+    units = plan.audience_units or ([plan.unit] if plan.guest else ())
+    kinds = {unit.kind for unit in units}
     if kinds & {UnitKind.TOWN, UnitKind.PARTY_OFFICE}:
         return Layer.TOWN
     return Layer.VILLAGE if kinds & {UnitKind.VILLAGE, UnitKind.COMMUNITY} else Layer.BRANCH

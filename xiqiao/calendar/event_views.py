@@ -1,6 +1,9 @@
-"""Pages of one event: plan, edit, publish, move and cancel it. Everybody who sees the event may read its 附件."""
+"""Pages of one event: show, plan, edit, publish, move, cancel, restore and delete it.
 
-from datetime import date, timedelta
+Everybody who sees the event may read its 附件.
+"""
+
+from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -8,8 +11,8 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.calendar import event_actions as actions
-from xiqiao.calendar.bookings import bookings_of, clashes, coming_uses
-from xiqiao.calendar.date_format import near_day_text, short_day
+from xiqiao.calendar.bookings import bookings_of, clashes
+from xiqiao.calendar.date_format import near_day_text
 from xiqiao.calendar.day_fields import store_confirmed_day_off
 from xiqiao.calendar.day_picker import is_month_turned, picker_of
 from xiqiao.calendar.event_forms import (
@@ -34,11 +37,11 @@ from xiqiao.calendar.photographs import photographs_of
 from xiqiao.calendar.queries import changes_of, editable_event, planner_of, read_event, visible_event
 from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.reply_forms import AnswerForm
-from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for
+from xiqiao.calendar.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import Reference, db
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.ids import id_of
@@ -46,7 +49,6 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
-from xiqiao.resources.uses import Use
 
 #: How long before its start the page treats an event as begun.
 BEGUN_AHEAD = timedelta(hours=1)
@@ -88,18 +90,7 @@ def link_to(event: Event) -> tuple[str, str]:
     return url_for("event.show", event_id=event.id), event.title
 
 
-def events_using(resource: Reference, since: date) -> list[Use]:
-    """Return links to the coming events that use a place, route or lecturer. A series gets one link."""
-    uses = []
-    for events in coming_uses(resource, since):
-        first = events[0]
-        series_text = f"等系列活动 {len(events)} 次" if len(events) > 1 else ""
-        url = url_for("event.show", event_id=first.id)
-        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
-    return uses
-
-
-def route_values() -> dict[str, Any]:
+def _route_values() -> dict[str, Any]:
     """Return form values for the route that `?route=` names."""
     route_id = id_of(request.args.get("route", ""))
     route = db.session.get(Route, route_id) if route_id else None
@@ -111,8 +102,8 @@ def new() -> Response:
     require("plan_events")
     unit = unit_to_plan_for()
     if unit is None:
-        return choice_of_unit("event.new")
-    form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **route_values(), day=today() + timedelta(days=7)))
+        return unit_choice_page("event.new")
+    form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **_route_values(), day=today() + timedelta(days=7)))
     fill_event_choices(form, unit)
     if not is_month_turned() and form.accepts(
         lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
@@ -120,7 +111,7 @@ def new() -> Response:
         store_confirmed_day_off(form.action_result, form)
         say("已存为草稿。核对后点“发布”，大家才看得到。")
         return go("event.show", event_id=form.action_result.id)
-    picker = picker_of(form, unit)
+    picker = picker_of(form, unit=unit)
     return page("calendar/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker)
 
 
@@ -137,9 +128,8 @@ def edit(event_id: int) -> Response:
         return go("event.show", event_id=event.id)
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
-    return page(
-        "calendar/event_edit.html", form.status, form=form, event=event, picker=picker_of(form, event.unit, event)
-    )
+    picker = picker_of(form, unit=event.unit, event=event)
+    return page("calendar/event_edit.html", form.status, form=form, event=event, picker=picker)
 
 
 def _save(form: EventForm, event: Event) -> None:
@@ -169,6 +159,7 @@ def withdraw_publication(event_id: int) -> Response:
 def move(event_id: int) -> Response:
     event = editable_event(event_id)
     form = move_form(event)
+    # The texts are made before the action, which changes the event.
     verb = "定日子" if event.has_open_day else "改期"
     is_cancelled = event.state is EventState.CANCELLED
     state_text = f"{near_day_text(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_day_text(event)}"
@@ -177,7 +168,7 @@ def move(event_id: int) -> Response:
     if not is_month_turned() and form.accepts(lambda: _move(form, event)):
         say(f"已{verb}。")
         return go("event.show", event_id=event_id)
-    picker = picker_of(form, event=visible_event(event_id))
+    picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return page(
         "calendar/move.html",
         form.status,

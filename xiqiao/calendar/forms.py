@@ -1,7 +1,7 @@
 """Form fields and conversions that events, series and lectures share. The forms of one event are in `event_forms`."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from flask_login import current_user
@@ -9,14 +9,12 @@ from wtforms import BooleanField, HiddenField, IntegerField, SelectChoice, Selec
 from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.calendar.catalogue import default_title, kinds, kinds_by_ids, themes, usual_theme
-from xiqiao.calendar.date_format import DAWN
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, refuse_unlikely_year
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import LONGEST_TEACHING, Audience, Event, Theme
 from xiqiao.calendar.queries import FIRST_LEVEL, place_called, units_by_ids
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.settings import USUAL_MINUTES
-from xiqiao.core.clock import at_minute, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refusals
 from xiqiao.core.fields import (
@@ -35,9 +33,6 @@ from xiqiao.organisation.models import Unit, first_level_of
 from xiqiao.organisation.queries import all_units
 from xiqiao.resources.models import Lecturer, Place, Route
 from xiqiao.resources.queries import all_routes, lecturers, places, routes
-
-#: An event that starts at this hour or later may end after midnight.
-EVENING = 18
 
 
 def options_of(rows: Iterable[Any], *first: tuple[int, str]) -> list[SelectChoice]:
@@ -104,11 +99,12 @@ class PlannedForm(EditForm):
     contact_phone = phone_field(Event.contact_phone, "电话")
     cost = field_of(Event.cost)
 
+    #: Members who are invited already. `invited_members` finds them again by their names.
     former_invitees: Sequence[Member] = ()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.starts.flags.required = True
+        self.starts.flags.required = True  # for the mark beside its label
 
     def missing_answers(self) -> Iterator[RuleBroken]:
         if not self.kinds.data:
@@ -165,6 +161,7 @@ def _including(rows: Iterable[Any], chosen_row: Any) -> list[Any]:
 def common_plan(form: PlannedForm, unit: Unit, audience: Audience, *, starts_at: datetime, ends_at: datetime) -> Plan:
     """Return a plan with the values of the fields that events and series have in common."""
     chosen_kinds = kinds_by_ids(form.kinds.data or [])
+    # The default theme is that of this year, as in `missing_answers`; `refuse_times` checks the event's own year.
     theme = db.session.get(Theme, form.theme_id.data) if form.theme_id.data else usual_theme(chosen_kinds, today().year)
     if theme is None:
         raise RuleBroken("请选择主题。", "theme_id")
@@ -199,12 +196,13 @@ def place_from(form: PlannedForm) -> tuple[Place | None, str]:
     """Return the chosen place and the free text beside it, such as a room.
 
     Text that names a listed place selects that place. If another place was chosen and the text was left unchanged, the
-    text is dropped, because it described the old place.
+    text is dropped, because it described the old place. Raises RuleBroken if choice and text name different places.
     """
     place_id = form.place_id.data
     place_text = form.place_words.data
     old_id, _, old_text = form.placed.data.partition(":")
-    if place_id and old_text == place_text and old_id != str(place_id):
+    has_other_place = place_id and str(place_id) != old_id
+    if has_other_place and place_text == old_text:
         place_text = ""
     named_place, room = place_called(place_text)
     if not place_id or (named_place and named_place.id == place_id):
@@ -214,25 +212,6 @@ def place_from(form: PlannedForm) -> tuple[Place | None, str]:
         sentence = f"阵地选的是{chosen_place.name}，地点写的是{named_place.name}，请只留一个。"
         raise RuleBroken(sentence, "place_words")
     return chosen_place, place_text
-
-
-def adjusted_end(starts: int, ends: int | None, old_starts: int, old_ends: int) -> int | None:
-    """Return the end in minutes. If only the start was changed and is now past the end, keep the old length."""
-    if ends == old_ends and old_ends > old_starts and starts >= old_ends:
-        return starts + old_ends - old_starts
-    return ends
-
-
-def span_of(day: date, last_day: date, starts: int, ends: int | None) -> tuple[datetime, datetime]:
-    """Return start and end, given as minutes after midnight of `day` and of `last_day`.
-
-    Without an end, the event lasts two hours. An evening event that ends before dawn ends on the next day.
-    """
-    if ends is None:
-        ends = starts + USUAL_MINUTES
-    elif last_day == day and ends <= DAWN * 60 and starts >= EVENING * 60:
-        last_day += timedelta(days=1)
-    return at_minute(day, starts), at_minute(last_day, ends)
 
 
 def planned_form_values(planned: Event | Series) -> dict[str, Any]:

@@ -32,6 +32,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
 #: Characters that say what a fact is about.
+DAY_OFF = "休"
 PEOPLE = "人"
 PLACE = "地"
 LECTURER = "讲"
@@ -56,7 +57,7 @@ class DaySearch:
 
 @dataclass(frozen=True)
 class DayFact:
-    """Reason for or against a day. `subject` is 休, PEOPLE, PLACE or LECTURER."""
+    """Reason for or against a day. `subject` is DAY_OFF, PEOPLE, PLACE or LECTURER."""
 
     subject: str
     text: str
@@ -111,22 +112,22 @@ class Clash(NamedTuple):
 
 def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) -> list[DayChoice]:
     """Return the days from `since` to `until`, both included, with the clashes that the viewer may know about."""
-    days = known_days()
+    holidays = known_days()
     clashes = defaultdict[tuple[date, str], list[str]](list)
     last_clashes: dict[date, Clash] = {}
     # Bookings come last, so that their mark is the one that a cell shows.
     for find_clashes in (_clashes_of_units, _clashes_of_invitees, _clashes_of_bookings):
         for clash in find_clashes(search, viewer, since=since, until=until):
-            if clash.last - clash.first < CAMPAIGN_LENGTH:
+            if clash.last - clash.first < CAMPAIGN_LENGTH:  # campaigns do not clash
                 for day in days_between(max(clash.first, since), min(clash.last, until)):
                     clashes[day, clash.subject].append(clash.text)
                     last_clashes[day] = clash
-    subjects = {PEOPLE: search.audience_units, PLACE: search.place_id, LECTURER: search.lecturer_id}
+    needs = {PEOPLE: search.audience_units, PLACE: search.place_id, LECTURER: search.lecturer_id}
     choices = []
     for day, sign in signs_of(since, until).items():
-        facts = [DayFact("休", f"{sign.notice_name}放假")] if sign.is_holiday else []
-        facts += [_fact(subject, clashes[day, subject]) for subject, is_asked in subjects.items() if is_asked]
-        choice = DayChoice(day, sign, is_worked=is_working_day(day, days), facts=facts)
+        facts = [DayFact(DAY_OFF, f"{sign.notice_name}放假")] if sign.is_holiday else []
+        facts += [_fact(subject, clashes[day, subject]) for subject, need in needs.items() if need]
+        choice = DayChoice(day, sign, is_worked=is_working_day(day, holidays), facts=facts)
         if last := last_clashes.get(day):
             choice = replace(choice, is_full=last.subject != PEOPLE, mark=last.mark, palette=last.palette)
         choices.append(choice)

@@ -44,7 +44,7 @@ class DaysImporter(ListImporter):
     )  # fmt: skip
 
     def likely_year(self, today: date) -> int:
-        return today.year
+        return today.year  # also in the autumn: the person enters next year, and `_outcome` refuses a wrong one
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         for iso_day, kind, name in in_force(HOLIDAYS.of(day.year)):
@@ -60,16 +60,18 @@ class DaysImporter(ListImporter):
         return [self._outcome(row, day.year, entries, listed) for row in rows]
 
     def _outcome(self, row: Row, year: int, entries: dict[str, str], listed: set[tuple[str, str]]) -> RowOutcome:
+        """Compare a row with `entries`, the stored texts by day. `listed` has day and kind of every row."""
         iso_day = str(row.values["day"])
         kind = str(row.values["kind"])
         name = str(row.values.get("name") or ("放假" if kind == OFF else "调休上班"))
         new_text = f"{KIND_LABELS[kind]} {name}"
         title = f"{iso_day} {new_text}"
-        if iso_day[:4] != str(year) and iso_day[:7] != f"{year - 1}-12":  # 元旦 may reach back into December
+        if not iso_day.startswith((f"{year}-", f"{year - 1}-12-")):  # 元旦 may reach back into December
             return RowOutcome(Action.CONFLICT, title, row, reason=f"不是{year}年的日子，请核对上传时填的年份。")
         if {(iso_day, OFF), (iso_day, WORK)} <= listed:
             return conflict(row, "这一天既写了放假又写了上班，请核对。")
         old_text = entries.get(iso_day, "")
+        # A row without a name does not replace the stored name by the default.
         keeps_name = not row.values.get("name") and old_text.startswith(KIND_LABELS[kind])
         if old_text == new_text or keeps_name:
             return RowOutcome(Action.SAME, title, row)
@@ -103,7 +105,7 @@ class DaysImporter(ListImporter):
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         """Store the previous value and source as a new row, since rows of rules are never deleted."""
         definition = HOLIDAYS.of(traces[0]["year"])
-        previous = history(definition)[1]
+        previous = history(definition)[1]  # the newest row is that of the import
         change_rule(
             definition,
             previous.value,

@@ -1,4 +1,7 @@
-"""Matching of the rows of an imported plan with events that exist already, as when a revised plan is imported."""
+"""Matching of the rows of an imported plan with events that exist already, as when a revised plan is imported.
+
+The values of a row are a dict, since `RowOutcome.plan` stores them as JSON. `values_of_event` lists the keys.
+"""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -37,21 +40,23 @@ class PossibleMatch(NamedTuple):
         return abs(self.event.starts_at - self.planned_start)
 
 
-def events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict[Any, Event]:
+def load_events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict[Any, Event]:
     """Load the events with these values in a unique column, and return them by value."""
     events = select(column, Event).options(*WHOLE_EVENTS)
     results = [db.session.execute(events.where(column.in_(portion))) for portion in split_keys(values)]
     return {value: event for rows in results for value, event in rows}
 
 
-def match_by_title(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
-    """Match plans with existing events of the same title and unit. Return the events by the uid of the plan.
+def match_by_title(row_values: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
+    """Match rows with existing events of the same title and unit. Return the events by the uid of the row.
 
-    The pair that is nearest in time is matched first. The events in `matched` belong to other rows and are skipped.
+    The pair that is nearest in time is matched first; `_longest_move` limits the distance. The events in `matched`
+    belong to other rows and are skipped.
     """
-    candidates = _candidates(plans, matched)
+    candidates = _candidates(row_values, matched)
+    # Events that are still at their planned time show which earlier import this plan revises.
     unmoved = [pair.event for pair in candidates if pair.event.starts_at <= pair.planned_start < pair.event.ends_at]
-    earlier_batch_ids = earlier_versions([*matched, *set(unmoved)])
+    earlier_batch_ids = earlier_version_ids([*matched, *set(unmoved)])
     matches: dict[str, Event] = {}
     for pair in sorted(candidates, key=lambda pair: (pair.distance, pair.has_other_kind)):
         is_near = pair.distance <= _longest_move(pair.event, earlier_batch_ids)
@@ -60,11 +65,11 @@ def match_by_title(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) ->
     return matches
 
 
-def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[PossibleMatch]:
-    """Pair each plan with every event of its title and unit that is not in `matched`."""
+def _candidates(row_values: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[PossibleMatch]:
+    """Pair each row with every event of its title and unit that is not in `matched`."""
     similar = select(Event).where(
-        Event.title.in_({plan["title"] for plan in plans}),
-        Event.unit_id.in_({plan["unit_id"] for plan in plans}),
+        Event.title.in_({values["title"] for values in row_values}),
+        Event.unit_id.in_({values["unit_id"] for values in row_values}),
         Event.id.not_in([event.id for event in matched]),
     )
     events = db.session.scalars(similar.options(*WHOLE_EVENTS).order_by(Event.id)).unique()
@@ -72,12 +77,12 @@ def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> li
     return [
         PossibleMatch(
             event,
-            plan_uid=plan["uid"],
-            planned_start=datetime.fromisoformat(plan["starts_at"]),
-            has_other_kind=all(kind.id != plan["kind_id"] for kind in event.kinds),
+            plan_uid=values["uid"],
+            planned_start=datetime.fromisoformat(values["starts_at"]),
+            has_other_kind=all(kind.id != values["kind_id"] for kind in event.kinds),
         )
-        for plan in plans
-        for event in by_title_and_unit[plan["title"], plan["unit_id"]]
+        for values in row_values
+        for event in by_title_and_unit[values["title"], values["unit_id"]]
     ]
 
 
@@ -89,8 +94,8 @@ def _longest_move(event: Event, earlier_batch_ids: set[int]) -> timedelta:
     return ONE_DAY if is_imported else timedelta(0)
 
 
-def earlier_versions(matched: Sequence[Event]) -> set[int]:
-    """Return the ids of the import batches of which at least half the events are in `matched`."""
+def earlier_version_ids(matched: Sequence[Event]) -> set[int]:
+    """Return the ids of the imports that this plan revises: at least half their events are in `matched`."""
     counts = Counter(event.batch_id for event in matched if event.batch_id)
     sizes = select(Event.batch_id, func.count()).where(Event.batch_id.in_(counts)).group_by(Event.batch_id)
     return {batch_id for batch_id, size in db.session.execute(sizes) if batch_id and counts[batch_id] * 2 >= size}
@@ -98,7 +103,7 @@ def earlier_versions(matched: Sequence[Event]) -> set[int]:
 
 def absent_events(matched: Sequence[Event]) -> list[RowOutcome]:
     """Return outcomes for the events of earlier versions that this plan no longer has. They stay as they are."""
-    of_plan = Event.batch_id.in_(earlier_versions(matched))
+    of_plan = Event.batch_id.in_(earlier_version_ids(matched))
     is_unmatched = Event.id.not_in([event.id for event in matched])
     absent = select(Event).where(of_plan, is_unmatched, Event.state != EventState.CANCELLED).order_by(Event.starts_at)
     return [
@@ -121,22 +126,25 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     """
     if event is None or outcome.row is None:
         return outcome
-    old = plan_values(event)
-    plan = outcome.plan | {key: outcome.plan[key] or old[key] for key in ("place", "contact", "content")}
+    old_values = values_of_event(event)
+    # An empty cell keeps the stored value.
+    values = outcome.plan | {key: outcome.plan[key] or old_values[key] for key in ("place", "contact", "content")}
     changes = {
-        label: (old[key] or "无", plan[key] or "无") for key, label in COMPARED_VALUES.items() if old[key] != plan[key]
+        label: (old_values[key] or "无", values[key] or "无")
+        for key, label in COMPARED_VALUES.items()
+        if old_values[key] != values[key]
     }
-    if any(old[key] != plan[key] for key in ("starts_at", "ends_at", "is_provisional")):
+    if any(old_values[key] != values[key] for key in ("starts_at", "ends_at", "is_provisional")):
         _, new_time = outcome.changes[TIME]
         changes = {TIME: (event_time_text(event), new_time)} | changes
     for key, label, old_name in (("theme_id", "主题", event.theme.name), ("kind_id", "类别", event.kinds[0].name)):
         _, new_name = outcome.changes[label]
-        if new_name != old_name and new_name in str(outcome.row.values.get("theme")):
+        if new_name != old_name and new_name in str(outcome.row.values.get("theme")):  # 主题 names kinds too
             changes[label] = (old_name, new_name)
         else:
-            plan[key] = old[key]
+            values[key] = old_values[key]
     if not changes:
-        drop_findings(outcome.row, TIME)
+        drop_findings(outcome.row, TIME)  # doubts about the day were shown when the row was first imported
         return RowOutcome(Action.SAME, event.title, outcome.row, target_id=event.id)
     if event.state is not EventState.DRAFT or event.changed_at not in import_times:
         differences = "；".join(
@@ -150,11 +158,11 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
         outcome.row,
         target_id=event.id,
         changes=changes,
-        plan=plan | {"version": event.version},
+        plan=values | {"version": event.version},
     )
 
 
-def plan_values(event: Event) -> dict[str, Any]:
+def values_of_event(event: Event) -> dict[str, Any]:
     """Return the event's values in the form of an imported row, for comparison and for roll-back."""
     return {
         "uid": event.uid,

@@ -19,7 +19,7 @@ from xiqiao.calendar.day_picker import is_month_turned, picker_of
 from xiqiao.calendar.event_forms import form_values
 from xiqiao.calendar.event_plan import Plan, plan_of
 from xiqiao.calendar.event_views import event_page
-from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm, span_of
+from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm
 from xiqiao.calendar.lectures import (
     accept_lecture,
     ask_lecturer,
@@ -32,6 +32,7 @@ from xiqiao.calendar.lectures import (
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.reply_forms import refuse_answer_to_old_time
 from xiqiao.calendar.settings import USUAL_MINUTES
+from xiqiao.calendar.time_spans import span_of
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import holds_any, require
 from xiqiao.core.clock import now, today

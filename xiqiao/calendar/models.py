@@ -66,7 +66,7 @@ class Theme(Model, Versioned):
 
 
 class Whose(Labelled):
-    """Members who are meant to come to a kind of meeting."""
+    """应当参加的人: the members who are meant to come to a kind of meeting."""
 
     MEMBERS = "members", "全体党员"
     COMMITTEE = "committee", "支委会委员"
@@ -106,6 +106,8 @@ OPEN_STATES = (EventState.DRAFT, *PUBLISHED_STATES)
 
 
 class Audience(Labelled):
+    """Way in which people come to an event: as members of its units, by invitation, or by signing up."""
+
     UNITS = "units", "单位内的党员"
     INVITED = "invited", "受邀人员"
     OPEN = "open", "自愿报名"
@@ -191,6 +193,7 @@ class Event(Model, Planned, Versioned):
     #: Identifier of the event in other calendars. Only an import changes it, while the event is a draft.
     uid: Mapped[str] = mapped_column(String(40), unique=True)
     state: Mapped[EventState] = mapped_column(default=EventState.DRAFT)
+    #: Why the event was moved or cancelled.
     reason: Mapped[str] = mapped_column(String(200), default="")
     day: Mapped[date]
     last_day: Mapped[date]
@@ -213,13 +216,15 @@ class Event(Model, Planned, Versioned):
     series_id: Mapped[int | None] = mapped_column(ForeignKey("series.id"))
     #: Date that the rule of the series gives this event, before any shift for a holiday or move by hand.
     nominal: Mapped[date | None]
-    #: True if the time was set by hand. The series and the holidays then no longer move the event.
+    #: 单独改过时间: the time was set by hand and differs from that of the series.
+    #: The series and the holidays then no longer move the event.
     is_own_way: Mapped[bool] = mapped_column(default=False)
     #: 暂定: the day depends on a missing notice of holidays, or a plan left it open (`has_open_day`).
     is_provisional: Mapped[bool] = mapped_column(default=False)
     #: Period within which a branch may move an event that its village planned for it.
     window_since: Mapped[date | None]
     window_until: Mapped[date | None]
+    #: 月度指引 whose text was added to the content.
     guide_id: Mapped[int | None] = mapped_column(ForeignKey("monthly_guide.id"))
     #: Revision number of RFC 5545, which counts the announced changes.
     sequence: Mapped[int] = mapped_column(default=0)
@@ -227,9 +232,11 @@ class Event(Model, Planned, Versioned):
     created_by_name: Mapped[str] = mapped_column(String(64))
     changed_at: Mapped[datetime]
     published_at: Mapped[datetime | None]
-    #: First published time of a moved event. If the event returns to it, the event no longer counts as moved.
+    #: Time that people were first told, if the event was moved since.
+    #: If the event returns to it, the event no longer counts as moved.
     told_starts_at: Mapped[datetime | None]
     told_ends_at: Mapped[datetime | None]
+    #: Import that made the event.
     batch_id: Mapped[int | None]
 
     unit: Mapped[Unit] = relationship(foreign_keys="Event.unit_id", lazy="raise_on_sql")
@@ -272,7 +279,7 @@ class Event(Model, Planned, Versioned):
 
     @classmethod
     def is_without_day(cls) -> ColumnElement[bool]:
-        """SQL: the same as `has_open_day`."""
+        """SQL: the same as `has_open_day` (日子待定)."""
         return and_(cls.is_provisional, cls.series_id.is_(None))
 
     @property
@@ -323,6 +330,8 @@ class EventUnit(Base):
 
 
 class Change(Labelled):
+    """Kind of an announced change of an event."""
+
     PUBLISHED = "published", "发布"
     MOVED = "moved", "改期"
     EDITED = "edited", "内容变更"
@@ -365,7 +374,10 @@ class Hours(NamedTuple):
 
 
 class ForOneDay:
-    """Day and time of the event when a reply or sign-up was given. After a move, people are asked again."""
+    """Mixin of replies and sign-ups: day and time of the event when they were given.
+
+    After a move to another day, or to hours that do not overlap, people are asked again.
+    """
 
     day: Mapped[date]
     starts_at: Mapped[datetime]

@@ -59,7 +59,10 @@ def _single_events(unit: Unit, first_day: date) -> list[Event]:
 
 
 def _plan_in_month(event: Event, first_day: date) -> Plan:
-    """Return the event's plan for the same day of another month, shifted to a working day of that month."""
+    """Return the event's plan for the same day of another month, shifted to a working day of that month.
+
+    Deadlines are not copied. The lecturer is copied without being asked, as when the form names one.
+    """
     same_day = min(first_day + timedelta(days=event.day.day - 1), last_day_of(first_day.year, first_day.month))
     day = shifted_in_month(same_day, Shift.LATER, known_days()).day
     shift = day - event.day

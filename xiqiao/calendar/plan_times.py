@@ -15,7 +15,9 @@ from xiqiao.imports.day_cells import DAY_AND_REST, day_and_hours, hours, is_year
 
 #: In a table with a column for each month, a cell may have only a tick, or only the day of the month.
 TICK = re.compile(r"[√✓✔●○◎★☆]|1?次")
+#: A day of the month, perhaps with 上午, 下午 or 晚上, and then a title: 5日, 5日下午（党员大会）.
 DAY_OF_MONTH = re.compile(r"(\d{1,2})[日号](?:[上下]午|晚上)?(?:[,，:：(（\s]+(.*?)[)）]?)?", re.ASCII)
+#: Hours as `hours` returns them, or an empty cell: 09:00, 09:00-11:00.
 CLOCK = re.compile(r"(\d\d:\d\d(-\d\d:\d\d)?)?", re.ASCII)
 #: Other programs export the end with its day: 2027-04-25 17:00.
 END_WITH_DAY = re.compile(r"(\d{4}-\d\d-\d\d) ?(\S*)")
@@ -34,7 +36,7 @@ def hours_or_words(cell: Any) -> Value:
         return day_and_hours(cell) if has_day else hours(cell)
     except ValueError:
         text = QUOTES.sub("", plain_signs(cell)) if isinstance(cell, str) else ""
-        if re.search(r"[^\W\d_]", text):
+        if re.search(r"[^\W\d_]", text):  # it has a letter or a Chinese character
             return text
         raise
 
@@ -71,15 +73,20 @@ def _name_by_kind(texts: dict[str, str]) -> None:
 
 
 def _read_start_date(texts: dict[str, str]) -> str:
-    """Narrow a period by the start column, or take the hours of a fixed start. Return the cell if it was not used."""
+    """Read a start column that has a date or words, and update `texts`. Return the cell if it was not used.
+
+    A date equal to the fixed first day gives only its hours. Another date within the days of the day column replaces
+    them. Raises ValueError for a date outside them.
+    """
     cell = texts["start"]
     texts["start"] = ""
     cell_days = _parse_days(cell, first_day=texts["day"])
     first, last = ends_of(texts["day"])
     cell_first, cell_last = ends_of(cell_days)
-    if not cell_days or (cell_last and ONE_OF not in texts["day"]):
+    is_fixed = ONE_OF not in texts["day"]
+    if not cell_days or (is_fixed and cell_last):  # a period adds nothing to a fixed day
         return cell
-    if cell_first == first and ONE_OF not in texts["day"]:
+    if is_fixed and cell_first == first:
         texts["start"] = cell_days.partition(" ")[2]
     elif first <= cell_first <= last:
         texts["day"] = cell_days
@@ -89,7 +96,11 @@ def _read_start_date(texts: dict[str, str]) -> str:
 
 
 def _read_end_date(texts: dict[str, str]) -> str:
-    """Take the last day from the end column, unless the day column has fixed it. Return the cell if it was not used."""
+    """Read an end column that has a date or words, and update `texts`. Return the cell if it was not used.
+
+    The date is not used if the day column has a fixed last day, or if the event would become too long. Raises
+    ValueError if it is before the first day.
+    """
     cell = texts["end"]
     texts["end"] = ""
     cell_days = _parse_days(cell, first_day=texts["day"])
@@ -100,7 +111,9 @@ def _read_end_date(texts: dict[str, str]) -> str:
     until = cell_last or cell_first
     if until < first:
         raise ValueError("结束日期早于开始日期。")
-    if (last and ONE_OF not in texts["day"]) or date.fromisoformat(until) - date.fromisoformat(first) > LONGEST_EVENT:
+    has_fixed_end = last and ONE_OF not in texts["day"]
+    is_too_long = date.fromisoformat(until) - date.fromisoformat(first) > LONGEST_EVENT
+    if has_fixed_end or is_too_long:
         return cell
     if not last:  # the day column has one fixed day
         texts["last_day"] = until
@@ -137,18 +150,23 @@ def _hours(*, in_day_column: str, start: str, end: str) -> tuple[time | None, ti
 
 
 def times_of(values: Mapping[str, Value]) -> EventTimes:
-    """Return the times of the event in a row. Raises ValueError with a message if its cells contradict each other."""
-    day_text, _, day_hours = str(values.get("day") or "").partition(" ")
-    day_text, until = ends_of(day_text)
-    if not day_text or not values.get("title"):
+    """Return the times of the event in a normalised row.
+
+    The last day is taken from the column 结束日期, else from the day column, else from the end column; these are not
+    compared. Raises ValueError with a message if title or day is missing, if the hours are incomplete or contradict
+    each other, or if the event ends before it begins.
+    """
+    days_text, _, day_hours = str(values.get("day") or "").partition(" ")
+    first, last = ends_of(days_text)
+    if not first or not values.get("title"):
         raise ValueError("标题和日期都要填。")
-    day = date.fromisoformat(day_text)
+    day = date.fromisoformat(first)
     end_day = ""
-    end = str(values.get("end") or "")
-    if match := END_WITH_DAY.fullmatch(end):
-        end_day, end = match.groups("")
-    last_day = date.fromisoformat(str(values.get("last_day") or until or end_day or day))
-    starts, ends = _hours(in_day_column=day_hours, start=str(values.get("start") or ""), end=end)
+    end_hours = str(values.get("end") or "")
+    if match := END_WITH_DAY.fullmatch(end_hours):
+        end_day, end_hours = match.groups("")
+    last_day = date.fromisoformat(str(values.get("last_day") or last or end_day or day))
+    starts, ends = _hours(in_day_column=day_hours, start=str(values.get("start") or ""), end=end_hours)
     if last_day < day:
         raise ValueError("结束日期早于开始日期。")
     if starts and ends is None and last_day > day:

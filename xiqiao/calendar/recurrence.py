@@ -29,7 +29,7 @@ class RepeatRule:
     """Rule by which a series repeats. Fields that its `repeat` does not use are None."""
 
     repeat: Repeat
-    #: 1 to 31. A shorter month uses its last day.
+    #: 1 to 31, or to 30 in a lunar month. A shorter month uses its last day.
     day: int | None = None
     #: 1 to 4, or LAST_WEEK.
     week: int | None = None
@@ -38,7 +38,7 @@ class RepeatRule:
     #: 1 to 3 within a quarter, or 1 to 12 within a year. Lunar leap months are skipped.
     month: int | None = None
 
-    def words(self) -> str:
+    def as_text(self) -> str:
         """Return the rule in words: 每月5日, 每月第一个周五, 每季度第2个月10日, 每年7月1日, 每周四."""
         if self.repeat is Repeat.WEEKLY:
             return f"每周{WEEKDAYS[self.weekday or 0]}"
@@ -58,7 +58,7 @@ class RepeatRule:
         if self.repeat is Repeat.LUNAR:
             month = self.month or 1
             number = self.day or 1
-            years = range(since.year - 1, until.year + 1)
+            years = range(since.year - 1, until.year + 1)  # a lunar year ends in the following solar year
             # 除夕 is 12-30, or 12-29 in a year with a short last month.
             days = (day_of_lunar(year, month, number) or day_of_lunar(year, month, 29) for year in years)
             yield from (day for day in days if day and since <= day <= until)
@@ -104,12 +104,12 @@ class Schedule:
 
     repeat: Repeat
     shift: Shift
-    days: Days
+    holidays: Days
 
     def actual_date(self, nominal: date) -> Deadline:
         """Return the day on which a nominal date takes place. Only a weekly series may leave the month."""
         shift_day = shifted if self.repeat is Repeat.WEEKLY else shifted_in_month
-        return shift_day(nominal, self.shift, self.days)
+        return shift_day(nominal, self.shift, self.holidays)
 
     def is_second_in_week(self, nominal: date, actual_day: date) -> bool:
         """Return whether a weekly date was moved into the week of another date, which was not moved itself."""

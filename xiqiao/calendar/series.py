@@ -1,4 +1,4 @@
-"""Series of events: the table, its dates, and the preview of a new series."""
+"""Series of events (系列活动): the table, its queries and dates, and the creation and preview of a new series."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, func,
 from sqlalchemy.orm import Mapped, composite, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.event_plan import Plan, write_plan
+from xiqiao.calendar.event_plan import Plan, write_shared_values
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Planned, Theme
 from xiqiao.calendar.recurrence import Occurrence, Repeat, RepeatRule, Schedule, last_day_of
@@ -112,7 +112,7 @@ class Series(Model, Planned, Versioned):
     @property
     def rhythm_text(self) -> str:
         """Return rule and hours in words: 每周二 15:00–18:30."""
-        return f"{self.rhythm.words()} {clock_of(self.starts_minute)}–{clock_of(self.ends_minute)}"
+        return f"{self.rhythm.as_text()} {clock_of(self.starts_minute)}–{clock_of(self.ends_minute)}"
 
 
 def series_or_404(series_id: int) -> Series:
@@ -126,8 +126,8 @@ def series_inside(paths: Sequence[str]) -> Select[Series]:
     return select(Series).where(is_inside).order_by(Series.id.desc())
 
 
-def days_ahead(series: Series, today: date) -> list[tuple[Event, int]]:
-    """Return one event for each day to come, with the number of units that hold theirs on it."""
+def coming_days(series: Series, today: date) -> list[tuple[Event, int]]:
+    """Return one event for each coming day of the series, with the number of units that hold theirs on it."""
     days = select(func.min(Event.id), func.count(Event.unit_id.distinct()))
     is_coming = (Event.series_id == series.id, Event.day >= today)
     next_days = days.where(*is_coming).group_by(Event.day).order_by(Event.day).limit(DAYS_LISTED)
@@ -171,6 +171,7 @@ def checked_dates(series: Series, today: date) -> list[Occurrence]:
 
 
 def planning_horizon(series: Series, today: date) -> date:
+    """Return the last day for which events are planned now: a year ahead, or the end of the series."""
     last_day = later(max(series.since, today), months=MONTHS_AHEAD)
     return last_day if series.until is None else min(last_day, series.until)
 
@@ -187,14 +188,17 @@ class SeriesPreview:
 
 
 def preview_of(series: Series, today: date, *, replaced: Series | None = None) -> SeriesPreview:
-    """Return the preview of an unsaved series, ignoring the events of the series that it replaces."""
+    """Return the preview of an unsaved series, ignoring the events of the series that it replaces.
+
+    Raises RuleBroken if the series is invalid.
+    """
     dates = checked_dates(series, today)
     days = [occurrence.actual.day for occurrence in dates]
     is_monthly = series.repeat in (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
     is_in_months = Event.day.between(days[0].replace(day=1), last_day_of(days[-1].year, days[-1].month))
-    units = func.count(Event.unit_id.distinct())
+    unit_count = func.count(Event.unit_id.distinct())
     similar = (
-        select(Event.title, units)
+        select(Event.title, unit_count)
         .where(
             Event.unit_id.in_([unit.id for unit in series.units]),
             is_in_months if is_monthly else Event.day.in_(days),
@@ -203,14 +207,13 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
             Event.series_id.is_distinct_from(replaced.id) if replaced else true(),
         )
         .group_by(Event.title)
-        .order_by(units.desc())
+        .order_by(unit_count.desc())
     )
-    similar_events = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(SIMILAR_PREVIEWED))]
     return SeriesPreview(
         dates=dates[:DATES_PREVIEWED],
         unit_count=len(series.units),
         event_count=len(dates) * len(series.units),
-        similar_events=similar_events,
+        similar_events=[(title, count) for title, count in db.session.execute(similar.limit(SIMILAR_PREVIEWED))],
     )
 
 
@@ -241,7 +244,7 @@ def new_series(
         window_days=window_days,
         is_published=is_published,
     )
-    write_plan(series, sample)
+    write_shared_values(series, sample)
     return series
 
 

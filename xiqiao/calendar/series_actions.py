@@ -32,7 +32,7 @@ def plan_series(series: Series, *, by: Person | None, at: datetime, today: date,
         "series.planned",
         by=by,
         about=series,
-        rhythm=series.rhythm.words(),
+        rhythm=series.rhythm.as_text(),
         units=len(series.units),
         events=len(dates) * len(series.units),
     )
@@ -61,16 +61,16 @@ def change_following(
         at=at,
         today=today,
     )
-    _close(series, since)
+    _close(series, since)  # only now, since it shortens `planned_until`
     rewriting.rewrite_units(list(dict.fromkeys(unit.id for unit in (*replacement.units, *series.units))))
-    record("series.changed", by=by, about=series, since=day(since), rhythm=replacement.rhythm.words(), reason=reason)
+    record("series.changed", by=by, about=series, since=day(since), rhythm=replacement.rhythm.as_text(), reason=reason)
     return replacement
 
 
 def end_series(series: Series, since: date, reason: str, *, by: Person, at: datetime, today: date) -> Act:
     """End a series from the date `since` on, as an act that can be taken back.
 
-    Drafts are deleted, and published events cancelled.
+    Drafts are deleted, and so are events that were just published and have no answers. The others are cancelled.
     """
     _refuse_change(series, since, reason=reason, today=today)
     # Select by the day that people see: holidays or a move may have put it on the other side of `since`.
@@ -88,7 +88,7 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
         by=by,
         at=at,
         series=series,
-        asked={
+        asked={  # `Act` explains these stored keys
             "former": old_values,
             "closed": to_json_value(series.until),
             "told": {"title": series.title, "what": short_day(since)},
@@ -108,6 +108,7 @@ def _refuse_change(series: Series, since: date, *, reason: str, today: date) -> 
 
 
 def _close(series: Series, since: date) -> None:
+    """Let the series end on the day before `since`."""
     series.until = since - ONE_DAY
     series.planned_until = min(series.planned_until, series.until)
     series.bump()

@@ -1,4 +1,4 @@
-"""Creation of the single events of a series, one for each unit and date."""
+"""The single events of a series, one for each unit and date: their plans, their creation and publication."""
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
@@ -12,8 +12,8 @@ from xiqiao.calendar.event_plan import (
     new_event,
     plan_of,
     publication_errors,
-    read_plan,
     refuse_plan,
+    shared_plan_of,
 )
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
@@ -25,7 +25,7 @@ from xiqiao.organisation.models import Unit
 
 
 def new_series_event(
-    series: Series, unit: Unit, occurrence: Occurrence, *, by: Person | None, at: datetime, is_strict: bool = True
+    series: Series, unit: Unit, occurrence: Occurrence, *, by: Person | None, at: datetime, is_strict: bool
 ) -> Event:
     """Return a new event for one unit and date, published if the series is. The caller adds it to the session.
 
@@ -75,14 +75,15 @@ def plan_on(series: Series, unit: Unit, day: date) -> Plan:
     is_alone = unit.id == series.unit_id and len(series.holders) == 1
     audience_units = without_ended(series.audience_units) if is_alone else [unit]
     starts_at, ends_at = series.hours_on(day)
-    return read_plan(series, unit, audience_units, starts_at=starts_at, ends_at=ends_at)
+    return shared_plan_of(series, unit, audience_units, starts_at=starts_at, ends_at=ends_at)
 
 
-def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
+def keep_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
     """Return the new plan, keeping the values that were changed by hand: those that differ from `old_plan`."""
     own_plan = plan_of(event)
     old_values = vars(old_plan)
     changes = {name: value for name, value in vars(own_plan).items() if not _is_same(value, old_values[name])}
+    # For the times, `is_own_way` decides instead of the comparison.
     times = own_plan if event.is_own_way else plan
     return replace(
         replace(plan, **changes),

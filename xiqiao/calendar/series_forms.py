@@ -6,19 +6,13 @@ from typing import Any
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.calendar.forms import (
-    PlannedForm,
-    adjusted_end,
-    common_plan,
-    fill_planned_choices,
-    planned_form_values,
-    unit_choices,
-)
+from xiqiao.calendar.forms import PlannedForm, common_plan, fill_planned_choices, planned_form_values, unit_choices
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.recurrence import WEEKS, Repeat, RepeatRule
 from xiqiao.calendar.series import Series, SeriesPreview, new_series
 from xiqiao.calendar.settings import USUAL_MINUTES
+from xiqiao.calendar.time_spans import adjusted_end
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import WEEKDAYS
@@ -29,7 +23,7 @@ from xiqiao.organisation.models import Unit
 
 #: Value in the field `units` that selects all branches below the planning unit.
 ALL_BELOW = 0
-#: With more branches than this, the form offers only ALL_BELOW.
+#: With more branches than this, the form offers ALL_BELOW instead of naming each.
 MOST_NAMED = 40
 
 
@@ -79,7 +73,7 @@ class SeriesForm(PlannedForm):
 
     @property
     def ends_minute(self) -> int:
-        """Return the end in minutes. If only the start was changed, the length stays."""
+        """Return the end in minutes, at most midnight. A start moved past the unchanged end keeps the old length."""
         starts: int = self.starts.data
         ends: int | None = self.ends.data
         if self.old_series is not None:
@@ -134,7 +128,7 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
     """
     if form.old_series is not None:
         form.ends.data = form.ends_minute
-        form.ends.raw_data = None
+        form.ends.raw_data = None  # else the page would show the value that was sent
     branches_of_unit = branches_below(unit) if ALL_BELOW in (form.units.data or ()) else []
     if branches_of_unit:  # its members attend in their branches, so the unit itself gets no event
         form.units.data = [unit_id for unit_id in form.units.data if unit_id != unit.id]

@@ -21,7 +21,7 @@ from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, occurrences
-from xiqiao.calendar.series_events import new_series_event, plan_on, publish_with_series, set_window, with_own_changes
+from xiqiao.calendar.series_events import keep_own_changes, new_series_event, plan_on, publish_with_series, set_window
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
@@ -31,8 +31,9 @@ from xiqiao.jobs.models import Job, JobState
 from xiqiao.jobs.queue import job, queue_job
 from xiqiao.organisation.models import Unit
 
+#: Kind of the job that writes the events of further units.
 REWRITE = "calendar.series"
-#: Most events that one transaction writes, which takes about a second.
+#: Approximate number of events that one transaction writes, which takes about a second.
 BATCH_SIZE = 240
 
 
@@ -59,16 +60,17 @@ class Rewriting:
     is_strict: bool = True
 
     def rewrite_units(self, unit_ids: Sequence[int], *, at_once: bool = False) -> None:
-        """Plan the first of these units now. A job continues with the others."""
+        """Plan the first of these units now, and queue a job for the others. With `at_once`, plan all now."""
         series = self.series
         dates = list(occurrences(series, series.since, series.planned_until)) if series else []
+        # The old series may have had more dates, so each unit counts for at least a year of months.
         count = len(unit_ids) if at_once else max(1, BATCH_SIZE // max(len(dates), MONTHS_AHEAD))
         old_events = self._old_events(unit_ids[:count])
         units = {unit.id: unit for unit in series.holders} if series else {}
         for unit_id in unit_ids[:count]:
             if series and unit_id in units:
                 self._rewrite_unit(series, units[unit_id], dates=dates, events=old_events.get(unit_id, []))
-            else:
+            else:  # the unit no longer holds the series
                 self._drop_all(old_events.get(unit_id, []))
         if later_ids := unit_ids[count:]:
             queue_job(
@@ -120,11 +122,14 @@ class Rewriting:
         self._drop_all(events[len(dates) :])
         if published := [event for event in unannounced_events if event.state is not EventState.DRAFT]:
             # One notice for each unit, with its first date.
-            sentence = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{event_time_text(published[0])}。"
+            sentence = f"{series.rhythm.as_text()}，共 {len(published)} 次，第一次{event_time_text(published[0])}。"
             tell_change(published[0], Change.PUBLISHED, sentence, by=self.by, at=self.at)
 
     def _move(self, event: Event, occurrence: Occurrence, series: Series) -> None:
-        """Move an event to a new date of the series, and publish a draft if the series is published."""
+        """Move an event to a new date of the series, and publish a draft if the series is published.
+
+        An event that is cancelled, held or not after today only joins the new series, and keeps its time.
+        """
         event.series_id = series.id
         event.nominal = occurrence.nominal
         if self.old_series is None or not is_to_come(event, self.today):
@@ -132,10 +137,10 @@ class Rewriting:
         actual = occurrence.actual
         event.is_provisional = actual.is_provisional and not event.is_own_way
         old_plan = plan_on(self.old_series, event.unit, event.day)
-        new_plan = with_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
+        new_plan = keep_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
         try:
             with db.session.begin_nested():
-                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at)
+                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False)
                 set_window(event, actual.day, series.window_days)
                 if event.state is EventState.DRAFT and series.is_published:
                     publish_with_series(event, self.at)
@@ -163,7 +168,7 @@ def continue_rewriting(
     by_id: int | None,
     unit_ids: list[int],
 ) -> None:
-    """Apply a change of a series to further units, in a job."""
+    """Write the events of further units, in a job. `former_id` and `planned_until` describe the old series."""
     rewriting = Rewriting(
         series=db.session.get_one(Series, series_id) if series_id else None,
         old_series=db.session.get_one(Series, former_id) if former_id else None,

@@ -41,7 +41,7 @@ class _ComingEvent(NamedTuple):
 
 
 def due_series(today: date) -> list[int]:
-    """Return the ids of series whose last month ahead is not planned yet."""
+    """Return the ids of the running series that are planned more than a month short of a year ahead."""
     due = select(Series.id).where(
         Series.planned_until < later(today, months=MONTHS_AHEAD) - timedelta(days=31),
         or_(Series.until.is_(None), Series.until > Series.planned_until),
@@ -50,7 +50,10 @@ def due_series(today: date) -> list[int]:
 
 
 def extend_series(series: Series, today: date, at: datetime) -> int:
-    """Add events up to a year ahead, or until the theme ends. Return their number. Nobody is notified."""
+    """Add events up to a year ahead, or until the theme ends. Return their number. Nobody is notified.
+
+    One call plans at most `MOST_PLANNED_PER_NIGHT` further.
+    """
     theme = series.theme
     since = series.planned_until + ONE_DAY
     end_of_theme = date(theme.until_year or MAXYEAR, 12, 31)
@@ -135,6 +138,7 @@ def realign(new_days: Mapping[int, date | None], today: date, at: datetime) -> i
 
 def provisional_corrections(today: date) -> dict[bool, list[int]]:
     """Return the ids of the events whose `is_provisional` is wrong, keyed by its correct value."""
+    # An open day stays open until its period is over; the day of a series is certain once it has come.
     is_past = or_(Event.last_day < today, and_(Event.series_id.is_not(None), Event.day <= today))
     past = select(Event.id).where(Event.is_provisional, is_past)
     corrections: dict[bool, list[int]] = {False: list(db.session.scalars(past)), True: []}
@@ -153,7 +157,10 @@ def set_provisional(event_ids: Sequence[int], *, is_provisional: bool, at: datet
 
 @job(KEEP_UP)
 def keep_up() -> None:
-    """Find the necessary changes without the write lock, and then write them in batches."""
+    """Find the necessary changes without the write lock, and then write them in batches.
+
+    An error ends the run. The batches before it stay, and the next run finds the remaining changes again.
+    """
     with reading():
         due = due_series(today())
         new_days = list(days_after_holiday_notice(today()).items())

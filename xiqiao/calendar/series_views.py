@@ -6,11 +6,11 @@ from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
 from xiqiao.calendar.forms import blank_values
-from xiqiao.calendar.series import Series, days_ahead, preview_of, series_inside, series_or_404
+from xiqiao.calendar.series import Series, coming_days, preview_of, series_inside, series_or_404
 from xiqiao.calendar.series_actions import change_following, end_series, plan_series
 from xiqiao.calendar.series_forms import SeriesForm, fill_series_choices, series_from, series_values
 from xiqiao.calendar.series_rewriting import units_waiting
-from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for
+from xiqiao.calendar.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
@@ -40,7 +40,8 @@ def index() -> Response:
     return page("calendar/series_index.html", listing=rows, form=form, today=today())
 
 
-def kept_series(series_id: int) -> Series:
+def _editable_series(series_id: int) -> Series:
+    """Return the series, if this person may plan for the unit that made it."""
     require("plan_events")
     series = series_or_404(series_id)
     require("plan_event_at", series.unit)
@@ -49,11 +50,11 @@ def kept_series(series_id: int) -> Series:
 
 @bp.get("/<int:series_id>")
 def show(series_id: int) -> Response:
-    series = kept_series(series_id)
+    series = _editable_series(series_id)
     return page(
         "calendar/series_show.html",
         series=series,
-        days=days_ahead(series, today()),
+        days=coming_days(series, today()),
         today=today(),
         waiting_unit_count=units_waiting(series),
     )
@@ -65,7 +66,7 @@ def new() -> Response:
     require("plan_events")
     unit = unit_to_plan_for()
     if unit is None:
-        return choice_of_unit("series.new")
+        return unit_choice_page("series.new")
     form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
     fill_series_choices(form, unit)
     if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
@@ -77,7 +78,7 @@ def new() -> Response:
 @bp.route("/<int:series_id>/change", methods=["GET", "POST"])
 def change(series_id: int) -> Response:
     """Change a series from a date on."""
-    series = kept_series(series_id)
+    series = _editable_series(series_id)
     values = SimpleNamespace(**series_values(series))
     form = SeriesForm.drawn(values, since=max(series.since, today() + ONE_DAY))
     fill_series_choices(form, series.unit, series)
@@ -90,7 +91,7 @@ def change(series_id: int) -> Response:
 
 @bp.route("/<int:series_id>/end", methods=["GET", "POST"])
 def end(series_id: int) -> Response:
-    series = kept_series(series_id)
+    series = _editable_series(series_id)
     form = EndForm(since=today() + ONE_DAY)
     if form.accepts(
         lambda: end_series(
@@ -108,7 +109,7 @@ def end(series_id: int) -> Response:
         heading="结束系列活动",
         submit="结束",
         danger=True,
-        intro=f"{series.title}，{series.rhythm.words()}。{effect}",
+        intro=f"{series.title}，{series.rhythm.as_text()}。{effect}",
         back=(url_for("series.show", series_id=series.id), series.title),
     )
 

@@ -21,7 +21,11 @@ def unit_from_query() -> Unit | None:
 
 
 def unit_to_plan_for() -> Unit | None:
-    """Return the unit that `?unit=` names, else the person's first one; None if the person has to choose."""
+    """Return the unit that `?unit=` names, else the person's first one; None if the person has to choose.
+
+    `?choose` asks for the choice. A form that is sent without `?unit=` is refused, so that nothing is saved for a
+    guessed unit.
+    """
     unit = unit_from_query()
     if unit is None and request.method == "POST":
         raise RuleBroken("请先选择为哪个单位安排。")
@@ -33,7 +37,7 @@ def unit_to_plan_for() -> Unit | None:
     return unit
 
 
-def choice_of_unit(endpoint: str) -> Response:
+def unit_choice_page(endpoint: str) -> Response:
     """Return the page on which the person chooses the unit to plan for."""
     form = UnitSearch.read()
     if form.words.data:

@@ -1,4 +1,4 @@
-"""Events and feeds of a unit that ends."""
+"""Hooks for a unit that ends or is merged: its events, series and feeds."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -22,6 +22,7 @@ class EventsOnUnits(UnitHooks):
     """Hooks for the end of a unit; past events stay with the unit that held them."""
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
+        """Return a refusal if an open event or a series of the unit goes on after the day `on`; else None."""
         event_count = select(func.count(Event.id)).where(
             _event_involves(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
         )
@@ -33,10 +34,11 @@ class EventsOnUnits(UnitHooks):
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Give the unit's events that begin on the day `on` or later to its successor.
+        """Give the unit's series and feeds to its successor, and its events that begin on the day `on` or later.
 
-        If both units have an event for the same date of a series, the successor's event is kept, even if it is
-        cancelled.
+        An event of several days that began earlier stays with the unit that began it. If both units have an event
+        for the same date of a series, the successor's event is kept, even if it is cancelled. The log entry counts
+        events, so there is none if only series or feeds are handed on.
         """
         reason = f"{unit.short_name}并入{successor.short_name}"
         at = now()

@@ -11,8 +11,8 @@ from typing import Any
 from sqlalchemy import Select, delete, or_, select
 
 from xiqiao.calendar.catalogue import default_title, kind_finder, kinds
-from xiqiao.calendar.importer import MEETING
 from xiqiao.calendar.models import Kind
+from xiqiao.calendar.plan_cells import MEETING
 from xiqiao.core.authority import Person
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import now, start_of_day
