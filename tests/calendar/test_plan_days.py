@@ -138,6 +138,8 @@ def test_what_is_no_day_says_where_it_belongs():
     for cell, way in cases(REFUSALS):
         with pytest.raises(ValueError, match=way):
             days_of(cell)
+    with pytest.raises(ValueError, match="写月份"):
+        planned_days("2127年春节前")
 
 
 def test_each_feast_that_the_reader_knows_has_its_day():
