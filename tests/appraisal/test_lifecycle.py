@@ -34,6 +34,7 @@ from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, stop_round
 from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.rounds.planning import free_title
 from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import (
@@ -263,6 +264,8 @@ class TestStopping:
         assert resume_round(round_, drawn_from=round_.version, **later) is Stage.DELIBERATING
         assert round_.title == f"{title}（第二轮）"
         assert round_.stage_since == valid_set(round_).made_at, "the close of scoring"
+        other.title = "长" * 60
+        assert free_title(other.title) == "长" * 54 + "…（第二轮）", "the number fits the column"
 
 
 @pytest.mark.parametrize(

@@ -26,7 +26,11 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.text import shortened
 from xiqiao.rulebook.queries import in_force
+
+#: A title has at most 60 characters, of which a number such as （第二轮） takes five.
+LONGEST_BEFORE_NUMBER = 55
 
 
 def new_round(category: Category, year: int, label: str) -> Round:
@@ -57,7 +61,7 @@ def new_round(category: Category, year: int, label: str) -> Round:
 def free_title(title: str) -> str:
     """Return the title or, if another round has it, the title with a number from 二 to 九."""
     used_titles = db.session.scalars(select(Round.title).where(Round.stage != Stage.STOPPED)).all()
-    numbered_titles = (f"{title}（第{number}轮）" for number in "二三四五六七八九")
+    numbered_titles = (f"{shortened(title, LONGEST_BEFORE_NUMBER)}（第{number}轮）" for number in "二三四五六七八九")
     return next((name for name in (title, *numbered_titles) if name not in used_titles), title)
 
 
