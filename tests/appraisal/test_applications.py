@@ -22,7 +22,7 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.case_reader import case_of
-from xiqiao.appraisal.rounds.blockers import blockers, warnings
+from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
@@ -93,7 +93,7 @@ def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
 class TestADraftThatWasNotHandedIn:
     def test_is_named_to_who_ends_the_applications_and_to_who_begins_scoring(self, context):
         round_, (second, first) = applying("东二", "东一")
-        assert "东一服务站、东二服务站的申报还是草稿" in "".join(warnings(moved_to(round_, Stage.SCREENING)))
+        assert "东一服务站、东二服务站的申报还是草稿" in "".join(stage_warnings(moved_to(round_, Stage.SCREENING)))
         move_station(first, StationState.APPLIED, **office("feng"))  # still possible
         with refused("不能改为“参评”"):
             move_station(first, StationState.QUALIFIED, **office())

@@ -30,7 +30,7 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
-from xiqiao.appraisal.rounds.blockers import blockers, warnings
+from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, stop_round
 from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
@@ -143,7 +143,7 @@ def test_a_round_is_not_held_up_by_what_another_has(context):
     assert (back(round_), round_.version) == (Stage.PREPARING, 3)
     entered(moved_to(round_, Stage.APPLYING), "西一")
     on(round_)
-    assert (blockers(round_), warnings(round_)) == ([], [])
+    assert (blockers(round_), stage_warnings(round_)) == ([], [])
     other.wording = {1: ("门牌", "")}
     assert [last_reworded_round(key) for key in (other.rubric_id, 0)] == [other, None]
     round_.wording = other.wording
@@ -188,9 +188,9 @@ class TestAStationWithTooFewJudges:
         _, second = entered(round_, "东一", "东二")
         for login in ("judge-b", "judge-c"):
             recused(round_, second, login)
-        assert warnings(moved_to(round_, Stage.SCREENING)) == []
+        assert stage_warnings(moved_to(round_, Stage.SCREENING)) == []
         recused(round_, second, "judge-d")
-        assert warnings(round_) == ["东二服务站的评委不足 3 名，不出分。可以聘请或者加派评委。"]
+        assert stage_warnings(round_) == ["东二服务站的评委不足 3 名，不出分。可以聘请或者加派评委。"]
         assert blockers(round_) == []
 
 

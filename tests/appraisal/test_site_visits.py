@@ -6,11 +6,13 @@ from sqlalchemy import func, select
 
 from tests.appraisal.rounds import account, judge_of, loaded, office, planned, recused, refused, scoring
 from tests.appraisal.test_teams import divided
-from xiqiao.appraisal.rounds.panel import dismiss_judge, judges_for, members_for, reinstate_judge
+from xiqiao.appraisal.rounds.panel import dismiss_judge, reinstate_judge
 from xiqiao.appraisal.rounds.queries import teams_of
 from xiqiao.appraisal.rounds.site_visits import (
     cancel_day,
     days_of,
+    judges_for,
+    members_for,
     own_visits,
     plan_visit_day,
     postpone_days,

@@ -14,7 +14,7 @@ DAYS = {Stage.PREPARING: 3, Stage.APPLYING: 2, Stage.SCREENING: 1, Stage.SCORING
 
 
 def line(stage=Stage.PREPARING, days=None, known=KNOWN, today=MONDAY):
-    return list(time_line(stage, since=MONDAY, lengths=DAYS if days is None else days, days=known, today=today))
+    return list(time_line(stage, since=MONDAY, lengths=DAYS if days is None else days, calendar=known, today=today))
 
 
 def test_each_stage_begins_when_the_one_before_is_planned_to_end():

@@ -63,7 +63,7 @@ def panels(draw, judges=8, stations=12):
 def tried(count, villages, aside, each):
     """The assignment, or the sentence of its refusal."""
     try:
-        return make_teams(judges_of(count), stations_in(*villages), recused=aside, judges_each=each), ""
+        return make_teams(judges_of(count), stations_in(*villages), excluded=aside, judges_each=each), ""
     except RuleBroken as refusal:
         return None, refusal.sentence
 
@@ -90,7 +90,7 @@ def test_every_assignment_has_enough_judges_no_conflict_and_is_connected(panel):
 )
 def test_what_is_hopeless_is_said_by_name(aside, each, sentence):
     with refused(sentence):
-        make_teams(judges_of(2), stations_in(0, 0), recused=aside, judges_each=each)
+        make_teams(judges_of(2), stations_in(0, 0), excluded=aside, judges_each=each)
 
 
 def test_stations_of_a_village_share_a_team():

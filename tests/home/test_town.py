@@ -14,7 +14,7 @@ from tests.meetings.duties import bare, enable, final
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.results.models import Publication
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
-from xiqiao.appraisal.rounds.queries import running_rounds
+from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import now, start_of_day, today

@@ -26,7 +26,7 @@ from xiqiao.appraisal.results.objection_queries import (
 )
 from xiqiao.appraisal.results.sign_offs import MEETINGS, waiting_sign_off
 from xiqiao.appraisal.results.station_star import objection_address
-from xiqiao.appraisal.rounds.queries import running_rounds
+from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.site_visits import own_visits

@@ -8,8 +8,8 @@ from sqlalchemy.orm import selectinload
 from xiqiao.accounts.roles import HEADS, LOCAL
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.models import Recusal
-from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_undecided_recusal
-from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
+from xiqiao.appraisal.rounds.queries import is_undecided_recusal
+from xiqiao.appraisal.rounds.stages import HANDLING_APPLICATIONS, MARKING, UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import is_handed_in, is_to_score
@@ -70,7 +70,7 @@ def open_applications(account: Person) -> Rows:
         .join(Station, Station.round_id == Round.id)
         .join(Station.unit)
         .where(
-            Round.stage.in_(SCREENING),
+            Round.stage.in_(HANDLING_APPLICATIONS),
             or_(
                 and_(Station.state.in_(OPEN), Station.unit_id.in_(own_unit_ids)),
                 and_(Station.state == StationState.APPLIED, is_reviewer),

@@ -12,7 +12,7 @@ from sqlalchemy import extract, func, select
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Publication, PublicationKind
 from xiqiao.appraisal.results.published import stars_in_notice
-from xiqiao.appraisal.rounds.queries import RunningRound
+from xiqiao.appraisal.rounds.open_work import RunningRound
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage

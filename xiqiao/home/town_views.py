@@ -7,7 +7,7 @@ from typing import Any
 from flask import Blueprint, Response, abort
 from flask_login import current_user
 
-from xiqiao.appraisal.rounds.queries import running_rounds
+from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import ORDER
 from xiqiao.core.authority import require

@@ -7,9 +7,9 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
 from xiqiao.appraisal.rounds.planning import free_title, new_round
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
+from xiqiao.appraisal.rounds.stages import BEFORE_SCORING
 from xiqiao.appraisal.rounds.table_corrections import last_reworded_round
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
@@ -37,7 +37,10 @@ def year_to_judge(today: date) -> int:
 
 
 def last_choice(category: Category) -> dict[str, Any]:
-    """Return the stations and judges of the last scored or stopped round of this category, as form values."""
+    """Return the stations and judges of the last round of this category that reached scoring or was stopped.
+
+    The keys are fields of the form. The result is empty if there is no such round.
+    """
     query = select(func.max(Round.id)).where(Round.category == category, Round.stage.not_in(BEFORE_SCORING))
     last_id = db.session.scalar(query)
     if last_id is None:
@@ -49,14 +52,15 @@ def last_choice(category: Category) -> dict[str, Any]:
     }
 
 
-def last_table(category: Category) -> int | None:
-    """Return the id of the table that was used last. An unused table counts as used when it was made."""
+def last_rubric_id(category: Category) -> int | None:
+    """Return the id of this category's table that was used last. An unused table counts as used when it was made."""
     last_use = func.coalesce(Round.made_at, RubricVersion.made_at).desc()
     tables = select(RubricVersion.id).outerjoin(Round).where(RubricVersion.category == category)
     return db.session.scalar(tables.order_by(last_use).limit(1))
 
 
 def offered_places(category: Category) -> dict[int, Place]:
+    """Return the places in use that a round of this category can appraise, by id."""
     query = places_in_use().where(Place.kind == category.place_kind).options(joinedload(Place.unit))
     return {place.id: place for place in db.session.scalars(query).unique()}
 

@@ -66,10 +66,12 @@ class BeginRoundForm(RulesForm):
         return rows[: used_count + 1]
 
     def panel_size(self) -> int:
+        """Count the ticked accounts and the named guests."""
         return len(self.judges.data or []) + sum(bool(row.name.data) for row in self.guest_rows())
 
     @property
     def first_stage(self) -> Stage:
+        """Return the stage in which the round begins, by the button pressed (`act`) and the tick for applications."""
         if request.form.get("act") == "prepare":
             return Stage.PREPARING
         return Stage.APPLYING if self.applies.data else Stage.SCORING
@@ -85,6 +87,7 @@ class BeginRoundForm(RulesForm):
             yield RuleBroken(f"评委有 {self.panel_size()} 名，至少要 {smallest_panel} 名。", "judges")
 
 
+# Numbered fields cannot be declared in a class body. `guest_rows` reads them.
 for _row in range(MOST_GUESTS):
     setattr(BeginRoundForm, f"guest_{_row}", text_field("姓名", 40, autocomplete="off"))
     setattr(BeginRoundForm, f"unit_{_row}", SelectField("单位", [Optional()], default=""))

@@ -1,6 +1,6 @@
 """Page on which a round begins: build its form, apply its buttons, and store the round."""
 
-from typing import Any
+from typing import cast
 
 from flask import Response, request
 from flask_login import current_user
@@ -28,7 +28,7 @@ from xiqiao.resources.models import Place
 
 
 class BeginPage:
-    """State of the page during one request."""
+    """State of the page during one request. `table` is the rubric to score by; the form is posted to `url`."""
 
     def __init__(self, table: RubricDraft, url: str) -> None:
         self.table = table
@@ -44,7 +44,7 @@ class BeginPage:
         # Links to /rounds/new?category= lead to a round with applications.
         defaults = form_values(self.proposal) | {"applies": "category" in request.args} | last_choice(self.category)
         defaults |= {"category": self.category, "judges_each": self.team_size}
-        self.form: Any = table_form(BeginRoundForm, self.lines, data=defaults)
+        self.form = cast(BeginRoundForm, table_form(BeginRoundForm, self.lines, data=defaults))
         self._offer_choices()
 
     def _offer_choices(self) -> None:
@@ -53,7 +53,13 @@ class BeginPage:
         )
 
     def apply_button(self, act: str) -> Response:
-        """Apply a button that does not begin the round, and show the page again. Only `place` stores something."""
+        """Apply a button that does not begin the round, and show the page again.
+
+        - `all_judges` and `all` (全选) tick all judges and all stations.
+        - `category` (换成这一类的站点) resets the title, the cap on stars and the stations.
+        - `place` (登记) registers a new place. No other button stores anything.
+        - `add` (加上) and `stay` (the Enter key) only show the page again, with another empty row for a guest.
+        """
         if act == "all_judges":
             self.form.judges.data = [*self.accounts]
         elif act == "all":
@@ -86,7 +92,7 @@ class BeginPage:
         form = self.form
         round_ = Round(category=self.category, year=self.proposal.year)
         form.write_into(round_)
-        lines = lines_to_store(changed_lines(form, self.lines), is_scaled=form.is_scaled.data)
+        lines = lines_to_store(changed_lines(form, self.lines), is_scaled=form["is_scaled"].data)
         adopt_table(round_, self.table, lines, by=current_user, at=now())
         places = [self.places[place_id] for place_id in form.places.data or []]
         guest_rows = [row for row in form.guest_rows() if row.name.data]

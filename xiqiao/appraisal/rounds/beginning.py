@@ -37,16 +37,24 @@ class Guest(NamedTuple):
 
 
 def adopt_table(round_: Round, table: RubricDraft, lines: Sequence[DraftLine], *, by: Person, at: datetime) -> None:
-    """Make the table's checked lines the round's rubric. An uploaded draft is then deleted."""
+    """Make the table's checked lines the round's rubric, and delete the table if it is an uploaded draft.
+
+    Without lines the round has no rubric yet, and can only be prepared.
+    """
     if lines:
         round_.rubric = make_rubric(round_.category, table.name, lines, source=table.source, by=by, at=at)
-    if table.id:
+    if table.id:  # a draft that was made from an earlier table is not stored
         db.session.delete(table)
 
 
 def size_of_teams(chosen_size: int, *, stations: int, judges: int) -> int | None:
-    """Return the chosen size if there are many stations and more judges than one team; otherwise None."""
-    return chosen_size if stations > MOST_STATIONS and chosen_size != WHOLE_PANEL and judges > chosen_size else None
+    """Return the number of judges per station, or None if the whole panel scores every station.
+
+    Teams are only formed if they were chosen, there are many stations, and the panel is larger than one team.
+    """
+    if chosen_size == WHOLE_PANEL or stations <= MOST_STATIONS:
+        return None
+    return chosen_size if judges > chosen_size else None
 
 
 def begin_round(
@@ -60,10 +68,10 @@ def begin_round(
     by: Person,
     at: datetime,
 ) -> Round:
-    """Store a new round with its judges and, unless `only_prepares`, begin its first stage.
+    """Store a new round with its judges and, unless `only_prepares`, begin its first stage. Raises RuleBroken.
 
-    Only a short round uses `places` and `judges_each`. In other rounds the stations apply, and teams are formed
-    later.
+    Only a short round (直接评分) uses `places` and `judges_each`, the size of its teams; with None the whole panel
+    scores every station. In other rounds the stations apply, and teams are formed later.
     """
     round_.judges = []
     plan_round(round_, by=by, at=at)
@@ -73,10 +81,11 @@ def begin_round(
         appoint_guest(round_, guest.name, unit=guest.unit, by=by, at=at)
     if round_.is_short:
         admit_places(round_, places, by=by, at=at)
-    least = round_.rules.smallest_panel
-    if not only_prepares and (station_names := understaffed_stations(round_, least)):
+    smallest_panel = round_.rules.smallest_panel
+    if not only_prepares and (station_names := understaffed_stations(round_, smallest_panel)):
         raise RuleBroken(
-            f"{first_five(station_names)}除去本村（社区）的，评委不足 {least} 名。请再勾选别处的评委。", "judges"
+            f"{first_five(station_names)}除去本村（社区）的，评委不足 {smallest_panel} 名。请再勾选别处的评委。",
+            "judges",
         )
     if judges_each and round_.is_short:
         assign_teams(round_, judged_stations(round_), judges_each=judges_each, by=by, at=at)

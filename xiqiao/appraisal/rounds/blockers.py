@@ -19,45 +19,46 @@ from xiqiao.core.text import first_five
 
 
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
-    """Return the reasons why the next stage cannot begin yet."""
-    if step := step_to_sign(round_):
-        return [*step_blockers(round_, today or clock.today()), *signing_blockers(round_, step)]
+    """Return the reasons why the next stage cannot begin on `today`, by default the present day."""
+    if stage_to_sign := step_to_sign(round_):
+        return [*step_blockers(round_, today or clock.today()), *signing_blockers(round_, stage_to_sign)]
     check = {
-        Stage.PREPARING: _opening_blockers,
-        Stage.APPLYING: _screening_blockers,
-        Stage.SCREENING: _scoring_blockers,
-        Stage.SCORING: _closing_blockers,
+        Stage.PREPARING: _blockers_before_opening,
+        Stage.APPLYING: _blockers_before_screening,
+        Stage.SCREENING: _blockers_before_scoring,
+        Stage.SCORING: _blockers_before_closing,
     }.get(round_.stage)
     return list(check(round_)) if check else []
 
 
-def warnings(round_: Round) -> list[str]:
+def stage_warnings(round_: Round) -> list[str]:
     """Warn about stations that will get no score if the next stage begins now."""
     sentences = []
     if round_.stage is Stage.SCREENING:
         drafts = select(Station.name).where(Station.round_id == round_.id, Station.state == StationState.DRAFT)
         if names := db.session.scalars(drafts.order_by(Station.unit_path, Station.id)).all():
             sentences.append(f"{first_five(names)}的申报还是草稿，评分开始以前没有提交的不参评。")
-    least = round_.rules.smallest_panel
-    if Stage.SCORING in (round_.stage, round_.next_stage) and (names := understaffed_stations(round_, least)):
-        sentences.append(f"{first_five(names)}的评委不足 {least} 名，不出分。可以聘请或者加派评委。")
+    smallest_panel = round_.rules.smallest_panel
+    is_scoring_or_next = Stage.SCORING in (round_.stage, round_.next_stage)
+    if is_scoring_or_next and (names := understaffed_stations(round_, smallest_panel)):
+        sentences.append(f"{first_five(names)}的评委不足 {smallest_panel} 名，不出分。可以聘请或者加派评委。")
     return sentences
 
 
-def _opening_blockers(round_: Round) -> Iterator[Blocker]:
-    if round_.is_short:
-        yield from _scoring_blockers(round_)
+def _blockers_before_opening(round_: Round) -> Iterator[Blocker]:
+    if round_.is_short:  # it opens with scoring
+        yield from _blockers_before_scoring(round_)
     if round_.rubric_id is None:
         yield Blocker("还没有选指标表。", part="rules")
 
 
-def _screening_blockers(round_: Round) -> Iterator[Blocker]:
+def _blockers_before_screening(round_: Round) -> Iterator[Blocker]:
     has_application = exists().where(Station.round_id == round_.id, Station.state != StationState.WITHDRAWN)
     if not db.session.scalar(select(has_application)):
         yield Blocker("还没有站点申报。", part="stations")
 
 
-def _scoring_blockers(round_: Round) -> Iterator[Blocker]:
+def _blockers_before_scoring(round_: Round) -> Iterator[Blocker]:
     query = select(Station.state, func.count()).where(Station.round_id == round_.id).group_by(Station.state)
     counts = dict(db.session.execute(query).all())
     if not counts.get(StationState.QUALIFIED):
@@ -80,7 +81,7 @@ def _open_recusals(round_: Round) -> Iterator[Blocker]:
         yield Blocker(f"还有 {count} 项回避没有认定。", part="panel")
 
 
-def _closing_blockers(round_: Round) -> Iterator[Blocker]:
+def _blockers_before_closing(round_: Round) -> Iterator[Blocker]:
     progress = progress_of(round_)
     if progress.owed:
         owed_text = "、".join(f"{judge.name} {len(stations)}" for judge, stations in progress.owed)

@@ -1,6 +1,6 @@
 """Restrict judges who signed in with a slip (评委条) to the score sheets of their round."""
 
-from flask import Response, current_app, request
+from flask import Flask, Response, current_app, request
 from flask_login import current_user
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
@@ -13,17 +13,22 @@ from xiqiao.core.pages import go
 
 #: Guests may open every page that this package defines, as long as their slip is valid.
 SHEETS_PACKAGE = "xiqiao.appraisal.sheets."
-#: Other blueprints and endpoints that guests may open.
-OTHER_PAGES = ("sign_in", "judge_slip", "home.set_appearance", "recusal.own", "recusal.withdraw")
+#: Other pages that guests may open, even after their slip has expired. Each view still asks its own rule.
+OTHER_BLUEPRINTS = ("sign_in", "judge_slip")
+OTHER_ENDPOINTS = ("home.set_appearance", "recusal.own", "recusal.withdraw")
 
 
-def restrict_guests() -> Response | None:
+def init_guest_access(app: Flask) -> None:
+    app.before_request(_restrict_guests)
+
+
+def _restrict_guests() -> Response | None:
     """Request hook: redirect a guest from other pages to the sheets, and refuse other actions."""
     if serves_anonymous(current_app, request.endpoint):
         return None
     if not current_user.is_authenticated or not current_user.is_guest:
         return None
-    if request.blueprint in OTHER_PAGES or request.endpoint in OTHER_PAGES:
+    if request.blueprint in OTHER_BLUEPRINTS or request.endpoint in OTHER_ENDPOINTS:
         return None
     if _is_sheet_page():
         if refusal := _why_guest_expired(current_user.id):

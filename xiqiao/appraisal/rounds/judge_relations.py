@@ -1,4 +1,4 @@
-"""Ties of judges to villages: membership, posts and 驻点直联. Each tie is a reason for a recusal."""
+"""Relations of judges to villages: unit, membership, posts and 驻点直联. Each is a reason for a recusal (回避)."""
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date
@@ -19,7 +19,7 @@ from xiqiao.organisation.models import Unit, first_level_of
 
 
 class Relation(NamedTuple):
-    """Tie of a judge to a unit, with the reason and kind of the recusal that follows from it."""
+    """Relation of a judge to a unit, with the reason and kind of the recusal that follows from it."""
 
     unit_path: str
     reason: str
@@ -27,7 +27,10 @@ class Relation(NamedTuple):
 
 
 def relations_of(judges: Sequence[Judge], on: date) -> dict[int, list[Relation]]:
-    """Return, by judge id, the units where each judge belongs, holds a post or visits with a team on that day."""
+    """Return, by judge id, the units where each judge belongs, holds a post or visits with a team.
+
+    Posts and visits are those of the day `on`; the account's unit and the branch are the present ones.
+    """
     member_ids = [judge.account.member_id for judge in judges if judge.account.member_id is not None]
     relations_by_member = grouped_rows(_member_relations(member_ids, on))
     relations: dict[int, list[Relation]] = {}
@@ -53,15 +56,15 @@ def _member_relations(member_ids: Collection[int], on: date) -> Iterator[tuple[i
 
 
 def _visited_villages(member_ids: Collection[int], on: date) -> Sequence[Row[int, str, str]]:
-    """Return member id, path and name for each village that these members visit regularly with a team."""
+    """Return member id, path and name for each village that these members visit with a team (驻点直联)."""
     query = select(Member.id, Unit.path, Unit.short_name).join_from(Series, Series.invitees).join(Series.unit)
-    # A series that was ended before it began has no visits.
+    # A series counts until its last day, even before its first. One that was ended before it began has no visits.
     is_running = or_(Series.until.is_(None), and_(Series.until >= on, Series.until >= Series.since))
     query = query.where(Member.id.in_(member_ids), Series.kinds.any(Kind.key == OUTREACH), is_running)
     return db.session.execute(query).all()
 
 
 def relation_to(station: Station, relations: Sequence[Relation]) -> Relation | None:
-    """Return the first relation to the village of the station."""
+    """Return the first relation to the village of the station; None if there is none, or the station is the town's."""
     village = first_level_of(station.unit.path)
     return next((relation for relation in relations if village and first_level_of(relation.unit_path) == village), None)

@@ -1,13 +1,12 @@
-"""评委条: pages to invite judges without an account, and to print their slips."""
+"""评委条: pages to appoint judges without an account; to issue, print and void their slips; and to use a slip."""
 
-from flask import Blueprint, Flask, Response, request, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
 from xiqiao.accounts.sessions import open_session
 from xiqiao.accounts.sign_in_views import go_to_next_step
 from xiqiao.appraisal.models import Judge
-from xiqiao.appraisal.rounds.guest_access import restrict_guests
 from xiqiao.appraisal.rounds.judge_slips import (
     appoint_guest,
     code_of,
@@ -18,7 +17,7 @@ from xiqiao.appraisal.rounds.judge_slips import (
     void_slip,
     why_not_use,
 )
-from xiqiao.appraisal.rounds.panel_views import require_reason_while_scoring
+from xiqiao.appraisal.rounds.panel_views import require_or_drop_reason
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
@@ -33,26 +32,22 @@ from xiqiao.organisation.queries import full_names
 NO_UNIT = 0
 
 
-def init_slips(app: Flask) -> None:
-    app.before_request(restrict_guests)
-
-
 class GuestForm(Form):
     name = text_field("姓名", 40, if_empty="请写评委的姓名。", autocomplete="off")
     unit_id = SelectField("单位", coerce=int, description="本村（社区）的评委不评本村（社区）的站点")
     reason = text_field("原因", 200, hint="例如：代替生病的评委")
 
 
-judge_slips = Blueprint("judge_slip", __name__)
+bp = Blueprint("judge_slip", __name__)
 
 
-@judge_slips.route("/rounds/<int:round_id>/judge-slips/new", methods=["GET", "POST"])
+@bp.route("/rounds/<int:round_id>/judge-slips/new", methods=["GET", "POST"])
 def add(round_id: int) -> Response:
-    """Add a judge without an account."""
+    """Appoint a judge without an account, and issue their slip."""
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     form = GuestForm()
     form.unit_id.choices = choices([(NO_UNIT, "镇里或外单位"), *full_names()])
-    require_reason_while_scoring(form, round_)
+    require_or_drop_reason(form, round_)
 
     def appoint() -> Judge:
         unit = None if form.unit_id.data == NO_UNIT else db.session.get(Unit, form.unit_id.data)
@@ -71,10 +66,10 @@ def add(round_id: int) -> Response:
     )
 
 
-@judge_slips.route("/judge-slips/<code>", methods=["GET", "POST"], endpoint="open")
+@bp.route("/judge-slips/<code>", methods=["GET", "POST"], endpoint="open")
 @by_code
 def open_sheets(code: str) -> Response:
-    """Open the sheets with the code of a slip."""
+    """Sign the judge in with the code of a slip, and open the sheets. A GET only shows the button that does so."""
     slip = slip_for_code(code)
     form = Form()
     why_not = why_not_use(slip)
@@ -86,25 +81,27 @@ def open_sheets(code: str) -> Response:
     return page("appraisal/open_slip.html", form.status, form=form, judge=slip.judge, why_not=None)
 
 
-@judge_slips.get("/rounds/<int:round_id>/judge-slips")
+@bp.get("/rounds/<int:round_id>/judge-slips")
 def show(round_id: int) -> Response:
     """Show the slips for printing."""
     round_ = round_for(round_id, "keep_slips")
     return page("appraisal/judge_slips.html", round_=round_, slips=slips_of(round_), code_of=code_of)
 
 
-@judge_slips.post("/rounds/<int:round_id>/judge-slips")
+@bp.post("/rounds/<int:round_id>/judge-slips")
 def issue(round_id: int) -> Response:
     """Replace the slip of the judge that the form names, or else issue one to every judge who lacks it."""
     round_ = round_for(round_id, "keep_slips")
-    named_id = request.form.get("judge", type=int)
-    judge_ids = [named_id] if named_id else [judge_id for judge_id, slip in slips_of(round_).items() if slip is None]
+    if named_judge_id := request.form.get("judge", type=int):
+        judge_ids = [named_judge_id]
+    else:
+        judge_ids = [judge_id for judge_id, slip in slips_of(round_).items() if slip is None]
     for judge_id in judge_ids:
         issue_slip(find_or_404(round_.judges, judge_id), by=current_user, at=now())
     return go("judge_slip.show", round_id=round_id)
 
 
-@judge_slips.route("/rounds/<int:round_id>/judge-slips/<int:judge_id>/voiding", methods=["GET", "POST"])
+@bp.route("/rounds/<int:round_id>/judge-slips/<int:judge_id>/voiding", methods=["GET", "POST"])
 def void(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "keep_slips")
     judge = find_or_404(round_.judges, judge_id)

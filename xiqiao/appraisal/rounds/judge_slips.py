@@ -27,11 +27,12 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.ids import code_for, id_in, is_proved, new_nonce
 from xiqiao.organisation.models import Unit
 
+#: Part of what a code signs, so that a code made for something else opens no slip.
 PURPOSE = "judge-slip"
 
 
 def appoint_guest(round_: Round, name: str, unit: Unit | None, *, reason: str = "", by: Person, at: datetime) -> Judge:
-    """Appoint a judge without an account. Two judges may only share a name if their units differ."""
+    """Appoint a judge without an account. Two judges may only share a name if both have a unit and these differ."""
     namesakes = [judge for judge in round_.active_judges if judge.name == name]
     if any(unit is None or namesake.account.unit in (None, unit) for namesake in namesakes):
         raise RuleBroken(f"{name}已经在评委里了。")
@@ -52,7 +53,7 @@ def code_of(slip: JudgeSlip) -> str:
 
 
 def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
-    """Issue a slip, which replaces the former one."""
+    """Issue a slip. A former one is voided, and the judge is signed out."""
     if not judge.account.is_guest:
         raise RuleBroken(f"{judge.name}用自己的账号登录，不用评委条。")
     refuse(why_expired(judge))
@@ -87,8 +88,10 @@ def why_expired(judge: Judge) -> str | None:
     round_ = judge.round
     if not judge.is_active or not judge.account.is_active:
         return "这张评委条已经停用，请问党建办。"
-    may_correct = round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge))
-    if round_.stage in UNTIL_CLOSE or may_correct:
+    if round_.stage in UNTIL_CLOSE:
+        return None
+    # After scoring the slip stays valid for corrections; once the list is signed, only while a sheet is returned.
+    if round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge)):
         return None
     return f"{round_.title}的评分已经结束，评委条失效了。"
 
@@ -101,6 +104,7 @@ def _has_returned_sheet(judge: Judge) -> bool:
 
 
 def slip_for_code(code: str) -> JudgeSlip | None:
+    """Return the slip with this code, even a voided one; None if the code is wrong."""
     slip_id = id_in(code)
     with_judge = joinedload(JudgeSlip.judge)
     options = (with_judge.joinedload(Judge.account).joinedload(Account.unit), with_judge.joinedload(Judge.round))

@@ -12,7 +12,7 @@ from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.results.sign_offs import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
-from xiqiao.appraisal.rounds.blockers import blockers, warnings
+from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.queries import count_open_objections, judged_stations, own_judge, round_for
 from xiqiao.appraisal.rounds.round_acts import RoundAct, act_on
@@ -45,7 +45,7 @@ READY: dict[Stage | None, tuple[str, str]] = {
 
 
 class DueStep(NamedTuple):
-    """Description of the next step, with its buttons. The main button comes first."""
+    """Sentence about what is to be done next, with its links and buttons. The main one comes first."""
 
     text: str
     acts: Sequence[RoundAct] = ()
@@ -69,10 +69,10 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
 
 
 def _ready_step(round_: Round) -> DueStep:
-    """Return the step that begins the next stage, once nothing blocks it."""
+    """Return the step that begins the next stage once nothing blocks it, with any button to mend the panel first."""
     text, label = READY[round_.next_stage]
     advance_button = act_on(round_, label, endpoint="round.move_on", version=round_.version)
-    if round_.switches.scores and warnings(round_):
+    if round_.switches.scores and stage_warnings(round_):  # some stations would get no score
         override_button = act_on(
             round_, "仍然结束评分", endpoint="round.move_on", version=round_.version, is_confirmed="y"
         )
@@ -92,7 +92,7 @@ def _count_judges_without_slip(round_: Round) -> int:
 def _blocked_step(round_: Round, reasons: Sequence[Blocker]) -> DueStep:
     """Return a step that names the blockers, with buttons to the pages that resolve them."""
     parts = {blocker.part for blocker in reasons}
-    if not round_.takes_stations:
+    if not round_.takes_stations:  # 加站点 would be refused
         parts.discard("stations")
     acts = [act_on(round_, label, endpoint=endpoint) for part, (label, endpoint) in REMEDIES.items() if part in parts]
     return DueStep("；".join(blocker.subject for blocker in reasons), acts)
@@ -110,14 +110,16 @@ def _reviewing_step(round_: Round) -> DueStep:
         text = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
         return DueStep(text, list(_general_acts(round_)))
     results = valid_set(round_)
-    step = step_to_sign(round_)
+    stage_to_sign = step_to_sign(round_)
     if results and (reason := why_outdated(results)):
         buttons = [recalculation_button(results)] if may("keep_review", round_) else []
         return DueStep(f"{reason}星级有变化的，要重新签字。", buttons)
-    if step and (sign_off := waiting_sign_off(round_, step)):
-        return _confirmation_step(round_, step, sign_off)
-    if step and not blockers(round_):
-        advance_button = act_on(round_, f"进入“{step.label}”", endpoint="round.move_on", version=round_.version)
+    if stage_to_sign and (sign_off := waiting_sign_off(round_, stage_to_sign)):
+        return _confirmation_step(round_, stage_to_sign, sign_off)
+    if stage_to_sign and not blockers(round_):
+        advance_button = act_on(
+            round_, f"进入“{stage_to_sign.label}”", endpoint="round.move_on", version=round_.version
+        )
         return DueStep("两个人都已签字", [advance_button] if may("keep_rounds") else [])
     if round_.is_signed:
         if has_outdated_signature(round_, results):
@@ -126,26 +128,28 @@ def _reviewing_step(round_: Round) -> DueStep:
     return _signing_step(round_, results)
 
 
-def _confirmation_step(round_: Round, step: Stage, sign_off: SignOff) -> DueStep:
+def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -> DueStep:
     """Return the next step after the first signature, with the button for the person who may confirm it."""
     text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或镇领导核对"
     if not may("confirm_results", round_) or sign_off.prepared_by_id == person_here().id:
         return DueStep(text)
-    label = f"核对无误，进入“{step.label}”"
+    label = f"核对无误，进入“{stage_to_sign.label}”"
     button = act_on(round_, label, endpoint="signed_list.confirm", sign_off=sign_off.id, version=round_.version)
     return DueStep(text, [button])
 
 
 def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
     """Return the step before the first signature: decide any open stars, then sign or enter the minutes."""
-    is_public = round_.stage is Stage.NOTICE
+    is_in_notice = round_.stage is Stage.NOTICE
     undecided = [line for line in lines_of(results) if line.decision is None] if results else []
-    if to_decide := [line for line in undecided if is_public or line.result.is_undecided]:
+    # Before the 公示, signing accepts the computed stars, so only ties at the edge of a quota need a decision.
+    to_decide = undecided if is_in_notice else [line for line in undecided if line.result.is_undecided]
+    if to_decide:
         first_line = to_decide[0]
         url = url_for("review.decide", round_id=round_.id, station_id=first_line.result.station_id)
         text = f"{first_five(line.name for line in to_decide)}要由评审会定星级"
         return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
-    if not is_public:
+    if not is_in_notice:
         return DueStep("打印名单，请评委签字")
     reasons = step_blockers(round_, today())
     return _blocked_step(round_, reasons) if reasons else DueStep("公示期满，请登记镇党委会议纪要")

@@ -1,6 +1,6 @@
-"""评审组: appoint and dismiss judges, and name their chair.
+"""评审组: appoint, dismiss and reinstate judges, name their chair, and draw their pseudonyms.
 
-Each change also updates the invitations to coming visits.
+When a judge joins or leaves, the invitations to coming visits are updated.
 """
 
 import secrets
@@ -8,61 +8,31 @@ from collections.abc import Sequence
 from datetime import datetime
 from string import ascii_uppercase
 
-from sqlalchemy import select
-
 from xiqiao.accounts.grant_queries import effective_grants
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
-from xiqiao.appraisal.models import Judge, Round, Station
-from xiqiao.appraisal.rounds.queries import teams_of
+from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.recusals import propose_recusals
-from xiqiao.appraisal.rounds.site_visits import visit_days
+from xiqiao.appraisal.rounds.site_visits import invite_panel_anew
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.sheets.queries import has_typed, refuse_typist
 from xiqiao.audit.record import record
-from xiqiao.calendar.event_actions import invite_anew
-from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.members.models import Member
 
-#: Stages in which the panel changes freely. While judges score, the pages ask for a reason.
-BEFORE_SCORING = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING)
 #: Each judge needs a letter as a pseudonym.
 MOST_JUDGES = len(ascii_uppercase)
-
-
-def judges_for(round_: Round, stations: Sequence[Station]) -> list[Judge]:
-    """Return the judges who visit these stations: their teams, or the whole panel if there are no teams."""
-    teams = teams_of(round_)
-    if teams is None:
-        return round_.active_judges
-    judge_ids = set().union(*(teams[station.id] for station in stations))
-    return [judge for judge in round_.active_judges if judge.id in judge_ids]
-
-
-def members_for(round_: Round, stations: Sequence[Station], other_member_ids: Sequence[int] = ()) -> Sequence[Member]:
-    """Return the members to invite to a visit: the judges of these stations who are members, and any others."""
-    member_ids = [judge.account.member_id for judge in judges_for(round_, stations) if judge.account.member_id]
-    query = select(Member).where(Member.id.in_([*member_ids, *other_member_ids]))
-    return db.session.scalars(query.order_by(Member.id)).all()
-
-
-def invite_panel_anew(round_: Round, *, by: Person, at: datetime) -> None:
-    """Invite the present judges to each coming day of visits. Other invitees stay invited."""
-    panel_member_ids = {judge.account.member_id for judge in round_.judges}
-    query = visit_days(round_).where(Event.day >= local(at).date(), Event.state != EventState.HELD)
-    for day in db.session.scalars(query).unique().all():
-        other_ids = [member.id for member in day.event.invitees if member.id not in panel_member_ids]
-        invitees = members_for(round_, [visit.station for visit in day.visits], other_member_ids=other_ids)
-        invite_anew(day.event, invitees, by=by, at=at)
 
 
 def appoint_judge(
     round_: Round, account: Account, *, background: str, is_chair: bool, reason: str = "", by: Person, at: datetime
 ) -> Judge:
+    """Add a judge to the panel, with the recusals that follow from the member register. Raises RuleBroken.
+
+    `is_chair` is for a panel without a chair; `name_chair` replaces one. `reason` is only logged.
+    """
     if any(judge.account_id == account.id for judge in round_.judges):
         raise RuleBroken(f"{account.name}已经是这一轮的评委。", "accounts")
     if len(round_.judges) >= MOST_JUDGES:
@@ -103,7 +73,7 @@ def dismiss_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> Non
 
 
 def reinstate_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
-    """Undo a dismissal. Marks that the judge had saved count again."""
+    """Undo a dismissal. Saved marks count again. A former chair is chair again unless another was named."""
     round_ = judge.round
     if judge.is_active:
         raise RuleBroken(f"{judge.name}还在评审组里。")
@@ -131,6 +101,7 @@ def name_chair(judge: Judge, reason: str = "", *, by: Person) -> None:
 
 
 def refuse_after_scoring(round_: Round) -> None:
+    """Refuse a change of the panel once scoring has closed or the round is stopped."""
     refuse(round_.why_not("评审组不能再变", unless=round_.stage in UNTIL_CLOSE))
 
 

@@ -36,6 +36,7 @@ LONGEST_BEFORE_NUMBER = 55
 def new_round(category: Category, year: int, label: str) -> Round:
     """Return an unsaved round with the office's defaults. Its title ends with `label`."""
     thresholds: list[int] = in_force(THRESHOLDS)
+    # The rule lists the thresholds from the lowest up. With fewer than five, the lowest levels are not given.
     thresholds_by_level = zip(LEVELS, reversed(thresholds), strict=False)
     rules = RoundRules(
         stars=tuple(Star(level, Decimal(points)) for level, points in thresholds_by_level),
@@ -46,7 +47,7 @@ def new_round(category: Category, year: int, label: str) -> Round:
         bonus_cap=Decimal(in_force(BONUS_CAP)),
         malus_cap=Decimal(in_force(MALUS_CAP)),
     )
-    days = {stage: in_force(rule) for stage, rule in STAGE_DAYS.items()}
+    stage_lengths = {stage: in_force(rule) for stage, rule in STAGE_DAYS.items()}
     vetoes: list[str] = in_force(VETOES)
     return Round(
         title=f"{year}年{category.label}{label}",
@@ -54,12 +55,16 @@ def new_round(category: Category, year: int, label: str) -> Round:
         year=year,
         rules=rules,
         vetoes="\n".join(vetoes),
-        days=days,
+        days=stage_lengths,
     )
 
 
 def free_title(title: str) -> str:
-    """Return the title or, if another round has it, the title with a number from 二 to 九."""
+    """Return the title or, if a round that is not stopped has it, the title with the first free number from 二 to 九.
+
+    A long title is cut to make room for the number. If all numbers are taken, return the title as it is;
+    `refuse_used_title` then refuses it.
+    """
     used_titles = db.session.scalars(select(Round.title).where(Round.stage != Stage.STOPPED)).all()
     numbered_titles = (f"{shortened(title, LONGEST_BEFORE_NUMBER)}（第{number}轮）" for number in "二三四五六七八九")
     return next((name for name in (title, *numbered_titles) if name not in used_titles), title)
@@ -105,6 +110,7 @@ def _refuse_faulty(round_: Round) -> None:
 
 
 def refuse_used_title(round_: Round) -> None:
+    """Refuse the title if another round has it. The title of a stopped round is free."""
     same_title = select(Round.id).where(Round.title == round_.title, Round.stage != Stage.STOPPED)
     if db.session.scalar(same_title) not in (None, round_.id):
         raise RuleBroken("已经有叫这个名字的一轮评定。", "title")

@@ -25,7 +25,7 @@ LONGEST_REASON = 200
 
 
 def propose_recusals(round_: Round, *, by: Person | None, at: datetime) -> int:
-    """Register the recusals that follow from the judges' ties to villages, and return how many are new.
+    """Register the recusals that follow from the judges' relations to villages, and return how many are new.
 
     Such a recusal takes effect at once, in the name of the system, and the chair may dismiss it. If the judge has
     already begun a sheet for the station, it is only proposed, and the chair decides.
@@ -69,8 +69,10 @@ def settle_recusal(
 ) -> Recusal:
     """Create or change the recusal of a judge at a station. Raises RuleBroken.
 
-    A pinned recusal can only be changed by another pinned one, which keeps judges from overruling the chair. After
-    scoring has closed, `minute` is the number of the review meeting's minutes.
+    `is_pinned` marks a decision of the chair or the member register; without it, the judge declares or the system
+    proposes. Only another such decision changes a pinned recusal: other calls are refused, or change nothing if they
+    ask for the state that it has. After scoring has closed, `minute` is the number of the review meeting's minutes.
+    `by` is None for the system.
     """
     _refuse_settling(judge, station, state=state, is_pinned=is_pinned, by=by)
     query = select(Recusal).where(Recusal.judge_id == judge.id, Recusal.station_id == station.id)
@@ -79,7 +81,7 @@ def settle_recusal(
         if state is recusal.state:
             return recusal
         raise RuleBroken("组长已经认定，本人不能再改。")
-    station.recount_since = at
+    station.recount_since = at  # results computed before now are outdated
     db.session.add(recusal)
     recusal.kind = kind
     recusal.reason = reason
@@ -102,7 +104,7 @@ def settle_recusal(
 
 
 def decide_recusal(
-    recusal: Recusal, state: RecusalState, reason: str, *, minute: str, drawn_from: int | None, by: Person, at: datetime
+    recusal: Recusal, *, state: RecusalState, reason: str, minute: str, drawn_from: int | None, by: Person, at: datetime
 ) -> Recusal:
     """Uphold or dismiss a recusal as the chair. Raises Outdated, RuleBroken."""
     if drawn_from != recusal.version:
@@ -121,12 +123,12 @@ def withdraw_recusal(recusal: Recusal, *, by: Person, at: datetime) -> None:
 
 
 def _refuse_settling(
-    judge: Judge, station: Station, state: RecusalState, *, is_pinned: bool, by: Person | None
+    judge: Judge, station: Station, *, state: RecusalState, is_pinned: bool, by: Person | None
 ) -> None:
     """Refuse a recusal in the wrong stage, or by a person who may not decide it."""
     round_ = station.round
     if round_.switches.corrects:
-        _refuse_closed(judge, station, state=state, is_pinned=is_pinned)
+        _refuse_after_close(judge, station, state=state, is_pinned=is_pinned)
     else:
         refuse(round_.why_not("不能再登记回避", unless=round_.switches.screens or round_.admits_directly))
     if by is None:
@@ -134,11 +136,11 @@ def _refuse_settling(
     is_own = judge.account_id == by.id
     if is_own and is_pinned and state is not RecusalState.UPHELD:
         raise RuleBroken("自己要不要回避不能自己认定，请另一位负责人办理。")
-    if state is not RecusalState.PROPOSED:
+    if state is not RecusalState.PROPOSED:  # a decision must not be made by somebody who knows the marks
         refuse_typist(judge, by)
 
 
-def _refuse_closed(judge: Judge, station: Station, state: RecusalState, *, is_pinned: bool) -> None:
+def _refuse_after_close(judge: Judge, station: Station, *, state: RecusalState, is_pinned: bool) -> None:
     """After scoring has closed, allow only decisions of the chair about submitted sheets.
 
     A sheet with unmarked indicators cannot be made to count.
@@ -154,7 +156,7 @@ def _refuse_closed(judge: Judge, station: Station, state: RecusalState, *, is_pi
 
 
 def note_absence(judge: Judge, station: Station, reason: str, *, by: Person, at: datetime) -> None:
-    """Register 未到站: the judge does not score this station.
+    """Register 未到站: the judge does not score this station. An absence that is registered already stays as it is.
 
     If the judge has submitted a sheet for it by mistake, the chair has to return that sheet first.
     """
@@ -163,6 +165,7 @@ def note_absence(judge: Judge, station: Station, reason: str, *, by: Person, at:
     if db.session.get(Absence, (judge.id, station.id)):
         return
     sheet = effective_sheet(station, judge)
+    # A replacement that the chair did not return comes from a submission that the judge took back.
     was_submitted = sheet is not None and not sheet.is_returned and (sheet.is_replacement or not sheet.is_draft)
     if was_submitted:
         raise RuleBroken(f"{judge.name}提交过{station.name}的评分表。交错了站点的，请组长退回以后，再登记未到站。")

@@ -15,7 +15,7 @@ from xiqiao.core.authority import may, person_here
 
 
 class RoundAct(NamedTuple):
-    """Link, or a button that posts `values` if they are not None."""
+    """Entry on the page of a round: a link or, if `values` is not None, a button that posts them."""
 
     label: str
     url: str
@@ -27,7 +27,7 @@ def act_on(round_: Round, label: str, *, endpoint: str, **values: Any) -> RoundA
     return RoundAct(label, url_for(endpoint, round_id=round_.id), values or None)
 
 
-def rare_acts(round_: Round) -> list[RoundAct]:
+def more_acts(round_: Round) -> list[RoundAct]:
     """Return the entries of 更多操作 for this person and stage, in the order of the work."""
     return [
         *_setup_acts(round_),

@@ -6,12 +6,13 @@ from typing import Any
 from flask import Response
 
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.sign_off_forms import SignedListForm
 from xiqiao.appraisal.results.station_star import shown_stars
-from xiqiao.appraisal.rounds.blockers import warnings
+from xiqiao.appraisal.rounds.blockers import stage_warnings
 from xiqiao.appraisal.rounds.next_steps import next_step
-from xiqiao.appraisal.rounds.review_part import default_minute, review_values
-from xiqiao.appraisal.rounds.round_acts import rare_acts
+from xiqiao.appraisal.rounds.review_part import default_minute, prepare_sign_form, review_values
+from xiqiao.appraisal.rounds.round_acts import more_acts
 from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.self_scores import self_totals
@@ -30,6 +31,8 @@ from xiqiao.rulebook.settings import campaign_doubts
 
 
 class OpinionForm(Form):
+    """Form for one opinion on all ticked applications."""
+
     opinion = text_field("意见", LONGEST_OPINION, hint=SometimesNeeded("对勾选的站点是同一条意见；退回时必填"), rows=2)
 
 
@@ -50,25 +53,27 @@ def round_page(
     if not shows_progress and not shows_results:
         stations = list(db.session.scalars(visible_stations_in(round_)).unique())
     to_review = [station for station in stations if round_.switches.screens and is_waiting_for_me(station)]
+    # The template shows one table: the grid of sheets, else the list of stars, else the stations.
     details: dict[str, Any] = {"grid": None, "results": None, "paper": None}
     if shows_progress:
         details |= _progress_values(round_)
-    elif shows_results:
-        details |= review_values(round_, signing, vote_forms=votes)
+    elif shows_results and (results := valid_set(round_)):
+        prepare_sign_form(signing, round_)
+        details |= review_values(round_, results, sign_form=signing, vote_forms=votes)
     return page(
         "appraisal/round.html",
         max(form.status for form in (opinion, signing, *votes.values())),
         round_=round_,
         steps=steps_of(round_),
         next_step=next_step(round_, to_review),
-        more_acts=rare_acts(round_),
+        more_acts=more_acts(round_),
         stations=stations,
         stars=_readable_stars(round_, stations),
         to_review=to_review,
         totals=self_totals(stations) if round_.switches.screens else {},
         opinion=opinion,
         rule_sections=rule_sections(round_.rules, round_.vetoes),
-        office_warnings=[*_title_warnings(round_), *warnings(round_)] if may("keep_rounds") else [],
+        office_warnings=[*_title_warnings(round_), *stage_warnings(round_)] if may("keep_rounds") else [],
         **details,
     )
 

@@ -18,6 +18,7 @@ from xiqiao.core.fields import DayField, LinesField, choices, enum_field, number
 from xiqiao.core.forms import Form
 from xiqiao.imports.day_cells import year_in
 
+#: Numbers of the form's rows for tie-breaking steps.
 TIE_ROWS = (1, 2, 3, 4)
 TIE_CHOICES = choices([("", "不再比较"), *((step.value, step.label) for step in TieStep)])
 
@@ -58,16 +59,19 @@ class RulesForm(Form):
         ]
 
     def tie_fields(self) -> list[tuple[Field, Field]]:
-        return [(self[f"tie_{step}"], self[f"numbers_{step}"]) for step in TIE_ROWS]
+        """Return the fields of each tie-breaking row: the step, and the numbers of the indicators to compare."""
+        return [(self[f"tie_{row}"], self[f"numbers_{row}"]) for row in TIE_ROWS]
 
     def length_fields(self) -> list[tuple[Stage, Field]]:
+        """Return each planned stage with the field for its length in working days."""
         return [(stage, self[f"days_{stage.value}"]) for stage in settings.PLANNED]
 
     def has_rule_errors(self) -> bool:
+        """Return whether a field of this class, not of a subclass, has an error. A blank form names these fields."""
         return any(self[field.short_name].errors for field in RulesForm(formdata=None))
 
     def write_into(self, round_: Round) -> None:
-        """Set the title, period and rules of the round, and its year if the title names exactly one."""
+        """Set the round's title, kind, period, rules, vetoes and stage lengths, and its year if the title names one."""
         round_.year = year_in(self.title.data) or round_.year
         round_.title = self.title.data
         round_.is_short = not self.applies.data
@@ -98,20 +102,20 @@ class RulesForm(Form):
         )
 
     def _ties(self) -> Iterator[Tie]:
-        for step, numbers in self.tie_fields():
-            if step.data:
-                tie_step = TieStep(step.data)
+        for step_field, numbers_field in self.tie_fields():
+            if step_field.data:
+                tie_step = TieStep(step_field.data)
                 compares_indicators = tie_step in (TieStep.INDICATORS, TieStep.DATA)
-                listed_numbers = re.findall(r"[^、，,\s]+", numbers.data or "")
+                listed_numbers = re.findall(r"[^、，,\s]+", numbers_field.data or "")  # split at 、, commas and spaces
                 yield Tie(tie_step, numbers=tuple(listed_numbers) if compares_indicators else ())
 
 
 for _level in LEVELS:
     setattr(RulesForm, f"threshold_{_level}", points_field(f"{STARS[_level]}分数线"))
     setattr(RulesForm, f"quota_{_level}", number_field(f"{STARS[_level]}名额", least=0, most=1000))
-for _step in TIE_ROWS:
-    setattr(RulesForm, f"tie_{_step}", SelectField(f"第{_step}步", choices=TIE_CHOICES, default=""))
-    setattr(RulesForm, f"numbers_{_step}", text_field(f"第{_step}步的指标序号", 100))
+for _row in TIE_ROWS:
+    setattr(RulesForm, f"tie_{_row}", SelectField(f"第{_row}步", choices=TIE_CHOICES, default=""))
+    setattr(RulesForm, f"numbers_{_row}", text_field(f"第{_row}步的指标序号", 100))
 for _stage in settings.PLANNED:
     setattr(RulesForm, f"days_{_stage.value}", number_field(f"{_stage.label}（工作日）", least=1, most=250))
 
@@ -141,7 +145,7 @@ def form_values(round_: Round) -> dict[str, Any]:
         star = stars.get(level, Star(level, threshold=None))
         values[f"threshold_{level}"] = star.threshold
         values[f"quota_{level}"] = star.quota
-    for step, tie in zip_longest(TIE_ROWS, rules.ties):
-        values[f"tie_{step}"] = tie.step.value if tie else ""
-        values[f"numbers_{step}"] = "、".join(tie.numbers) if tie else ""
+    for row, tie in zip_longest(TIE_ROWS, rules.ties):
+        values[f"tie_{row}"] = tie.step.value if tie else ""
+        values[f"numbers_{row}"] = "、".join(tie.numbers) if tie else ""
     return values | {f"days_{stage.value}": round_.days.get(stage) for stage in settings.PLANNED}

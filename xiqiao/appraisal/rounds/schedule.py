@@ -7,10 +7,7 @@ from datetime import date
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.published import published_notice_end
-from xiqiao.appraisal.rounds.stages import (
-    ORDER,
-    Stage,
-)
+from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import Days, Deadline, add_working_days
 from xiqiao.core import clock
@@ -32,7 +29,11 @@ def steps_of(round_: Round) -> list[RoundStep]:
 
 
 def _is_stage_shown(round_: Round, stage: Stage) -> bool:
-    """Return whether the page lists the stage. A short round lists 公示 and 定级 only after it has reached them."""
+    """Return whether the page lists the stage.
+
+    筹备 is only listed while the round is in it. A short round has no 申报 and 审核, and lists 公示 and 定级
+    only once it is published.
+    """
     if stage is round_.reached:
         return True
     if round_.is_short:
@@ -45,7 +46,7 @@ def _planned_steps(round_: Round) -> Iterator[RoundStep]:
         round_.stage,
         since=clock.local(round_.stage_since).date(),
         lengths=round_.days,
-        days=known_days(),
+        calendar=known_days(),
         today=clock.today(),
         published_end=published_notice_end(round_.id) if round_.stage is Stage.NOTICE else None,
     )
@@ -62,14 +63,14 @@ def time_line(
     *,
     since: date,
     lengths: Mapping[Stage, int],
-    days: Days,
+    calendar: Days,
     today: date,
     published_end: date | None = None,
 ) -> Iterator[RoundStep]:
     """Yield all stages with their planned last days, given that the current `stage` began on `since`.
 
     The `lengths` are in working days. A `published_end` replaces the computed end of the current stage, because a
-    published date must not move when holidays change.
+    published date must not move when holidays change. For a stopped round, yield only that stage.
     """
     if stage is Stage.STOPPED:
         yield RoundStep(stage)
@@ -80,8 +81,9 @@ def time_line(
     for planned_stage in ORDER[position:]:
         is_current = planned_stage is stage
         length = lengths.get(planned_stage)
-        until = add_working_days(start, length, days) if start and length else None
+        until = add_working_days(start, length, calendar) if start and length else None
         if is_current and published_end:
             until = Deadline(published_end, is_provisional=False, reason="")
         yield RoundStep(planned_stage, until, is_late=is_current and until is not None and until.day < today)
+        # After a late stage the next one begins today at the earliest. After an unplanned one nothing is planned.
         start = max(until.day, today) if until else None

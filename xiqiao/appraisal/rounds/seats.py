@@ -15,7 +15,7 @@ from xiqiao.core.lists import grouped_rows
 
 @dataclass(frozen=True)
 class Seats:
-    """Number of judges of a station, and how many of them do not score it."""
+    """Number of judges of a station, and how many of them do not score it: 回避 (`recused`) and 未到站 (`absent`)."""
 
     judges: int
     recused: int = 0
@@ -42,8 +42,8 @@ def seats_of(round_: Round, stations: Sequence[Station]) -> Mapping[int, Seats]:
     for station in stations:
         assigned_ids = active_ids if teams is None else active_ids & teams[station.id]
         judge_ids = assigned_ids.union(former_judges[station.id])
-        counts = Counter(reasons[station.id].get(judge_id) for judge_id in judge_ids)
-        seats[station.id] = Seats(len(judge_ids), recused=counts["recused"], absent=counts["absent"])
+        reason_counts = Counter(reasons[station.id].get(judge_id) for judge_id in judge_ids)
+        seats[station.id] = Seats(len(judge_ids), recused=reason_counts["recused"], absent=reason_counts["absent"])
     return seats
 
 

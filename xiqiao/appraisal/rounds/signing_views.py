@@ -1,4 +1,4 @@
-"""星级名单: pages to vote on its ties, sign it, and confirm the signature."""
+"""星级名单: pages to download it, vote on its ties, sign it, and confirm or withdraw the signature."""
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -20,12 +20,12 @@ from xiqiao.core.pages import go, say
 from xiqiao.core.word import word_of
 from xiqiao.imports.downloads import as_download
 
-signings = Blueprint("signed_list", __name__, url_prefix="/rounds/<int:round_id>")
+bp = Blueprint("signed_list", __name__, url_prefix="/rounds/<int:round_id>")
 
 
-@signings.get("/signed-list")
+@bp.get("/signed-list")
 def paper(round_id: int) -> Response:
-    """Send the list as a Word file. While judges score, redirect to the page of the round."""
+    """Send the list as a Word file. Until scoring has closed, redirect to the page of the round."""
     round_ = round_for(round_id)
     if not round_.switches.shows_results:
         return go("round.show", round_id=round_id)
@@ -36,23 +36,10 @@ def paper(round_id: int) -> Response:
     return as_download(word_of([star_list]), f"{star_list.title}.docx")
 
 
-@signings.get("/review")
-@signings.get("/sign-off")
-def redirect_to_round(round_id: int) -> Response:
-    """Redirect addresses of earlier releases to the page of the round."""
-    round_for(round_id)
-    return go("round.show", round_id=round_id)
-
-
-@signings.post("/review/stars")
-def ask_minute(round_id: int) -> Response:
-    """Show the form that signs the whole list when a page of an earlier release posts single stars."""
-    return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignedListForm())
-
-
-@signings.post("/signing")
-@signings.post("/sign-off", endpoint="sign_at_former_address")
+@bp.post("/signing")
+@bp.post("/sign-off", endpoint="sign_at_former_address")
 def sign(round_id: int) -> Response:
+    """Sign the list. With the number of a meeting's minutes, this is a first signature that awaits confirmation."""
     round_ = round_for(round_id, "keep_review", "read_results")
     form = SignedListForm()
 
@@ -65,7 +52,7 @@ def sign(round_id: int) -> Response:
     return round_page(round_for(round_id), signing=form)
 
 
-@signings.post("/signing/withdrawal")
+@bp.post("/signing/withdrawal")
 def withdraw_signing(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     take_back_signing(round_, drawn_from=request.form.get("version", type=int), by=current_user)
@@ -73,7 +60,7 @@ def withdraw_signing(round_id: int) -> Response:
     return go("round.show", round_id=round_id)
 
 
-@signings.post("/sign-off/confirmation")
+@bp.post("/sign-off/confirmation")
 def confirm(round_id: int) -> Response:
     """Give the second signature and begin the next stage.
 
@@ -87,7 +74,7 @@ def confirm(round_id: int) -> Response:
     return go("round.show", round_id=round_id)
 
 
-@signings.post("/review/votes")
+@bp.post("/review/votes")
 def vote(round_id: int) -> Response:
     """Register the votes on a tie, and compute the results again."""
     round_ = round_for(round_id, "keep_review", "read_results")
@@ -103,3 +90,20 @@ def vote(round_id: int) -> Response:
         say("已登记表决，重新算过。")
         return go("round.show", round_id=round_id)
     return round_page(round_for(round_id), votes={group.station_ids: form})
+
+
+# The remaining addresses serve only bookmarks and open pages of earlier releases.
+
+
+@bp.get("/review")
+@bp.get("/sign-off")
+def redirect_to_round(round_id: int) -> Response:
+    """Redirect addresses of earlier releases to the page of the round."""
+    round_for(round_id)
+    return go("round.show", round_id=round_id)
+
+
+@bp.post("/review/stars", endpoint="ask_minute")
+def show_signing_form(round_id: int) -> Response:
+    """Show the form that signs the whole list when a page of an earlier release posts single stars."""
+    return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignedListForm())

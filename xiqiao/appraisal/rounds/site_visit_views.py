@@ -9,12 +9,12 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.rounds.models import VisitDay
-from xiqiao.appraisal.rounds.panel import members_for
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.site_visits import (
     VISITING,
     cancel_day,
     days_of,
+    members_for,
     plan_visit_day,
     postpone_days,
     unplanned_stations,
@@ -30,6 +30,7 @@ from xiqiao.core.pages import page
 #: Default start and end of a day, in minutes after midnight.
 MORNING = 9 * 60
 EVENING = 17 * 60
+#: Number of stations that the form proposes for a day.
 STATIONS_PER_DAY = 8
 
 
@@ -52,6 +53,7 @@ def visit_day_form(stations: Sequence[Station]) -> VisitDayForm:
     bounds = NumberRange(1, 99, "次序应在 1 到 99 之间。")
     fields = {f"order_{station.id}": IntegerField(station.name, [Optional(), bounds]) for station in stations}
     order = {f"order_{station.id}": number for number, station in enumerate(stations[:STATIONS_PER_DAY], 1)}
+    # A field that a sent form lacks would take its default, and so add a station that nobody chose.
     defaults = None if request.method == "POST" else order
     form: VisitDayForm = type("OneVisitDayForm", (VisitDayForm,), fields)(data=defaults)
     return form
@@ -92,6 +94,7 @@ def index(round_id: int) -> Response:
 
 @bp.route("/days/new", methods=["GET", "POST"])
 def plan(round_id: int) -> Response:
+    """Plan a day of visits. A station that a colleague has planned meanwhile stays on the colleague's day."""
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     unplanned = unplanned_stations(round_)
     form = visit_day_form(unplanned)
@@ -120,15 +123,15 @@ def plan(round_id: int) -> Response:
     )
 
 
-@bp.route("/days/<int:day_id>/putting-off", methods=["GET", "POST"])
-def put_off(round_id: int, day_id: int) -> Response:
+@bp.route("/days/<int:day_id>/putting-off", methods=["GET", "POST"], endpoint="put_off")
+def postpone(round_id: int, day_id: int) -> Response:
     """Postpone this day alone, or together with all later ones."""
-    days = days_of(round_for(round_id, "read_panel", "keep_rounds"))
-    day = find_or_404(days, day_id)
-    form = PostponeForm(data={"version": day.event.version})
-    days_to_move = days[days.index(day) :] if form.with_following.data else [day]
+    visit_days = days_of(round_for(round_id, "read_panel", "keep_rounds"))
+    visit_day = find_or_404(visit_days, day_id)
+    form = PostponeForm(data={"version": visit_day.event.version})
+    days_to_move = visit_days[visit_days.index(visit_day) :] if form.with_following.data else [visit_day]
 
-    def postpone() -> None:
+    def save_postponement() -> None:
         postpone_days(
             days_to_move,
             by_days=form.days.data,
@@ -140,27 +143,27 @@ def put_off(round_id: int, day_id: int) -> Response:
 
     return ask(
         form,
-        postpone,
+        save_postponement,
         "已改期，评委在工作台和“我的评分表”里看得到。",
         back_to(round_id),
-        record=day.event,
+        record=visit_day.event,
         heading="实地评分改期",
         submit="改期",
-        intro=f"原定{near_day_text(day.event)}，{len(day.visits)} 个站点。",
+        intro=f"原定{near_day_text(visit_day.event)}，{len(visit_day.visits)} 个站点。",
     )
 
 
-@bp.route("/days/<int:day_id>/removal", methods=["GET", "POST"])
-def take_out(round_id: int, day_id: int) -> Response:
-    day = find_or_404(days_of(round_for(round_id, "read_panel", "keep_rounds")), day_id)
+@bp.route("/days/<int:day_id>/removal", methods=["GET", "POST"], endpoint="take_out")
+def cancel(round_id: int, day_id: int) -> Response:
+    visit_day = find_or_404(days_of(round_for(round_id, "read_panel", "keep_rounds")), day_id)
     form = ReasonForm()
     return ask(
         form,
-        lambda: cancel_day(day, reason=form.reason.data, by=current_user, at=now()),
+        lambda: cancel_day(visit_day, reason=form.reason.data, by=current_user, at=now()),
         "已取消这一天，站点可以另排。",
         back_to(round_id),
         heading="取消这一天",
         submit="取消这一天",
         danger=True,
-        intro=f"{near_day_text(day.event)}，{len(day.visits)} 个站点。取消以后这些站点可以另排。",
+        intro=f"{near_day_text(visit_day.event)}，{len(visit_day.visits)} 个站点。取消以后这些站点可以另排。",
     )

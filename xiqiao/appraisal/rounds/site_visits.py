@@ -1,4 +1,4 @@
-"""实地评分日程: plan, postpone and cancel days of visits. Each is an event of the calendar."""
+"""实地评分日程: the days of visits as events of the calendar. Plan, move, cancel and list them; invite the judges."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
@@ -8,13 +8,20 @@ from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.models import SiteVisit, VisitDay
-from xiqiao.appraisal.rounds.queries import judged_stations
+from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.queries import is_to_score
 from xiqiao.audit.record import record
 from xiqiao.calendar.catalogue import kinds, themes
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.event_actions import cancel_event, discard_draft, move_event, plan_event, publish_event
+from xiqiao.calendar.event_actions import (
+    cancel_event,
+    discard_draft,
+    invite_anew,
+    move_event,
+    plan_event,
+    publish_event,
+)
 from xiqiao.calendar.event_plan import Plan, publication_errors
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -59,11 +66,14 @@ def plan_visit_day(
         raise RuleBroken("请至少选一个站点，填上次序。")
     _refuse_past(day, at, field="day")
     midnight = start_of_day(day)
+    # False sorts before True, so `min` returns the usual entry, or the first one if that is missing.
+    theme = min(themes(), key=lambda theme: theme.name != USUAL_THEME)
+    kind = min(kinds(), key=lambda kind: kind.key != USUAL_KIND)
     plan = Plan(
         title=f"{shortened(round_.title, LONGEST_ROUND_TITLE)}实地评分",
-        theme=min(themes(), key=lambda theme: theme.name != USUAL_THEME),
+        theme=theme,
         unit=unit,
-        kinds=[min(kinds(), key=lambda kind: kind.key != USUAL_KIND)],
+        kinds=[kind],
         audience=Audience.INVITED,
         audience_units=(),
         starts_at=midnight + timedelta(minutes=starts),
@@ -103,28 +113,31 @@ def _refuse_past(day: date, at: datetime, field: str) -> None:
 
 
 def postpone_days(
-    days: Sequence[VisitDay], by_days: int, reason: str, *, drawn_from: int | None, by: Person, at: datetime
+    days_to_move: Sequence[VisitDay], by_days: int, reason: str, *, drawn_from: int | None, by: Person, at: datetime
 ) -> None:
-    """Postpone these days by the same number of days. `drawn_from` is the version of the first day's event."""
-    round_ = days[0].round
+    """Move these days of visits by `by_days` calendar days; a negative number brings them forward.
+
+    `drawn_from` is the version of the first day's event. Raises Outdated, RuleBroken.
+    """
+    round_ = days_to_move[0].round
     refuse(round_.why_not("不能安排实地评分", unless=round_.stage in VISITING))
-    days[0].event.check_version(drawn_from)
+    days_to_move[0].event.check_version(drawn_from)
     delay = timedelta(days=by_days)
-    for day in days:
-        _refuse_past(day.event.day + delay, at, field="days")
-    for day in days:
-        event = day.event
+    for visit_day in days_to_move:
+        _refuse_past(visit_day.event.day + delay, at, field="days")
+    for visit_day in days_to_move:
+        event = visit_day.event
         move_event(event, starts_at=event.starts_at + delay, ends_at=event.ends_at + delay, reason=reason, by=by, at=at)
         if event.state is EventState.DRAFT:  # drafts send no messages; judges read the reason on their pages
             event.reason = reason
-    record("tour.put_off", by=by, about=round_.reference, count=len(days), days=by_days, reason=reason)
+    record("tour.put_off", by=by, about=round_.reference, count=len(days_to_move), days=by_days, reason=reason)
 
 
-def cancel_day(day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
+def cancel_day(visit_day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
     """Cancel the day; its stations can be planned for another."""
-    event = day.event
-    record("tour.taken_out", by=by, about=day.round.reference, day=f"{event.day:%Y-%m-%d}", reason=reason)
-    db.session.delete(day)
+    event = visit_day.event
+    record("tour.taken_out", by=by, about=visit_day.round.reference, day=f"{event.day:%Y-%m-%d}", reason=reason)
+    db.session.delete(visit_day)
     db.session.flush()
     if event.published_at is None:
         discard_draft(event, by=by)
@@ -155,7 +168,7 @@ def days_of(round_: Round) -> Sequence[VisitDay]:
 
 def unplanned_stations(round_: Round) -> Sequence[Station]:
     """Return the stations that take part and have no day yet."""
-    planned_ids = {visit.station_id for day in days_of(round_) for visit in day.visits}
+    planned_ids = {visit.station_id for visit_day in days_of(round_) for visit in visit_day.visits}
     return [station for station in judged_stations(round_) if station.id not in planned_ids]
 
 
@@ -183,3 +196,29 @@ def own_visits(account_id: int) -> Mapping[VisitDay, Sequence[Station]]:
         .order_by(Event.starts_at, VisitDay.id, SiteVisit.position)
     )
     return grouped_rows(db.session.execute(query))
+
+
+def judges_for(round_: Round, stations: Sequence[Station]) -> list[Judge]:
+    """Return the judges who visit these stations: their teams, or the whole panel if there are no teams."""
+    teams = teams_of(round_)
+    if teams is None:
+        return round_.active_judges
+    judge_ids = set().union(*(teams[station.id] for station in stations))
+    return [judge for judge in round_.active_judges if judge.id in judge_ids]
+
+
+def members_for(round_: Round, stations: Sequence[Station], other_member_ids: Sequence[int] = ()) -> Sequence[Member]:
+    """Return the members to invite to a visit: the judges of these stations who are members, and `other_member_ids`."""
+    member_ids = [judge.account.member_id for judge in judges_for(round_, stations) if judge.account.member_id]
+    query = select(Member).where(Member.id.in_([*member_ids, *other_member_ids]))
+    return db.session.scalars(query.order_by(Member.id)).all()
+
+
+def invite_panel_anew(round_: Round, *, by: Person, at: datetime) -> None:
+    """Invite the present judges to each coming day of visits. Other invitees stay invited."""
+    panel_member_ids = {judge.account.member_id for judge in round_.judges}
+    query = visit_days(round_).where(Event.day >= local(at).date(), Event.state != EventState.HELD)
+    for visit_day in db.session.scalars(query).unique().all():
+        other_ids = [member.id for member in visit_day.event.invitees if member.id not in panel_member_ids]
+        invitees = members_for(round_, [visit.station for visit in visit_day.visits], other_member_ids=other_ids)
+        invite_anew(visit_day.event, invitees, by=by, at=at)

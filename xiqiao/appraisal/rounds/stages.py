@@ -7,6 +7,8 @@ from xiqiao.core.db import Labelled
 
 
 class Stage(Labelled):
+    """Stage of a round. A short round (直接评分) skips 申报 and 审核, and may end in 签字."""
+
     PREPARING = "preparing", "筹备"
     APPLYING = "applying", "申报"
     SCREENING = "screening", "审核"
@@ -18,6 +20,7 @@ class Stage(Labelled):
 
     @property
     def next(self) -> "Stage | None":
+        """Return the following stage in `ORDER`; None for a finished round. `Round.next_stage` knows short rounds."""
         return dict(pairwise(ORDER)).get(self)
 
     @property
@@ -46,6 +49,7 @@ class Switches:
     shows_results: bool = False
     #: The public may object.
     takes_objections: bool = False
+    #: Sentence that describes the stage on the page of the round.
     explanation: str = ""
 
 
@@ -65,12 +69,17 @@ SWITCHES = {
     Stage.DECIDED: Switches(shows_results=True, explanation="镇党委审定，结果生效。"),
     Stage.STOPPED: Switches(explanation="这一轮已终止，资料保留。"),
 }
+#: Stages in which applications are submitted and reviewed.
+HANDLING_APPLICATIONS = tuple(stage for stage, switches in SWITCHES.items() if switches.screens)
 #: Stages in which the judges' marks are secret.
-SCORING = tuple(stage for stage, switches in SWITCHES.items() if switches.scores)
+MARKS_SECRET = tuple(stage for stage, switches in SWITCHES.items() if switches.scores)
 #: Stages after scoring in which marks and stars can still be corrected.
 REVIEWING = tuple(stage for stage, switches in SWITCHES.items() if switches.corrects)
+#: Stages in which a judge can owe a sheet. After scoring, these are the sheets that were returned.
+MARKING = (Stage.SCORING, *REVIEWING)
+BEFORE_SCORING = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING)
 #: Stages until scoring closes, in which the panel can change.
-UNTIL_CLOSE = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING)
+UNTIL_CLOSE = (*BEFORE_SCORING, Stage.SCORING)
 FINISHED = (Stage.DECIDED, Stage.STOPPED)
 #: Regular order of the stages.
 ORDER = (

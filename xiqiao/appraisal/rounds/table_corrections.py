@@ -1,4 +1,8 @@
-"""Correct the table of an open round. After the first mark only the wording can change."""
+"""Corrections of a round's table (指标表), and their passing on to later rounds.
+
+An open round can get a corrected version of its table. After the first mark only the wording can change; it is
+stored with the round, and a later round that chooses the table inherits it.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -17,12 +21,16 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 
-#: Digits, and Chinese numerals before 分, as in 扣半分. 十分满意 matches too; 缺两项 does not.
+#: Figures in a criterion, as far as a pattern can tell them. The first alternative is a number in digits (2, 0.5). The
+#: second is a Chinese numeral before 分 (扣半分, 扣两分); it also matches 十分满意, and misses 缺两项.
 FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
 
 
 def why_not_change_figures(round_: Round) -> str | None:
-    """Return a refusal if marks, self-scores or samples depend on the figures. Drawn 系统数据 count as marks."""
+    """Return a refusal if the stage forbids corrections, or if anything depends on the figures of the table.
+
+    These are marks (drawn 系统数据 count as such), self-scores, indicators registered as 不适用, and samples.
+    """
     if refusal := why_not_reword(round_):
         return refusal
     stations = select(Station.id).where(Station.round_id == round_.id)

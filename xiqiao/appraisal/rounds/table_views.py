@@ -1,7 +1,7 @@
 """Page to correct the table of an open round."""
 
 from types import SimpleNamespace
-from typing import Any
+from typing import cast
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
@@ -38,19 +38,22 @@ def edit(round_id: int) -> Response:
     rubric = reworded_rubric(round_)
     lines = lines_of(rubric)
     figures_refusal = why_not_change_figures(round_)
-    form: Any = table_form(EditForm, lines, obj=None if request.method == "POST" else round_)
+    form = cast(EditForm, table_form(EditForm, lines, obj=None if request.method == "POST" else round_))
     if figures_refusal:
         form.drop(*[field.name for field in form if not field.name.startswith(WORDING_FIELDS)])
 
     def save_table() -> None:
-        if any(name.startswith("kind_") for name in request.form):  # the page may be from before the first mark
+        # A page from before the first mark still sends figures. Refuse it, so that they are not dropped silently.
+        has_sent_figures = any(name.startswith("kind_") for name in request.form)
+        if has_sent_figures:
             refuse(figures_refusal)
         if figures_refusal:
             correct_words(round_, _typed_wording(form, rubric), drawn_from=form.version.data, by=current_user)
         else:
-            new_lines = lines_to_store(changed_lines(form, lines), is_scaled=form.is_scaled.data)
+            new_lines = lines_to_store(changed_lines(form, lines), is_scaled=form["is_scaled"].data)
             correct_table(round_, new_lines, drawn_from=form.version.data, by=current_user, at=now())
 
+    # If a colleague has saved meanwhile, the page shows these values beside the typed ones.
     stored_values = {field.name: field.data for field in table_form(EditForm, lines, formdata=None)}
     stored_values["version"] = round_.version
     if form.accepts(save_table, SimpleNamespace(**stored_values)):
@@ -63,7 +66,7 @@ def edit(round_id: int) -> Response:
         round_=round_for(round_id),  # reloaded, since a refused action is rolled back
         lines=lines,
         why_not=why_not_reword(round_),
-        is_marked=bool(figures_refusal),
+        are_figures_fixed=bool(figures_refusal),
     )
 
 

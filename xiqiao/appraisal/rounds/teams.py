@@ -8,9 +8,10 @@ from sqlalchemy import delete, select
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
-from xiqiao.appraisal.rounds.panel import invite_panel_anew, refuse_after_scoring
+from xiqiao.appraisal.rounds.panel import refuse_after_scoring
 from xiqiao.appraisal.rounds.queries import absences_of, exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
+from xiqiao.appraisal.rounds.site_visits import invite_panel_anew
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -23,9 +24,11 @@ Teams = Mapping[int, Collection[int]]
 
 
 def make_teams(
-    judges: Sequence[Judge], stations: Sequence[Station], *, recused: Collection[tuple[int, int]], judges_each: int
+    judges: Sequence[Judge], stations: Sequence[Station], *, excluded: Collection[tuple[int, int]], judges_each: int
 ) -> dict[int, set[int]]:
-    """Return the ids of each station's judges by station id. `recused` holds pairs of judge id and station id.
+    """Return the ids of each station's judges by station id. Raises RuleBroken.
+
+    `excluded` holds the pairs of judge id and station id that are ruled out by a recusal or an absence.
 
     The stations are ordered by village, and the team shifts along the list of judges, so that neighbouring stations
     share a team and all judges score about equally many. Marks of different teams are only comparable if the teams
@@ -33,7 +36,7 @@ def make_teams(
     """
     sorted_stations = sorted(stations, key=lambda station: first_level_of(station.unit_path))
     eligible_judges = {
-        station.id: [judge.id for judge in judges if (judge.id, station.id) not in recused]
+        station.id: [judge.id for judge in judges if (judge.id, station.id) not in excluded]
         for station in sorted_stations
     }
     _refuse_impossible(stations, eligible_judges, judges_each=judges_each)
@@ -42,6 +45,7 @@ def make_teams(
         offset = number * len(judges) // len(stations)
         rotated_ids = [judge.id for judge in (*judges[offset:], *judges[:offset]) if judge.id in eligible_ids]
         teams[station_id] = set(rotated_ids[:judges_each])
+    # Stations with the most eligible judges link the most teams, so they are widened first.
     for station_id, eligible_ids in sorted(eligible_judges.items(), key=lambda item: len(item[1]), reverse=True):
         if is_connected(teams):
             break
@@ -70,7 +74,10 @@ def is_connected(teams: Teams) -> bool:
 
 
 def default_team_size(round_: Round) -> int:
-    """Return the team size to propose: enough for a trimmed mean if possible, but less than the whole panel."""
+    """Return the team size to propose: enough for a trimmed mean, but less than the whole panel.
+
+    It is never below the minimum number of judges for a score.
+    """
     rules = round_.rules
     return max(rules.smallest_panel, min(rules.trim_from, len(round_.active_judges) - 1))
 
@@ -93,12 +100,13 @@ def assign_teams(round_: Round, stations: Sequence[Station], judges_each: int, *
     if judges_each < round_.rules.smallest_panel:
         raise RuleBroken(f"每站至少 {round_.rules.smallest_panel} 名评委，少了不计分。", "each")
     propose_recusals(round_, by=by, at=at)
+    # An undecided recusal excludes too, so that upholding it later leaves no team short.
     recusals = select(Recusal.judge_id, Recusal.station_id).where(
         Recusal.judge_id.in_([judge.id for judge in judges]), Recusal.state != RecusalState.DISMISSED
     )
     recused = {(judge_id, station_id) for judge_id, station_id in db.session.execute(recusals)}
     absent = {(judge.id, station.id) for _, judge, station in absences_of(round_)}
-    teams = make_teams(judges, stations, recused=recused | absent, judges_each=judges_each)
+    teams = make_teams(judges, stations, excluded=recused | absent, judges_each=judges_each)
     _delete_assignments(round_)
     for station_id, team in teams.items():
         db.session.add_all(Assignment(judge_id=judge_id, station_id=station_id) for judge_id in team)
@@ -110,7 +118,7 @@ def assign_teams(round_: Round, stations: Sequence[Station], judges_each: int, *
         by=by,
         about=round_.reference,
         each=judges_each,
-        anchors=sum(len(team) > judges_each for team in teams.values()),
+        anchors=sum(len(team) > judges_each for team in teams.values()),  # stations widened to link the teams
     )
     invite_panel_anew(round_, by=by, at=at)
 
@@ -131,8 +139,8 @@ def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: 
     assignment = db.session.get(Assignment, (judge.id, station.id))
     if assignment or judge.round.judges_each is None:  # without teams, every judge scores every station
         raise RuleBroken(f"{judge.name}本来就评{station.name}。", "judge_id")
-    if reason_aside := exclusion_reasons(judge.round).get(station.id, {}).get(judge.id):
-        raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[reason_aside]}，不能加派。", "judge_id")
+    if exclusion := exclusion_reasons(judge.round)[station.id].get(judge.id):
+        raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[exclusion]}，不能加派。", "judge_id")
     db.session.add(Assignment(judge_id=judge.id, station_id=station.id))
     db.session.flush()
     record(
@@ -142,7 +150,7 @@ def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: 
 
 
 def _refuse_marked(round_: Round) -> None:
-    """Refuse to change the teams once a judge has entered a mark."""
+    """Refuse to change the teams once a judge has entered a mark, scoring has closed, or the round is stopped."""
     refuse_after_scoring(round_)
     if is_marked(round_):
         raise RuleBroken("已经有评委打分，分组不能再改。可以给缺评委的站点加派评委。")

@@ -3,7 +3,7 @@
 from sqlalchemy import ColumnElement, and_, or_, select
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.rounds.stages import SCORING
+from xiqiao.appraisal.rounds.stages import MARKS_SECRET
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.audit.models import Entry
 from xiqiao.rulebook.queries import in_force
@@ -15,7 +15,7 @@ def is_hidden_while_scoring() -> ColumnElement[bool]:
 
     The log hides these entries until scoring has closed.
     """
-    stations = select(Station.id).join(Station.round).where(Round.stage.in_(SCORING))
+    stations = select(Station.id).join(Station.round).where(Round.stage.in_(MARKS_SECRET))
     sheets = select(ScoreSheet.id).where(ScoreSheet.station_id.in_(stations))
     return or_(
         and_(Entry.ref_kind == "score_sheet", Entry.ref_id.in_(sheets)),

@@ -1,10 +1,10 @@
-"""Pages to begin a round with its table, stations and judges."""
+"""Pages to begin a round of any kind with its table, stations and judges."""
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
-from xiqiao.appraisal.rounds.begin_defaults import draft_from, last_table
+from xiqiao.appraisal.rounds.begin_defaults import draft_from, last_rubric_id
 from xiqiao.appraisal.rounds.begin_page import BeginPage
 from xiqiao.appraisal.rounds.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
@@ -34,17 +34,22 @@ class ChooseForm(Form):
     file = FileField("考评表", [FileRequired("请选择文件。")], render_kw={"accept": ",".join(SUFFIXES)})
 
 
-short_rounds = Blueprint("short", __name__, url_prefix="/rounds")
+# Despite "short" in their addresses and endpoints, these pages begin rounds with applications too.
+bp = Blueprint("short", __name__, url_prefix="/rounds")
 
 
-@short_rounds.route("/short", methods=["GET", "POST"])
-@short_rounds.route("/new", methods=["GET", "POST"])
+@bp.route("/short", methods=["GET", "POST"])  # a second address of the same page
+@bp.route("/new", methods=["GET", "POST"])
 def choose() -> Response:
-    """Ask for a table: an upload or an earlier one. The query argument `category` picks the last one used."""
+    """Ask for a table: an upload or an earlier one.
+
+    With the query argument `category` the question is skipped: the round begins with the table that was last used
+    for that category, or without one.
+    """
     require("keep_rounds")
     if request.args.get("category"):
         category = request.args.get("category", type=Category) or abort(404)
-        if rubric_id := last_table(category):
+        if rubric_id := last_rubric_id(category):
             return begin_with_earlier(rubric_id)
         no_table = RubricDraft(category=category, name="", source="", lines=[], notes="")
         return _begin(no_table, url_for("short.choose", category=category.value))
@@ -63,8 +68,9 @@ def choose() -> Response:
     )
 
 
-@short_rounds.route("/short/drafts/<int:draft_id>", methods=["GET", "POST"])
+@bp.route("/short/drafts/<int:draft_id>", methods=["GET", "POST"])
 def begin_with_own(draft_id: int) -> Response:
+    """Begin a round with an uploaded table."""
     require("keep_rounds")
     draft = db.session.get(RubricDraft, draft_id)
     if draft is None:
@@ -73,8 +79,9 @@ def begin_with_own(draft_id: int) -> Response:
     return _begin(draft, url_for("short.begin_with_own", draft_id=draft_id))
 
 
-@short_rounds.route("/short/rubrics/<int:rubric_id>", methods=["GET", "POST"])
+@bp.route("/short/rubrics/<int:rubric_id>", methods=["GET", "POST"])
 def begin_with_earlier(rubric_id: int) -> Response:
+    """Begin a round with a table that is already stored as a rubric."""
     require("keep_rounds")
     table = draft_from(one_or_404(whole_rubrics(), rubric_id))
     return _begin(table, url_for("short.begin_with_earlier", rubric_id=rubric_id))
@@ -85,7 +92,7 @@ def _begin(table: RubricDraft, url: str) -> Response:
     begin_page = BeginPage(table, url)
     form = begin_page.form
     act = request.form.get("act")
-    if act and act != "prepare":
+    if act and act != "prepare":  # the main button sends no act; 先筹备 stores the round too
         return begin_page.apply_button(act)
     if form.accepts(begin_page.save_round):
         say(BEGUN_TEXTS[form.first_stage])
