@@ -37,6 +37,15 @@ def test_only_the_private_columns_of_a_list_are_erased():
     assert "九号" not in str(stored(raw_sheet("姓名 性别 其他|_ _ 地址 备注|陆金 女 九号")))
 
 
+def test_a_repeated_header_names_the_private_columns_of_its_own_rows():
+    first = "姓名 性别 家庭住址 电话|陆金 女 甲巷 1"
+    sheet = raw_sheet(f"{first}|姓名 性别 电话 家庭住址|陆银 男 2 乙巷|{first}")
+    assert stored(sheet)[1::2] == table("陆金 女 _ 1|陆银 男 _ _|陆金 女 _ 1")
+    for header in ("姓名 性别 家庭住址", "姓名 _ 地址"):
+        sheet = raw_sheet(f"姓名 性别 备注|陆金 女 外出|{header}|陆银 男 乙巷")
+        assert stored(sheet)[1::2] == table("陆金 女 外出|陆银 男 _")
+
+
 def test_of_a_card_only_the_labels_are_kept():
     sheet = raw_sheet("姓名 陆金|性别 女|出生年月 1980-5|入党日期 2005-7|转正日期 2006-7|家庭住址 九号")
     assert stored(sheet) == table("姓名 _|性别 _|出生年月 _|入党日期 _|转正日期 _|_ _")

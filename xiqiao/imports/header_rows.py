@@ -50,14 +50,14 @@ def _chosen_header(sheet: RawSheet, headers: HeaderMatcher, answer: str) -> Head
     levels: dict[int, tuple[str, ...]]
     if answer == NO_HEADER_ROW:
         width = max(len(cells) for _, _, cells in sheet.rows)
-        filled_counts = {number: len(_texts_of_row(sheet, number, cells)) for number, _, cells in sheet.rows}
+        filled_counts = {number: len(texts_of_row(sheet, number, cells)) for number, _, cells in sheet.rows}
         half_of_fullest = max(filled_counts.values()) / 2
         first = min((number for number, count in filled_counts.items() if count > half_of_fullest), default=1)
         last = first - 1
         levels = {index: (f"{get_column_letter(index + 1)}列",) for index in range(width)}
     else:
         first = last = int(answer)
-        texts = _texts_of_row(sheet, first, sheet.by_number.get(first, []))
+        texts = texts_of_row(sheet, first, sheet.by_number.get(first, []))
         levels = {index: (word,) for index, word in texts.items()}
     return Header(first=first, last=last, levels=levels, columns=headers.columns_of(levels)) if levels else None
 
@@ -67,7 +67,7 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     best = None
     best_rank = (False, 0, 0, 0, 0)
     rows = sheet.rows[: HEADER_WITHIN + 1]
-    row_texts = [_texts_of_row(sheet, number, cells) for number, _, cells in rows]
+    row_texts = [texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
         if best and best_rank[0] and rows[last - 1][0] > best.last:  # the next row may be a lower level
             best_texts = {best.levels[index][-1] for index in best.columns}
@@ -92,7 +92,7 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     return best if is_complete or len(best.columns) > 1 or are_most_filled else None
 
 
-def _texts_of_row(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int, str]:
+def texts_of_row(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int, str]:
     """Return the texts of a row by column index. A merged cell counts for each of its columns."""
     texts = {index: text for index, cell in enumerate(cells) if plain_header(text := shown_text(cell))}
     for top, left, _, right in sheet.merged:

@@ -1,6 +1,7 @@
 """Remove ID numbers and addresses from a sheet before it is stored."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -9,7 +10,7 @@ from xiqiao.core.characters import plain_signs
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import HEADER_WITHIN, Header, plain_header
 from xiqiao.imports.header_matcher import HeaderMatcher
-from xiqiao.imports.header_rows import find_header
+from xiqiao.imports.header_rows import find_header, texts_of_row
 from xiqiao.imports.headings import forbidden_word
 from xiqiao.imports.layout import UnreadLayout, unread_layout
 from xiqiao.imports.raw_sheets import RawSheet
@@ -28,31 +29,51 @@ TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
 def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
     """Empty the columns of ID numbers and addresses, and remove ID numbers from all other cells.
 
-    The header of such a column is kept, so that the preview can say why the column is not read.
+    The header of such a column is kept, so that the preview can say why the column is not read. A repeated header may
+    name further such columns, which are emptied down to the next header.
+
+    A sheet of cards (`UnreadLayout.CARDS`) loses everything but its labels, since an address may be in any cell.
     """
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
-    forbidden_indexes = _forbidden_indexes(sheet, header)
-    if header and headers.is_of_members:  # in other lists, a bare 地址 may be that of a place or a video
-        forbidden_indexes |= {index for index, levels in header.levels.items() if "地址" in plain_header(levels[-1])}
+    private_in_sheet = _private_indexes(sheet, header, headers)
+    private_in_block = set[int]()
 
-    def cleaned_cell(number: int, index: int, cell: Any) -> Any:
-        if has_cards:  # an address may be in any cell, so only the labels are kept
+    def cleaned_cell(cell: Any, *, is_private: bool) -> Any:
+        if has_cards:
             return cell if plain_header(shown_text(cell)) in headers.by_header else None
-        is_in_header = header is not None and header.first <= number <= header.last
-        if index in forbidden_indexes and not is_in_header:
-            return forbidden_word(shown_text(cell))  # keep only a word like 住址: the user may make this row the header
-        return _without_id_number(cell)
+        # Keep only a word like 住址: the user may make this row the header.
+        return forbidden_word(shown_text(cell)) if is_private else _without_id_number(cell)
 
-    rows = [
-        (number, is_hidden, [cleaned_cell(number, index, cell) for index, cell in enumerate(cells)])
-        for number, is_hidden, cells in sheet.rows
-    ]
+    rows = []
+    for number, is_hidden, cells in sheet.rows:
+        if header and header.first <= number <= header.last:
+            private_indexes = private_in_block = set()
+        else:
+            if header and _repeats_header(cells, header, headers):
+                texts = texts_of_row(sheet, number, cells)
+                private_in_block = {index for index, text in texts.items() if _is_private(text, headers)}
+            private_indexes = private_in_sheet | private_in_block
+        cleaned_cells = [cleaned_cell(cell, is_private=index in private_indexes) for index, cell in enumerate(cells)]
+        rows.append((number, is_hidden, cleaned_cells))
     return replace(sheet, rows=rows)
 
 
-def _forbidden_indexes(sheet: RawSheet, header: Header | None) -> set[int]:
-    """Return the columns that are never read. Without a header, any of the first rows may name them."""
+def _repeats_header(cells: Sequence[Any], header: Header, headers: HeaderMatcher) -> bool:
+    """Return whether a row has a known header, such as 姓名, in a required column."""
+    return any(
+        column.is_required and index < len(cells) and plain_header(shown_text(cells[index])) in headers.by_header
+        for index, column in header.columns.items()
+    )
+
+
+def _is_private(text: str, headers: HeaderMatcher) -> bool:
+    """Return whether a header is private. A bare 地址 is so only for members: elsewhere it may be that of a place."""
+    return bool(forbidden_word(text)) or (headers.is_of_members and "地址" in plain_header(text))
+
+
+def _private_indexes(sheet: RawSheet, header: Header | None, headers: HeaderMatcher) -> set[int]:
+    """Return the columns that the header marks as private. Without a header, any of the first rows may name them."""
     indexes = {
         index
         for number, _, cells in sheet.rows[: HEADER_WITHIN + 1]
@@ -61,7 +82,11 @@ def _forbidden_indexes(sheet: RawSheet, header: Header | None) -> set[int]:
         if forbidden_word(shown_text(cell))
     }
     if header:  # a header may span several columns
-        indexes |= {index for index, levels in header.levels.items() if any(map(forbidden_word, levels))}
+        indexes |= {
+            index
+            for index, levels in header.levels.items()
+            if any(map(forbidden_word, levels)) or _is_private(levels[-1], headers)
+        }
     return indexes
 
 
