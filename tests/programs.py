@@ -14,7 +14,7 @@ from typing import Any
 from xiqiao.files import filler, word_templates
 from xiqiao.imports import unpacking, workbook
 
-STARTED = workbook.unpack_in_process, word_templates.run_filler
+STARTED = workbook.unpack_in_subprocess, word_templates.run_filler
 
 
 def unpacked_here(path: Path, _patience: int) -> Any:
@@ -31,8 +31,8 @@ def as_json(said: Any) -> Any:
 
 
 def answer_here() -> None:
-    workbook.unpack_in_process, word_templates.run_filler = unpacked_here, filled_here
+    workbook.unpack_in_subprocess, word_templates.run_filler = unpacked_here, filled_here
 
 
 def answer_apart() -> None:
-    workbook.unpack_in_process, word_templates.run_filler = STARTED
+    workbook.unpack_in_subprocess, word_templates.run_filler = STARTED

@@ -38,10 +38,10 @@ from xiqiao.core.text import day
 from xiqiao.imports.batches import digest_of_rows
 from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.rows import WARNING, Row, RowFinding
 from xiqiao.imports.sentences import WHICH_YEAR
-from xiqiao.imports.staging import read_with_answers
 from xiqiao.resources.models import Place
 
 #: Plans typed after public ones.

@@ -14,8 +14,8 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.imports.roll_backs import roll_back
-from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.models import Member
 
 YEAR = date(2026, 1, 1)

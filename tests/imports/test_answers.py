@@ -10,7 +10,7 @@ from tests.imports.staged import finding_text, lines_read, stored_batch
 from xiqiao.imports.answers import apply_answers, read_sheets
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import BatchState
-from xiqiao.imports.sentences import IS_NOT_READ, IS_READ, WHETHER_STRUCK, WHICH_YEAR
+from xiqiao.imports.sentences import ANSWER_READ, ANSWER_SKIP, WHETHER_STRUCK, WHICH_YEAR
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -62,14 +62,14 @@ def test_rows_that_were_left_out_are_read_as_the_user_says():
         rows = read(stored_batch(answers=answers), sheet).rows
         return [row.findings[0].kind or f"{row.findings[0].level.label} {row.findings[0].sentence}" for row in rows]
 
-    assert findings({"rows": dict.fromkeys(["东二 2", "东一 3", "东一 4", "东一 5"], IS_READ)}) == [
+    assert findings({"rows": dict.fromkeys(["东二 2", "东一 3", "东一 4", "东一 5"], ANSWER_READ)}) == [
         "struck",
         "请核对 还不是党员，按说明照样读入。",
         "请核对 表里写着不算在内，按说明照样读入。",
         "有误 没有填性别。",
     ]
-    assert findings({"units": {WHETHER_STRUCK: IS_READ}})[:2] == ["请核对 划掉了，按说明照样读入。", "candidate"]
-    assert findings({"units": {WHETHER_STRUCK: IS_NOT_READ}})[:2] == ["left_out", "candidate"]
+    assert findings({"units": {WHETHER_STRUCK: ANSWER_READ}})[:2] == ["请核对 划掉了，按说明照样读入。", "candidate"]
+    assert findings({"units": {WHETHER_STRUCK: ANSWER_SKIP}})[:2] == ["left_out", "candidate"]
 
 
 def test_a_day_without_a_year_takes_that_of_the_answer_or_the_file():

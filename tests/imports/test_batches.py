@@ -16,12 +16,12 @@ from tests.imports.staged import read_now, reasons, staged_rows, stored_batch
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports import staging
 from xiqiao.imports.batch_files import folder, sheets_path, stored_sheets, sweep_sheets, upload_path
 from xiqiao.imports.batch_queries import latest_batches
 from xiqiao.imports.batches import discard, discard_old, receive
 from xiqiao.imports.importers import KEYS_AT_ONCE, Action, RowOutcome, fingerprint, importers, load_records, split_keys
 from xiqiao.imports.models import Batch, BatchState, StagedRow
+from xiqiao.imports.rereading import read_again
 from xiqiao.imports.rows import Row
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.models import Standing
@@ -52,7 +52,7 @@ def test_a_list_is_confirmed_with_the_unit_of_its_file_name_or_of_an_earlier_ans
 def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
     event = "BEGIN:VEVENT\nUID:a\nDTSTART;VALUE=DATE:20270305\nSUMMARY:党课\nEND:VEVENT"
     batch = read_now(take_in(f"BEGIN:VCALENDAR\n{event}\nEND:VCALENDAR\n".encode(), "events", name="计划.ics"))
-    staging.read_again(batch, {}, at=now())
+    read_again(batch, {}, at=now())
     assert read_now(batch).state is BatchState.READY
 
 
@@ -96,7 +96,7 @@ def test_a_discarded_batch_leaves_no_row(take_in, office):
     with pytest.raises(RuleBroken, match="已经办理过"):
         import_all(batch, office)
     waiting = receive(book([HEAD, HE]), "名册.xlsx", importers()["members"], YEAR, by=office(), at=now())
-    staging.read_again(waiting, {}, at=now())
+    read_again(waiting, {}, at=now())
     assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
     assert [path.name for path in folder().iterdir()] == [f"{waiting.id}.xlsx"]
 
@@ -132,7 +132,7 @@ def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
         os.utime(path, (0, time.time() - days * 24 * 3600))
     sweep_sheets()
     assert {*folder().iterdir()} == {sheets_path(young.id), upload_path(0)}
-    for read in (lambda: staging.read_again(old, {}, at=now()), lambda: stored_sheets(old.id)):
+    for read in (lambda: read_again(old, {}, at=now()), lambda: stored_sheets(old.id)):
         with pytest.raises(RuleBroken, match="已经清理"):
             read()
 

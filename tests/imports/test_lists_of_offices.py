@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.imports.forms import answers_form, column_answers
 from xiqiao.imports.header_rows import header_question
 from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.staging import read_with_answers
+from xiqiao.imports.rereading import read_with_answers
 
 LISTS = Path(__file__).with_name("lists")
 

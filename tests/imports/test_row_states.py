@@ -4,14 +4,14 @@ import csv
 from pathlib import Path
 
 from tests.imports.books import table
-from xiqiao.imports.names import is_called, is_within, remove_remarks
+from xiqiao.imports.names import is_within, may_be_same_person, remove_remarks
 from xiqiao.imports.row_states import ENDED, STATE, find_end_words, is_invalid_state
 from xiqiao.imports.rows import Row
 
 OF = {
-    "members": {"of_people": True},
+    "members": {"of_people": True, "of_members": True},
     "officers": {"of_people": True, "of_members": False},
-    "things": {"of_people": False},
+    "things": {"of_people": False, "of_members": False},
 }
 
 
@@ -49,7 +49,7 @@ def test_brackets_are_part_of_a_name_only_where_two_of_one_unit_differ_by_them_a
 
 def test_names_may_be_one_unless_their_remarks_differ():
     names = ["陈 明", "陈明(大)", "陈明（小）", "陈亮"]
-    assert [is_called("陈明（大）", name) for name in names] == [True, True, False, False]
+    assert [may_be_same_person("陈明（大）", name) for name in names] == [True, True, False, False]
 
 
 def test_a_word_is_within_a_name_that_has_its_characters_in_order():

@@ -14,7 +14,7 @@ from xiqiao.imports.headings import SECTIONS
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.preview import sheet_findings
-from xiqiao.imports.staging import read_with_answers, refuse_duplicates
+from xiqiao.imports.rereading import read_with_answers, refuse_duplicates
 from xiqiao.jobs.models import Job
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.importer import MembersImporter

@@ -34,7 +34,7 @@ def test_each_header_is_shown_on_the_first_sheet_that_is_read_or_where_it_leaves
     second = raw_sheet("姓名 性别 其他|陆金 女 退休", name="乙")
     third = raw_sheet("姓名 性别 其他|陆银 女 已转出", name="丙")
     tables = tables_of(MembersImporter, first, second, third)
-    assert {word: heading.table for word, heading in tables.headings.items()} == {
+    assert {word: heading.sheet for word, heading in tables.headings.items()} == {
         "姓名": "乙",
         "性别": "乙",
         "其他": "丙",

@@ -14,7 +14,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
-from xiqiao.imports.staging import read_with_answers
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.matters.import_cells import is_finished, money_below, parse_period, read_period
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track

@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.imports.importers import Action
-from xiqiao.imports.staging import read_with_answers
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.register_import import RegisterImporter, expected_reader

@@ -13,8 +13,8 @@ from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm
 from xiqiao.imports.columns import also
 from xiqiao.imports.importers import Action
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.imports.roll_backs import roll_back, traces_of
-from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import CREATE, WHETHER_TO_CREATE
 from xiqiao.members.import_posts import PostsImporter, read_post

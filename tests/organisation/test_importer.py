@@ -17,8 +17,8 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.imports.roll_backs import roll_back, traces_of
-from xiqiao.imports.staging import read_with_answers
 from xiqiao.organisation.models import Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.terms import terms_of
 from xiqiao.organisation.units import create_unit

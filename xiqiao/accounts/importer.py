@@ -19,7 +19,7 @@ from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records
 from xiqiao.imports.models import Batch
-from xiqiao.imports.names import is_called
+from xiqiao.imports.names import may_be_same_person
 from xiqiao.imports.next_steps import NextStep, steps_after
 from xiqiao.imports.rows import Row
 from xiqiao.members.import_people import PeopleRegister, is_member_of, known_members
@@ -82,7 +82,7 @@ class AccountRegister(PeopleRegister):
             account = None if is_linked_elsewhere else namesake
 
         is_of_other_member = account and member and account.member_id not in (None, member.id)
-        if account is not None and is_called(account.name, name) and not is_of_other_member:
+        if account is not None and may_be_same_person(account.name, name) and not is_of_other_member:
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
         if account is not None:
             return conflict(row, f"手机号或账号名和{account.name}的账号 {account.login} 一样，请核对。")
@@ -90,7 +90,7 @@ class AccountRegister(PeopleRegister):
             return conflict(row, f"{unit.short_name}有 {len(members)} 个叫这个名字的党员，请补上出生年月。")
         phone_owners = self.members_by_phone[phone]
         # A phone also serves as a login, so it must not be that of another member.
-        if phone_owners and not any(is_called(owner.name, name) for owner in phone_owners):
+        if phone_owners and not any(may_be_same_person(owner.name, name) for owner in phone_owners):
             return conflict(row, f"{phone} 在名册里是{phone_owners[0].name}的手机，请核对。")
 
         login = login or free_login(name, self.accounts_by_identifier)

@@ -1,4 +1,4 @@
-"""Reading of an uploaded list with the user's answers, and the year of the list.
+"""Apply the user's answers while an uploaded list is read, among them the year of a yearly list.
 
 The functions change `answers` and `day` of a detached batch, and `staging.stage` stores both. `Batch.answers_about`
 explains the keys of `answers`.
@@ -19,12 +19,13 @@ from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row, RowFinding, Tables
 from xiqiao.imports.sentences import (
-    IS_READ,
+    ANSWER_READ,
     LEFT_OUT_SENTENCES,
     READ_ANYWAY_SENTENCES,
     WHETHER_STRUCK,
     WHICH_YEAR,
     FindingKind,
+    row_key,
 )
 from xiqiao.imports.tables import read_workbook
 
@@ -33,7 +34,10 @@ BATCHES_SEARCHED = 40
 
 
 def earlier_column_answers(kind: str, headers: Collection[str]) -> dict[str, str]:
-    """Return the column answers of the latest imported list that has this kind and exactly these headers."""
+    """Return the column answers of the latest imported list of this kind with exactly these headers.
+
+    Only the last `BATCHES_SEARCHED` lists are searched, and those without such answers are passed over.
+    """
     query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED)
     for batch in db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)):
         answers = batch.answers_about("columns")
@@ -80,19 +84,23 @@ def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) ->
 
 
 def apply_answers(batch: Batch, importer: Importer, tables: Tables) -> None:
-    """Give each row the answers and the names of its list, and settle the findings that were answered."""
+    """Give each row the answers and the names of its list, settle answered findings, and set the list's year.
+
+    The titles of the sheets and the units chosen in earlier lists are kept in `batch.answers` too, because
+    confirming compares the rows again and needs the same input.
+    """
     batch.answers = batch.answers | {"titles": tables.titles}
     for row in tables.rows:
         row.list_names = names_of_list(batch, row.sheet)
     batch.answers = batch.answers | {"known": _earlier_unit_answers(tables.rows)}
-    earlier_units = batch.known_words  # "known", without the names that the user reopened or answered anew
+    earlier_units = batch.earlier_units  # those just stored, without the names that the user reopened or answered anew
     answers = batch.given_answers
     struck_answer = answers.get(WHETHER_STRUCK, "")
     included_rows = batch.answers_about("rows")
     for row in tables.rows:
         row.answers = answers
         row.earlier_units = earlier_units
-        is_included = f"{row.sheet} {row.number}" in included_rows
+        is_included = row_key(row.sheet, row.number) in included_rows
         row.findings = [
             _settled_finding(finding, struck_answer=struck_answer, is_included=is_included) for finding in row.findings
         ]
@@ -111,9 +119,13 @@ def names_of_list(batch: Batch, sheet: str) -> tuple[str, ...]:
 
 
 def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bool) -> RowFinding:
-    """Turn an error into a warning if the user included this row, or all rows that are struck out."""
+    """Return the finding of an invalid row as the user has settled it; any other finding unchanged.
+
+    It becomes a warning if the user included this row, or all rows that are struck out. A struck row that the user
+    chose not to read becomes `LEFT_OUT`, so that the question is not asked again.
+    """
     is_struck = finding.kind == FindingKind.STRUCK
-    if finding.kind in LEFT_OUT_SENTENCES and (is_included or (is_struck and struck_answer == IS_READ)):
+    if finding.kind in LEFT_OUT_SENTENCES and (is_included or (is_struck and struck_answer == ANSWER_READ)):
         return finding._replace(level=WARNING, sentence=READ_ANYWAY_SENTENCES[finding.kind], kind="")
     return finding._replace(kind=FindingKind.LEFT_OUT) if is_struck and struck_answer else finding
 

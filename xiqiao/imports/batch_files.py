@@ -12,6 +12,7 @@ from xiqiao.imports.settings import KEPT_DAYS
 
 
 def folder() -> Path:
+    """Return the folder for the files of all imports. It may not exist yet."""
     return Path(current_app.instance_path) / "imports"
 
 
@@ -31,6 +32,7 @@ def sweep_sheets() -> None:
 
 
 def stored_sheets(batch_id: int) -> list[RawSheet]:
+    """Return the sheets that were read from the upload. Raises RuleBroken if they were deleted meanwhile."""
     try:
         return [RawSheet(**sheet) for sheet in json.loads(sheets_path(batch_id).read_text("utf-8"))]
     except FileNotFoundError:

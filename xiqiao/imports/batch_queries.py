@@ -28,7 +28,7 @@ def visible_batches(person: Person) -> Select[Batch]:
 
 
 def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
-    """Return the latest visible batches: either the failed, discarded and replaced, or the rest."""
+    """Return the latest visible batches: with `are_left_behind` the failed, discarded and replaced, else the rest."""
     condition = is_left_behind() if are_left_behind else ~is_left_behind()
     return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
 
@@ -51,3 +51,12 @@ def staged_rows(batch: Batch) -> Select[StagedRow]:
     """Select the rows of the list in their order, followed by the records that only the register has."""
     rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
     return rows.order_by(StagedRow.id)
+
+
+def waiting_lists(batch: Batch) -> list[Batch]:
+    """Return the same user's open lists that named missing units, newest first; none unless `batch` has units."""
+    if batch.kind != "units":
+        return []
+    is_open = Batch.state.in_((BatchState.READY, BatchState.READING))
+    query = select(Batch).where(is_open, ~is_left_behind(), Batch.by_id == batch.by_id, Batch.kind != batch.kind)
+    return [open_list for open_list in db.session.scalars(query.order_by(Batch.id.desc())) if open_list.lacked_units]

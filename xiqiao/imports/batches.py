@@ -20,14 +20,12 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.imports.answers import names_of_list
 from xiqiao.imports.batch_files import delete_files, folder, upload_path
-from xiqiao.imports.batch_queries import (
-    staged_rows,
-)
+from xiqiao.imports.batch_queries import staged_rows
 from xiqiao.imports.importers import WRITTEN, Action, Confirmed, Importer, RowOutcome, Write, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.imports.staging import READ_JOB, compare_rows, refuse_unless
+from xiqiao.imports.staging import READ_JOB, compare_rows
 from xiqiao.imports.workbook import refuse_unsuitable_file
 from xiqiao.jobs.queue import queue_job
 
@@ -37,7 +35,7 @@ ROWS_PER_FETCH = 1000
 
 
 def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Person, at: datetime) -> Batch:
-    """Store an uploaded list, and have the worker read it. Raises RuleBroken for an unsuitable file."""
+    """Store an uploaded list, and have the worker read it. Raises RuleBroken for an unsuitable file or day."""
     file_type = importer.other_file
     if file_type and file_type.is_mine(content, name):
         file_type.refuse(content)
@@ -68,7 +66,7 @@ class RegisterChanged(RuleBroken):
 
 
 def refuse_stale_preview(batch: Batch, drawn_from: str | None) -> None:
-    """Refuse a form that carries the fingerprint of an earlier preview."""
+    """Refuse a form that carries the fingerprint of an earlier preview. One without any (None) passes."""
     if drawn_from not in (None, batch.fingerprint):
         raise RuleBroken("预览已经更新，请看过新的再办。")
 
@@ -82,7 +80,7 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     confirmation = Confirmed(batch.id, by=by, at=at, basis=f"导入{importer.title}（第 {batch.id} 批）")
     outcomes, write = _prepare_for_writing(batch, confirmation)
     traces = zip(outcomes, write(), strict=True)
-    row_traces = [{"id": outcome.row.key, "trace": trace} for outcome, trace in traces if outcome.row]
+    row_traces = [{"id": outcome.row.staged_id, "trace": trace} for outcome, trace in traces if outcome.row]
     db.session.execute(update(StagedRow), row_traces)
     delete_files(batch.id)
     batch.state = BatchState.CONFIRMED
@@ -100,7 +98,7 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
 
 
 def discard(batch: Batch, *, by: Person | None) -> None:
-    """Discard a batch, and delete its rows."""
+    """Discard a batch, and delete its rows and files. `by` is None for the nightly clean-up."""
     refuse_unless(batch, BatchState.READING, BatchState.READY)
     batch.state = BatchState.DISCARDED
     db.session.execute(delete(StagedRow).where(StagedRow.batch_id == batch.id))
@@ -147,11 +145,11 @@ def _compare(batch: Batch, today: date) -> list[RowOutcome]:
             values=row.cells,
             findings=row.row_findings,
             answers=batch.given_answers,
-            earlier_units=batch.known_words,
-            key=row.id,
+            earlier_units=batch.earlier_units,
+            staged_id=row.id,
             list_names=names_of_list(batch, row.sheet),
         )
-        for row in db.session.scalars(staged_rows(batch).where(StagedRow.number > 0))
+        for row in db.session.scalars(staged_rows(batch).where(StagedRow.number > 0))  # 0: only in the register
     ]
     return compare_rows(batch, rows, today)
 
@@ -175,3 +173,10 @@ def digest_of_rows(statements: Iterable[Select[Any]]) -> str:
             digest.update(repr(rows).encode())
         digest.update(b"\n")
     return digest.hexdigest()
+
+
+def refuse_unless(batch: Batch, *states: BatchState, sentence: str = "这一批已经办理过了，请看它现在的状态。") -> None:
+    """Refuse unless the batch is in one of these states. It is read again, since two people may act at once."""
+    db.session.refresh(batch)
+    if batch.state not in states:
+        raise RuleBroken(sentence)

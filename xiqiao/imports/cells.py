@@ -31,10 +31,11 @@ NOTHING = ("无", "暂无", "没有", *DASHES)
 NOBODY = ("待定", "空缺", "暂缺", "暂无", "无")
 #: Texts that mean an empty cell in any column.
 UNFILLED = frozenset((*DASHES, "NULL", "null", "(null)", "None", "nan", "NaN", "N/A", "undefined"))
-#: Text after a name without brackets: a mark, or a role.
+#: Text after a name without brackets: a mark (王明★), or a space and a state or role (王明 外出务工).
 MARK_AFTER_NAME = re.compile(
     r"\s*[*＊#★☆※△▲●]+$|(?<=\w\w)\s+(外出|在外|流动|失联|预备|退休|书记|副书记|委员|组长)(务工|党员)?$"
 )
+#: Letters, with · between the parts of a minority name, and perhaps a remark in brackets.
 NAME = re.compile(r"[^\W\d_]+(?:·[^\W\d_]+)*(?:（[^（）]{1,10}）)?")
 #: Most characters of a text whose reading is cached. Long texts seldom repeat, and would fill the memory.
 LONGEST_CACHED = 100
@@ -78,7 +79,10 @@ class Mended(str):
 
 
 def text_of(cell: Any) -> str:
-    """Return a cell as one line of text without invisible characters; "" if it is empty."""
+    """Return a cell as one line of text without invisible characters; "" if it is empty.
+
+    Raises ValueError for a cell whose content is lost or misleading, such as a failed formula or a cut number.
+    """
     if cell is None:
         return ""
     if isinstance(cell, dict):
@@ -119,7 +123,7 @@ def _as_line(text: str) -> str:
 
 
 def shown_text(cell: Any) -> str:
-    """Return a cell as the person sees it, for messages."""
+    """Return a cell as the person sees it, for messages and for matching headers. It never raises."""
     try:
         return text_of(cell)
     except ValueError:
@@ -127,7 +131,10 @@ def shown_text(cell: Any) -> str:
 
 
 def lenient(read: Reader) -> Reader:
-    """Wrap a reader so that an error drops only the cell, and not its whole row. Used for phones and remarks."""
+    """Wrap a reader so that an error drops only the cell, and not its whole row. Used for phones and remarks.
+
+    A `CellInDoubt` drops the cell too, without a question.
+    """
 
     @wraps(read)
     def read_leniently(cell: Any) -> Value:
@@ -139,7 +146,7 @@ def lenient(read: Reader) -> Reader:
     return read_leniently
 
 
-def text(longest: int, keeps_lines: bool = False) -> Reader:
+def text(longest: int, *, keeps_lines: bool = False) -> Reader:
     """Return a reader for texts of at most that many characters."""
 
     def read(cell: Any) -> Value:
@@ -176,7 +183,9 @@ def person_name(cell: Any) -> Value:
     if not name:
         return None
     lines = [line.strip() for line in str(cell).split("\n") if line.strip()]
-    if len(lines) > 1 and all(len(line) > 1 for line in lines) and not re.search(r"[A-Za-z]", name):
+    # A narrow column breaks one name after a character, and a Latin name between its words.
+    has_several_names = len(lines) > 1 and all(len(line) > 1 for line in lines) and not re.search(r"[A-Za-z]", name)
+    if has_several_names:
         raise ValueError("一格只能填一个人，请给每个人单独一行。")
     if len(name) > 40 or not NAME.fullmatch(name.replace(" ", "")) or name in NOBODY:
         raise ValueError("姓名只能是文字，请核对。")
@@ -195,8 +204,8 @@ def phone(cell: Any) -> Value:
         first_mobile = max(numbers, key=lambda number: number[0] == "1" and len(number) == 11)
         chosen = phone(first_mobile)
         return Mended(str(chosen), f"表里有{'、'.join(numbers)}，只读了这一个。") if chosen else None
-    mobiles = SEVERAL_PHONES.fullmatch(re.sub(r"[\s-]", "", plain_signs(cell_text)))
-    digits = mobiles[1] if mobiles else phone_digits(cell_text)
+    two_numbers = SEVERAL_PHONES.fullmatch(re.sub(r"[\s-]", "", plain_signs(cell_text)))
+    digits = two_numbers[1] if two_numbers else phone_digits(cell_text)
     if not digits or digits in NOTHING:
         return None
     if re.fullmatch(r"[2-9]\d{10}", digits):  # an area code whose zero Excel has dropped
@@ -205,10 +214,10 @@ def phone(cell: Any) -> Value:
         raise ValueError("手机号只能是数字，一格只填一个号码。")
     if is_miscounted(digits):
         raise ValueError(f"手机号有 11 位，这里是 {len(digits)} 位。")
-    if mobiles:
+    if two_numbers:
         return Mended(digits, "表里有两个号码，取了前一个。")
-    is_same = digits == re.sub(r"\D", "", cell_text.removesuffix(".0"))
-    return digits if is_same else Mended(digits, f"表里是 {cell_text}")
+    is_as_written = digits == re.sub(r"\D", "", cell_text.removesuffix(".0"))
+    return digits if is_as_written else Mended(digits, f"表里是 {cell_text}")
 
 
 class ChoiceCell:

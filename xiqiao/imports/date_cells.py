@@ -18,6 +18,7 @@ from xiqiao.imports.cells import (
 
 #: Excel counts days from here (its 1900 is a leap year by mistake, so day 60 does not exist).
 SERIAL_START = date(1899, 12, 30)
+#: Numbers that are taken for days: March 1900 to 2119.
 FIRST_SERIAL = 61
 LAST_SERIAL = 80_000
 FROM_1900_TO_1904 = 1462
@@ -28,6 +29,7 @@ SERIAL_TEXT = re.compile(r"[1-7]\d{4}", re.ASCII)
 MONTH_WITHOUT_ZERO = re.compile(r"(19\d\d|20[0-2]\d)([1-9])", re.ASCII)
 #: Web pages export a day as 23:59:17 of the day before, by Shanghai's time zone of 1900.
 LATE_EVENING = re.compile(r"(\S+) 23:59:(?!00|59)\d\d", re.ASCII)
+#: Month that was typed as a number: 1986.7.
 YEAR_MONTH = re.compile(r"(19|20)\d\d\.(\d{1,2})")
 MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 #: English dates: 5-Mar-26 and March 5, 2026. Excel and WPS write 2005-7 as Jul-05 in a .csv.
@@ -60,7 +62,7 @@ def partial_date(cell: Any) -> Value:
     """Read a day, or a month if the day is not known, as ISO text."""
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return _number_as_date(cell)
-    if isinstance(cell, dict) and "was" in cell:
+    if isinstance(cell, dict) and "was" in cell:  # `unpacking` has corrected the day
         return Mended(cell["d"], f"表里是 {cell['was']}")
     text = REMARK_AFTER_DATE.sub("", plain_signs(text_of(cell)))
     if evening := LATE_EVENING.fullmatch(text):
@@ -75,7 +77,8 @@ def partial_date(cell: Any) -> Value:
         day_before, month_name, day_after, year = english.groups()
         day_number = int(day_before or day_after or 0) or None
         return PartialDate(int(_whole_year(year)), MONTHS.index(month_name.lower()) + 1, day_number).iso
-    return PartialDate.parse(re.sub(r"\s+\d{1,2}:\d{2}(:\d{2})?$", "", _with_whole_year(text))).iso
+    without_time = re.sub(r"\s+\d{1,2}:\d{2}(:\d{2})?$", "", _with_whole_year(text))
+    return PartialDate.parse(without_time).iso
 
 
 def date_or_year(cell: Any) -> Value:
@@ -93,7 +96,7 @@ def birth(cell: Any) -> Value:
 
 
 def first_day(cell: Any) -> Value:
-    """Read a date, or the start of a term of office. A bare year gives its January."""
+    """Read a date, or the start of a term of office. A bare year gives its January, and a bare 五年 None."""
     text = re.sub(r"\s", "", plain_signs(shown_text(cell)))
     if TERM_LENGTH.fullmatch(text):
         return None

@@ -1,4 +1,7 @@
-"""Readers for dates in plans: with hours, as a range of days, or without a year. They work like those in `cells`."""
+"""Readers for dates in plans: with hours, as a range of days, or without a year. They work like those in `cells`.
+
+The year that a date lacks is found in a title (`year_in`), and added before the cell is read (`with_year`).
+"""
 
 import re
 from datetime import date
@@ -15,6 +18,7 @@ UNTIL = re.compile(r"[-~—–−至到]+")
 UNREADABLE_HOURS = "读不出时间，请写成 9:00 或 14:30-16:00。"
 PART_OF_DAY = re.compile(r"\(?(早上?|上午|中午|下午|晚上?)\)?")
 WEEKDAY = re.compile(r"[(\[]?(?:星期|周|礼拜)([一二三四五六日天])[)\]]?")
+#: A day (2026年12月5日, 2026.12.5 or 20261205), and the text after it.
 DAY_AND_REST = re.compile(r"(\d{4}[-/.年]\d{1,2}[-/.月]\d{1,2}(?:[日号]|(?!\d))|\d{8}(?!\d))(.*)", re.ASCII)
 #: Further days after the first one: 5月8日、9日, 2026.5.8,5.9.
 FURTHER_DAYS = re.compile(
@@ -32,16 +36,22 @@ FEASTS = (
 )
 #: Date or period without a year: 3月5日, 3.5-3.7, 1月份, 1-3月, 第三季度, 国庆期间.
 YEARLESS = re.compile(
-    r"\d{1,2}([-~至到]+\d{1,2})?月|\d{1,2}[./]\d{1,2}(?!\d|[./年月]\d)|第?[一二三四1-4]季度|[上下]半年|年[初中底末]"
+    r"\d{1,2}([-~至到]+\d{1,2})?月"  # 3月5日, 1-3月
+    r"|\d{1,2}[./]\d{1,2}(?!\d|[./年月]\d)"  # 3.5, but not 26.3.5
+    r"|第?[一二三四1-4]季度|[上下]半年|年[初中底末]"
     rf"|[“‘\"']?(国[家际])?({FEASTS})",
     re.ASCII,
 )
+#: Month and day that were typed as a number: 3.15.
 DAY_AS_NUMBER = re.compile(r"\d{1,2}\.(?!0$)\d{1,2}", re.ASCII)
 #: Month in Chinese numerals: 三月, 十二月份.
 MONTH_IN_WORDS = re.compile(r"(?:^|(?<=年))(十[一二]?|[一二三四五六七八九])(?=月)")
 #: Year in a title: 2027年1月, 2027计划, 2027年3月1日至7日. 〔2026〕12号, 2000万元 and single days do not match.
 YEAR = re.compile(
-    r"(?<!\d)(?!2000[^年])(20\d\d)(?!\d|[〕\])]\d*号|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))", re.ASCII
+    r"(?<!\d)(?!2000[^年])(20\d\d)"  # not 2000万元
+    r"(?!\d|[〕\])]\d*号"  # not the number of a document
+    r"|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))",  # not the day on which the list was made
+    re.ASCII,
 )
 #: Year in Chinese numerals: 二〇二七.
 YEAR_IN_WORDS = re.compile("二[〇○零一二三四五六七八九]{3}")

@@ -15,7 +15,11 @@ from xiqiao.imports.columns import Column
 
 
 def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **options: Any) -> Column:
-    """Return the list column for a `described` attribute. Further keyword arguments are passed to `Column`."""
+    """Return the list column for a `described` attribute. Further keyword arguments are passed to `Column`.
+
+    Without `read`, the reader follows from the type of the attribute and is `lenient`: a faulty cell is left out,
+    and its row is read.
+    """
     description = description_of(model, name)
     columns = model.__table__.columns
     is_telling = name in columns and isinstance(columns[name].type, Enum | Boolean | Date | Integer)
@@ -62,18 +66,21 @@ def attributes_of(model: Any, values: Mapping[str, Any]) -> dict[str, Any]:
     return {name: _as_attribute(model.__table__.columns[name].type, value) for name, value in values.items()}
 
 
-def changes_between(model: Any, old_values: Mapping[str, Any], new_values: Mapping[str, Any]) -> Changes:
-    """Return old and new value of each changed attribute, by label. A new record has empty `old_values`."""
-    return {
-        description_of(model, name).label: (log_text(old_values[name]) if old_values else "", log_text(new))
-        for name, new in new_values.items()
-        if not old_values or old_values[name] != new
-    }
-
-
 def _as_attribute(column_type: Any, value: Any) -> Any:
     if value is None:
         return None
     if isinstance(column_type, Enum) and column_type.enum_class:
         return column_type.enum_class(value)
     return date.fromisoformat(value) if isinstance(column_type, Date) else value
+
+
+def changes_between(model: Any, old_values: Mapping[str, Any], new_values: Mapping[str, Any]) -> Changes:
+    """Return old and new value of each changed attribute, by label. A new record has empty `old_values`.
+
+    Both mappings have the values of attributes (`attributes_of`), not JSON values.
+    """
+    return {
+        description_of(model, name).label: (log_text(old_values[name]) if old_values else "", log_text(new))
+        for name, new in new_values.items()
+        if not old_values or old_values[name] != new
+    }

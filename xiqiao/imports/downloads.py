@@ -13,7 +13,10 @@ NOT_IN_FILE_NAMES = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 
 def as_download(content: bytes, name: str, mime: str = "") -> Response:
-    """Return a response with a generated file, which the browser saves and does not cache."""
+    """Return a response with a generated file, which the browser saves and does not cache.
+
+    Any file but a .docx or an .xlsx needs its `mime` type: without one it is sent as a workbook.
+    """
     response = Response(content, mimetype=mime or (DOCX if name.endswith(".docx") else XLSX))
     name = NOT_IN_FILE_NAMES.sub(" ", name)
     # Old programs ignore `filename*`, and need a name without Chinese characters.

@@ -1,4 +1,7 @@
-"""Write Excel workbooks. Text that people typed never becomes a formula."""
+"""Write Excel workbooks: any sheets (`write_workbook`), or a list that can be imported again (`list_workbook`).
+
+Text that people typed never becomes a formula.
+"""
 
 import io
 import re
@@ -214,7 +217,10 @@ def _value_of(record: Any, key: str) -> Any:
 
 
 def _cell_value(value: Any) -> str | int:
-    """Return a value as text for a list: dates as ISO text, several values on a line each."""
+    """Return a value for a list: dates as ISO text, several values on a line each, and numbers as they are.
+
+    An enum gives its label, and a record such as a unit its name.
+    """
     if value is None:
         return ""
     if isinstance(value, bool):

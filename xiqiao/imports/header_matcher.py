@@ -5,31 +5,28 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 
 from xiqiao.imports.cells import cached_for_short_texts, person_name
-from xiqiao.imports.columns import (
-    Column,
-    plain_header,
-    spaceless,
-)
+from xiqiao.imports.columns import Column, plain_header, spaceless
 from xiqiao.imports.row_states import ENDED, ROW_STATE, STATE
 
 #: Headers about another person than that of the row, such as a spouse.
 OTHER_PEOPLE = re.compile(r"配偶|父|母|子女|家庭|家属|介绍人|联系人|监护人|紧急|负责人|书记")
 #: Synonyms in headers: 所在党支部名称 is 党支部, 入党年月日 is 入党日期.
 SYNONYMS = (
-    (r"^(党员)?(所在|所属|现所在|现所属|组织关系所在|组织关系|目前|现任|现|详细)(的|基层)?", ""),
-    (r"(加入|参加)((中国共产党|中共党?|共产党|党)(组织)?|组织(?!生活))", "入党"),
+    (r"^(党员)?(所在|所属|现所在|现所属|组织关系所在|组织关系|目前|现任|现|详细)(的|基层)?", ""),  # 所在支部
+    (r"(加入|参加)((中国共产党|中共党?|共产党|党)(组织)?|组织(?!生活))", "入党"),  # 参加组织时间
     (r"(转为?正式党员|转为正式|转正式)", "转正"),
     (r"(年月日|年月|时间|日期|日子)$", "日期"),
     (r"(名称|全称)$", ""),
     (r"村居$", "村"),
     (r"(类型|种类)$", "类别"),
     (r"号码?$", ""),
-    (r"^(总?投资额?|资金|经费|金额)(计划|预算|总额|安排)$", "资金"),
-    (r"^(总?投资额?|资金|经费|金额)(已?完成|实际|已?投入|已?支出|已?支付)$", "支出"),
+    (r"^(总?投资额?|资金|经费|金额)(计划|预算|总额|安排)$", "资金"),  # 总投资计划
+    (r"^(总?投资额?|资金|经费|金额)(已?完成|实际|已?投入|已?支出|已?支付)$", "支出"),  # 投资完成
 )
 #: Upper levels of a header that do not change its meaning, such as 党龄情况 above 入党时间.
 NEUTRAL = re.compile(r"(党[龄籍员]|基本|个人|组织关系|联系)?(情况|信息|资料|方式)")
 #: Rank and key of a column that a header may mean. The rank is the kind of match, and the position of the alias.
+#: The kinds are 0 for the user's answer, 1 for the whole header, 2 for its last level, and 3 and 4 for their synonyms.
 Meaning = tuple[tuple[int, int], str]
 
 
@@ -48,6 +45,7 @@ class HeaderMatcher:
         #: Whether the list has projects. Their rows stay valid if they are postponed or have not begun.
         self.is_of_projects = any(column.is_progress for column in columns)
         self.answers = {spaceless(word): key for word, key in answers.items()}
+        #: Columns by their headers; see `_index_columns`.
         self.by_header, self.by_synonym = _index_columns(tuple(columns))
         #: Cache of `_meanings`, since a sheet is read several times.
         self._cached_meanings = dict[tuple[str, ...], list[Meaning]]()
@@ -72,6 +70,7 @@ class HeaderMatcher:
                     used_levels.add(levels_by_index[index])
 
         take_best()
+        # A required column that is still missing takes one of its spare headers, even from another column.
         for column in self.by_key.values():
             if not column.is_required or column.key in keys.values():
                 continue
@@ -104,13 +103,14 @@ class HeaderMatcher:
                 order, column = self.by_header[word]
                 meaningful = "".join(level for level in levels if not NEUTRAL.fullmatch(level))
                 # An upper level can change the meaning: 支部 below 转正 is not the member's branch.
-                if word == full_header or not column.doubtful_headers or re.search(column.doubtful_headers, meaningful):
+                keeps_meaning = not column.doubtful_headers or re.search(column.doubtful_headers, meaningful)
+                if word == full_header or keeps_meaning:
                     yield (rank, order), column.key
             elif without_synonyms(word) in self.by_synonym:
                 yield (rank + 2, 0), self.by_synonym[without_synonyms(word)].key
 
     def likely_column(self, levels: tuple[str, ...], columns: Mapping[int, Column]) -> Column | None:
-        """Return the column that this header may mean, if no other header has it."""
+        """Return the column that this unanswered header may mean, unless it is among the recognised `columns`."""
         header = "".join(levels)
         if not self.is_unanswered(header):
             return None

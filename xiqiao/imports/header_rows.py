@@ -52,6 +52,7 @@ def _chosen_header(sheet: RawSheet, headers: HeaderMatcher, answer: str) -> Head
         width = max(len(cells) for _, _, cells in sheet.rows)
         filled_counts = {number: len(texts_of_row(sheet, number, cells)) for number, _, cells in sheet.rows}
         half_of_fullest = max(filled_counts.values()) / 2
+        # The list begins with the first row that is well filled; the rows above it are titles.
         first = min((number for number, count in filled_counts.items() if count > half_of_fullest), default=1)
         last = first - 1
         levels = {index: (f"{get_column_letter(index + 1)}列",) for index in range(width)}
@@ -66,12 +67,14 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     """Return the rows at the top of the sheet that name most columns; None if they name too few."""
     best = None
     best_rank = (False, 0, 0, 0, 0)
+    is_best_complete = False
     rows = sheet.rows[: HEADER_WITHIN + 1]
     row_texts = [texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
-        if best and best_rank[0] and rows[last - 1][0] > best.last:  # the next row may be a lower level
+        # The row directly below a complete header may be its lower level. Any later row may begin a second table.
+        if best and is_best_complete and rows[last - 1][0] > best.last:
             best_texts = {best.levels[index][-1] for index in best.columns}
-            if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:  # a second table begins
+            if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:
                 break
         for level_count in range(1, min(last + 1, LEVELS_MOST) + 1):
             first = last + 1 - level_count
@@ -85,11 +88,11 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
             if columns and rank > best_rank:
                 best = Header(first=rows[first][0], last=rows[last][0], levels=levels, columns=columns)
                 best_rank = rank
+                is_best_complete = is_complete
     if best is None:
         return None
-    is_complete = best_rank[0]
     are_most_filled = len(best.levels) * 2 > max(map(len, row_texts))
-    return best if is_complete or len(best.columns) > 1 or are_most_filled else None
+    return best if is_best_complete or len(best.columns) > 1 or are_most_filled else None
 
 
 def texts_of_row(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int, str]:
@@ -102,7 +105,7 @@ def texts_of_row(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int
 
 
 def _is_title(texts: Mapping[int, str], header_rows: Iterable[Mapping[int, str]]) -> bool:
-    """Return whether a row is a title: one cell merged across all columns, or remarks beside a title."""
+    """Return whether a row is a title: remarks, one cell merged across all columns, or one long text on the left."""
     if texts and all(BESIDE_TITLE.fullmatch(spaceless(word)) for word in texts.values()):
         return True
     if len({*texts.values()}) != 1:
@@ -110,7 +113,8 @@ def _is_title(texts: Mapping[int, str], header_rows: Iterable[Mapping[int, str]]
     word = next(iter(texts.values()))
     indexes = [index for other_row in header_rows if other_row is not texts for index in other_row]
     is_long = len(plain_header(word)) > LONGEST_GROUP and min(texts) <= min(indexes, default=0)
-    return is_long or (len(texts) > 1 and all(texts.keys() >= other_row.keys() for other_row in header_rows))
+    spans_header = len(texts) > 1 and all(texts.keys() >= other_row.keys() for other_row in header_rows)
+    return is_long or spans_header
 
 
 def _levels_by_index(header_rows: Sequence[dict[int, str]], *, has_merged_cells: bool) -> dict[int, tuple[str, ...]]:

@@ -1,4 +1,8 @@
-"""Interface between this package and the features, which register an importer for each kind of list."""
+"""Interface between this package and the features, which register an importer for each kind of list.
+
+Beside the interface and the registry stand helpers for any importer: to load the records of traces, to find those of
+a year, and to fingerprint outcomes.
+"""
 
 import hashlib
 import json
@@ -123,6 +127,7 @@ class Importer(Protocol):
     day_label: str = ""
     #: Whether that day may be in the future.
     looks_ahead: bool = False
+    #: Set by `register`.
     other_file: OtherFile | None = None
     #: Measure word for its rows: 34 人.
     measure_word: str = "个"
@@ -176,7 +181,7 @@ _importers: dict[str, Importer] = {}
 
 
 def register(importer: Importer, other_file: OtherFile | None = None) -> None:
-    """Register an importer, optionally with a further file type."""
+    """Register an importer. `other_file` is a further file type that it takes, and is set here alone."""
     importer.other_file = other_file
     _importers[importer.kind] = importer
 

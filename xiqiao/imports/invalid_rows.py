@@ -10,11 +10,13 @@ from xiqiao.imports.remarks import REMARK_HEADER, find_doubtful_remark
 from xiqiao.imports.row_states import CANDIDATES, NOT_YET, PROGRESS, ROW_STATE, find_end_words, is_invalid_state
 from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row
 from xiqiao.imports.sections import NO_MEMBERS
-from xiqiao.imports.sentences import LEFT_OUT, LEFT_OUT_SENTENCES, LONGEST_QUOTE, FindingKind
+from xiqiao.imports.sentences import LEFT_OUT_SENTENCES, LONGEST_QUOTE, ROW_NOT_READ, FindingKind
 from xiqiao.imports.sheet_table import SheetTable
 
 #: Most vague remarks that are marked one by one. With more, the column seems to serve another purpose.
 MARKED_MOST = 20
+#: Most characters of a state that a sentence quotes.
+LONGEST_WORD = 20
 
 
 def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
@@ -24,14 +26,17 @@ def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
         word = spaceless(shown_text(cell))
         if word and is_invalid_state(header, word):
             kind = _left_out_kind(table, word)
-            sentence = f"{header}是“{word[:20]}”，{LEFT_OUT_SENTENCES[kind]}"
+            sentence = f"{header}是“{word[:LONGEST_WORD]}”，{LEFT_OUT_SENTENCES[kind]}"
             table.note(ERROR, sentence, row=row, index=index, cell=cell, kind=kind)
     _note_end_words(table, row, cells)
     _note_struck(table, row)
 
 
 def _note_end_words(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
-    """Add an error for each cell outside the columns of states that has a word such as 已转出 or 取消."""
+    """Add an error for each cell outside the columns of states that has a word such as 已转出 or 取消.
+
+    An unknown column with such a word also becomes a column of states in `table.headings`.
+    """
     width = max(len(cells), *table.header_texts) + 1
     full_cells = [table.cell(row.number, index, cells) for index in range(width)]
     ends = find_end_words(full_cells, of_people=table.headers.is_of_people, of_members=table.headers.is_of_members)
@@ -40,14 +45,14 @@ def _note_end_words(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
         is_progress = table.headers.is_of_projects or (index in table.columns and PROGRESS.search(header))
         if index in table.state_headers or table.headers.is_ignored(header):
             continue
-        if is_progress and NOT_YET.fullmatch(word):
+        if is_progress and NOT_YET.fullmatch(word):  # 未开始 is a valid progress
             continue
         if index not in table.columns:  # show the column as one of states, so that the user can choose 不读
             table.headings = [
                 heading._replace(key=ROW_STATE, is_doubtful=False) if heading.word == header else heading
                 for heading in table.headings
             ]
-        sentence = f"{plain_header(header) or '旁边'}写着“{word[:20]}”，{LEFT_OUT}"
+        sentence = f"{plain_header(header) or '旁边'}写着“{word[:LONGEST_WORD]}”，{ROW_NOT_READ}"
         table.note(ERROR, sentence, row=row, index=index, cell=full_cells[index], kind=FindingKind.LEFT_OUT)
 
 

@@ -22,7 +22,6 @@ AROUND_VALUE = re.compile(r"(?<=..)姓名$|(?<=^20\d\d)年?度?(评定)?(星级|
 APPENDED_COLUMNS = 2
 #: A tick, which means that the header applies to the row.
 TICK = re.compile(r"[√✓✔●○★☆]")
-MONTH = re.compile(r"(20\d\d年)?(\d{1,2}|[一二三四五六七八九十]+)月份?")
 
 
 def melt_sheet(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
@@ -77,10 +76,12 @@ def _melt_values(
     }
     rows_below = [cells for number, _, cells in sheet.rows if number > header_row]
     for column in headers.by_key.values():
+        # Numbered headers of one column: 活动一, 活动二.
         names = {column.label, *column.aliases}
         numbered = {index: text for index, text in unknown_headers.items() if WHICH_ONE.sub("", text) in names}
         if column.is_required and not column.is_listed and len(numbered) > 1:
             return _melt(sheet, header_row, numbered, header_column=None, cell_column=column)
+        # Headers that are values of the column: 书记, 组织委员.
         value_headers = {index: text for index, text in unknown_headers.items() if column.is_value(text)}
         other_columns = headers.columns_of(
             {index: (text,) for index, text in texts.items() if index not in value_headers}
@@ -91,12 +92,13 @@ def _melt_values(
         recognised = _recognise_column(candidates, rows_below, value_headers.keys())
         # Without any of these signs, the headers only happen to look like values.
         is_of_this_list = other_columns or column.is_required or recognised
-        if not is_of_this_list or not (candidates or column in missing):
+        fills_missing_column = candidates or column in missing
+        if not (is_of_this_list and fills_missing_column):
             continue
         cell_column = recognised or next(iter(candidates), None)
         has_names = cell_column is not None and cell_column.read is person_name
         is_list_of_posts = bool(other_columns and column.suggestions and has_names)
-        if len(value_headers) > 1 or (value_headers and is_list_of_posts):
+        if len(value_headers) > 1 or (value_headers and is_list_of_posts):  # 书记 may be the only post
             return _melt(sheet, header_row, value_headers, header_column=column, cell_column=cell_column)
     return None
 
@@ -116,17 +118,18 @@ def _recognise_column(
 def _melt(
     sheet: RawSheet,
     header_row: int,
-    values: Mapping[int, str],
+    value_headers: Mapping[int, str],
     *,
     header_column: Column | None,
     cell_column: Column | None,
 ) -> RawSheet:
-    """Return a sheet with a row for each cell below one of the headers in `values`.
+    """Return a sheet with a row for each cell below one of the `value_headers`.
 
     Two columns are appended: `cell_column` gets the cell, and `header_column` gets its header.
     """
     width = min(max(len(cells) for _, _, cells in sheet.rows), COLUMNS_MOST - APPENDED_COLUMNS)
     texts = [plain_header(shown_text(cell)) for cell in _padded(sheet.by_number[header_row], width)]
+    # Each column with a repeated header, such as 电话, is mapped to the first of them.
     first_indexes = {index: texts.index(text) for index, text in enumerate(texts) if text and texts.count(text) > 1}
     # A ticked meeting has no other name than its kind.
     ticks_take_header = cell_column and header_column and header_column.header_values
@@ -138,19 +141,20 @@ def _melt(
             rows.append((number, is_hidden, cells))
         elif number == header_row:
             for index in range(width):
-                if index in values or first_indexes.get(index, index) != index:
+                if index in value_headers or first_indexes.get(index, index) != index:
                     cells[index] = None
             labels = [column.label if column else None for column in (cell_column, header_column)]
             rows.append((number, is_hidden, [*cells, *labels]))
         else:
-            filled = dict(_filled_values(cells, sorted(values), first_indexes))
-            if all((number, index) in struck for index in filled):
+            filled = dict(_filled_values(cells, sorted(value_headers), first_indexes))
+            if all((number, index) in struck for index in filled):  # the appended cells are struck out too
                 struck |= {(number, width), (number, width + 1)}
             for index, other_cells in filled.items():
                 cell = cells[index]
                 if TICK.fullmatch(shown_text(cell)):
-                    cell = values[index] if ticks_take_header else None
-                rows.append((number, is_hidden, [*other_cells, cell, values[index] if header_column else None]))
+                    cell = value_headers[index] if ticks_take_header else None
+                rows.append((number, is_hidden, [*other_cells, cell, value_headers[index] if header_column else None]))
+    # A title or heading across the whole table also spans the appended columns.
     merged = [
         (top, left, bottom, width + APPENDED_COLUMNS if left == 1 and right >= width else right)
         for top, left, bottom, right in sheet.merged

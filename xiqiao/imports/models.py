@@ -22,7 +22,7 @@ class BatchState(Labelled):
 
 
 class Batch(Model):
-    """Uploaded list. Its file is deleted once it is read, since it may have data that this system must not keep."""
+    """Uploaded list. A workbook is deleted once it is read, since it may have data that must not be kept."""
 
     __tablename__ = "import_batch"
     __table_args__ = (
@@ -32,12 +32,15 @@ class Batch(Model):
 
     kind: Mapped[str] = mapped_column(String(20))
     name: Mapped[str] = mapped_column(String(120))
+    #: SHA-256 of the uploaded file.
     digest: Mapped[str] = mapped_column(String(64))
+    #: Day entered at the upload (`Importer.day_label`); for a yearly list the first day of its year.
     day: Mapped[date]
     state: Mapped[BatchState] = mapped_column(default=BatchState.READING)
     #: `done` and `total` are not used any more; dropping them needs a migration.
     done: Mapped[int] = mapped_column(default=0)
     total: Mapped[int] = mapped_column(default=0)
+    #: `importers.fingerprint` of the preview.
     fingerprint: Mapped[str] = mapped_column(String(64), default="")
     fault: Mapped[str | None] = mapped_column(String(300))
     #: Meaning of each column, as `ColumnHeading`.
@@ -68,6 +71,9 @@ class Batch(Model):
         - "units" has the unit for each unclear name, and the answers to all other questions.
         - "titles" has the title of each sheet.
         - "known" has the units that were chosen in earlier lists.
+
+        The last two are no answers of the user, but input that confirming needs again. Batches store these keys, so
+        they keep their names.
         """
         return self.answers.get(subject, {})
 
@@ -88,7 +94,7 @@ class Batch(Model):
         return {question: answer for question, answer in self.answers_about("units").items() if answer}
 
     @property
-    def known_words(self) -> dict[str, str]:
+    def earlier_units(self) -> dict[str, str]:
         """Return the units that were chosen in earlier lists, by name, unless the user reopened the question."""
         answers = self.answers_about("units")
         return {word: name for word, name in self.answers_about("known").items() if word not in answers}
@@ -102,6 +108,7 @@ class StagedRow(Model):
 
     batch_id: Mapped[int] = mapped_column(ForeignKey("import_batch.id"))
     sheet: Mapped[str] = mapped_column(String(40))
+    #: Number of the row as Excel shows it; 0 for a record that only the register has.
     number: Mapped[int]
     #: None if this is no row of the list, but a finding about a whole sheet.
     action: Mapped[Action | None]

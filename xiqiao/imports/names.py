@@ -9,7 +9,7 @@ from xiqiao.core.characters import unspaced
 from xiqiao.imports.rows import Row
 
 #: Most characters of each of several names in a cell.
-LONGEST_NAME = 5
+LONGEST_SPLIT_NAME = 5
 #: Common parts of names of organisations, which do not tell them apart.
 COMMON = re.compile(r"中共|第|党?总?支部|委员会|党委|党组织|组织|[村\s（）()]|社区")
 
@@ -25,16 +25,17 @@ def split_people(text: str) -> list[str]:
     Spaces split only a text that is too long for one name, since 陈 二 and 欧阳 小丽华 are one person.
     """
     parts = [part.strip() for part in re.split(r"[、，,;；/](?![^(（]*[)）])", text) if part.strip()]
-    if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_NAME for part in parts):
+    if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_SPLIT_NAME for part in parts):
         return parts
     spaced_names = text.split()
     lengths = [len(name_alone(word)) for word in spaced_names]
-    if len(lengths) > 1 and sum(lengths) > LONGEST_NAME and all(1 < length < LONGEST_NAME for length in lengths):
+    is_too_long_for_one = len(lengths) > 1 and sum(lengths) > LONGEST_SPLIT_NAME
+    if is_too_long_for_one and all(1 < length < LONGEST_SPLIT_NAME for length in lengths):
         return spaced_names
     return [text]
 
 
-def is_called(name: str, other_name: str) -> bool:
+def may_be_same_person(name: str, other_name: str) -> bool:
     """Return whether two names may be of one person. Namesakes have different remarks in brackets."""
     remarks = {unspaced(text).partition("(")[2] for text in (name, other_name)} - {""}
     return name_alone(name) == name_alone(other_name) and len(remarks) < 2
@@ -43,7 +44,7 @@ def is_called(name: str, other_name: str) -> bool:
 def is_within(word: str, name: str) -> bool:
     """Return whether the name has all characters of the word in order, such as 联达纺织 in 南海联达纺织有限公司.
 
-    Parts that are `COMMON` to many organisations are ignored.
+    Parts that are `COMMON` to many organisations are ignored. The test is loose: 一支部 is within 第十一支部.
     """
     characters = COMMON.sub("", word)
     rest_of_name = iter(name)
@@ -65,6 +66,7 @@ def remove_remarks(rows: Sequence[Row], place_of: Callable[[Row], Hashable]) -> 
         people = [(str(row.values["name"]), str(row.values.get("birth") or "")[: len("1986-07")]) for row in group]
         for row, (name, birth) in zip(group, people, strict=True):
             other_births = {other_birth for other, other_birth in people if unspaced(other) != unspaced(name)}
+            # It is needless without a namesake, or if all namesakes have other known months of birth.
             is_remark_needless = not other_births or (birth and other_births.isdisjoint(("", birth)))
             if is_remark_needless:
                 row.values["name"] = name.partition("（")[0]

@@ -2,18 +2,14 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from datetime import datetime
 
 from flask import url_for
-from sqlalchemy import select
 
-from xiqiao.core.db import db
-from xiqiao.imports.batch_queries import is_left_behind
+from xiqiao.imports.batch_queries import waiting_lists
 from xiqiao.imports.importers import importers
-from xiqiao.imports.models import Batch, BatchState
-from xiqiao.imports.staging import read_again
+from xiqiao.imports.models import Batch
 
-#: Most names in one step, and most steps of one kind.
+#: Most people or lists that get a step each.
 NAMED = 5
 
 
@@ -45,26 +41,11 @@ def steps_after(*kinds: str) -> Callable[[FindSteps], FindSteps]:
     return register
 
 
-def _waiting_lists(batch: Batch) -> list[Batch]:
-    """After an import of units, return the same user's open lists that named missing units, the newest first."""
-    if batch.kind != "units":
-        return []
-    is_open = Batch.state.in_((BatchState.READY, BatchState.READING))
-    query = select(Batch).where(is_open, ~is_left_behind(), Batch.by_id == batch.by_id, Batch.kind != batch.kind)
-    return [open_list for open_list in db.session.scalars(query.order_by(Batch.id.desc())) if open_list.lacked_units]
-
-
-def read_waiting_lists_again(batch: Batch, *, at: datetime) -> None:
-    """Have the lists that waited for this batch read again, so that they find its units."""
-    for waiting_list in _waiting_lists(batch):
-        read_again(waiting_list, {}, at=at)
-
-
 def next_steps(batch: Batch) -> list[NextStep]:
     """Return the steps that follow this batch; if there are none, a link to the imported things."""
     steps = [
         NextStep(f"接着导入{waiting_list.name}", url_for("imports.show", batch_id=waiting_list.id), action="继续")
-        for waiting_list in _waiting_lists(batch)[:NAMED]
+        for waiting_list in waiting_lists(batch)[:NAMED]
     ]
     for find in _finders.get(batch.kind, ()):
         steps += find(batch)

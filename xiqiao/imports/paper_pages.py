@@ -44,11 +44,14 @@ def papers_page(
     query: QueryForm | None = None,
     url_arguments: Mapping[str, Any] | None = None,
 ) -> Response:
-    """Send papers as a file if `form` is "docx" or "xlsx"; if it is empty, show them for reading and printing.
+    """Send papers as a file if `form` is a file suffix; if it is empty, show them for reading and printing.
 
-    The page links to a file for each suffix in `labels`, and adds `url_arguments` to these links. `back` is the address
-    and the label of the back link. The page shows `advice` as a hint on printing, `query` as fields to fill in before
-    printing, and `empty_text` if there are no papers.
+    "xlsx" sends `workbook()`, so a view that routes this suffix must pass `workbook`. Any other file is the Word
+    file of `papers`.
+
+    The page links to a file for each suffix in `labels`, and adds `url_arguments` to these links. `back` is the
+    address and the label of the back link. The page shows `advice` as a hint on printing, `query` as fields to fill
+    in before printing, and `empty_text` if there are no papers.
     """
     if form == "xlsx" and workbook:
         return as_download(workbook(), f"{file_name}.xlsx")
@@ -66,6 +69,6 @@ def papers_page(
         files=files,
         advice=advice,
         back=back,
-        nothing=empty_text,
+        empty_text=empty_text,
         query=query,
     )

@@ -1,4 +1,8 @@
-"""Preview of a batch: its rows in groups by outcome, with the values that would be stored."""
+"""Preview of a batch: its rows in groups by outcome, with the values that would be stored.
+
+The findings about its rows and sheets are here too, for the page and as a workbook. `_group_key` explains the keys
+of the groups.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -93,6 +97,7 @@ def left_out_rows(batch: Batch, row_ids: Iterable[int]) -> Sequence[StagedRow]:
 
 
 def count_groups(batch: Batch) -> Counter[str]:
+    """Return the number of rows by the key of their group."""
     group = _group_key()
     query = staged_rows(batch).with_only_columns(group, func.count(StagedRow.id)).order_by(None).group_by(group)
     return Counter(dict(db.session.execute(query).all()))
@@ -134,6 +139,7 @@ def lines_of(rows: Iterable[StagedRow]) -> tuple[list[str], list[PreviewLine]]:
 
 
 def _line(row: StagedRow) -> PreviewLine:
+    """Return a row with its values. A finding about a value that is written replaces the note beside that value."""
     source = "系统里是" if row.action is Action.UPDATE else "表里是"
     changes = {label: change for label, change in row.changed.items() if label not in (DOUBT, REASON, ASKS)}
     values = {label: (new, f"{source} {old}" if old else "") for label, (old, new) in changes.items()}

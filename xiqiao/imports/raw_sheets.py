@@ -1,13 +1,15 @@
-"""Sheet as it was read from a file, before any header is known."""
+"""Sheet as it was read from a file, before any header is known, and the values that its cells take from above."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any
 
 from xiqiao.imports.cells import shown_text
 
 LONGEST_SAMPLE = 20
+#: Texts for "the same as above".
+DITTOS = frozenset(("同上", "同前", "〃", "″", "〞", "''", '"', "”"))
 
 
 @dataclass(frozen=True)
@@ -33,7 +35,7 @@ class RawSheet:
         return {number: cells for number, _, cells in self.rows}
 
     def samples(self, index: int, header_row: int) -> list[str]:
-        """Return the first two cells of a column, by which people recognise it."""
+        """Return the first two texts of a column below the header, by which people recognise it."""
         cells = (row[index] for number, _, row in self.rows if number > header_row and index < len(row))
         texts = (text[:LONGEST_SAMPLE] for cell in cells if (text := shown_text(cell)))
         return list(islice(texts, 2))
@@ -47,7 +49,7 @@ class RawSheet:
         by_number = self.by_number
         for top, left, bottom, right in sorted(self.merged):
             index = left - 1
-            if bottom == top or right != left or top <= last_merged_rows.get(index, self.rows[-1][0]):
+            if bottom == top or right != left or index not in last_merged_rows or top <= last_merged_rows[index]:
                 continue
             last_merged_rows[index] = bottom
             cells = by_number.get(top, [])
@@ -81,3 +83,17 @@ class RawSheet:
                 yield (number, index), value_above
             else:
                 value_above = cell
+
+
+def without_dittos(sheet: RawSheet) -> RawSheet:
+    """Replace 同上 by the last value above it, even a header. Merged cells and headings may lie in between."""
+    values_above = dict[int, Any]()
+    rows = []
+    for number, is_hidden, cells in sheet.rows:
+        values = [
+            values_above.get(index) if isinstance(cell, str) and cell.strip() in DITTOS else cell
+            for index, cell in enumerate(cells)
+        ]
+        values_above |= {index: value for index, value in enumerate(values) if value is not None}
+        rows.append((number, is_hidden, values))
+    return replace(sheet, rows=rows)

@@ -11,13 +11,16 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.imports.batches import refuse_unless
 from xiqiao.imports.importers import Confirmed, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
-from xiqiao.imports.staging import refuse_unless
 
 
 def roll_back_obstacles(batch: Batch, traces: Sequence[dict[str, Any]]) -> list[str]:
-    """Return a sentence for each reason why the batch cannot be rolled back."""
+    """Return a sentence for each known reason why the batch cannot be rolled back.
+
+    The database may still refuse, if other records refer to those of the batch.
+    """
     if batch.state is not BatchState.CONFIRMED:
         return ["这份名单没有导入，或者已经撤回。"]
     return importers()[batch.kind].why_not_undo(traces)

@@ -20,7 +20,7 @@ def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any
         values = column.split(cell) if column.split else _split_by(column, cell)
         if len(values) == len(rows):  # pair them up, such as two posts with two names
             rows = [_with_cell(row, index, value) for row, value in zip(rows, values, strict=True)]
-        elif len(rows) == 1 or column.year_above:
+        elif len(rows) == 1 or column.year_above:  # each value gets a row; so does each of several dates
             rows = [_with_cell(row, index, value) for row in rows for value in values]
         elif len(values) > 1:
             sentence = f"{column.label}有{len(values)}个，和旁边的对不上，请一行写一个。"
@@ -31,10 +31,11 @@ def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any
     return rows
 
 
-def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows: Sequence[list[Any]]) -> None:
-    """Distribute the phones, and the lines of other cells, among the people of a split row.
+def _share_out_phones(table: SheetTable, number: int, *, cells: Sequence[Any], rows: Sequence[list[Any]]) -> None:
+    """Distribute the phones, and the lines of other cells, among the people of a split row. Changes `rows`.
 
-    A single phone beside several people is dropped. A single person with two posts keeps it in both rows.
+    Phones are dropped with a warning unless there is one for each row. A single person with two posts keeps the
+    whole cell in both rows.
     """
     name_indexes = [index for index, column in table.columns.items() if column.read is person_name]
     names = {shown_text(table.cell(number, index, row)) for index in name_indexes for row in rows}
@@ -49,7 +50,8 @@ def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows
         if column.separator or column.split or cell is None or (is_phone and len(names) < 2):
             continue
         parts = [part.strip() for part in re.split(r"[、，,;；/\n]", str(cell))]
-        if len(parts) == len(rows) and (is_phone or (is_split_by_lines and "\n" in str(cell))):
+        has_line_for_each = is_split_by_lines and "\n" in str(cell)
+        if len(parts) == len(rows) and (is_phone or has_line_for_each):
             for row, part in zip(rows, parts, strict=True):
                 row[index] = part
         elif is_phone:

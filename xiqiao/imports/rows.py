@@ -57,7 +57,7 @@ class Row:
     #: The user's answers, by question. An unclear name of a unit is its own question.
     answers: Mapping[str, str] = field(default_factory=dict)
     #: Id of the `StagedRow`; 0 before the row is staged.
-    key: int = 0
+    staged_id: int = 0
     #: Keys of the columns whose cell is merged with the one above.
     continued: set[str] = field(default_factory=set)
     #: Open questions, each with the answers to choose from.
@@ -85,6 +85,7 @@ class Row:
     @property
     def is_asked(self) -> bool:
         """Return whether answers to the open questions would make the row valid."""
+        # Each open question has added one error. Any further error has another cause.
         errors = [finding for finding in self.findings if finding.level is ERROR]
         return bool(self.asks) and len(errors) <= len(self.asks)
 

@@ -11,23 +11,28 @@ from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.remarks import LONGEST_NAME
 from xiqiao.imports.row_states import ROW_STATE
 
-#: First cells of rows that do not belong to the list: sums, signatures, remarks.
+#: Words for a total: 合计, 本页小计.
 SUM = r"(本页|本表|全[镇村部]|以上)?(合计|总计|小计|共计|总共|总人数|党员总数|累计|平均|Total|以上.{0,6}计)"
+#: First cells of rows that do not belong to the list: sums, signatures, remarks.
 NO_ROW = re.compile(
+    # 合计：12人, 共12人, 正式党员10人.
     rf"{SUM}(\(.{{0,8}}\)|:.*|共?\d+[^\W\d]{{0,2}})?|共\d+[人名个项条户处场次]|(正式|预备)?党员共?\d+[人名]"
-    r"|共\d+个(基层)?(党组织|党?支部|站点|单位|项目)"
+    r"|共\d+个(基层)?(党组织|党?支部|站点|单位|项目)"  # 共5个党支部
+    # 填表人：王明, 负责人（签名）.
     r"|(制表|填表|填报|审核|审批|负责|经办|联系|核对)(人|单位|日期|时间)?(签名|签字)?(:.*|\(签.*)"
-    r"|(制表|填表|填报)(人|单位|日期|时间)|(备注|说明|填表说明|注):.*"
-    r"|.{0,12}(签名|签字|签章|盖章)[:)].*|(总分|满分)[:\d.分]*"
+    r"|(制表|填表|填报)(人|单位|日期|时间)|(备注|说明|填表说明|注):.*"  # a bare 填表人, or 注：…
+    r"|.{0,12}(签名|签字|签章|盖章)[:)].*|(总分|满分)[:\d.分]*"  # 书记签字：, 总分：100
 )
 #: Further texts that do not belong to the list if they are alone in their row: a date, or a signature.
 NO_ROW_ALONE = re.compile(r"\d{4}[-./年]\d{1,2}[-./月]\d{1,2}日?|以下空白|.*(签名|签字|签章|盖章)")
 #: Text around a heading: 一、东一党支部党员名册（12人）：, 支部：东二 书记：谭永福, 东二党支部 共2人.
 AROUND_HEADING = re.compile(
-    r"^([一二三四五六七八九十]+、|\([一二三四五六七八九十\d]+\)|\d+[.、])?"
-    r"((所[在属])?(基层)?(党?支部|党组织|单位)(名称|全称)?:)?"
-    r"|((党员)?花?名[册单])?"
+    r"^([一二三四五六七八九十]+、|\([一二三四五六七八九十\d]+\)|\d+[.、])?"  # in front: a number
+    r"((所[在属])?(基层)?(党?支部|党组织|单位)(名称|全称)?:)?"  # and a label
+    r"|((党员)?花?名[册单])?"  # at the end: 党员名册
+    # and a remark in brackets, a count of people,
     r"(\([^()]*([\d:]|不含)[^()]*\)|[-:,;—]*(现?有|合计|总计|小计|[共计])?(党员)?(共|总数|人数)?:?\d+[人名个项条户处场次].*"
+    # or a labelled detail such as 书记：谭永福.
     r"|[-:,;—(]*(现任)?(副?书记|负责人|联系人|组长|(联系)?电话|手机|(党员)?(人数|总数)):.*)?[:,;]?$"
 )
 #: Words for members who have left. Those who are 已转正 or 已转入 have not.
@@ -38,11 +43,11 @@ LEFT_WORDS = (
 #: Words in headings above people who are no members, or not any more: 三、已转出党员.
 NO_MEMBERS = re.compile(rf"积极分子|发展对象|申请(入党)?人|群众(?!\w*支部)|团员|{LEFT_WORDS}")
 #: Words for a time of the year, or for the end of a list.
-TIME = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
+TIME_OR_END = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
 #: Headings within a unit: people below them still belong to the unit above.
 WITHIN_UNIT = re.compile(r"(正式|预备|在册)党员")
 #: Words in merged cells that name no unit: a kind of people, or a time.
-NO_UNIT = re.compile(rf"党员|人员|干部|班子|领导|退休|在职|名[单册]|类|^其[他它余]|{TIME.pattern}")
+NO_UNIT = re.compile(rf"党员|人员|干部|班子|领导|退休|在职|名[单册]|类|^其[他它余]|{TIME_OR_END.pattern}")
 
 
 class LoneCell(NamedTuple):
@@ -78,7 +83,7 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
     section_columns = [column for column in headers.by_key.values() if column.heading_pattern]
     if not section_columns:
         return
-    unit_column = section_columns[0]
+    unit_column = section_columns[0]  # importers declare the unit before its parts
     keys_in_table = {column.key for column in header.columns.values()}
     last_data_row = max((number for number, _, cells in sheet.rows if len(_filled_indexes(cells)) != 1), default=0)
     current_unit = ""
@@ -87,7 +92,7 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
             column for column in section_columns if re.search(column.heading_pattern, text) and column.can_read(text)
         ]
         may_be_unit = number > header.last and unit_column.key not in keys_in_table and not NO_UNIT.search(text)
-        is_part_of_unit = WITHIN_UNIT.fullmatch(text) or (TIME.search(text) and not headers.is_of_people)
+        is_part_of_unit = WITHIN_UNIT.fullmatch(text) or (TIME_OR_END.search(text) and not headers.is_of_people)
         if headers.is_of_people and (spans_table or is_decorated) and NO_MEMBERS.search(text):
             yield number, (Column(ROW_STATE, "情况", read=str), text)  # 三、已转出党员
         elif matching and (spans_table or headers.is_of_people or matching[0].key not in keys_in_table):
@@ -100,7 +105,7 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
             yield number, (unit_column, text)  # 东一
             current_unit = text
         elif current_unit and number < last_data_row and not is_part_of_unit:
-            yield number, (unit_column, f"{current_unit} {text}")
+            yield number, (unit_column, f"{current_unit} {text}")  # 东一党支部 其他人员
 
 
 def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iterator[LoneCell]:
@@ -119,6 +124,7 @@ def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iter
         is_name = (
             not is_decorated and len(text) <= LONGEST_NAME and index in header.columns and not NO_UNIT.search(text)
         )
+        # In a list of people with several columns, a lone text that is no name cannot be a row.
         is_no_person = headers.is_of_people and len(header.columns) > 1 and not is_name
         yield LoneCell(number, text, is_decorated, spans_table=(number, index) in wide_cells or is_no_person)
 

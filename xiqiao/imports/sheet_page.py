@@ -14,7 +14,7 @@ from xiqiao.imports.raw_sheets import RawSheet
 #: Limits of the grid: rows below the header, columns, and characters of a cell.
 ROWS_BELOW_HEADER = 4
 COLUMNS_SHOWN = 30
-CELL_MOST = 40
+CHARACTERS_SHOWN = 40
 
 
 class SheetColumn(NamedTuple):
@@ -48,7 +48,7 @@ def sheet_grids(form: AnswersForm, headings: Sequence[ColumnHeading]) -> list[Sh
         fields = {
             heading.letter: (heading, form[f"column_{number}"])
             for number, heading in enumerate(headings)
-            if heading.table == sheet.name
+            if heading.sheet == sheet.name
         }
         if sheet.rows and (fields or not headings):
             grids.append(_grid(sheet, header_field, fields))
@@ -59,11 +59,12 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
     """Return the grid of a sheet. `fields` maps the letter of each column to its heading and its form field."""
     header_row = max((heading.row for heading, _ in fields.values()), default=0)
     rows_to_header = sum(number <= header_row for number, _, _ in sheet.rows)
-    first_rows = sheet.rows[: rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN]
+    row_count = rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN
+    first_rows = sheet.rows[:row_count]
     width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in first_rows))
     rows = []
     for number, _, cells in first_rows:
-        texts = [shown_text(cell)[:CELL_MOST] for cell in cells[:width]]
+        texts = [shown_text(cell)[:CHARACTERS_SHOWN] for cell in cells[:width]]
         texts += [""] * (width - len(texts))
         rows.append(SheetRow(number, is_header=number == header_row, cells=texts))
     columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]

@@ -15,7 +15,6 @@ from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import LINE_NUMBER, ColumnHeading, Doubt, find_doubts, forbidden_word, heading_of
 from xiqiao.imports.layout import UnreadLayout, unread_layout
-from xiqiao.imports.melting import MONTH
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
@@ -24,12 +23,18 @@ from xiqiao.imports.sentences import LONGEST_QUOTE, FindingKind
 from xiqiao.imports.titles import currency_unit_in, values_in_titles
 from xiqiao.imports.unpacking import ROWS_MOST
 
-#: Header of a column with months.
+#: Header that is a month, in a table with a column for each: 3月, 2027年三月份.
+MONTH = re.compile(r"(20\d\d年)?(\d{1,2}|[一二三四五六七八九十]+)月份?")
+#: Header of a column with months: 月份, 活动月份.
 MONTH_HEADER = re.compile(r".*(?<!年)月份?")
 
 
 class SheetTable:
-    """Table on one sheet of the file named `file`. Row numbers start at 1, and column indexes at 0."""
+    """Table on one sheet of the file named `file`. Row numbers start at 1, and column indexes at 0.
+
+    Its header is read at once; `columns` stays empty if there is no table that can be read. The reading of the rows
+    later adds to `findings` and `headings`.
+    """
 
     def __init__(self, sheet: RawSheet, headers: HeaderMatcher, file: str) -> None:
         self.sheet = sheet
@@ -132,7 +137,7 @@ class SheetTable:
         self.merged_values = dict(fill_down())
 
     def _read_titles(self) -> None:
-        """Take values of missing columns from the texts above the table, and find the columns that are in doubt."""
+        """Take values of missing columns from the texts above the table, and find the doubtful and missing columns."""
         rows_above = [
             cells for number, _, cells in self.sheet.rows if number < self.header.first and number not in self.sections
         ]
@@ -167,7 +172,7 @@ class SheetTable:
 
     def _refuse_header(self) -> None:
         """Note why the sheet is not read: its header lacks columns."""
-        self.findings = []
+        self.findings = []  # notes on single columns would mislead, since none is read
         if sum(MONTH.fullmatch(plain_header(word)) is not None for word in self.header_texts.values()) > 1:
             self.headings = []  # no choice of columns could help
             self._refuse_layout(UnreadLayout.BY_MONTH)
@@ -214,7 +219,10 @@ class SheetTable:
                 note(NOTE, "这一列不认识，没有读入。", kind=FindingKind.UNREAD)
 
     def _first_of_group(self, index: int, columns: Mapping[int, Column]) -> int | None:
-        """Return the index of the column further left that has the same header, with nothing else between."""
+        """Return the index of the column further left that has the same header, with nothing else between.
+
+        Columns of progress belong together wherever they stand, since lists repeat them for each quarter.
+        """
 
         def levels(column_index: int) -> list[str]:
             return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.levels[column_index]]
@@ -238,6 +246,7 @@ class SheetTable:
             column = self.columns.get(index)
             is_value = sign in NOTHING and column and column.can_read(sign) and column.read(sign) != sign
             return cell if is_value else None  # a column of points reads — as 0
+        # A number may be a day, so its reader has to know that this workbook counts from 1904.
         if not self.sheet.is_of_1904 or cell is None or isinstance(cell, dict | bool):
             return cell
         is_text = isinstance(cell, str) and not SERIAL_TEXT.fullmatch(plain_signs(cell))
@@ -272,6 +281,7 @@ class SheetTable:
     def _carried_down(self) -> Iterator[tuple[tuple[int, int], Any]]:
         """Yield position and value of empty unit cells that repeat the cell above, in a sheet without merged cells."""
         for index, column in self.columns.items():
+            # A heading pattern on free text marks a part of a unit, such as a 党小组.
             is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
             # In other lists an empty cell means something: an event without 承办单位.
             belongs_to_unit = self.headers.is_of_people or column.is_required or "parent" in self.headers.by_key

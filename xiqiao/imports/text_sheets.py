@@ -17,6 +17,7 @@ SEPARATORS = (",", "\t", ";")
 QUOTED = re.compile(r'"[^"]*"')
 #: Encodings of the formats “CSV UTF-8” and “CSV” of Chinese Excel. “Unicode text” is recognised by `UTF16`.
 ENCODINGS = ("utf-8-sig", "gb18030")
+#: Byte order marks of UTF-16.
 UTF16 = (b"\xff\xfe", b"\xfe\xff")
 #: Excel saves 1972.10 as 1972.1. Such a text is turned back into a number, so that its reader asks for the month.
 MONTH_AS_NUMBER = re.compile(r"(19|20)\d\d\.1", re.ASCII)
@@ -38,9 +39,11 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
         lines = csv.reader(io.StringIO(text, newline=""), delimiter=_separator(text))
         for number, cells in enumerate(islice(lines, ROWS_MOST), 1):
             for cell in cells:
-                # An unclosed quotation mark swallows the next rows. `index` then fails to find the cell in quotes.
+                # A cell with several lines must stand in the text within quotes. If it does not, an unclosed quotation
+                # mark has swallowed the next rows, and `index` raises ValueError.
                 if "\n" in cell.strip():
-                    position = text.index('"{}"'.format(cell.replace('"', '""')), position)
+                    quoted_cell = '"{}"'.format(cell.replace('"', '""'))
+                    position = text.index(quoted_cell, position)
             texts = [cell.strip() for cell in cells[:COLUMNS_MOST]]
             if any(texts):
                 values = [float(word) if MONTH_AS_NUMBER.fullmatch(word) else text_cell(word) for word in texts]

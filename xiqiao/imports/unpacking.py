@@ -41,6 +41,7 @@ SHEET_ELEMENTS_MOST = 1_500_000
 OTHER_ELEMENTS_MOST = 100_000
 TOO_MUCH = f"表格内容过多。一张工作表最多读 {ROWS_MOST} 行，请分成几份，分几次导入。"
 TOO_MANY_SHEETS = f"工作表超过 {SHEETS_MOST} 张，请分几次导入。"
+#: Address of a cell or a range: B2, B2:D3.
 REFERENCE = re.compile(r"([A-Z]{1,3})(\d{1,7})(?::([A-Z]{1,3})(\d{1,7}))?")
 #: Day that a program wrote as text with its midnight: 2026-07-01 00:00:00.
 DAY_AND_MIDNIGHT = re.compile(r"(\d{4})[-/](\d{1,2})[-/](\d{1,2})[ T]+0?0:00(?::00(?:\.0+)?)?(?:\+08:?00)?", re.ASCII)
@@ -50,6 +51,7 @@ QUOTED_NUMBER = re.compile(r"""'(?=\d)([^']+)|="([^"]*)\"""")
 VALUES_BY_TEXT = {"TRUE": True, "FALSE": False} | {
     fault: {"e": fault} for fault in ("#N/A", "#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#NUM!", "#NULL!")
 }
+#: Entry of a sheet in xl/workbook.xml.
 SHEET = re.compile(rb"<(?:\w+:)?sheet\s")
 #: Mark of “Strict Open XML”, a variant of .xlsx that few programs read.
 STRICT_MARK = b"http://purl.oclc.org/ooxml/"
@@ -103,6 +105,7 @@ class Marks:
         self._element = ""
 
     def start(self, tag: str, attributes: dict[str, str]) -> None:
+        """Note the details of an element. This is the parser's handler for start tags."""
         self.budget.spend()
         name = tag.rpartition(":")[2]
         self._element = name
@@ -125,12 +128,13 @@ class Marks:
             raise Unreadable(TOO_MUCH)
 
     def text(self, text: str) -> None:
+        """Note that a formula has a stored result. This is the parser's handler for text."""
         if self._element == "v" and not text.isspace():
             self.uncomputed.discard(self._cell)
 
 
 def _number(text: str | None, default: int) -> int:
-    """Read a whole number of at most eight digits."""
+    """Read a whole number of at most eight digits; any other text gives the default."""
     return int(text) if text and text.isascii() and text.isdecimal() and len(text) < 9 else default
 
 
@@ -519,7 +523,8 @@ def _as_json(value: Any) -> Any:
             return {"d": (value.date() + timedelta(days=1)).isoformat(), "was": f"{value:%Y-%m-%d %H:%M}"}
         day = {"d": value.date().isoformat()}
         rounded = value + timedelta(seconds=30)  # Excel counts in fractions of a day
-        return {**day, "t": f"{rounded:%H:%M}"} if value.time() > time() and rounded.date() == value.date() else day
+        has_time = value.time() > time() and rounded.date() == value.date()
+        return {**day, "t": f"{rounded:%H:%M}"} if has_time else day
     if isinstance(value, date):
         return {"d": value.isoformat()}
     return text_cell(str(value))
@@ -560,7 +565,8 @@ def answer(path: str) -> dict[str, Any]:
         return {"sheets": sheets}
     except Unreadable as error:
         return {"fault": str(error)}
-    except Exception:  # the parsers raise all kinds of errors for a damaged file
+    # The parsers raise all kinds of errors for a damaged file. They are not logged: their texts may quote its cells.
+    except Exception:
         return {"fault": "表格已损坏，打不开。请在 Excel 或 WPS 里打开后另存为 .xlsx 再传。"}
 
 

@@ -16,7 +16,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.imports import date_cells
-from xiqiao.imports.names import is_called, name_alone
+from xiqiao.imports.names import may_be_same_person, name_alone
 from xiqiao.imports.rows import Row
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.organisation.list_importer import Register
@@ -54,7 +54,7 @@ class NameRegister(Register, Generic[M]):
         """Return the members with the name of the row whose month of birth may be the same."""
         name = str(row.values.get("name") or "")
         birth = date_of(row, "birth")
-        members = [member for member in self.by_name[name_alone(name)] if is_called(member.name, name)]
+        members = [member for member in self.by_name[name_alone(name)] if may_be_same_person(member.name, name)]
         return [member for member in members if may_be_same_month(member.birth, birth)]
 
 

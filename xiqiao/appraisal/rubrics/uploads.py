@@ -21,7 +21,7 @@ from xiqiao.imports.batch_files import folder
 from xiqiao.imports.forms import column_answers, column_fields
 from xiqiao.imports.headings import ColumnHeading
 from xiqiao.imports.raw_sheets import RawSheet
-from xiqiao.imports.staging import refuse_duplicates
+from xiqiao.imports.rereading import refuse_duplicates
 
 UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
