@@ -42,6 +42,7 @@ def test_the_office_answers_and_the_author_reads_it(visitor):
     office.fill_in("/suggestions/new", text="加一张地图")
     assert "加一张地图" in office.open("/suggestions/3")
     assert office.post("/suggestions/3/answer", answer="好").status == 403, "nobody answers themselves"
+    assert "1 条意见建议等待答复" in office.open("/"), "so their own note is no work of theirs"
 
 
 def test_two_people_answer_and_the_second_sees_both(visitor):

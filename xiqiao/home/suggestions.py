@@ -53,8 +53,10 @@ def visible_suggestions(person: Person) -> Select[Suggestion]:
     return statement.where(Suggestion.author_id == person.id)
 
 
-def unanswered_count() -> int:
-    return db.session.scalar(select(func.count(Suggestion.id)).where(Suggestion.answered_at.is_(None))) or 0
+def unanswered_count(person: Person) -> int:
+    """Count the unanswered suggestions of other people: nobody answers their own."""
+    query = select(func.count(Suggestion.id)).where(Suggestion.answered_at.is_(None), Suggestion.author_id != person.id)
+    return db.session.scalar(query) or 0
 
 
 def make_suggestion(text: str, page: str, *, by: Person, at: datetime) -> None:
