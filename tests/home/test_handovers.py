@@ -185,6 +185,14 @@ def test_the_list_gains_no_task_of_a_later_handover(visitor, in_db):
     assert feng.open(f"{sent[0]}/list").html.count("把路量好") == 1
 
 
+def test_the_list_gains_no_task_that_stayed_and_went_on_a_later_day(visitor, in_db):
+    with in_db:
+        task = task_given("东一", owner="麦小苗")
+        key = handed_over("feng", "mai").id
+        task.owners_before = [((today() + timedelta(days=1)).isoformat(), "冯月好")]
+    assert "把路量好" not in visitor("lin").open(f"/handovers/{key}/list")
+
+
 def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
     secretary_of("温家兴", "樵东村").until = today() - timedelta(days=9)
     other_role, leaver = give("wen", Role.RECORDER, "东二"), leaver_of("wen")

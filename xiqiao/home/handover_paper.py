@@ -1,6 +1,7 @@
 """交接清单: a list of the work that was handed on, to be signed by both people and a witness."""
 
 from collections.abc import Iterator
+from datetime import date
 from itertools import pairwise
 
 from sqlalchemy import select
@@ -37,13 +38,16 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
 
 
 def _has_gone_to_successor(task: Task, handover: Handover) -> bool:
-    """Return whether the task went from the leaver to the successor on the day of the handover, or later.
+    """Return whether the task went from the leaver to the successor between `since` and the day the handover was done.
 
-    A handover does not store its tasks, so this reads the task's history of owners.
+    A handover does not store its tasks, so this reads the task's history of owners. That has only days: a task that
+    went the same way by another act within these days counts too.
     """
+    if handover.successor is None or handover.done_at is None:
+        return False
     owners = [*(task.owners_before or ()), ("", task.owner_name)]  # the present owner has no day of change
-    return handover.successor is not None and any(
-        changed_on >= handover.since.isoformat()
+    return any(
+        handover.since <= date.fromisoformat(changed_on) <= local(handover.done_at).date()
         and is_among(handover.name, "、".join(names_in(old_names)))  # `names_in` also splits at single spaces
         and is_among(handover.successor.name, new_names)
         for (changed_on, old_names), (_, new_names) in pairwise(owners)
