@@ -12,7 +12,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
 from xiqiao.resources.actions import edit_resource
 from xiqiao.resources.import_routes import stop_name
-from xiqiao.resources.models import Lesson, Route, Stop
+from xiqiao.resources.models import Lesson, Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
 from xiqiao.resources.stops import add_stop, remove_stop
 
@@ -57,6 +57,13 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
     assert set(actions(repeated_batch)) == {Action.SAME}
     rolled_back(batch)
     assert route("东村半日线") is None
+
+
+def test_the_preview_says_that_several_places_have_the_name_of_a_stop(take_in):
+    for place in db.session.scalars(select(Place).limit(2)).all():
+        place.name = "书屋"
+    batch = take_in(book([HEAD, ["甲线", "乡村振兴", "书屋→码头"]]), "routes")
+    assert [row.changed["阵地"][1] for row in staged_rows(batch)] == ["有 2 处同名，请导入后选定", "不在名录里"]
 
 
 def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(take_in, office):

@@ -82,9 +82,10 @@ class _Routes(Register):
             return conflict(row, f"一条线路最多 {MOST_STOPS} 站。")
         places = self.places.find(str(row.values["name"]), unit=None)
         place = places[0] if len(places) == 1 else None
+        why_no_place = f"有 {len(places)} 处同名，请导入后选定" if places else "不在名录里"
         changes = {
             "线路": ("", f"{name}（{theme}），第 {number} 站"),
-            "阵地": ("", place.name if place else "不在名录里"),
+            "阵地": ("", place.name if place else why_no_place),
         }
         stop_values = {key: row.values[key] for key in attribute_labels(Stop) if row.values.get(key)}
         changes |= changes_between(Stop, {}, stop_values)
