@@ -1,4 +1,4 @@
-"""Desk lines about administration: accounts, roles, jobs and the log."""
+"""Desk lines about administration: accounts, roles, jobs and the log, and about the reader's own roles."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -27,6 +27,7 @@ from xiqiao.members.queries import posts_on
 
 
 def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
+    """Yield a line for each essential role of which no holder can sign in."""
     for role in vacancies():
         detail = "有激活条的，请先用它设置密码；没有人的，"
         if role is Role.SECURITY_ADMIN:
@@ -47,6 +48,7 @@ def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
 
 
 def _account_lines(_account: Account) -> Iterator[TodoItem]:
+    """Remind of opening the office's first account, and of accounts that were never activated."""
     administrators = select(Grant.account_id).where(Grant.role.in_(ADMINISTRATORS))
     if not db.session.scalar(select(exists(Account.id).where(Account.id.not_in(administrators)))):
         url = url_for("account.new")
@@ -68,18 +70,20 @@ def _job_lines(_account: Account) -> Iterator[TodoItem]:
 
 
 def _grant_lines(_account: Account) -> Iterator[TodoItem]:
+    """Remind of giving the office its first role, and of grants that end soon."""
     if not db.session.scalar(select(exists(Grant.id).where(Grant.role.in_(OFFICE)))):
         detail = "账号由系统管理员开通，再按任命文件授权"
         yield administration_todo("还没有给党建办授权", detail=detail, action="去授权", url=url_for("account.index"))
     url = url_for("grants.review")
     if expiring := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
-        first = min(grant.until for grant in expiring if grant.until)
+        first_end = min(grant.until for grant in expiring if grant.until)
         yield administration_todo(
-            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first
+            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first_end
         )
 
 
 def _log_lines(_account: Account) -> Iterator[TodoItem]:
+    """Ask every day to note the newest hash of the log (链头), by which later tampering can be found."""
     newest = head()
     detail = f"共 {newest.seq} 条，链头 {newest.hash[:16]}，请抄录或与离线留存的核对"
     yield administration_todo(
@@ -88,7 +92,11 @@ def _log_lines(_account: Account) -> Iterator[TodoItem]:
 
 
 def _is_continued(grant: Grant, last_day: date) -> bool:
-    """Return whether the holder has the same role at the same unit on the day after the grant's last."""
+    """Return whether the holder has the same role at the same unit on the day after the grant's last.
+
+    Unlike in `expiring_grants`, a loan counts and a renewal after a gap does not: the holder is warned of any day
+    without the role.
+    """
     next_day = last_day + timedelta(days=1)
     return any(
         other.role is grant.role and other.unit_id == grant.unit_id and other.is_effective(next_day)
@@ -106,6 +114,7 @@ def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
+    """Name the 书记 who cannot sign in yet. Only the system administrator can open their accounts."""
     may_open = account.holds("system_admin")
     if secretary_posts := heads_needing_account():
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
@@ -114,16 +123,17 @@ def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
         yield administration_todo(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
 
 
-def posts_without_authority(account: Person, on: date) -> Select[Post]:
-    """Select the posts as 书记 of a person without a role."""
+def _posts_without_role(account: Person, on: date) -> Select[Post]:
+    """Select the person's posts as 书记 if the person has no role at all, and no reason for that was accepted."""
     is_own = and_(Post.member_id == account.member_id, Post.kind == PostKind.SECRETARY, Post.accepted == "")
+    # The roles are known without a query, but `TodoSource.query` needs a statement in either case.
     has_no_role = false() if account.reach(*Role) else true()
     return posts_on(on).where(is_own, has_no_role).options(joinedload(Post.unit))
 
 
 def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
     """Explain to a 书记 without a role why the desk is empty."""
-    for post in db.session.scalars(posts_without_authority(account, today())):
+    for post in db.session.scalars(_posts_without_role(account, today())):
         title = f"您任{post.unit.short_name}书记，还没有授权"
         detail = "安全管理员授权以后，这里会列出要办的事"
         yield administration_todo(title, detail=detail, action="看权限", url=url_for("me.show"))
@@ -138,5 +148,5 @@ register_todo_sources(
     TodoSource(_log_lines, roles=("audit_admin",)),
     TodoSource(_expiring_role_lines),
     TodoSource(_missing_account_lines, roles=("system_admin", "security_admin")),
-    TodoSource(_missing_role_lines, query=posts_without_authority),
+    TodoSource(_missing_role_lines, query=_posts_without_role),
 )

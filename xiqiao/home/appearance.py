@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from flask import Response, request
 
+#: Its value is 1 for large letters or 0 for normal ones, followed by the theme: "1dark".
 APPEARANCE_COOKIE = "xiqiao_look"
 THEMES = ("auto", "light", "dark")
 
@@ -16,13 +17,15 @@ class Appearance(NamedTuple):
 
 
 def appearance(address: str = "") -> Appearance:
-    """Return the chosen look for a page, by default this one. Personal cards default to large letters."""
-    cookie = request.cookies.get(APPEARANCE_COOKIE, "1" if (address or request.path).startswith("/c/") else "")
-    return Appearance(cookie[:1] == "1", cookie[1:] if cookie[1:] in THEMES else "auto")
+    """Return the chosen look for a page, by default this one. Personal cards (个人卡) default to large letters."""
+    is_card = (address or request.path).startswith("/c/")
+    cookie = request.cookies.get(APPEARANCE_COOKIE, "1" if is_card else "0")
+    size, theme = cookie[:1], cookie[1:]
+    return Appearance(large=size == "1", theme=theme if theme in THEMES else "auto")
 
 
 def store_appearance(response: Response, *, is_large: bool, theme: str) -> None:
-    """Set the cookie for a year."""
+    """Set the cookie for a year. An unknown theme is stored as "auto", which follows the device."""
     look = f"{int(is_large)}{theme if theme in THEMES else 'auto'}"
     response.set_cookie(
         APPEARANCE_COOKIE, look, max_age=365 * 86400, httponly=True, samesite="Lax", secure=request.is_secure

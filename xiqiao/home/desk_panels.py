@@ -1,4 +1,4 @@
-"""Panels of 我的工作台 beside its lines: the coming events, and the meetings that are owed."""
+"""Layout of 我的工作台 for each kind of reader, and its panels: the coming events and the meetings that are owed."""
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
@@ -32,6 +32,7 @@ OWN_DAYS = timedelta(days=60)
 
 
 def is_town_staff(account: Account) -> bool:
+    """Return whether the person works in the office, or reads the records of the whole town."""
     return holds_any(account, (*OFFICE, *READERS))
 
 
@@ -46,23 +47,28 @@ def is_only_member(account: Account) -> bool:
 
 
 def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaLine]:
-    """Return the coming events, cancelled ones too: of the town for the office, else the person's own."""
+    """Return the next events that are not over, cancelled ones too: of the town for its staff, else one's own."""
     is_for_town = is_town_staff(account)
     day = local(at).date()
     scope, until = (Scope.TOWN, day + TOWN_DAYS) if is_for_town else (Scope.MINE, day + OWN_DAYS)
-    limit = None if is_for_town else MOST_EVENTS * 2  # some are over by now: in the whole town, any number
+    # Today's events that are over are dropped below. One person has few of them, the town any number.
+    limit = None if is_for_town else MOST_EVENTS * 2
     planned = lines(AgendaCriteria(viewer, scope, since=day, until=until), limit)
     return [line for line in planned if line.event is None or line.event.ends_at > at][:MOST_EVENTS]
 
 
 class EventPanels(NamedTuple):
-    """Events on a desk. `reply` and `moved` belong to a member's next event, `changed` to other events."""
+    """Events on a desk. The fields with a default are filled only for a member without other work."""
 
     coming: Sequence[AgendaLine]
+    #: Reminders that no panel shows.
     other_news: Sequence[Notice]
     next_line: AgendaLine | None = None
+    #: The member's reply to the event of `next_line`.
     reply: OwnReply | None = None
+    #: Notice that the event of `next_line` was moved.
     moved: Notice | None = None
+    #: Notices of other events that were moved or cancelled.
     changed: Sequence[Notice] = ()
 
 
@@ -87,15 +93,20 @@ def event_panels(account: Account, agenda: Sequence[AgendaLine], news: Sequence[
 
 
 def duty_values(account: Account, day: date) -> dict[str, Any]:
-    """Return the values of the desk's template for owed meetings: of the town, below a village, or of one branch."""
+    """Return the values of the desk's template for owed meetings (应开会议).
+
+    `town_duties` is for the staff of the town. `branch` and `older_duties` are for people who work for a single
+    branch, and `branch_rows` for those who work for several, as in a village. Values that do not apply are empty.
+    """
     board = owed_meetings(account)
     branch = only_branch(account)
     is_for_town = is_town_staff(account)
     village_board = None if branch or is_for_town else board
+    month = month_of(day)
     quarter = period_of(Rhythm.QUARTER, day)
     return {
-        "owed": duties_due(month_of(day), board_of(["/"], month_of(day))) if is_for_town else [],
-        "below": branch_rows(village_board, urgent_duties(village_board, day), day) if village_board else None,
+        "town_duties": duties_due(month, board_of(["/"], month)) if is_for_town else [],
+        "branch_rows": branch_rows(village_board, urgent_duties(village_board, day), day) if village_board else None,
         "branch": branch_board(branch, board, quarter, day) if board and branch else None,
         "older_duties": hidden_late_duties(branch, quarter, day) if branch else [],
     }

@@ -24,11 +24,15 @@ from xiqiao.rulebook.models import RuleRow
 
 
 def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield the latest handovers. After work went there and back, only the last direction counts."""
+    """Yield a line for each recent handover that changed the person's roles, or gave them work.
+
+    After work went there and back, only the handovers in the latest direction count.
+    """
     handovers = db.session.scalars(undoable_handovers(account, today()).order_by(Handover.done_at.desc())).all()
+    is_latest_received = bool(handovers) and handovers[0].heir_id == account.id
     for handover in handovers:
         is_received = handover.heir_id == account.id
-        if is_received != (handovers[0].heir_id == account.id):
+        if is_received != is_latest_received:
             break
         url = url_for("handover.show", handover_id=handover.id)
         count = sum(number for number, _ in handover.taken)
@@ -42,7 +46,7 @@ def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
             )
 
 
-def _open_handovers(account: Person, _on: date) -> Select[Handover]:
+def _handovers_to_watch(account: Person, _on: date) -> Select[Handover]:
     """Select all open handovers for the security administrator; for others their own that failed."""
     if account.holds("security_admin"):
         return open_handovers()
@@ -50,7 +54,8 @@ def _open_handovers(account: Person, _on: date) -> Select[Handover]:
 
 
 def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
-    for handover in db.session.scalars(_open_handovers(account, today())):
+    """Yield a line for each handover that failed or waits for confirmation; none for one that waits for its day."""
+    for handover in db.session.scalars(_handovers_to_watch(account, today())):
         url = url_for("handover.show", handover_id=handover.id)
         if handover.trouble:
             yield administration_todo(
@@ -69,44 +74,45 @@ class DifferenceLine(NamedTuple):
     account_id: int
     name: str
     why: str
-    is_role: bool
+    #: True for a role without its post; False for a post without its role.
+    has_grant: bool
 
 
 @cached(Account, Grant, Post, Member, Fact, Unit, RuleRow)
 def _differences_on(_day: date) -> tuple[DifferenceLine, ...]:
-    """Compare roles with the register. The result is cached, since a township has hundreds of branches."""
+    """Compare roles with the register. The result is cached by day, since a township has hundreds of branches."""
     return tuple(
-        DifferenceLine(line.account.id, name=line.account.name, why=line.explanation, is_role=line.grant is not None)
+        DifferenceLine(line.account.id, name=line.account.name, why=line.explanation, has_grant=line.grant is not None)
         for line in differences()
     )
 
 
 def _difference_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield a line for the differences that no open handover settles.
+    """Yield one line for the differences between roles and posts that no open handover settles.
 
     The office hands the work over; the security administrator changes roles.
     """
     handovers = db.session.scalars(open_handovers())
-    settled_ids = {key for handover in handovers for key in (handover.account_id, handover.heir_id)}
+    settled_ids = {account_id for handover in handovers for account_id in (handover.account_id, handover.heir_id)}
     lines = [line for line in _differences_on(today()) if line.account_id not in settled_ids]
     if account.holds("security_admin"):
         trouble = "授权和任职不一致"
         action = "去处理"
         url = url_for("grants.review")
     else:
-        lines = [line for line in lines if line.is_role]
+        lines = [line for line in lines if line.has_grant]
         trouble = "工作还没有交接"
         action = "去交接"
         url = url_for("handover.new", account_id=lines[0].account_id) if lines else ""
     if lines:
         names = [line.name for line in lines]
         detail = first_five(dict.fromkeys(names)) if len(names) > 1 else lines[0].why
-        title = one_or_many(names, f"{{}}的{trouble}", f"{{}} 处{trouble}")
+        title = one_or_many(names, "{}的" + trouble, "{} 处" + trouble)
         yield administration_todo(title, detail=detail, action=action, url=url, due=today())
 
 
 register_todo_sources(
     TodoSource(_done_handover_lines, query=undoable_handovers),
-    TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
+    TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_handovers_to_watch),
     TodoSource(_difference_lines, roles=(*OFFICE, "security_admin")),
 )

@@ -26,12 +26,14 @@ class Handover(Model):
         CheckConstraint("done_at IS NULL OR confirmed_at IS NOT NULL", name="confirmed_first"),
     )
 
+    #: Member, account, unit and name are those of the leaver.
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"), index=True)
     account_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
-    #: Account of the successor.
+    #: Id of `successor`; None if work only ends.
     heir_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"), index=True)
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
     name: Mapped[str] = mapped_column(String(64))
+    #: Day from which the successor has the work.
     since: Mapped[date]
     basis: Mapped[str] = mapped_column(String(200))
     ways: Mapped[dict[str, str]] = mapped_column(JsonText)
@@ -45,7 +47,7 @@ class Handover(Model):
     confirmed_by_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
     done_at: Mapped[datetime | None]
     withdrawn_at: Mapped[datetime | None]
-    #: Refusal that the nightly job met.
+    #: Why the nightly job could not do the handover; empty if it has not failed.
     trouble: Mapped[str] = mapped_column(String(300), default="")
 
     member: Mapped[Member | None] = relationship(lazy="raise_on_sql")
@@ -71,14 +73,15 @@ class Handover(Model):
 
     @property
     def undoable_until(self) -> date | None:
-        """Return the last day on which the handover can be taken back; None if it cannot."""
+        """Return the last day on which a done handover can be taken back; None if it is open, withdrawn or too old."""
         if self.done_at is None or self.withdrawn_at is not None:
             return None
-        last = local(self.done_at + WITHDRAWN_WITHIN).date()
-        return last if last >= today() else None
+        last_day = local(self.done_at + WITHDRAWN_WITHIN).date()
+        return last_day if last_day >= today() else None
 
     @property
     def is_waiting(self) -> bool:
+        """Return whether the handover waits for confirmation."""
         return self.confirmed_at is None and self.withdrawn_at is None
 
     @property
@@ -89,4 +92,5 @@ class Handover(Model):
 
     @property
     def changes_authority(self) -> bool:
+        """Return whether a role is handed on or ends, which the security administrator has to confirm."""
         return bool(self.changed_grant_ids)

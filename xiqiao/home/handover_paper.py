@@ -14,8 +14,8 @@ from xiqiao.core.names import is_among
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import day
 from xiqiao.home.handover_models import Handover
-from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
-from xiqiao.home.handovers import parts_handed_over
+from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, task_part_key
+from xiqiao.home.handover_queries import parts_handed_over
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
@@ -23,18 +23,21 @@ from xiqiao.meetings.task_queries import visible_tasks
 from xiqiao.meetings.tasks import names_in
 
 
-def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
-    """Yield text and deadline of the tasks that go to the successor, as far as this person may read them."""
+def _task_lines(handover: Handover) -> Iterator[tuple[str, str]]:
+    """Yield text and deadline of each task. The words of a criticism are not printed."""
+    for task in _tasks_handed_on(handover):
+        text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
+        yield text, day(task.due_on) if task.due_on else "—"
+
+
+def _tasks_handed_on(handover: Handover) -> list[Task]:
+    """Return the tasks that go or went to the successor, as far as the signed-in person may read them."""
     tasks = visible_tasks(person_here()).options(*TASK_ORIGIN)
     if handover.done_at:
-        tasks = tasks.where(Task.owners_before.is_not(None), Task.created_at <= handover.done_at)
-    else:
-        ids = [task.id for task in open_tasks_of(handover.leaver) if handover.way_of(part_key(task)) is HandoverWay.ON]
-        tasks = tasks.where(Task.id.in_(ids))
-    for task in db.session.scalars(tasks).unique():
-        if not handover.done_at or _has_gone_to_successor(task, handover):
-            text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
-            yield text, day(task.due_on) if task.due_on else "—"
+        candidates = tasks.where(Task.owners_before.is_not(None), Task.created_at <= handover.done_at)
+        return [task for task in db.session.scalars(candidates).unique() if _has_gone_to_successor(task, handover)]
+    ids = [task.id for task in open_tasks_of(handover.leaver) if handover.way_of(task_part_key(task)) is HandoverWay.ON]
+    return list(db.session.scalars(tasks.where(Task.id.in_(ids))).unique())
 
 
 def _has_gone_to_successor(task: Task, handover: Handover) -> bool:
@@ -55,6 +58,7 @@ def _has_gone_to_successor(task: Task, handover: Handover) -> bool:
 
 
 def handover_paper(handover: Handover) -> Paper:
+    """Return the list. It is marked if the handover is not done yet, or was withdrawn."""
     successor = handover.successor.name if handover.successor else "没有，只终止"
     facts = [
         ("单位", handover.unit.name),
@@ -68,13 +72,10 @@ def handover_paper(handover: Handover) -> Paper:
         facts.append(("授权确认", f"{confirmer}，{day(local(handover.confirmed_at).date())}"))
     rows = [(str(number), *line) for number, line in enumerate(parts_handed_over(handover), 1)]
     blocks: list[Block] = [Facts(facts), Gap(), Table(("序号", "事项", "办法"), rows, widths=(16, 104, 44), left=(1,))]
-    if tasks := [(str(number), *line) for number, line in enumerate(tasks_handed_on(handover), 1)]:
+    if tasks := [(str(number), *line) for number, line in enumerate(_task_lines(handover), 1)]:
         blocks += [Gap(), Table(("序号", "会议任务", "期限"), tasks, widths=(16, 104, 44), left=(1,))]
-    blocks += [
-        Note("纸质材料、印章、钥匙、账册等另列，附在后面。"),
-        Signatures(
-            [*(() if handover.leaver.is_gone else ("移交人",)), *(("接手人",) if handover.successor else ()), "监交人"]
-        ),
-    ]
+    signers = [] if handover.leaver.is_gone else ["移交人"]
+    signers += ["接手人", "监交人"] if handover.successor else ["监交人"]
+    blocks += [Note("纸质材料、印章、钥匙、账册等另列，附在后面。"), Signatures(signers)]
     mark = "" if handover.done_at else "还没有生效"
     return Paper("工作交接清单", blocks, "已撤回" if handover.withdrawn_at else mark)

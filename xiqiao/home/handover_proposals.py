@@ -1,8 +1,7 @@
-"""Proposals for handovers: the successor and the parts for the form, and the handover that is needed next."""
+"""Choices and defaults of the form of a handover: the possible successors, the parts, and those that stay."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
-from flask import url_for
 from flask_login import current_user
 from sqlalchemy import or_, select
 from sqlalchemy.orm import joinedload
@@ -10,21 +9,17 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grant_queries import grants_of, is_open_grant, open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import is_still_here, name_order
-from xiqiao.accounts.role_differences import differences
 from xiqiao.accounts.roles import Role, serves
-from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import CONTACTS, GRANT_PREFIX, TAKEN_TASKS, HandoverPart, HandoverWay, Leaver, parts_of
 from xiqiao.members.models import Post, PostKind
-from xiqiao.members.post_queries import in_office, posts_to_come
-from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
 
 def post_of_successor(leaver: Leaver) -> Post | None:
-    """Return the newest post as 书记, now or to come, in a unit for which the leaver has that authority."""
+    """Return another person's newest post as 书记, now or to come, in a unit where the leaver has that role."""
     if leaver.account is None:
         return None
     grants = open_grants(Grant.account_id == leaver.account.id, Grant.role == Role.SECRETARY)
@@ -46,9 +41,10 @@ def keys_proposed_to_stay(leaver: Leaver, parts: Sequence[HandoverPart], new_pos
     keys = {part.key for part in parts}
     staying_keys = set[str]()
     if new_post and not leaver.is_gone:
-        staying_keys = {part.key for part in parts if part.unit not in (None, new_post.unit)}
-    taken_over = _keys_taken_over(leaver, new_post) & keys
-    return staying_keys | (keys - taken_over) if taken_over else staying_keys
+        staying_keys |= {part.key for part in parts if part.unit not in (None, new_post.unit)}
+    if taken_over := _keys_taken_over(leaver, new_post) & keys:
+        staying_keys |= keys - taken_over
+    return staying_keys
 
 
 def _keys_taken_over(leaver: Leaver, new_post: Post | None) -> set[str]:
@@ -61,53 +57,32 @@ def _keys_taken_over(leaver: Leaver, new_post: Post | None) -> set[str]:
     latest = db.session.scalars(handovers.order_by(Handover.done_at.desc())).first()
     if latest is None or (new_post and new_post.member_id != latest.member_id):
         return set()
+    # A grant does not name its handover, but was given at the very moment of it.
     grants = open_grants(Grant.account_id == leaver.account.id, Grant.given_at == latest.done_at)
     contacts = {CONTACTS} if latest.way_of(CONTACTS) is HandoverWay.ON else set()
     return {TAKEN_TASKS, *contacts, *(f"{GRANT_PREFIX}{grant.id}" for grant in grants)}
 
 
-def colleagues_of(leaver: Leaver, member_id: int) -> list[Account]:
-    """Return the possible successors: the member `member_id`, people of the same unit, and others who work there.
+def colleagues_of(leaver: Leaver, *, proposed_id: int) -> list[Account]:
+    """Return the possible successors: the proposed member, then people of the same unit, then others who work there.
 
-    People of units that the signed-in person does not serve are left out.
+    `proposed_id` is the id of a member, or 0 if nobody is proposed. Of the others, only those count who have a role
+    at a unit of the leaver's that the signed-in person serves.
     """
-    own_id = leaver.account.id if leaver.account else 0
+    own_id = leaver.account.id if leaver.account else 0  # no account has the id 0
     units = [leaver.unit, *(grant.unit for grant in grants_of(own_id))]
     unit_ids = ids_inside([unit.path for unit in units if serves(current_user, unit)])
     works_there = select(Grant.account_id).where(
         is_open_grant(today()), Grant.role != Role.MEMBER, Grant.unit_id.in_(unit_ids)
     )
     colleagues = select(Account).where(
-        or_(Account.member_id == member_id, Account.unit_id == leaver.unit.id, Account.id.in_(works_there)),
+        or_(Account.member_id == proposed_id, Account.unit_id == leaver.unit.id, Account.id.in_(works_there)),
         Account.disabled_at.is_(None),
         is_still_here(),
         Account.id != own_id,
     )
     accounts = db.session.scalars(colleagues.order_by(*name_order()))
-    return sorted(accounts, key=lambda account: (account.member_id != member_id, account.unit_id != leaver.unit.id))
-
-
-def next_handover_url(member_ids: Collection[int], unit: Unit | None) -> str:
-    """Return the address of the next handover, or "". This is the hook behind `members.leaving.handover_url`."""
-    if unit is None:
-        grants = [line.grant for line in differences() if line.grant and line.account.member_id in member_ids]
-    else:
-        grants = _grants_without_post(member_ids, unit)
-    accounts = (grant.account_id for grant in grants if may("hand_over", grant.unit))
-    return next((url_for("handover.new", account_id=account_id) for account_id in accounts), "")
-
-
-def _grants_without_post(member_ids: Collection[int], unit: Unit) -> list[Grant]:
-    """Return the roles as 书记 whose post somebody else has, or will have from a later day on.
-
-    While nobody has the post, return only the roles of these people.
-    """
-    posts = posts_to_come(unit.id, today()) or in_office(unit, today())
-    secretaries = {post.member_id for post in posts if post.kind is PostKind.SECRETARY}
-    grants = open_grants(Grant.role == Role.SECRETARY, Grant.unit_id == unit.id)
-    if not secretaries:
-        return [grant for grant in grants if grant.account.member_id in member_ids]
-    return [grant for grant in grants if grant.account.member_id not in secretaries]
+    return sorted(accounts, key=lambda account: (account.member_id != proposed_id, account.unit_id != leaver.unit.id))
 
 
 def offered_parts(leaver: Leaver) -> list[HandoverPart]:

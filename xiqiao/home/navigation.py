@@ -48,6 +48,7 @@ BAR = (
     PageLink("办事", "matter.index", "list_matters", pages=("matters",)),
     PageLink("组织", "network.index", "read_network", pages=("network", "organisation", "members", "imports")),
 )
+#: Tabs above the lists of meetings, and above those of the star rating.
 BESIDE_MEETINGS = (
     PageLink("会议记录", "meeting.index", "list_meetings"),
     PageLink("应开会议", "duty.index", "list_duties", synonyms="三会一课"),
@@ -62,6 +63,7 @@ BESIDE_ROUNDS = (
     PageLink("导入的往年星级", "star_history.index", "list_rounds"),
     PageLink("指标表", "rubric.index", "list_rounds"),
 )
+#: Groups of 更多. The links of a group are also the tabs of its pages.
 GROUPS = {
     "办事": (
         PageLink("办事", "matter.index", "list_matters"),
@@ -127,6 +129,7 @@ ACTIONS = (
 
 
 def open_links(links: tuple[PageLink, ...]) -> list[PageLink]:
+    """Return the links that the signed-in person may open."""
     return [link for link in links if may(link.rule)]
 
 
@@ -136,11 +139,12 @@ def navigation() -> list[PageLink]:
     A bar with every entry would need a second row. So people who may open all, such as judges, find 评定 in 更多.
     """
     links = open_links(BAR) if current_user.is_authenticated and not current_user.is_guest else []
-    return [link for link in links if link.endpoint != "round.index"] if len(links) == len(BAR) else links
+    needs_second_row = len(links) == len(BAR)
+    return [link for link in links if link.endpoint != "round.index"] if needs_second_row else links
 
 
 def current_entry() -> PageLink | None:
-    """Return the entry of the bar that the page belongs to; None if it is only in 更多."""
+    """Return the entry of the person's bar that the page belongs to; None if there is none."""
     names = {request.endpoint, request.blueprint, feature_here()}
     return next((link for link in navigation() if names.intersection(link.pages)), None)
 
@@ -161,17 +165,18 @@ def grouped_links() -> dict[str, list[PageLink]]:
     return {name: open_links(links) for name, links in GROUPS.items()}
 
 
-#: Links that the search finds. If a page has several names here, the last one counts.
-ALL_LINKS = (*ACTIONS, *chain(*list(GROUPS.values())[::-1]), *BESIDE_MEETINGS, *BESIDE_ROUNDS, *BAR)
+#: Links that the search finds. If several of them match and lead to one page, the hit has the label of the last.
+#: Hits are listed in this order, in which the groups of 更多 begin with 我的.
+SEARCHED_LINKS = (*ACTIONS, *chain(*reversed(GROUPS.values())), *BESIDE_MEETINGS, *BESIDE_ROUNDS, *BAR)
 
 
 @finds("页面", "open_desk")
-def pages_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def find_pages(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find pages by their names, each page once."""
-    labels = {}
-    for link in ALL_LINKS:
+    labels_by_url = {}
+    for link in SEARCHED_LINKS:
         names = f"{link.label} {link.synonyms}"
         if all(word in names for word in words) and verdict(link.rule, person):
-            labels[link.url] = link.label
-    for url, label in labels.items():
+            labels_by_url[link.url] = link.label
+    for url, label in labels_by_url.items():
         yield Hit(label, url)

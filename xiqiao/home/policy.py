@@ -1,4 +1,4 @@
-"""Rules of authority for the desk, the search, 意见建议 and 交接."""
+"""Rules of authority for the desk, 全镇一页, the search, 意见建议 and 交接."""
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, by_unit, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
@@ -34,14 +34,17 @@ def may_answer_suggestion(person: Person, suggestion: Suggestion) -> Verdict:
     return holds_any(person, OFFICE) or No("意见建议由党建办答复。")
 
 
+def _is_in_charge(person: Person, handover: Handover) -> bool:
+    """Return whether the person works for the leaver's unit or the office, or is a security administrator."""
+    return serves(person, handover.unit, roles=LOCAL, town=(*OFFICE, "security_admin"))
+
+
 @rule
 def may_read_handover(person: Person, handover: Handover) -> Verdict:
     """查看交接：办理的单位、党建办、安全管理员；移交和接手的人。"""
     if person.id in (handover.account_id, handover.heir_id):
         return True
-    return serves(person, handover.unit, roles=LOCAL, town=(*OFFICE, "security_admin")) or No(
-        "交接由办理的单位、党建办、安全管理员和交接双方查看。"
-    )
+    return _is_in_charge(person, handover) or No("交接由办理的单位、党建办、安全管理员和交接双方查看。")
 
 
 @rule
@@ -57,4 +60,4 @@ def may_withdraw_handover(person: Person, handover: Handover) -> Verdict:
         return No("这份交接由办理的单位撤回。")
     if handover.done_at is not None and handover.changes_authority:
         return may_confirm_handover(person, handover)
-    return serves(person, handover.unit, roles=LOCAL, town=(*OFFICE, "security_admin")) or No("交接由办理的单位撤回。")
+    return _is_in_charge(person, handover) or No("交接由办理的单位撤回。")

@@ -6,5 +6,5 @@ from datetime import timedelta
 WITHDRAWN_WITHIN = timedelta(days=7)
 #: Days ahead for which 全镇一页 shows deadlines.
 TOWN_AHEAD = timedelta(days=7)
-#: Time before the end of a role at which its holder is reminded.
+#: Time before the end of a role at which its holder is reminded. `account_desk` writes it out as 两周.
 ROLE_ENDS_WITHIN = timedelta(days=14)

@@ -23,6 +23,7 @@ class SuggestionForm(Form):
         hint="写给党建办：哪里不好用、哪里写得不清楚、还需要什么。只有您和党建办能看到。",
         rows=8,
     )
+    #: Address of the page that the person came from.
     page = HiddenField()
 
 
@@ -63,7 +64,7 @@ def new() -> Response:
 @bp.get("/<int:suggestion_id>", endpoint="show")
 @bp.post("/<int:suggestion_id>/answer")
 def answer(suggestion_id: int) -> Response:
-    """Show a suggestion, and take the office's answer."""
+    """Show a suggestion (GET), or take the office's answer (POST). A refused answer comes back on the same page."""
     suggestion = one_or_404(visible_suggestions(person_here()), suggestion_id)
     require("answer_suggestion" if request.method == "POST" else "read_suggestion", suggestion)
     form = SuggestionAnswerForm.drawn(suggestion)

@@ -60,6 +60,7 @@ def unanswered_count(person: Person) -> int:
 
 
 def make_suggestion(text: str, page: str, *, by: Person, at: datetime) -> None:
+    """Store a note. `page` comes from the browser, so anything but a path of this site is stored as "/"."""
     page = (local_path(page) or "/")[:200]
     suggestion = Suggestion(text=text, page=page, author_id=by.id, author_name=by.name, made_at=at)
     db.session.add(suggestion)

@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from flask import url_for
 from sqlalchemy import extract, func, select
@@ -28,7 +29,7 @@ from xiqiao.core.desk import TodoItem, appraisal_todo, meeting_todo
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import first_five
 from xiqiao.home.settings import TOWN_AHEAD
-from xiqiao.matters.figures import answered_in_time
+from xiqiao.matters.figures import UnitFigure, answered_in_time
 from xiqiao.meetings.duties import DutyBoard, Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import SETTLED, Meeting, Task
@@ -43,7 +44,7 @@ PRIVATE_DECISIONS = (*ON_PERSONS, ELECTION, OFFICERS)
 
 
 def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoItem], list[TodoItem]]:
-    """Split the items with a day into overdue and due within a week, the first due first."""
+    """Split the items into overdue and due within a week, the first due first. Other items are dropped."""
     ordered = sorted(items, key=lambda item: item.due or date.max)
     overdue = [item for item in ordered if item.due and item.due < day]
     due_soon = [item for item in ordered if item.due and day <= item.due <= day + TOWN_AHEAD]
@@ -51,7 +52,7 @@ def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoIte
 
 
 def round_items(running: Iterable[RunningRound], day: date) -> Iterator[TodoItem]:
-    """Yield open objections, and running rounds whose stage should be over. The page lists the other rounds below."""
+    """Yield a line for each running round that has open objections, or else whose stage should be over."""
     for line in running:
         round_ = line.round
         until = planned_end(round_)
@@ -75,22 +76,26 @@ def round_items(running: Iterable[RunningRound], day: date) -> Iterator[TodoItem
 
 
 def task_items(day: date) -> Iterator[TodoItem]:
-    """Yield one line for overdue tasks and one for those due soon. 整改 is only counted: it may quote criticism."""
+    """Yield a line for the overdue tasks and one for those due soon, and the same for tasks of 整改.
+
+    整改 is only counted: its text may quote criticism.
+    """
     columns = Task.problem, Task.due_on, Task.text
     tasks = db.session.execute(open_tasks(until=day + TOWN_AHEAD).with_only_columns(*columns))
-    groups = grouped_rows(((bool(task.problem), task.due_on < day), (task.due_on, task.text)) for task in tasks)
-    for (is_rectification, is_late), dated_texts in groups.items():
+    groups = grouped_rows(((bool(task.problem), task.due_on < day), task) for task in tasks)
+    for (is_rectification, is_late), group in groups.items():
+        group.sort(key=lambda task: (task.due_on, task.text))
+        state = ("整改任务" if is_rectification else "会议任务") + ("没办结" if is_late else "到期")
+        title = f"{len(group)} 项{state}"
+        detail = "" if is_rectification else first_five(dict.fromkeys(task.text for task in group))
+        if len(group) == 1 and not is_rectification:  # a single task is named in the title
+            title, detail = f"{state}：{detail}", ""
         url = url_for("task.index", rectify="y" if is_rectification else None)
-        state = f"{'整改任务' if is_rectification else '会议任务'}{'没办结' if is_late else '到期'}"
-        texts = first_five(dict.fromkeys(text for _, text in sorted(dated_texts)))
-        is_named = len(dated_texts) == 1 and not is_rectification
-        title = f"{state}：{texts}" if is_named else f"{len(dated_texts)} 项{state}"
-        detail = "" if is_named or is_rectification else texts
-        yield meeting_todo(title, detail=detail, action="看任务", url=url, due=min(dated_texts)[0])
+        yield meeting_todo(title, detail=detail, action="看任务", url=url, due=group[0].due_on)
 
 
 def star_items(month: Period) -> Iterator[TodoItem]:
-    """Yield the stars that were put on notice or decided."""
+    """Yield a line for each publication of the month that put stars on notice (公示), or decided them."""
     begins = start_of_day(month.since)
     ends = start_of_day(month.after.since)
     papers = (
@@ -131,30 +136,40 @@ def motion_items(month: Period) -> Iterator[TodoItem]:
 
 
 def records_by_month(month: Period) -> list[tuple[int, int]]:
-    """Count the final records of each month of that year, up to this one."""
-    first = month.since.replace(month=1)
+    """Return the number of each month of that year up to this one, with its count of final records."""
+    new_year = month.since.replace(month=1)
     held_in = extract("month", Meeting.day)
-    final = Meeting.state.in_(SETTLED)
-    records = select(held_in, func.count()).where(Meeting.day.between(first, month.until), final).group_by(held_in)
+    is_final = Meeting.state.in_(SETTLED)
+    records = (
+        select(held_in, func.count()).where(Meeting.day.between(new_year, month.until), is_final).group_by(held_in)
+    )
     counts = {int(number): count for number, count in db.session.execute(records)}
     return [(number, counts.get(number, 0)) for number in range(1, month.since.month + 1)]
 
 
-def duties_due(month: Period, board: DutyBoard) -> list[tuple[str, int, int]]:
-    """Return the duties whose period ends with the month: name, meetings held, meetings owed."""
+class DutyCount(NamedTuple):
+    """Number of meetings of one duty that were held, and that were owed."""
+
+    name: str
+    held: int
+    owed: int
+
+
+def duties_due(month: Period, board: DutyBoard) -> list[DutyCount]:
+    """Return the duties (应开会议) whose period ends with the month."""
     return [
-        (board.name(line.rule), line.counted - line.lacking, line.counted)
+        DutyCount(board.name(line.rule), held=line.counted - line.lacking, owed=line.counted)
         for line in board.lines(today())
         if line.period.until == month.until
     ]
 
 
-def answers_in_time(month: Period) -> tuple[int, int, tuple[str, ...]]:
-    """Return 按时办结率 of the whole town as in the star rating: in time, all, and details of each."""
+def answers_in_time(month: Period) -> UnitFigure | None:
+    """Return 微实事按时办结率 of the whole town, as in the star rating; None if no report counts."""
     town_unit = town()
     if town_unit is None:
-        return 0, 0, ()
-    return answered_in_time([town_unit], month.since, month.until).get(town_unit.id, (0, 0, ()))
+        return None
+    return answered_in_time([town_unit], month.since, month.until).get(town_unit.id)
 
 
 @dataclass(frozen=True)

@@ -31,6 +31,9 @@ from xiqiao.matters.desk import closed_matter_items, due_matter_items
 from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import board_of
 
+#: Earlier years in an address are taken for a mistake.
+FIRST_YEAR = 2000
+
 bp = Blueprint("town", __name__, url_prefix="/town")
 
 
@@ -42,14 +45,18 @@ def show(year: int | None = None, month: int = 1) -> Response:
     present_month = month_of(today())
     if year is None:
         return town_page(present_month)
-    if not 1 <= month <= 12 or not 2000 <= year <= present_month.since.year:
+    if not 1 <= month <= 12 or not FIRST_YEAR <= year <= present_month.since.year:
         abort(404)
     chosen_month = month_of(present_month.since.replace(year=year, month=month))
     return town_page(chosen_month) if chosen_month <= present_month else abort(404)
 
 
-def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any) -> Response:
-    """Show the town in a month. The present month also lists the open work."""
+def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: Any) -> Response:
+    """Show the town in a month. The present month also lists the open work.
+
+    Where the page is a leader's desk, it begins with their `desk_lines`, and `context` overrides values of the
+    layout.
+    """
     day = today()
     is_present = day in month
     running = running_rounds() if is_present else []
@@ -63,7 +70,7 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any)
         month=month,
         is_present=is_present,
         today=day,
-        waiting=own_tasks,
+        waiting=desk_lines,
         stuck=stuck,
         soon=soon,
         decided=sorted(decided, key=lambda item: item.due or date.min, reverse=True),

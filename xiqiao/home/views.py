@@ -28,13 +28,14 @@ bp = Blueprint("home", __name__)
 
 @bp.get("/")
 def desk() -> Response:
+    """Show the person's desk; for a leader of the town that is 全镇一页."""
     require("open_desk")
     account = person_here()
     at = now()
     viewer = viewer_of(account)
     news = notices_for(viewer, account.id, at)
     if begins_with_town(account):
-        return town_page(month_of(today()), waiting_for(account, news), unseen=count_unseen(news))
+        return town_page(month_of(today()), desk_lines=waiting_for(account, news), unseen=count_unseen(news))
     panels = event_panels(account, coming_lines(account, viewer, at), news=news, at=at)
     return page(
         "home/desk.html",
@@ -63,10 +64,11 @@ def more() -> Response:
 @outward
 def set_appearance() -> Response:
     """Store the look in a cookie of this browser. A setting that the form does not name stays."""
+    # `next` is a field of the form in the footer. The sign-in sends its own form, and has `next` in the address.
     current_look = appearance(request.form.get("next", ""))
     is_large = request.form["large"] == "1" if "large" in request.form else current_look.large
     theme = request.form.get("theme", current_look.theme)
-    if "login" in request.form:  # the page of the sign-in is drawn anew
+    if "login" in request.form:  # the sign-in is drawn anew, and must not lose the login that was typed
         session[TYPED] = request.form["login"][:60]
     response = go_to(local_path(request.values.get("next")) or "/")
     if response.headers.pop("HX-Redirect", None):
