@@ -8,7 +8,7 @@ from tests.cast import member, unit
 from tests.home.test_handovers import secretary_of
 from tests.meetings.conftest import task_given
 from xiqiao.core.clock import today
-from xiqiao.home.handover_proposals import next_handover_url
+from xiqiao.home.handover_hooks import next_handover_url
 
 #: Who moves where, and whether anything is to be handed on.
 MOVES = {

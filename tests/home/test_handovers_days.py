@@ -10,7 +10,8 @@ from xiqiao.accounts.role_differences import differences
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
-from xiqiao.home.handovers import carry_out_due, withdraw_with_post
+from xiqiao.home.handover_hooks import withdraw_with_post
+from xiqiao.home.handovers import carry_out_due
 from xiqiao.members.models import PostKind
 from xiqiao.members.post_queries import posts_held
 

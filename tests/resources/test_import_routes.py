@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
 from xiqiao.resources.actions import edit_resource
-from xiqiao.resources.import_routes import stop_name
+from xiqiao.resources.import_routes import read_stop_name
 from xiqiao.resources.models import Lesson, Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
 from xiqiao.resources.stops import add_stop, remove_stop
@@ -92,7 +92,7 @@ def test_a_route_that_was_worked_on_since_is_not_taken_back(take_in, office):
 
 
 def test_a_time_behind_a_stop_is_left_out_and_said():
-    assert (stop_name("①官山书屋"), stop_name("2.官山书屋（40分钟）").remark) == (
+    assert (read_stop_name("①官山书屋"), read_stop_name("2.官山书屋（40分钟）").remark) == (
         "官山书屋",
         "表里是 官山书屋（40分钟），停留时间请补上",
     )
@@ -100,7 +100,7 @@ def test_a_time_behind_a_stop_is_left_out_and_said():
 
 @pytest.mark.parametrize(("cell", "name"), [("12.4宪法广场", "12.4宪法广场"), ("（40分钟）", None)])
 def test_the_name_of_a_stop_is_neither_cut_nor_made_up(cell, name):
-    assert stop_name(cell) == name
+    assert read_stop_name(cell) == name
 
 
 def test_a_theme_that_the_office_does_not_have_is_a_question(take_in, read_again):

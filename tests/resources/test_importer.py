@@ -14,7 +14,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
 from xiqiao.organisation.unit_names import UnitFinder
 from xiqiao.resources.actions import add_resource, edit_resource
-from xiqiao.resources.import_lecturers import audiences_in, topics
+from xiqiao.resources.import_lecturers import audiences_in, read_topics
 from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind, Route, Stop
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.stops import add_stop
@@ -134,12 +134,12 @@ def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back
     ],
 )
 def test_a_topic_loses_only_the_number_of_its_line(cell, titles):
-    assert topics(cell) == titles
+    assert read_topics(cell) == titles
 
 
 def test_a_topic_that_is_too_long_is_refused():
     with pytest.raises(ValueError, match="最多 60 个字"):
-        topics("长" * 61)
+        read_topics("长" * 61)
 
 
 def test_a_short_name_finds_a_place_within_the_unit_alone(place, unit):

@@ -24,7 +24,7 @@ def stop(*figures):
     ],
 )
 def test_how_long_and_how_far_are_said_as_far_as_they_are_known(stops, words):
-    assert journey_of([stop(*figures) for figures in stops]).words == words
+    assert journey_of([stop(*figures) for figures in stops]).text == words
 
 
 @pytest.mark.parametrize(

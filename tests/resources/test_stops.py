@@ -35,7 +35,7 @@ def test_stops_are_put_moved_and_removed_in_order(route, new_entries):
         ("戊", 0, "戊甲乙丙丁"),
         ("己", 1, "戊己甲乙丙丁"),
     ]:
-        add_stop(route, Stop(name=name), position=target_position, by=None)
+        add_stop(route, Stop(name=name), after=target_position, by=None)
         assert order(route) == expected
     for position, up, expected in [(2, True, "己戊甲乙丙丁"), (2, False, "己甲戊乙丙丁"), (1, False, "甲己戊乙丙丁")]:
         move_stop(route.stops[position - 1], up=up, by=None)

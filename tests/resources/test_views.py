@@ -12,7 +12,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.resources.models import Lecturer, Place, Route, Stop
-from xiqiao.resources.search import places_found
+from xiqiao.resources.search import find_places
 
 
 @pytest.fixture
@@ -306,8 +306,8 @@ def test_the_former_page_of_all_lists_leads_to_the_places_or_searches_them_all(v
 
 def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
     with app.test_request_context():
-        assert next(places_found(None, ["樵"])).title == "西樵镇委党校"
-        assert not list(places_found(None, ["旧粮仓"]))
+        assert next(find_places(None, ["樵"])).title == "西樵镇委党校"
+        assert not list(find_places(None, ["旧粮仓"]))
 
 
 def test_a_closed_place_a_former_theme_and_an_ended_unit_stay_when_editing(visitor, in_db, read_row):

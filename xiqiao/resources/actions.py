@@ -40,7 +40,10 @@ def add_resource(resource: T, *, by: Person | None) -> T:
 
 
 def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
-    """Change attributes of a resource. Raises Outdated, and RuleBroken as `add_resource` does."""
+    """Change attributes of a resource.
+
+    Raises Outdated, and RuleBroken as `add_resource` does, or if a place would open after its closing.
+    """
     resource.check_version(drawn_from)
     name = values.get("name", resource.name)
     unit = values.get("unit", _unit_of(resource))
@@ -50,7 +53,7 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
     if changes := apply_changes(resource, values, LIST_LABELS):
         renew_key(resource)
-        if isinstance(resource, Place):
+        if isinstance(resource, Place):  # routes are also found by the names of their places
             for route in db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))):
                 renew_key(route)
         resource.bump()
@@ -87,7 +90,10 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
 
 
 def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, today: date, by: Person | None) -> None:
-    """Close a resource, with `on` as its last day of use. Raises RuleBroken while later events need it."""
+    """Close (停用) a resource, with `on` as its last day of use. `today` limits how far ahead that may be.
+
+    Raises Outdated, and RuleBroken for an impossible day or while later events need the resource.
+    """
     resource.check_version(drawn_from)
     if resource.closed_on:
         raise RuleBroken(f"{resource.name}已经停用了。")

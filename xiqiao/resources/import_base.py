@@ -13,13 +13,22 @@ from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.models import Lecturer, Place
-from xiqiao.resources.queries import is_open
+from xiqiao.resources.queries import is_not_closed
 
 
 def outcome_of(
-    row: Row, title: str, resource: Place | Lecturer | None, old: dict[str, Any], new: dict[str, Any], changes: Changes
+    row: Row,
+    title: str,
+    *,
+    resource: Place | Lecturer | None,
+    old: dict[str, Any],
+    new: dict[str, Any],
+    changes: Changes,
 ) -> RowOutcome:
-    """Return the outcome of a row. `old` and `new` hold only the values that differ."""
+    """Return the outcome of a row, which enters a new resource if `resource` is None.
+
+    `old` and `new` hold only the values that differ; `changes` is what the preview shows.
+    """
     if resource is None:
         return RowOutcome(Action.NEW, title, row, changes=changes, plan={"new": new})
     if not new:
@@ -28,10 +37,11 @@ def outcome_of(
 
 
 def with_unit(attributes: dict[str, Any]) -> dict[str, Any]:
-    """Replace `unit_id` in the attributes by the loaded `unit`."""
-    if unit_id := attributes.pop("unit_id", None):
-        attributes["unit"] = db.session.get_one(Unit, unit_id)
-    return attributes
+    """Return a copy of the attributes, with the loaded `unit` in place of `unit_id`."""
+    values = dict(attributes)
+    if unit_id := values.pop("unit_id", None):
+        values["unit"] = db.session.get_one(Unit, unit_id)
+    return values
 
 
 class ResourcesImporter(ModelImporter):
@@ -44,7 +54,7 @@ class ResourcesImporter(ModelImporter):
         raise NotImplementedError
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        return db.session.scalars(self.instances().where(is_open(self.model, day))).unique()
+        return db.session.scalars(self.instances().where(is_not_closed(self.model, day))).unique()
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Any:
         return add_resource(self.model(**self.attribute_values(plan["new"])), by=confirmed.by)

@@ -41,12 +41,14 @@ TOPIC_HEADERS = also(
 NUMBERED_TOPIC_HEADERS = tuple(f"{word}{number}" for word in ("课题", *TOPIC_HEADERS) for number in "1一")
 
 
-def topics(cell: Any) -> cells.Value:
+def read_topics(cell: Any) -> cells.Value:
     """Read topics that are separated by line breaks or semicolons.
 
     A leading number is removed only if it equals the topic's position. 12.4国家宪法日 and 1.5万亩 stay whole.
+    Raises ValueError for a topic that is too long. Their number is not limited, unlike in the lecturer's form.
     """
     lines = filter(None, map(str.strip, BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))))
+    # The number, as 1 or 一, is followed by 、 or by a full stop that is not the point of an amount in 万.
     titles = [
         re.sub(rf"^({number}|{numeral(number)})\s*(、|[.．](?!\d+万))\s*", "", line)
         for number, line in enumerate(lines, 1)
@@ -58,7 +60,7 @@ def topics(cell: Any) -> cells.Value:
 
 
 class _Lecturers(Register):
-    """Known lecturers by unit and name."""
+    """Known lecturers by unit and name, and those of earlier rows of the workbook."""
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
@@ -68,22 +70,29 @@ class _Lecturers(Register):
 
     def outcome(self, row: Row) -> RowOutcome:
         unit_text = str(row.values["unit"])
+        unit = self._implied_unit(row, unit_text)
+        return self._outcome_with_post(unit, row, unit_text) if unit else super().outcome(row)
+
+    def _implied_unit(self, row: Row, unit_text: str) -> Unit | None:
+        """Return the unit for a cell that names a post or an outside employer. Outside lecturers belong to the town.
+
+        Return None if the cell simply names a unit, or resembles one so that the preview has to ask.
+        """
         match = self.units.find_for_row(row, unit_text)
-        if row.chosen_unit(unit_text) != unit_text or match.unit:  # chosen in the preview, or named exactly
-            return super().outcome(row)
+        is_chosen_in_preview = row.chosen_unit(unit_text) != unit_text
+        if is_chosen_in_preview or match.unit:
+            return None
         for name in names_in(unit_text):  # 东一党支部书记
             if unit := self.units.find(name).unit:
-                return self.outcome_with_post(unit, row, unit_text)
-        if self.units.town_unit and not match.similar:  # outside lecturers belong to the town
-            return self.outcome_with_post(self.units.town_unit, row, unit_text)
-        return super().outcome(row)
+                return unit
+        return None if match.similar else self.units.town_unit
 
-    def outcome_with_post(self, unit: Unit, row: Row, unit_text: str) -> RowOutcome:
+    def _outcome_with_post(self, unit: Unit, row: Row, unit_text: str) -> RowOutcome:
         """Add the text of the unit cell to the introduction. On its own, it never replaces a stored one."""
         lecturer = self.lecturers.get((unit.id, str(row.values["name"])))
         if lecturer and lecturer.introduction and not row.values.get("introduction"):
             outcome = self.outcome_at(unit, row)
-            if outcome.plan and unit_text not in lecturer.introduction:
+            if outcome.plan and unit_text not in lecturer.introduction:  # perhaps a namesake with another employer
                 outcome.changes[DOUBT] = ("", f"系统里是“{lecturer.introduction}”，是同一个人吗？")
             return outcome
         introduction = "；".join(filter(None, (unit_text, str(row.values.get("introduction") or ""))))
@@ -93,6 +102,7 @@ class _Lecturers(Register):
         return replace(outcome, row=row)
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
+        """Compare the row with the unit's lecturer of that name. An empty cell changes nothing."""
         name = str(row.values["name"])
         if (unit.id, name) in self.seen:
             return conflict(row, "同一张表里已有这个人。")
@@ -136,11 +146,11 @@ def audiences_in(text: str) -> tuple[list[str], list[str]]:
     words = [word for part in re.split(r"[、，,;；/\s]+|和|及", text) if (word := part.removeprefix("进"))]
     audiences = in_force(AUDIENCES)
 
-    def is_among(text: str, others: list[str]) -> bool:
-        return any(text in other or other in text for other in others)
+    def overlaps_any(word: str, others: list[str]) -> bool:
+        return any(word in other or other in word for other in others)
 
-    unknown_words = [word for word in dict.fromkeys(words) if not is_among(word, audiences)]
-    return [audience for audience in audiences if is_among(audience, words)], unknown_words
+    unknown_words = [word for word in dict.fromkeys(words) if not overlaps_any(word, audiences)]
+    return [audience for audience in audiences if overlaps_any(audience, words)], unknown_words
 
 
 class LecturersImporter(ResourcesImporter):
@@ -161,7 +171,7 @@ class LecturersImporter(ResourcesImporter):
         column_of(Lecturer, "introduction",
                   aliases=also("职务 职称 职务/职称 简介 专长 擅长领域 擅长 研究方向 专业领域"),
                   hint="职务、专长", example="老党员，党龄五十年以上"),
-        Column("topics", "课题", cells.lenient(topics), TOPIC_HEADERS + NUMBERED_TOPIC_HEADERS,
+        Column("topics", "课题", cells.lenient(read_topics), TOPIC_HEADERS + NUMBERED_TOPIC_HEADERS,
                hint="每行一个", is_listed=True, example="一名老党员的入党故事"),
         Column("audiences", "可以走进", cells.lenient(cells.text(200)),
                also("宣讲对象 授课对象 走进 可宣讲对象 面向对象 服务对象 适合对象 对象"),
@@ -171,6 +181,7 @@ class LecturersImporter(ResourcesImporter):
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
+        """Yield the facts of each lecturer, without a phone that `by` may not read."""
         for lecturer in super().current_records(day, by):
             facts = _facts_of(lecturer) | {"name": lecturer.name, "unit": lecturer.unit}
             yield facts if verdict("read_lecturer_phone", by, lecturer) else facts | {"phone": None}

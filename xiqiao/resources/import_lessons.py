@@ -21,6 +21,7 @@ from xiqiao.resources.queries import all_lessons
 
 
 def read_address(cell: Any) -> cells.Value:
+    """Read the URL of a video by the same rule as the form."""
     return web_address(str(cells.text(500)(cell) or "")) or None
 
 
@@ -70,7 +71,7 @@ class LessonsImporter(ModelImporter):
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Lesson:
         return save_lesson(
-            Lesson(version=0),
+            Lesson(version=0),  # saving makes it 1
             title=plan["title"],
             speaker=plan["speaker"],
             minutes=plan.get("minutes"),

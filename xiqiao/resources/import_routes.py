@@ -37,12 +37,16 @@ def read_distance(cell: Any) -> cells.Value:
     return rounded_metres(Decimal(text))
 
 
-def stop_name(cell: Any) -> cells.Value:
+def read_stop_name(cell: Any) -> cells.Value:
     """Read a stop's name, dropping its number and duration: ①官山书屋（40分钟）. 12.4宪法广场 stays whole."""
+    # The number is circled, or has one or two digits before 、 or before a full stop that is no decimal point.
     text = re.sub(r"^\s*([①-⑳]|\d{1,2}\s*(、|[.．](?!\d)))\s*", "", cells.text_of(cell))
+    # The duration stands in brackets at the end: （约40分钟）, （半个小时）.
     name = re.sub(r"\s*[(（]约?[\d半]+个?(分钟?|小时)[)）]$", "", text)
     title = cells.text(60)(name)
-    return title if name == text or title is None else cells.Mended(str(title), f"表里是 {text}，停留时间请补上")
+    if title is None or name == text:
+        return title
+    return cells.Mended(str(title), f"表里是 {text}，停留时间请补上")
 
 
 def split_stops(text: str) -> Sequence[str]:
@@ -57,6 +61,7 @@ class _Routes(Register):
         super().__init__(today)
         self.route_names = {normalised_name(name) for name in db.session.scalars(select(Route.name))}
         self.places = PlaceFinder(db.session.scalars(all_places()), self.units)
+        #: By normalised name. A route keeps the spelling of its first row, which is the key of the two below.
         self.first_spellings: dict[str, str] = {}
         self.rows_by_route: dict[str, list[Row]] = {}
         self.themes_by_route: dict[str, str] = {}
@@ -74,8 +79,12 @@ class _Routes(Register):
             reason = f"没有“{theme}”这个主题" if theme else "没有写主题"
             return conflict(row, f"{reason}，可以是：{'、'.join(themes)}。", {question: themes})
         self.themes_by_route[name] = theme
-        rows = self.rows_by_route.setdefault(name, [])
-        is_split = bool(rows) and rows[-1].number == row.number
+        return self._stop_outcome(row, route_name=name, theme=theme)
+
+    def _stop_outcome(self, row: Row, *, route_name: str, theme: str) -> RowOutcome:
+        """Add the row as the next stop of a new route. It is linked to a place if exactly one has its name."""
+        rows = self.rows_by_route.setdefault(route_name, [])
+        is_split = bool(rows) and rows[-1].number == row.number  # `split_stops` made several rows of one
         rows.append(row)
         number = len(rows)
         if number > MOST_STOPS:
@@ -84,14 +93,14 @@ class _Routes(Register):
         place = places[0] if len(places) == 1 else None
         why_no_place = f"有 {len(places)} 处同名，请导入后选定" if places else "不在名录里"
         changes = {
-            "线路": ("", f"{name}（{theme}），第 {number} 站"),
+            "线路": ("", f"{route_name}（{theme}），第 {number} 站"),
             "阵地": ("", place.name if place else why_no_place),
         }
         stop_values = {key: row.values[key] for key in attribute_labels(Stop) if row.values.get(key)}
         changes |= changes_between(Stop, {}, stop_values)
         if is_split and stop_values.keys() - {"name"}:
             changes[DOUBT] = ("", "几站写在一行，每站都填了这一行的时间、路程和文字")
-        plan = row.values | {"route": name, "theme": theme, "place_id": place.id if place else None}
+        plan = row.values | {"route": route_name, "theme": theme, "place_id": place.id if place else None}
         return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=plan)
 
 
@@ -109,7 +118,7 @@ class RoutesImporter(ModelImporter):
                example="听音湖红色半日线"),
         column_of(Route, "theme", read=cells.text(20), aliases=also("线路主题"), example="红色岁月"),
         column_of(Route, "description", aliases=also("线路介绍")),
-        Column("name", "途经点", stop_name,
+        Column("name", "途经点", read_stop_name,
                also("站点 点位 站名 景点 参观点 线路安排 行程安排 行程 途经站点 参观点位"), is_required=True,
                split=split_stops,
                hint="阵地的名称，或别的地方", example="东一经济社党群服务站"),
@@ -142,7 +151,7 @@ class RoutesImporter(ModelImporter):
         return all_stops()
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Stop:
-        """Add a stop to its route. The first stop creates the route."""
+        """Add a stop to its route. The first stop creates the route, and the first description is kept."""
         route = db.session.scalar(all_routes().where(Route.name == plan["route"]))
         if route is None:
             route = add_resource(Route(name=plan["route"], theme=plan["theme"], stops=[]), by=confirmed.by)

@@ -20,7 +20,8 @@ from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.queries import all_places
 
-ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
+#: Values of `PlaceAccess`, by the words that lists use for them.
+ACCESS_WORDS = {access.label: access.value for access in PlaceAccess} | {
     "对外开放": "open",
     "开放": "open",
     "不用预约": "open",
@@ -47,6 +48,11 @@ class _PlaceRegister(Register):
         self.seen: set[tuple[int, str]] = set()
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
+        """Compare the row with the place of that name at or below the unit.
+
+        An empty cell changes nothing. A kind that is not understood is asked for if the place is new; a known place
+        keeps its own.
+        """
         name = str(row.values["name"])
         places = self.places.find(name, unit)
         if len(places) > 1:
@@ -67,8 +73,8 @@ class _PlaceRegister(Register):
         if identity in self.seen:
             return conflict(row, "同一张表里已有这处阵地。")
         self.seen.add(identity)
-        facts = row.values | {"kind": kind}
-        facts = {key: value for key, value in facts.items() if value is not None and key not in ("name", "unit")}
+        values = row.values | {"kind": kind}
+        facts = {key: value for key, value in values.items() if value is not None and key not in ("name", "unit")}
         if place is None:
             changes = {"所属单位": ("", unit.name)} | changes_between(Place, {}, attributes_of(Place, facts))
             new = facts | {"name": name, "unit_id": unit.id}

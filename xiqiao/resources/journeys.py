@@ -14,16 +14,19 @@ class Journey:
     is_complete: bool
 
     @property
-    def duration(self) -> str:
+    def duration_text(self) -> str:
         """Return the time as text, from one hour on rounded to ten minutes: 约 3 小时 40 分. 至少 rounds down."""
-        tens = round(self.minutes, -1) if self.is_complete else self.minutes // 10 * 10
-        rounded = minutes_text(self.minutes if self.minutes < 60 else tens)
-        return f"{'约' if self.is_complete else '至少'} {rounded}" if self.minutes else ""
+        if not self.minutes:
+            return ""
+        rounded_minutes = round(self.minutes, -1) if self.is_complete else self.minutes // 10 * 10
+        time = minutes_text(self.minutes if self.minutes < 60 else rounded_minutes)
+        return f"约 {time}" if self.is_complete else f"至少 {time}"
 
     @property
-    def words(self) -> str:
+    def text(self) -> str:
         """Return time and length, if they are known: 约 3 小时 40 分，路程 2.2 公里."""
-        return "，".join(filter(None, (self.duration, f"路程 {distance_text(self.metres)}" if self.metres else "")))
+        distance = f"路程 {distance_text(self.metres)}" if self.metres else ""
+        return "，".join(filter(None, (self.duration_text, distance)))
 
 
 def journey_of(stops: Sequence[Any]) -> Journey:

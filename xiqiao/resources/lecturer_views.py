@@ -30,14 +30,16 @@ from xiqiao.resources.views import (
     word_choices,
 )
 
+#: Value of the choice for a lecturer who is linked to no member.
 NO_MEMBER = 0
+MOST_TOPICS = 20
 
 
 class LecturerForm(ResourceForm):
     name = field_of(Lecturer.name, **NO_AUTOCOMPLETE)
     unit_id = ChosenField(label_of(Lecturer.unit_id), coerce=int)
     introduction = field_of(Lecturer.introduction, **NO_AUTOCOMPLETE)
-    topics = LinesField("课题", longest=LONGEST_TOPIC, most_lines=20, description="每行一个")
+    topics = LinesField("课题", longest=LONGEST_TOPIC, most_lines=MOST_TOPICS, description="每行一个")
     audiences = TicksField("可以走进", filters=[lambda ticked: tuple(ticked or ())])
     phone = phone_field(Lecturer.phone)
     member_id = RadioField(
@@ -107,13 +109,13 @@ def show(lecturer_id: int) -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 @bp.route("/<int:lecturer_id>/edit", methods=["GET", "POST"])
-@bp.route("/<int:lecturer_id>/member", endpoint="tie", methods=["GET", "POST"])  # kept for old links
+@bp.route("/<int:lecturer_id>/member", endpoint="tie", methods=["GET", "POST"])  # former address
 def edit(lecturer_id: int | None = None) -> Response:
     require("keep_lecturers")
     lecturer = None if lecturer_id is None else editable_lecturer(lecturer_id)
     form = LecturerForm.drawn(lecturer)
     form.audiences.choices = word_choices(AUDIENCES, lecturer.audiences if lecturer else ())
-    offer_units(form.unit_id, lambda unit: True)
+    offer_units(form.unit_id, lambda _unit: True)  # the office keeps the lecturers of all units
     offer_present_unit(form.unit_id, lecturer)
     form.offer_members(members_to_link(lecturer) if lecturer else ())
     return edit_page(form, lecturer, Lecturer)

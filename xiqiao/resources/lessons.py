@@ -1,4 +1,4 @@
-"""Actions on the lessons of 党史大课堂."""
+"""Actions on the lessons of 党史大课堂, and the rule for their URLs, which form and import share."""
 
 import re
 
@@ -13,9 +13,11 @@ from xiqiao.resources.models import Lesson
 
 
 def web_address(text: str | None) -> str:
-    """Return a URL, with http:// added if the scheme is missing. Raises ValueError."""
+    """Return a URL, with http:// added if the scheme is missing; "" for no text. Raises ValueError."""
     text = text or ""
-    text = f"http://{text}" if re.match(r"www\.|[\w-]+(\.[\w-]+)+(/|$)", text, re.ASCII) else text
+    # It begins with www., or with a host name that a slash or the end follows: xuexi.cn/1.
+    if re.match(r"www\.|[\w-]+(\.[\w-]+)+(/|$)", text, re.ASCII):
+        text = f"http://{text}"
     if text and not re.match(r"https?://[^\s/]+\.\S", text, re.IGNORECASE):
         raise ValueError("这不是网址。请在浏览器里打开视频，从地址栏复制。")
     return text

@@ -19,12 +19,16 @@ from xiqiao.resources.journeys import Journey, distance_text, journey_of, minute
 KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
 #: Check constraint of `Closable` tables: the day and the reason of a closing are set together.
 CLOSING_EXPLAINED = "(closed_on IS NULL) = (closing_reason IS NULL)"
+#: Lengths of a lecturer's texts, which the import checks too.
 LONGEST_INTRODUCTION = 300
 LONGEST_TOPIC = 60
 
 
 def attribute_labels(model: Any) -> dict[str, str]:
-    """Return the labels of the `described` attributes by name, in the order of the columns."""
+    """Return the labels of the `described` attributes by name, in the order of the columns.
+
+    A foreign key has the name of its relationship: `place` for `place_id`.
+    """
     return {
         column.key.removesuffix("_id"): column.info["description"].label
         for column in model.__table__.columns
@@ -77,6 +81,8 @@ place_to_file = link_table("place_to_file", place_id="place.id", file_id="file.i
 
 
 class Place(Model, Closable):
+    """Place (阵地) of a unit at which events are held, such as a service station or a meeting room."""
+
     __table_args__ = (
         Index("ix_place_unit", "unit_id", "kind"),
         CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"),
@@ -181,6 +187,7 @@ class Stop(Model, Versioned):
 
     @property
     def next_km(self) -> Decimal | None:
+        """Return `next_metres` in kilometres, in which people type it."""
         return None if self.next_metres is None else Decimal(self.next_metres) / 1000
 
 

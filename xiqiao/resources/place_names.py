@@ -33,11 +33,12 @@ class PlaceFinder:
             prefix = max(prefixes, key=len, default="")
             name_in_unit = name.removeprefix(prefix)
             self.by_unit_and_name[place.unit_id, name_in_unit].append(place)
+            # A name that begins with one name of its unit is also found under the unit's other names.
             spellings = {name, *(unit_name + name_in_unit for unit_name in unit_names if prefix)}
             for spelling in spellings:
                 self.by_name[spelling].append(place)
-            for short_name in {normalised_name(bare_name(spelling)) for spelling in (place.name, *spellings)}:
-                self.by_bare_name[short_name].append(place)
+            for bare_spelling in {normalised_name(bare_name(spelling)) for spelling in (place.name, *spellings)}:
+                self.by_bare_name[bare_spelling].append(place)
 
     def find_similar(self, name: str, unit: Unit | None) -> list[Place]:
         """Like `find`, but fall back to the name without its note, and then to the `bare_name`."""
@@ -47,7 +48,10 @@ class PlaceFinder:
         return [place for place in places if unit is None or unit.contains(place.unit)]
 
     def find(self, name: str, unit: Unit | None) -> list[Place]:
-        """Return the places of this name at the unit, or else below it. If `unit` is None, search the whole town."""
+        """Return the places of this name at the unit, or else below it. If `unit` is None, search the whole town.
+
+        At the unit itself, the name may omit that of the unit.
+        """
         places = self.by_name.get(normalised_name(name), [])
         if unit is None:
             return places

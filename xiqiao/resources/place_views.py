@@ -82,21 +82,21 @@ def index() -> Response:
     return page("resources/places.html", form=form, places_page=first_rows(query, form.number.data), today=today())
 
 
-def read_place(place_id: int) -> Place:
+def readable_place(place_id: int) -> Place:
     """Return a place with its photographs."""
     require("read_resources")
     return one_or_404(all_places().options(selectinload(Place.files)), place_id)
 
 
 def editable_place(place_id: int) -> Place:
-    place = read_place(place_id)
+    place = readable_place(place_id)
     require("keep_place", place)
     return place
 
 
 @bp.get("/<int:place_id>")
 def show(place_id: int) -> Response:
-    place = read_place(place_id)
+    place = readable_place(place_id)
     return page("resources/place.html", place=place, routes=routes_through(place.id, today()), today=today())
 
 
@@ -123,7 +123,7 @@ photographs = AttachmentViews(
     kind="place",
     endpoint="place.show",
     find_editable=editable_place,
-    find_readable=read_place,
+    find_readable=readable_place,
     most_files=MOST_PHOTOGRAPHS,
     refusal_if_full=f"一处阵地最多 {MOST_PHOTOGRAPHS} 张照片。",
     noun="照片",

@@ -1,4 +1,7 @@
-"""Rules for resources. The office edits all of them, villages and branches their own places; everybody reads."""
+"""Rules of authority for resources.
+
+Everybody reads them. The office edits all of them, villages and branches their own places.
+"""
 
 from operator import attrgetter
 

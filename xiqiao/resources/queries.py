@@ -67,25 +67,28 @@ def all_lessons(search_text: str = "") -> Select[Lesson]:
     return lessons.where(key_has_words(Lesson.search_key, search_text)) if search_text else lessons
 
 
-def is_open(model: Any, on: date) -> ColumnElement[bool]:
-    """Return the condition that a place, route or lecturer was not closed before that day."""
+def is_not_closed(model: Any, on: date) -> ColumnElement[bool]:
+    """Return the condition that a place, route or lecturer was not closed before that day.
+
+    Unlike `is_in_use`, it also holds for a place that opens later.
+    """
     return or_(model.closed_on.is_(None), model.closed_on >= on)
 
 
 def places(on: date | None = None) -> Select[Place]:
     """Select the places in use on a day, today by default."""
     on = on or today()
-    return all_places().where(or_(Place.opened_on.is_(None), Place.opened_on <= on), is_open(Place, on))
+    return all_places().where(or_(Place.opened_on.is_(None), Place.opened_on <= on), is_not_closed(Place, on))
 
 
 def routes(on: date | None = None) -> Select[Route]:
     """Select the routes in use on a day, today by default."""
-    return all_routes().where(is_open(Route, on or today()))
+    return all_routes().where(is_not_closed(Route, on or today()))
 
 
 def lecturers(on: date | None = None) -> Select[Lecturer]:
     """Select the lecturers who can be booked on a day, today by default."""
-    return all_lecturers().where(is_open(Lecturer, on or today()))
+    return all_lecturers().where(is_not_closed(Lecturer, on or today()))
 
 
 def routes_through(place_id: int, on: date) -> list[Route]:
@@ -96,19 +99,23 @@ def routes_through(place_id: int, on: date) -> list[Route]:
 def filter_resources(
     query: Select[Any], model: Any, *, words: str, state: str, unit_id: int | None = None
 ) -> Select[Any]:
-    """Filter a list of resources by search text, state and unit. `state` is "closed", "all", or "" for in use."""
+    """Filter a list of resources by search text, state, and unit with those below it.
+
+    `state` is "closed", "all", or "" for those that are not closed. Empty `words` and no `unit_id` do not filter.
+    """
     if words:
         query = query.where(key_has_words(model.search_key, words))
     if unit_id:
         query = query.where(model.unit_id.in_(ids_inside([db.session.get_one(Unit, unit_id).path])))
     if state == "closed":
         return query.where(model.closed_on < today())
-    return query if state == "all" else query.where(is_open(model, today()))
+    return query if state == "all" else query.where(is_not_closed(model, today()))
 
 
 def villages_and_unit(unit_id: int) -> Sequence[Unit]:
     """Return the villages and communities, plus the unit with this id."""
-    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(abs(unit_id), LARGEST_ID))  # the id comes from the URL
+    bounded_id = min(abs(unit_id), LARGEST_ID)  # the id comes from the URL, and the database refuses a huge number
+    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == bounded_id)
     return db.session.scalars(all_units().where(is_offered)).all()
 
 

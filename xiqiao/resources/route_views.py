@@ -55,13 +55,13 @@ class RouteStopForm(EditForm):
     next_minutes = field_of(Stop.next_minutes)
     notes = field_of(Stop.notes, **NO_AUTOCOMPLETE)
 
-    def offer(self, stop: Stop | None = None) -> None:
-        """Offer the places in use and the stop's current place. Add hints that the texts are public."""
+    def prepare(self, current_place: Place | None) -> None:
+        """Say which texts are public, and offer the places in use, with the stop's own even if it is closed."""
         self.story.description = ReadBy("学校等外面的人也看得到；写到人的，先征得本人同意")
         self.teaching.description = ReadBy(f"{self.teaching.description}；外面的人也看得到")
         offered_places = list(db.session.scalars(places()))
-        if stop and stop.place and stop.place not in offered_places:
-            offered_places.append(stop.place)
+        if current_place and current_place not in offered_places:
+            offered_places.append(current_place)
         names = ((place.id, f"{place.unit.short_name} / {place.name}") for place in offered_places)
         self.place_id.choices = choices([(NO_PLACE, "不在名录里（在下面写名称）"), *names])
 
@@ -83,6 +83,7 @@ class NewStopForm(RouteStopForm):
     after = SelectField("放在哪里", coerce=int)
 
     def offer_positions(self, route: Route) -> None:
+        """Offer each stop to put the new one after. The default is the last."""
         positions = [(stop.position, f"第 {stop.position} 站“{stop.title}”之后") for stop in route.stops]
         self.after.choices = choices([*reversed(positions), (0, "最前面")])
         if self.after.data is None:
@@ -154,6 +155,7 @@ def editable_stop(stop_id: int) -> Stop:
 
 
 def back_to_stops(route_id: int, position: int) -> tuple[str, str]:
+    """Return address and label of the link to this position on the page of a route's stops."""
     return url_for("route.order_stops", route_id=route_id, _anchor=f"stop-{position}"), "安排途经点"
 
 
@@ -166,11 +168,11 @@ def order_stops(route_id: int) -> Response:
 def new_stop(route_id: int) -> Response:
     route = editable_route(route_id)
     form = NewStopForm()
-    form.offer()
+    form.prepare(current_place=None)
     form.offer_positions(route)
     return ask(
         form,
-        lambda: add_stop(route, Stop(**form.attributes()), position=form.after.data, by=current_user),
+        lambda: add_stop(route, Stop(**form.attributes()), after=form.after.data, by=current_user),
         "已加上这一站。",
         back_to_stops(route_id, position=(form.after.data or 0) + 1),
         heading="加一站",
@@ -184,7 +186,7 @@ def new_stop(route_id: int) -> Response:
 def change_stop(stop_id: int) -> Response:
     stop = editable_stop(stop_id)
     form = RouteStopForm.drawn(stop)
-    form.offer(stop)
+    form.prepare(stop.place)
     return ask(
         form,
         lambda: edit_stop(stop, form.attributes(), drawn_from=form.version.data, by=current_user),

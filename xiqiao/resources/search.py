@@ -44,15 +44,15 @@ def _hits(model: ResourceModel, words: Sequence[str]) -> Iterator[Hit]:
 
 
 @finds("地点", "read_resources", "place.index", list_label="阵地")
-def places_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def find_places(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
     return _hits(Place, words)
 
 
 @finds("地点", "read_resources", "route.index", list_label="红色线路")
-def routes_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def find_routes(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
     return _hits(Route, words)
 
 
 @finds("人", "read_resources", "lecturer.index", list_label="讲师")
-def lecturers_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def find_lecturers(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
     return _hits(Lecturer, words)

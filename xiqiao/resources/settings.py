@@ -34,4 +34,5 @@ AUDIENCES: Definition[list[str]] = declare(
 )
 #: A closing can be scheduled at most this far in advance.
 CLOSED_AHEAD = timedelta(days=366)
+#: Most photographs of one place.
 MOST_PHOTOGRAPHS = 6

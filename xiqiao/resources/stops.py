@@ -1,4 +1,4 @@
-"""Add, change, move and remove the stops of a route."""
+"""Actions on the stops of a route (途经点), and the limits that forms and import share."""
 
 from collections.abc import Mapping
 from decimal import Decimal
@@ -19,12 +19,12 @@ MOST_STOPS = 30
 MOST_KILOMETRES = 200
 
 
-def add_stop(route: Route, stop: Stop, *, position: int | None = None, by: Person | None) -> Stop:
-    """Insert a stop after the stop at `position`. Position 0 puts it first, and None puts it last."""
+def add_stop(route: Route, stop: Stop, *, after: int | None = None, by: Person | None) -> Stop:
+    """Insert a stop after the stop with the position `after`; 0 puts it first, None last. Raises RuleBroken."""
     if len(route.stops) >= MOST_STOPS:
         raise RuleBroken(f"一条线路最多 {MOST_STOPS} 站，请另设一条线路。")
     _refuse_nameless(stop.name, stop.place)
-    route.stops.insert(len(route.stops) if position is None else position, stop)
+    route.stops.insert(len(route.stops) if after is None else after, stop)
     _renumber(route)
     record("route.stop_added", by=by, about=route.reference, stop=stop.title, position=stop.position)
     return stop
@@ -46,7 +46,7 @@ def _refuse_nameless(name: str, place: Place | None) -> None:
 
 
 def move_stop(stop: Stop, *, up: bool, by: Person | None) -> None:
-    """Swap the stop with the previous one if `up` is true, else with the next one."""
+    """Swap the stop with the previous one if `up` is true, else with the next one. Raises RuleBroken at an end."""
     old_position = stop.position
     move_row(stop.route.stops, stop, -1 if up else 1)
     if stop.position == old_position:
@@ -74,6 +74,7 @@ def remove_stop(stop: Stop, *, drawn_from: int | None, by: Person | None) -> Non
 
 
 def _renumber(route: Route) -> None:
+    """Number the stops from 1, and renew the route's search key, which holds their names."""
     for number, stop in enumerate(route.stops, 1):
         stop.position = number
     renew_key(route)

@@ -11,19 +11,22 @@ from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place
-from xiqiao.resources.queries import is_open
+from xiqiao.resources.queries import is_not_closed
 
 
 class ResourcesOnUnits(UnitHooks):
-    """Hooks that hand places and lecturers in use to the successor. Closed ones stay; namesakes are not merged."""
+    """Hooks that hand places and lecturers to the successor, unless they are closed.
+
+    The successor may then have two of one name, which `add_resource` would refuse. Whether they are the same is for
+    people to decide, who can rename or close one.
+    """
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         counts = []
         for model, measure_words in ((Place, "处阵地"), (Lecturer, "名讲师")):
             if resources := _resources_of(model, unit, since=on + timedelta(days=1)):
                 counts.append(f"{len(resources)} {measure_words}")
-        remaining = "、".join(counts)
-        return f"还有 {remaining}属于这里，请先停用或改到别的单位。" if remaining else None
+        return f"还有 {'、'.join(counts)}属于这里，请先停用或改到别的单位。" if counts else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         for model in (Place, Lecturer):
@@ -43,7 +46,9 @@ class ResourcesOnUnits(UnitHooks):
 
 
 def _resources_of(model: type[Place] | type[Lecturer], unit: Unit, since: date) -> list[Any]:
-    """Return the resources of the unit that are in use on that day or later."""
+    """Return the resources of the unit that were not closed before that day."""
     return [
-        *db.session.scalars(select(model).where(model.unit_id == unit.id, is_open(model, since)).order_by(model.id))
+        *db.session.scalars(
+            select(model).where(model.unit_id == unit.id, is_not_closed(model, since)).order_by(model.id)
+        )
     ]

@@ -66,6 +66,7 @@ def offer_present_unit(field: SelectField, resource: Place | Lecturer | None) ->
 
 
 def url_of(resource: Resource) -> str:
+    """Return the address of the page of a resource."""
     kind = resource.reference.kind
     arguments: dict[str, Any] = {f"{kind}_id": resource.id}
     return url_for(f"{kind}.show", **arguments)
@@ -86,8 +87,11 @@ def edit_page(
     then: Callable[[Any], str] = url_of,
     **context: Any,
 ) -> Response:
-    """Show and save the form of a resource, or of a new one if `resource` is None. `then` gives the next URL."""
-    kind = str(request.blueprint)  # each kind of resource has a blueprint of its name
+    """Show and save the form of a resource, or of a new one if `resource` is None.
+
+    `then` gives the next URL for the saved resource. `context` goes to the template.
+    """
+    kind = model.__tablename__  # also the name of its blueprint
     back_link = (url_of(resource), resource.name) if resource else (url_for(f"{kind}.index"), KIND_LABELS[kind])
     verb = "修改" if resource else "登记"
     return ask(
