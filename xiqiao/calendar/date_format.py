@@ -110,7 +110,8 @@ def last_day_until(end: datetime) -> date:
 
 def last_evening(event: Event) -> date:
     """Return the last day under which an event is listed. An end before DAWN counts for the previous day."""
-    is_night = not event.is_whole_day and event.last_day > event.day and local(event.ends_at).hour < DAWN
+    end = local(event.ends_at)  # an end at midnight is dated after `last_day`, which then needs no correction
+    is_night = event.day < event.last_day == end.date() and end.hour < DAWN
     return event.last_day - ONE_DAY if is_night else event.last_day
 
 
