@@ -36,6 +36,10 @@ def test_a_fault_is_named(change, sentence):
     assert sentence in "".join(said for _, said in check_feed(change(feed())))
 
 
+def test_events_without_a_uid_do_not_share_one():
+    assert "相同" not in str(list(check_feed(feed().replace(b"UID:", b"X-UID:"))))
+
+
 @pytest.mark.parametrize(("name", "code", "said"), [("00_good", 0, "没有毛病"), ("01_lf_only", 1, "第 1 行")])
 def test_the_command_names_the_faults_of_a_file(app, name, code, said):
     done = app.test_cli_runner().invoke(args=["check-feed", str(SEEDED / f"{name}.ics")])

@@ -30,5 +30,6 @@ def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
                 yield 0, f"“{event.get('SUMMARY', '')}”缺少 {name}。"
         for part, reason in event.errors:
             yield 0, f"“{event.get('SUMMARY', '')}”的 {part or '一行'} 读不懂：{reason}"
-    if len({str(event.get("UID")) for event in events}) < len(events):
+    uids = [str(event["UID"]) for event in events if "UID" in event]
+    if len(set(uids)) < len(uids):
         yield 0, "有的活动 UID 相同，有的程序只显示其中一个。"
