@@ -258,7 +258,7 @@ def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_bac
     page = feng.open(path)
     assert ("已登记 2 人到场。" in page, "已到 3 人" in page) == (True, True)
     feng.post(path, chosen=ids("罗耀祥", "潘秀珍", "谭永福"), act="undo")
-    assert "已撤销 3 人的到场。" in feng.open(path)
+    assert "已撤销 2 人的到场。" in feng.open(path)
     with in_db:
         assert came(loaded(key)) == {"何炳坤"}
         assert logged(key)[1::2] == [

@@ -242,13 +242,14 @@ def tick_arrivals(event_id: int) -> Response:
     is_undo = request.form.get("act") == "undo"
 
     def tick_all() -> int:
-        people = ticked_members(own_listed_people(event))
-        for member in people:
+        """Return how many arrivals were added or removed."""
+        count_before = len(people_who_came(event))
+        for member in ticked_members(own_listed_people(event)):
             if is_undo:
                 undo_arrival(event, member, by=current_user)
             else:
                 arrive(event, member, by=current_user, at=now())
-        return len(people)
+        return abs(len(people_who_came(event)) - count_before)
 
     if form.accepts(tick_all):
         say(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
