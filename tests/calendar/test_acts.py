@@ -18,7 +18,8 @@ from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Audience, Event, EventState, Reply
 from xiqiao.calendar.participants import expected_people
-from xiqiao.calendar.queries import changes_of, hall_of
+from xiqiao.calendar.planning_queries import hall_of
+from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.replies import summary_of
 from xiqiao.calendar.sign_ups import sign_ups_of
 from xiqiao.calendar.working_days import Shift

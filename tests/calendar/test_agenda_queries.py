@@ -188,15 +188,15 @@ def test_a_line_of_many_says_only_the_hours_and_the_place_that_all_its_events_ha
         publish("东一", march(day), **first)
         publish("东二", march(day), **second)
         [line] = agenda(since=march(day))
-        assert f"{line.time_text()} {line.hours_text()} {line.place_label}" == text
+        assert f"{line.start_text()} {line.hours_text()} {line.place_label}" == text
 
 
 def test_a_line_is_provisional_if_one_of_its_events_is_and_without_a_day_if_all_are(publish, agenda):
     publish("东二", DAY).is_provisional = True
     own = publish("东一", DAY)
-    assert (agenda()[0].time_text(), agenda()[0].hours_text()) == ("14:30（暂定）", "14:30–16:00（暂定）")
+    assert (agenda()[0].start_text(), agenda()[0].hours_text()) == ("14:30（暂定）", "14:30–16:00（暂定）")
     own.is_provisional = True
-    assert (agenda()[0].time_text(), agenda("feng", Scope.MINE)[0].has_open_day) == ("日子待定", True)
+    assert (agenda()[0].start_text(), agenda("feng", Scope.MINE)[0].has_open_day) == ("日子待定", True)
 
 
 def test_everybody_may_know_when_a_team_visits_and_nobody_of_other_invitations(publish, person, agenda):
@@ -263,7 +263,7 @@ def test_an_event_stands_under_each_of_its_days_but_not_under_the_small_hours(pu
     assert by_day(found, DAY, march(14)) == {DAY: [course, evening], march(13): [course], march(14): [course, night]}
     assert by_first_day(found, DAY) == [(DAY, [course, evening]), (march(14), [night])]
     assert night.last_day == march(15)
-    assert course.time_text(DAY).endswith("开始，到3月15日 周五 12:00")
+    assert course.start_text(DAY).endswith("开始，到3月15日 周五 12:00")
 
 
 @pytest.mark.both_engines

@@ -116,7 +116,7 @@ def told(somebody, scope):
     return [
         (
             line.title,
-            line.time_text(),
+            line.start_text(),
             line.place_label,
             line.units_text,
             line.circle,

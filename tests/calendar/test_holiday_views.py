@@ -11,7 +11,7 @@ from tests.conftest import cases
 from xiqiao.calendar import holiday_views
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_signs import signs_of
-from xiqiao.calendar.settings import YearDay
+from xiqiao.calendar.year_day import YearDay
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 

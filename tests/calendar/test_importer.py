@@ -22,7 +22,7 @@ from xiqiao.calendar.acts import store_act, undo_act
 from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
-from xiqiao.calendar.feeds import as_feed_event
+from xiqiao.calendar.feed_events import as_feed_event
 from xiqiao.calendar.ical import render_feed
 from xiqiao.calendar.import_matches import values_of_event
 from xiqiao.calendar.import_rows import PlanRegister

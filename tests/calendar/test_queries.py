@@ -9,7 +9,7 @@ from tests.calendar.conftest import invited, soon, unit_named
 from tests.cast import one
 from xiqiao.calendar.catalogue import default_title, kind_finder, kind_of, kinds, usual_theme
 from xiqiao.calendar.models import Event, Theme
-from xiqiao.calendar.queries import (
+from xiqiao.calendar.planning_queries import (
     branches_below,
     hall_of,
     place_called,

@@ -55,7 +55,7 @@ def test_not_after_the_close_when_giving_back_is_still_welcome(activity):
         enter(event, "黄国权", at=event.reply_until)
     assert "截止" in own_reply(event, member("黄国权"), event.reply_until).why_not
     own = own_reply(event, member("罗耀祥"), event.reply_until)
-    assert (own.why_not, own.text, own.queue) == ("", "已报名。", 1)
+    assert (own.why_not, own.text, own.queue_length) == ("", "已报名。", 1)
     leave(event, "罗耀祥", at=event.reply_until)
     assert states(event) == {"罗耀祥": "withdrawn", "李丽华": "confirmed"}
     assert own_reply(event, member("罗耀祥"), event.reply_until).why_not == "报名已经截止。"

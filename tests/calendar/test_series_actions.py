@@ -11,7 +11,7 @@ from tests.calendar.test_holidays import enter
 from xiqiao.calendar import series_upkeep
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import Audience, EventState
-from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.planning_queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import checked_dates, coming_days, preview_of
 from xiqiao.calendar.series_actions import plan_series

@@ -2,7 +2,7 @@
 
 import pytest
 
-from xiqiao.calendar.settings import YearDay
+from xiqiao.calendar.year_day import YearDay
 
 
 def test_a_commemoration_lies_between_the_first_and_the_last_day_of_a_year():

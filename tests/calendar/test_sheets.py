@@ -40,7 +40,7 @@ def test_below_its_title_a_line_says_weekday_time_unit_and_place_each_once():
         (single("会", today(), place="东一祠堂"), "14:30　东一祠堂"),
         (replace(series(day), has_open_day=True), "日子待定　各党群服务站"),
     ):
-        assert line.details(line.day) == text
+        assert line.details_text(line.day) == text
 
 
 def test_the_yearbook_makes_one_entry_of_lines_that_differ_in_their_day_alone():
@@ -63,7 +63,10 @@ def test_what_lasts_several_days_is_one_bar_in_each_week_the_earliest_and_longes
     spans = {"四": (7, 8), "三": (5, 9), "二": (4, 5), "一": (4, 6), "五": (9, 11), "周日": (17, 17)}
     weeks = month_sheet(MONTH, [single(title, jan(first), jan(last)) for title, (first, last) in spans.items()])
     shown = [
-        [f"{lane.line.title}{'…' * lane.is_begun}{lane.span}" if isinstance(lane, Bar) else lane for lane in cell.lanes]
+        [
+            f"{lane.line.title}{'…' * lane.is_continued}{lane.span}" if isinstance(lane, Bar) else lane
+            for lane in cell.lanes
+        ]
         for cell in (*weeks[1], *weeks[2][:2])
     ]
     assert shown == [
@@ -89,12 +92,12 @@ def test_the_letters_of_a_month_become_smaller_where_much_is_planned():
 
 
 def rows_of(*found):
-    """Each row in words: title, facts, and after | each field, with a ~ for each further month that it spans."""
+    """Each row in words: title, facts, and after | each cell, with a ~ for each further month that it spans."""
     return [
         " ".join((row.title, *row.facts))
         + "".join(
-            "|" + (field.rhythm or "、".join(words for words, _ in field.days)) + "~" * (field.months - 1)
-            for field in row.fields
+            "|" + (cell.rhythm or "、".join(words for words, _ in cell.days)) + "~" * (cell.months - 1)
+            for cell in row.cells
         )
         for row in plan_rows(found, 2027)
     ]
@@ -115,7 +118,7 @@ def test_a_series_is_one_row_without_the_days_to_which_a_few_of_many_units_have_
 
 
 def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
-    for days, cancelled, fields in (
+    for days, cancelled, cells in (
         ((0, 1, 2), (), "4、5、6|||||||||||"),
         ((0, 1, 2, 3), (), "4 次|||||||||||"),
         ((0, 7, 14, 21, 29), (), "每周一~||||||||||"),
@@ -127,7 +130,7 @@ def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
         ((0, 1, 2, 3), range(4), "已取消|||||||||||"),
     ):
         found = (replace(single("值守", MONDAY + timedelta(day)), cancelled_count=day in cancelled) for day in days)
-        assert rows_of(*found) == [f"值守 东一 14:30–16:00 祠堂|{fields}"], days
+        assert rows_of(*found) == [f"值守 东一 14:30–16:00 祠堂|{cells}"], days
 
 
 def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
@@ -136,7 +139,7 @@ def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
     lines.append(single(THEME.name, date(2026, 12, 30), jan(2), layer=Layer.BRANCH))
     assert rows_of(*lines) == ["主题党日 单次活动，时间和地点见各月|–2、5、6|||||||||||"]
     (row,) = plan_rows([*lines, replace(lines[0], own_event=Event())], 2027)
-    assert (row.is_own, row.fields[0].rhythm) == (True, "7 次")
+    assert (row.is_own, row.cells[0].rhythm) == (True, "7 次")
 
 
 def test_what_lasts_into_another_month_or_year_has_one_field_and_rows_follow_the_order_of_themes():

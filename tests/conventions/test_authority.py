@@ -66,7 +66,7 @@ def furnish(app):
         draft_received()  # draft 1
         reported()  # matter 1 of 东一, held by 樵东村, with steps 1 to 6
         begun()  # matter 2, a decision of 樵东村
-        send_artwork(loaded_event(1), None, "诗", "月", "何炳坤", None, by=account("hebo"), at=now(), today=today())
+        send_artwork(loaded_event(1), None, title="诗", text="月", by=account("hebo"), at=now(), today=today())
         lesson, url = Lesson(version=0), "https://example.cn/"  # lesson 1
         save_lesson(
             lesson,

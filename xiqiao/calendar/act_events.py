@@ -28,7 +28,7 @@ from xiqiao.calendar.event_actions import (
 )
 from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times, unavailable_resources
 from xiqiao.calendar.models import Audience, Change, Event, EventState
-from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.planning_queries import hall_of
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.sign_ups import promote
 from xiqiao.core.authority import Person

@@ -24,7 +24,7 @@ from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.settings import MOST_AHEAD
+from xiqiao.calendar.settings import FURTHEST_BULK_MOVE
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -132,7 +132,7 @@ def _refuse_move(events: Select[Event], first_day: date, shift: timedelta) -> No
     """Refuse a move by no days, into the past or too far ahead, or out of the window of one of the events."""
     if not shift:
         raise RuleBroken("日子没有变。", "day")
-    if not today() <= first_day + shift <= today() + MOST_AHEAD:
+    if not today() <= first_day + shift <= today() + FURTHEST_BULK_MOVE:
         raise RuleBroken("请选今天到一年以内的日子；以前的活动请逐项改。", "day")
     for event in db.session.scalars(events.where(Event.window_since.is_not(None)).options(*WHOLE_EVENTS)):
         refuse_outside(event, event.starts_at + shift)

@@ -1,4 +1,4 @@
-"""Scopes of the calendar, and the criteria by which a page selects its events."""
+"""Scopes of the calendar (whose calendar it is), and the criteria and SQL by which a page selects its events."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -17,6 +17,7 @@ from xiqiao.calendar.models import (
     Part,
     event_to_kind,
 )
+from xiqiao.calendar.planning_queries import units_at
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.db import Labelled
@@ -44,20 +45,26 @@ class AgendaCriteria:
     since: date
     until: date
     theme_id: int | None = None
-    #: Restricts the result to events that everybody may know about.
+    #: Restricts gathered lines to events that everybody may know about. `matches` and the scope 我的 ignore it.
     is_public: bool = False
-    #: If set, restricts the result to events for members of these units, other than the event `except_id`.
+    #: If set, restricts the result to events without sign-up for members of these units, other than `except_id`.
     audience_paths: tuple[str, ...] = ()
     except_id: int | None = None
 
     @property
     def template(self) -> "AgendaCriteria":
-        """Return the criteria with bind parameters for the person, to cache statements (`Viewer.template`)."""
+        """Return the criteria with bind parameters for the person, to cache statements (`Viewer.template`).
+
+        Criteria for a branch or village stay as they are, since they need paths that the template lacks.
+        """
         return replace(self, viewer=self.viewer.template) if self.scope in (Scope.MINE, Scope.TOWN) else self
 
     @property
     def without_person(self) -> "AgendaCriteria":
-        """Return the criteria without personal details, so that viewers of the same units share a cache entry."""
+        """Return the criteria without personal details, so that viewers of the same units share a cache entry.
+
+        The result selects public events only, except for the office, which may read all.
+        """
         paths = home_paths(self.viewer, self.scope)
         is_public = self.is_public or not self.viewer.keeps_all
         kept_paths = () if is_public else ("/",)
@@ -76,8 +83,9 @@ def matches(criteria: AgendaCriteria) -> ColumnElement[bool]:
 
 
 def meets_criteria(criteria: AgendaCriteria) -> ColumnElement[bool]:
+    """SQL: the event is no draft, and fits period, theme, scope and audience. Authority is not checked."""
     conditions = [
-        Event.day.between(criteria.since - LONGEST_EVENT, criteria.until),
+        Event.day.between(criteria.since - LONGEST_EVENT, criteria.until),  # the lower bound only narrows the search
         Event.last_day >= criteria.since,
         Event.state != EventState.DRAFT,
     ]
@@ -103,7 +111,7 @@ def is_for_units(paths: Iterable[str]) -> ColumnElement[bool]:
 
 
 def is_outreach() -> ColumnElement[bool]:
-    """SQL: the event is 直联, whose time and place everybody may know."""
+    """SQL: the event is 直联, a team's visit to its village, whose time and place everybody may know."""
     kinds = select(event_to_kind.c.event_id).join(Kind, Kind.id == event_to_kind.c.kind_id)
     return kinds.where(event_to_kind.c.event_id == Event.id, Kind.key.in_((OUTREACH, THEMED))).exists()
 
@@ -112,3 +120,9 @@ def scopes_for(viewer: Viewer, usual: Scope) -> Sequence[Scope]:
     """Return the scopes that the viewer can choose. The usual scope, 我的 or 全镇, comes first."""
     scopes = [scope for scope in Scope if scope in (Scope.MINE, Scope.TOWN) or home_paths(viewer, scope)]
     return scopes if usual is Scope.MINE else scopes[::-1]
+
+
+def owner_text(viewer: Viewer, scope: Scope) -> str:
+    """Return whose calendar a scope shows, for paper and copied texts: 全镇 or 樵东村."""
+    paths = home_paths(viewer, scope)
+    return "、".join(unit.short_name for unit in units_at(paths)) if paths else scope.label

@@ -1,4 +1,8 @@
-"""Lines of the calendar and their grouping by day. A line shows one event, or many of one series or theme."""
+"""Lines of the calendar, and their grouping by day, week and month.
+
+A line shows one event. A gathered line stands for several events on one day that share a series, a title or a theme:
+每月5日主题党日 · 302 个支部.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -31,7 +35,7 @@ class Circle(Enum):
 
 @dataclass(frozen=True)
 class AgendaLine:
-    """Line of the calendar on one day: an event, or `count` events of one series or theme."""
+    """Line of the calendar: one event, or a gathered line of `count` events."""
 
     day: date
     starts_at: datetime
@@ -39,7 +43,7 @@ class AgendaLine:
     theme: Theme
     #: Id of the first event.
     event_id: int
-    #: Set if the line has only one event.
+    #: None in a gathered line.
     event: Event | None = None
     count: int = 1
     series_id: int | None = None
@@ -52,7 +56,7 @@ class AgendaLine:
     ends_at: datetime | None = None
     place: str = ""
     #: Common time of several events that last whole days or several days: 全天; 14:30至12月7日 周一 16:00.
-    long_time: str = ""
+    long_time_text: str = ""
     #: An event of the line in which the viewer takes part.
     own_event: Event | None = None
     circle: Circle = Circle.ALL
@@ -66,36 +70,39 @@ class AgendaLine:
 
     @property
     def last_day(self) -> date:
-        """Return the last day under which the line is listed. Several events are listed under their first only."""
+        """Return the last day under which the line is listed. A gathered line is listed under its first day only."""
         return last_evening(self.event) if self.event else self.day
 
     @property
     def place_label(self) -> str:
         return self.event.place_label if self.event else self.place or "地点各自定"
 
-    def time_text(self, on: date | None = None) -> str:
-        """Return the start of the line as shown on one of its days; for several events, the earliest start."""
+    def start_text(self, on: date | None = None) -> str:
+        """Return the start of the line as shown on one of its days, by default the first.
+
+        A gathered line shows its earliest start. A whole-day or multi-day line shows its full time.
+        """
         if self.event is not None:
             return start_text_on(self.event, on or self.day)
-        if self.has_open_day or self.long_time:
+        if self.has_open_day or self.long_time_text:
             return self.hours_text()
         return mark_provisional(clock_text(self.starts_at), self.is_provisional)
 
-    def details(self, on: date) -> str:
+    def details_text(self, on: date) -> str:
         """Return the text below the title, as shown on one of the line's days: 14:30　东一　祠堂."""
         weekday_text = "" if self.has_open_day or date_badge_label(on) == weekday(on) else f"{weekday(on)} "
         unit = self.event.unit.short_name if self.event else ""
         unit_text = "" if self.place_label.startswith(unit) else unit
-        return "　".join(filter(None, (weekday_text + self.time_text(on), unit_text, self.place_label)))
+        return "　".join(filter(None, (weekday_text + self.start_text(on), unit_text, self.place_label)))
 
     def hours_text(self) -> str:
-        """Return start and end for print and text: 14:30–16:30, or 14:30起 if several events differ."""
+        """Return start and end for print and text: 14:30–16:30, or 14:30起 if the events of a gathered line differ."""
         if self.event is not None:
             return time_text_on(self.event, self.day)
         if self.has_open_day:
             return "日子待定"
         until = f"–{clock_text(self.ends_at)}" if self.ends_at else "起"
-        return self.long_time or mark_provisional(f"{clock_text(self.starts_at)}{until}", self.is_provisional)
+        return self.long_time_text or mark_provisional(f"{clock_text(self.starts_at)}{until}", self.is_provisional)
 
     @property
     def units_text(self) -> str:
@@ -105,6 +112,7 @@ class AgendaLine:
 
 
 def week_of(day: date) -> tuple[date, ...]:
+    """Return the seven days of the week of a day, Monday first."""
     monday = day - timedelta(days=day.weekday())
     return tuple(days_between(monday, monday + timedelta(days=6)))
 
@@ -124,7 +132,7 @@ def by_day(lines: Iterable[AgendaLine], since: date, until: date) -> dict[date, 
 
 
 def year_plan(lines: Iterable[AgendaLine], year: int) -> list[tuple[int, list[list[AgendaLine]]]]:
-    """Return the entries of each month. Lines that differ only by their day are one entry."""
+    """Return the twelve months with their entries, for the yearbook. An entry is lines that differ only by day."""
 
     def key(line: AgendaLine) -> tuple[object, ...]:
         return line.title, line.theme.id, line.count, line.cancelled_count, line.hours_text(), line.place_label

@@ -43,11 +43,10 @@ MOST_NAMED = 3
 #: With more units than this, a line only counts them.
 MOST_UNITS_BY_VILLAGE = 40
 _RELATIONS = (joinedload(Event.theme), joinedload(Event.place), joinedload(Event.unit))
-#: Columns that are the same for all events of a line.
+#: Columns that are the same for all events of a line; `_key_columns` computes them.
 LINE_KEYS = ("day", "theme_id", "common_series_id", "single_event_id", "circle")
 _Parent = aliased(Unit)
-
-
+#: Layers whose events each scope gathers. In the other scopes every event has a line of its own.
 GATHERED_LAYERS = {Scope.VILLAGE: (Layer.BRANCH,), Scope.TOWN: (Layer.BRANCH, Layer.VILLAGE)}
 
 
@@ -86,7 +85,10 @@ def _line_of_event(event: Event) -> AgendaLine:
 
 
 def lines_up_to(criteria: AgendaCriteria, limit: int) -> tuple[list[AgendaLine], date]:
-    """Return about `limit` lines without splitting a day, and the last day that they cover."""
+    """Return the first lines, and the last day that they cover.
+
+    A day is never split, so there are at most `limit` lines unless the first day alone has more.
+    """
     agenda = lines(criteria)
     if len(agenda) <= limit:
         return agenda, criteria.until
@@ -109,8 +111,9 @@ def _circle() -> ColumnElement[str]:
 
 
 def _key_columns(criteria: AgendaCriteria) -> tuple[Label[Any], ...]:
-    is_wide = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
-    values: list[Any] = [Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), _circle()]
+    """Return the columns of `LINE_KEYS`. An event that is not gathered has its id as a key, and so stands alone."""
+    stands_alone = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
+    values: list[Any] = [Event.day, Event.theme_id, _series_of_other_unit(), case((stands_alone, Event.id)), _circle()]
     return tuple(value.label(name) for value, name in zip(values, LINE_KEYS, strict=True))
 
 
@@ -148,7 +151,7 @@ def _groups(criteria: AgendaCriteria) -> Rows:
     """Select one row for each line, with the aggregates of its events."""
     event = _events_to_group(criteria).c
     village = case((_Parent.parent_id.is_not(None), _Parent.short_name), else_=Unit.short_name)
-    unit = Unit.path + "\t" + Unit.short_name + "\t" + village
+    unit = Unit.path + "\t" + Unit.short_name + "\t" + village  # `_units_text` splits it, and sorts by the path
     cancelled_unit = case((event.state == EventState.CANCELLED, unit))
     has_one_time = and_(_is_uniform(event.starts_at), _is_uniform(event.ends_at))
     has_one_place = and_(_is_uniform(event.place_id), _is_uniform(event.place_words), _is_uniform(event.is_online))
@@ -228,6 +231,7 @@ def _units_text(names: str | None, count: int) -> str:
 
 
 def _is_uniform(column: ColumnElement[Any]) -> ColumnElement[bool]:
+    """SQL: all events of a group have the same value. NULL is skipped."""
     return func.min(column) == func.max(column)
 
 
@@ -253,6 +257,7 @@ def _own_events_with_keys(criteria: AgendaCriteria) -> Rows:
 
 
 def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> AgendaLine:
+    """Return the line for a row of `_groups`. `own_id` is the id of the viewer's event in it."""
     first_event = events[group.first_id]
     own_event = events.get(own_id) if own_id else None
     circle = Circle(group.circle)
@@ -260,6 +265,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         return replace(
             _line_of_event(first_event), series_id=group.common_series_id, own_event=own_event, circle=circle
         )
+    # `group.ends_at` is set only if all events have the same time, so the first one can stand for them.
     is_long = first_event.is_whole_day or last_evening(first_event) > first_event.day
     return AgendaLine(
         day=first_event.day,
@@ -274,7 +280,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         is_provisional=bool(group.provisional),
         has_open_day=bool(group.has_open_day),
         ends_at=group.ends_at,
-        long_time=time_text(first_event) if is_long and group.ends_at else "",
+        long_time_text=time_text(first_event) if is_long and group.ends_at else "",
         place=first_event.place_label if group.has_one_place else "",
         own_event=own_event,
         circle=circle,
@@ -297,9 +303,10 @@ def events_of_line(
     or "" for any. The day of a series is selected whole, whatever the circles of its events.
     """
     planned_series = _series_of_other_unit()
-    is_in_line = and_(planned_series.is_(None), _circle() == circle if circle else true())
     if series_id:
         is_in_line = planned_series == series_id
+    else:
+        is_in_line = and_(planned_series.is_(None), _circle() == circle if circle else true())
     if like is not None:
         sample = aliased(Event)
         is_in_line = and_(is_in_line, Event.title == select(sample.title).where(sample.id == like).scalar_subquery())

@@ -3,17 +3,17 @@
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
+from xiqiao.calendar.agenda_criteria import owner_text
 from xiqiao.calendar.agenda_lines import Circle
 from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
-from xiqiao.calendar.calendar_query import CalendarQuery
+from xiqiao.calendar.calendar_query import CalendarQuery, day_or_404
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.event_views import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import changes_of, read_event
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.calendar.views import day_or_404, owner_text
 from xiqiao.core.authority import require
 from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
@@ -25,7 +25,7 @@ CHANGES_SHOWN = 5
 
 
 def published_event(event_id: int) -> Event:
-    """Return an event that was published; 404 for a draft."""
+    """Return an event that the person may read and that is no draft; else 404. It may be cancelled."""
     event = read_event(event_id)
     if event.state is EventState.DRAFT:
         abort(404)

@@ -60,7 +60,10 @@ def change_text(event: Event, change: EventChange) -> str:
 
 
 def month_text(year: int, month: int, lines: Iterable[AgendaLine], owner: str) -> str:
-    """Return the plan of a month as text, by day. Events without a day are at the end."""
+    """Return the plan of a month as text, by day. Events without a day are at the end.
+
+    `lines` are in the order of time. `owner` says whose calendar it is: 全镇.
+    """
     rows = [f"【{year}年{month}月活动安排】{owner}"]
     with_day_first = sorted(lines, key=lambda line: line.has_open_day)
     days = groupby(with_day_first, key=lambda line: "日子待定" if line.has_open_day else short_day(line.day))
@@ -74,7 +77,11 @@ def month_text(year: int, month: int, lines: Iterable[AgendaLine], owner: str) -
 
 
 def notice_paper(event: Event) -> Paper:
-    """Return the notice of an event as a paper to be sealed; for a cancelled event, with the reason."""
+    """Return the notice of an event as a paper to be sealed; for a cancelled event, with the reason.
+
+    It is dated at the publication, even after a move. That of a cancelled event is dated at its last change. It
+    names the deadline of a sign-up; for replies it only asks people to excuse themselves in advance.
+    """
     is_cancelled = event.state is EventState.CANCELLED
     kinds = "、".join(kind.name for kind in event.kinds)
     addressee = {Audience.OPEN: "各单位", Audience.INVITED: "受邀人员"}.get(event.audience) or audience_text(event)

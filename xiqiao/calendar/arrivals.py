@@ -15,7 +15,10 @@ DOOR_PURPOSE = "door"
 
 
 def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> Arrival:
-    """Store that a member came."""
+    """Store that a member came, and return the row; a repeated call changes nothing.
+
+    Raises RuleBroken before the event's day, and for a draft or a cancelled event.
+    """
     if event.state not in (*PUBLISHED_STATES, EventState.HELD):
         raise RuleBroken(f"活动{event.state.label}，不能登记到场。")
     if local(at).date() < event.day:
@@ -29,7 +32,7 @@ def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> 
 
 
 def arrive_at_door(event: Event, member: Member, *, by: Person, at: datetime) -> None:
-    """Store that a member scanned the code, which is void after the event."""
+    """Store that a member scanned the code, which is void after the event's last day."""
     if local(at).date() > event.last_day:
         raise RuleBroken("二维码只在活动当天有效。")
     arrive(event, member, by=by, at=at)

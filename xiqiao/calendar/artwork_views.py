@@ -58,7 +58,7 @@ def index() -> Response:
 
 
 def _editable_artwork(event: Event, artwork_id: int) -> Artwork:
-    """Return a work that this person sent or whose event they organise."""
+    """Return a work that this person sent or whose event they organise; else 404 or 403."""
     artwork = find_or_404(artworks_of(event), artwork_id)
     if artwork.account_id != current_user.id:
         require("keep_event", event)
@@ -68,7 +68,7 @@ def _editable_artwork(event: Event, artwork_id: int) -> Artwork:
 @bp.route(f"{ARTWORKS_URL}/new", methods=["GET", "POST"])
 @bp.route(f"{ARTWORKS_URL}/<int:artwork_id>/edit", methods=["GET", "POST"])
 def edit(event_id: int, artwork_id: int | None = None) -> Response:
-    received = inspect_upload()
+    received = inspect_upload()  # first, since it ends the transaction
     event = read_event(event_id)
     artwork = _editable_artwork(event, artwork_id) if artwork_id else None
     form = ArtworkForm(obj=artwork, author=current_user.name)

@@ -42,7 +42,10 @@ class Artwork(Model):
 
 
 def artworks_of(event: Event) -> Sequence[Artwork]:
-    """Return the works of an event that this person may see: the chosen first, then in the order of sending."""
+    """Return the works of an event that the signed-in person may see: the chosen first, then in order of sending.
+
+    Without a deadline the event collects no works, and those sent earlier are hidden until it has one again.
+    """
     if event.artworks_until is None:
         return ()
     chosen_or_own = or_(Artwork.is_chosen, Artwork.account_id == person_here().id)
@@ -74,16 +77,20 @@ def _refuse_chosen(artwork: Artwork) -> None:
 def send_artwork(
     event: Event,
     artwork: Artwork | None,
+    *,
     title: str,
     text: str,
     author: str = "",
     file: File | None = None,
-    *,
     by: Person,
     at: datetime,
     today: date,
 ) -> Artwork:
-    """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken if late, or if it was chosen."""
+    """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken if closed, or if it was chosen.
+
+    An empty `author` or `file` leaves the stored one; the author of a new work is then its sender. `today` is
+    checked against the deadline, and `at` is stored.
+    """
     if why_not := why_closed(event, today):
         raise RuleBroken(f"{why_not}您写的都还在下面，可以复制下来，问一问{event.unit.short_name}。")
     saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at)
@@ -100,13 +107,13 @@ def send_artwork(
 
 
 def remove_artwork(event: Event, artwork: Artwork, *, by: Person) -> None:
-    """Delete a work. Its file is kept, since other records may refer to the same content."""
+    """Delete a work, unless it was chosen. Its file is kept, since other records may refer to the same content."""
     _refuse_chosen(artwork)
     _record_change(event, artwork, change="收回了", by=by)
     db.session.delete(artwork)
 
 
-def _record_change(event: Event, artwork: Artwork, change: str, by: Person) -> None:
+def _record_change(event: Event, artwork: Artwork, *, change: str, by: Person) -> None:
     record("event.artwork_changed", by=by, about=event, how=change, artwork=artwork.title, author=artwork.author)
 
 

@@ -1,9 +1,11 @@
-"""Query parameters of calendar pages, and of lists of events."""
+"""Parameters in the addresses of calendar pages and of lists of events."""
 
+from contextlib import suppress
 from datetime import date
 from functools import cached_property
 from typing import Any
 
+from flask import abort
 from flask_login import current_user
 from wtforms import IntegerField, SelectField, StringField
 from wtforms.validators import NumberRange, Optional
@@ -17,9 +19,11 @@ from xiqiao.core.authority import holds_any
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices, of_enum
 from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.rulebook.definitions import YEARS
 
 
 def id_argument() -> IntegerField:
+    """Return a field for the optional id of a row."""
     return IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
 
 
@@ -69,3 +73,11 @@ class EventFilter(QueryForm):
 def usual_scope() -> Scope:
     """Return the default scope: the town for the office, else the person's own events."""
     return Scope.TOWN if holds_any(current_user, OFFICE) else Scope.MINE
+
+
+def day_or_404(year: int, month: int, day: int = 1) -> date:
+    """Return the day that an address names; 404 if it does not exist or is outside the calendar's years."""
+    with suppress(ValueError):
+        if year in YEARS:
+            return date(year, month, day)
+    abort(404)

@@ -19,7 +19,11 @@ EVENTS_ON_CARD = 30
 
 
 def card_lines(viewer: Viewer, changes: Iterable[Notice]) -> list[AgendaLine]:
-    """Return the lines of a card. An event after tomorrow that `changes` lists as cancelled is left out."""
+    """Return the lines of a card.
+
+    The card lists `changes` separately, so an event that they name as cancelled is left out unless it is today or
+    tomorrow.
+    """
     since = today()
     tomorrow = since + timedelta(days=1)
     cancelled_ids = {
@@ -31,8 +35,8 @@ def card_lines(viewer: Viewer, changes: Iterable[Notice]) -> list[AgendaLine]:
 
 
 def replies_with_queues(events: Sequence[Event], member_id: int) -> dict[int, OwnReply]:
-    """Return the member's own reply to each event, with the queue where places are limited."""
+    """Return `own_replies`, with the length of the queue where places are limited."""
     replies = own_replies(events, member_id, now())
     return replies | {
-        event.id: replace(replies[event.id], queue=queue_length(event)) for event in events if event.capacity
+        event.id: replace(replies[event.id], queue_length=queue_length(event)) for event in events if event.capacity
     }

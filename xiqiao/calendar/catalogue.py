@@ -1,4 +1,4 @@
-"""Themes and kinds of events."""
+"""Queries for the themes (主题) and kinds (类别) of events, and their defaults. The actions are in `themes.py`."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence
@@ -50,6 +50,7 @@ def usual_theme(of_kinds: Sequence[Kind], year: int) -> Theme | None:
 
 
 def kinds(*, with_former: bool = False) -> list[Kind]:
+    """Return the kinds in the office's order; `with_former` includes those that are out of use."""
     all_kinds = db.session.scalars(select(Kind).order_by(Kind.position, Kind.id))
     return [kind for kind in all_kinds if kind.is_active or with_former]
 
@@ -64,12 +65,15 @@ def kinds_by_ids(kind_ids: Sequence[int]) -> list[Kind]:
 
 
 def default_title(of_kinds: Sequence[Kind]) -> str:
-    """Return the default title of an activity."""
+    """Return the default title of an event: the names of its kinds."""
     return shortened("、".join(kind.name for kind in of_kinds), 60)
 
 
 def kind_finder(all_kinds: Iterable[Kind]) -> Callable[[str], list[Kind]]:
-    """Return a function that finds the kinds in a text, in its order: two in 组织生活会暨民主评议党员."""
+    """Return a function that finds the kinds in a text, in its order: two in 组织生活会暨民主评议党员.
+
+    `all_kinds` must not be empty.
+    """
     by_key = {kind.key: kind for kind in all_kinds}
     by_name = {folded(word): by_key[key] for word, key in KIND_WORDS.items() if key in by_key}
     by_name |= {folded(kind.name): kind for kind in by_key.values()}

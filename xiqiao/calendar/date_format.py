@@ -22,6 +22,7 @@ DAWN = 6
 
 
 def weekday(day: date) -> str:
+    """Write the weekday as 周六."""
     return f"周{WEEKDAYS[day.weekday()]}"
 
 
@@ -123,7 +124,7 @@ def event_time_text(event: Event) -> str:
 
 
 def near_day_text(event: Event) -> str:
-    """Write day and time of an event without the year: 12月5日 周六 14:30–16:00."""
+    """Write day and time of an event, with the year only where that is needed: 12月5日 周六 14:30–16:00."""
     return time_text(event) if event.has_open_day else f"{short_day(event.day)} {time_text(event)}"
 
 

@@ -37,22 +37,26 @@ class EventsOnDayOff:
         return self.first.unit.short_name if unit_count == 1 else f"{unit_count} 个单位"
 
     def confirm(self) -> None:
-        """Keep the events on their holiday, so that they are not listed again."""
+        """Keep the events on their holiday, so that they are not listed again. This is not logged."""
         for event in self.events:
             event.day_off = event.day
 
 
 def events_on_days_off(year: int, viewer: Viewer) -> list[EventsOnDayOff]:
-    """Return the events of this person's units on days off, without those that were confirmed."""
-    days = known_days()
+    """Return the unconfirmed events that the viewer may edit and that begin or end on a coming holiday of a year."""
+    calendar = known_days()
     coming_days = days_between(max(date(year, 1, 1), today()), date(year, 12, 31))
-    days_off = {day for day in coming_days if is_holiday(day, days)}
+    days_off = {day for day in coming_days if is_holiday(day, calendar)}
+
+    def day_off_of(event: Event) -> date:
+        return event.day if event.day in days_off else event.last_day
+
     groups = grouped_rows(
-        ((event.day if event.day in days_off else event.last_day, event.title, event.theme_id), event)
+        ((day_off_of(event), event.title, event.theme_id), event)
         for event in db.session.scalars(_unconfirmed_events(days_off).where(viewer.may_edit()))
         if event.last_day - event.day < CAMPAIGN_LENGTH  # campaigns run on through days off
     )
-    return [EventsOnDayOff(group, next_working_day(day, days).day) for (day, _, _), group in groups.items()]
+    return [EventsOnDayOff(group, next_working_day(day, calendar).day) for (day, _, _), group in groups.items()]
 
 
 def _unconfirmed_events(days_off: Collection[date]) -> Select[Event]:

@@ -43,6 +43,7 @@ def _own_events(account: Person, *conditions: ColumnElement[bool]) -> Select[Eve
 
 
 def _without_place(account: Person, on: date) -> Select[Event]:
+    """Select events that lack a place or a lecturer since they were moved together with others."""
     return lacking_events(ids_inside(account.reach(*LOCAL)), on)
 
 
@@ -55,9 +56,9 @@ def _drafts(account: Person, _on: date) -> Select[Event]:
 def _without_lecturer(account: Person, on: date) -> Select[Event]:
     """Select events whose lecturer declined, or accepted and later asked to be excused."""
     is_excused = Event.id.in_(excuses_of_lecturers().with_only_columns(Event.id))
-    is_refused = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_(None))
+    has_declined = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_(None))  # see `decline_lecture`
     return _own_events(
-        account, Event.last_day >= on, or_(is_refused, and_(is_excused, Event.state.in_(PUBLISHED_STATES)))
+        account, Event.last_day >= on, or_(has_declined, and_(is_excused, Event.state.in_(PUBLISHED_STATES)))
     )
 
 
@@ -66,6 +67,7 @@ def _with_departed_lecturer(account: Person, on: date) -> Select[Event]:
 
 
 def _unanswered_requests(_account: Person, on: date) -> Select[Event]:
+    """Select the requests for a lecture in the whole town that wait for the lecturer's answer."""
     is_waiting = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_not(None), ~LECTURER_HAS_LEFT)
     return select(Event).where(is_waiting, Event.last_day >= on).order_by(Event.starts_at)
 

@@ -32,6 +32,7 @@ MOST_LINES = 12
 
 
 def is_sent_out(kind: NoticeKind) -> bool:
+    """Return whether the office has switched this kind of notice on for the channels."""
     return bool(in_force(CHANNEL_RULES[kind]))
 
 
@@ -51,12 +52,14 @@ def is_urgent(change: EventChange, event: Event) -> bool:
 
 
 def queue_urgent_message(event: Event, change: EventChange) -> None:
-    """Queue the job that announces an urgent change. Changes made at the same time share one message."""
-    is_public = event.layer is Layer.TOWN and event.audience is not Audience.INVITED
-    if not (is_public and is_urgent(change, event) and has_channel() and is_sent_out(NOTICE_KINDS[change.what])):
-        return
-    db.session.flush()
-    ensure_job(AT_ONCE, next_sending_time(change.at), first=change.id)
+    """Queue the job that announces a change of a town's event, if it is urgent.
+
+    A waiting job also announces later changes, so changes made together share one message.
+    """
+    is_for_town = event.layer is Layer.TOWN and event.audience is not Audience.INVITED  # as `_is_for_town`
+    if is_for_town and is_urgent(change, event) and has_channel() and is_sent_out(NOTICE_KINDS[change.what]):
+        db.session.flush()  # gives the change its id
+        ensure_job(AT_ONCE, next_sending_time(change.at), first=change.id)
 
 
 @job(AT_ONCE)
@@ -89,7 +92,7 @@ def _changes(*conditions: ColumnElement[bool]) -> Sequence[tuple[EventChange, in
 
 
 def ensure_digest() -> None:
-    """Queue the next digest, unless it is queued already or there is no channel."""
+    """Queue the next digest and commit, unless there is no channel. A digest is never queued twice."""
     if has_channel():
         ensure_job(DIGEST, next_at_hour(now(), in_force(DIGEST_HOUR)), ignore_earlier=True)
         db.session.commit()
@@ -113,7 +116,10 @@ def send_digest() -> None:
 
 
 def digest_text(today: date, at: datetime) -> str:
-    """Return tomorrow's events and yesterday's changes as text; "" if there are none."""
+    """Return tomorrow's events and yesterday's changes as text; "" if there are none.
+
+    Urgent changes are left out, since they were sent at once.
+    """
     tomorrow = today + ONE_DAY
     events = _event_lines(tomorrow) if is_sent_out(NoticeKind.TOMORROW) else []
     of_yesterday = (EventChange.at >= start_of_day(today - ONE_DAY), EventChange.at < start_of_day(today))
@@ -151,6 +157,7 @@ def _subject(topic: str, at: datetime) -> str:
 
 
 def _section(head: str, lines: Sequence[str]) -> str:
+    """Return a heading and its lines, at most `MOST_LINES`; "" if there are no lines."""
     if not lines:
         return ""
     rest_text = f"另有 {len(lines) - MOST_LINES} 项，请看日历。" if len(lines) > MOST_LINES else ""

@@ -41,7 +41,7 @@ from xiqiao.calendar.models import (
     Reply,
     SignUp,
 )
-from xiqiao.calendar.queries import place_called, planner_of
+from xiqiao.calendar.planning_queries import place_called, planner_of
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.settings import REVOCABLE_FOR
 from xiqiao.calendar.sign_ups import count_taken, promote, waiting_list

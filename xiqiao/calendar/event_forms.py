@@ -22,7 +22,7 @@ from xiqiao.calendar.forms import (
     unit_choices,
 )
 from xiqiao.calendar.models import Audience, Event, EventState, Part
-from xiqiao.calendar.queries import units_by_ids, units_to_join
+from xiqiao.calendar.planning_queries import units_by_ids, units_to_join
 from xiqiao.calendar.time_spans import adjusted_end, span_of
 from xiqiao.core.clock import at_minute, local, minute_of, start_of_day
 from xiqiao.core.dates import ONE_DAY

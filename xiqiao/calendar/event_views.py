@@ -34,7 +34,8 @@ from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.photographs import photographs_of
-from xiqiao.calendar.queries import changes_of, editable_event, planner_of, read_event, visible_event
+from xiqiao.calendar.planning_queries import planner_of
+from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
 from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.reply_forms import AnswerForm
 from xiqiao.calendar.unit_choice import unit_choice_page, unit_to_plan_for

@@ -5,8 +5,8 @@ from io import BytesIO
 
 from icalendar import Calendar
 
-from xiqiao.calendar.ical import LONGEST_LINE
-
+#: Longest line in bytes, without its CRLF.
+LONGEST_LINE = 75
 #: Properties without which phones reject an event.
 REQUIRED_PROPERTIES = ("UID", "DTSTAMP", "DTSTART", "SUMMARY")
 
@@ -14,14 +14,15 @@ REQUIRED_PROPERTIES = ("UID", "DTSTAMP", "DTSTART", "SUMMARY")
 def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
     """Yield line number and message for each fault for which calendar programs may refuse a file.
 
-    The number is 0 for a fault of the whole file.
+    The number is 0 for a fault of the whole file. Only line ends and events are checked, so a well-formed file
+    without events passes, even a vCard.
     """
     for number, line in enumerate(BytesIO(content), 1):
-        if not line.endswith(b"\r\n") or len(line) > LONGEST_LINE + 2:
+        if not line.endswith(b"\r\n") or len(line) > LONGEST_LINE + len(b"\r\n"):
             yield number, f"行尾应是回车加换行（CRLF），一行最多 {LONGEST_LINE} 个字节。"
     try:
         events = Calendar.from_ical(content.decode()).walk("VEVENT")
-    except (ValueError, IndexError, AttributeError, OSError) as error:
+    except (ValueError, IndexError, AttributeError, OSError) as error:  # broken input raises any of these
         yield 0, f"读不懂：{error}"
         return
     for event in events:

@@ -1,4 +1,4 @@
-"""订阅: the page of a person's feeds, and the addresses from which calendar programs read."""
+"""订阅: the page of a person's feeds, the addresses that calendar programs read, and the file of one event."""
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -6,13 +6,13 @@ from wtforms import SelectField
 
 from xiqiao.calendar.announcement_views import poster_url, published_event
 from xiqiao.calendar.catalogue import themes
+from xiqiao.calendar.feed_events import as_feed_event
 from xiqiao.calendar.feeds import (
     Feed,
     FeedKind,
-    as_feed_event,
     events_in,
+    feed_by_code,
     feed_kinds_for,
-    feed_of,
     feeds_of,
     home_paths_by_kind,
     make_feed,
@@ -20,7 +20,7 @@ from xiqiao.calendar.feeds import (
 )
 from xiqiao.calendar.ical import MEDIA_TYPE, render_event, render_feed, version_of
 from xiqiao.calendar.models import Theme
-from xiqiao.calendar.queries import units_at
+from xiqiao.calendar.planning_queries import units_at
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, require
 from xiqiao.core.clock import now, today
@@ -42,7 +42,7 @@ MAX_AGE = 3600
 @outward
 def read(code: str) -> Response:
     """Send the feed as iCalendar. A revoked or unknown address gets a plain 404 without a cookie."""
-    feed = feed_of(code)
+    feed = feed_by_code(code)
     if feed is None:
         return Response("没有找到\n", 404, content_type="text/plain; charset=utf-8")
     events = [as_feed_event(event, poster_url(event)) for event in events_in(feed, today())]
@@ -62,7 +62,7 @@ def event_file(event_id: int) -> Response:
 
 
 def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> Response:
-    """Make the response with a strong ETag.
+    """Make the response with a strong ETag; it is a 304 if the reader has this version.
 
     It has no Last-Modified: that date would move backwards when an event is deleted.
     """
@@ -90,8 +90,9 @@ def index() -> Response:
     form.kind.choices = choices(options)
 
     def make() -> Feed:
-        name, _, theme_id = form.kind.data.partition("-")
-        kind = FeedKind(name)
+        """Make the chosen feed. For a person of several branches or villages it is that of the first by path."""
+        kind_value, _, theme_id = form.kind.data.partition("-")
+        kind = FeedKind(kind_value)
         theme = db.session.get(Theme, int(theme_id)) if theme_id else None
         paths = home_paths_by_kind(viewer).get(kind)
         unit = units_at(paths)[0] if paths else None

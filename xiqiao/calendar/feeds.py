@@ -11,7 +11,6 @@ from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship, sele
 from xiqiao.accounts.authentication import is_open_to
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
-from xiqiao.calendar.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Layer, SignUp, SignUpState, Theme
 from xiqiao.calendar.viewers import Viewer, viewer_of_member
 from xiqiao.core.authority import Person
@@ -31,6 +30,7 @@ class FeedKind(Labelled):
     PERSONAL = "personal", "我的活动"
     BRANCH = "branch", "支部的活动"
     VILLAGE = "village", "村（社区）的活动"
+    #: No longer offered; feeds that were made earlier still work.
     THEME = "theme", "一个主题的活动"
     TOWN = "town", "全镇的活动"
 
@@ -66,8 +66,8 @@ class Feed(Model):
         return f"西樵党建：{self.unit.short_name if self.unit else subject}"
 
 
-def feed_of(code: str) -> Feed | None:
-    """Return the feed with this code; None if it was revoked or its account is closed."""
+def feed_by_code(code: str) -> Feed | None:
+    """Return the feed with this code; None if the code is wrong, the feed revoked, or its account closed."""
     feed_id = id_in(code)
     feed = db.session.get(Feed, feed_id) if feed_id else None
     if feed is None or not is_proved(code, PURPOSE, key=feed.id, nonce=feed.nonce):
@@ -76,6 +76,7 @@ def feed_of(code: str) -> Feed | None:
 
 
 def feeds_of(account_id: int) -> list[Feed]:
+    """Return the feeds of an account that are not revoked."""
     feeds = select(Feed).where(Feed.account_id == account_id, Feed.revoked_at.is_(None))
     return list(db.session.scalars(feeds.order_by(Feed.id)))
 
@@ -91,7 +92,7 @@ def feed_kinds_for(viewer: Viewer) -> list[FeedKind]:
 
 
 def make_feed(kind: FeedKind, *, unit: Unit | None, theme: Theme | None, by: Person, at: datetime) -> Feed:
-    """Return the person's feed of this kind, and make it if there is none."""
+    """Return the person's feed of this kind, unit and theme, and make it if there is none."""
     for feed in feeds_of(by.id):
         if (feed.kind, feed.unit, feed.theme) == (kind, unit, theme):
             return feed
@@ -108,7 +109,7 @@ def revoke_feed(feed: Feed, *, by: Person, at: datetime) -> None:
 
 
 def events_in(feed: Feed, today: date) -> list[Event]:
-    """Return the published and cancelled events of a feed, from two months ago to a year ahead."""
+    """Return the events of a feed, without drafts, from `DAYS_BACK` before today to `DAYS_AHEAD` after it."""
     events = (
         select(Event)
         .where(
@@ -157,42 +158,3 @@ def _is_for_member(member_id: int | None) -> ColumnElement[bool]:
     )
     viewer = viewer_of_member(member_id)
     return and_(viewer.participant_condition, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))
-
-
-def as_feed_event(event: Event, url: str = "") -> FeedEvent:
-    """Convert an event for calendar programs, without participants or phone numbers.
-
-    `url` is its public page. An event without a fixed day is put on the last possible day.
-    """
-    day = event.last_day if event.has_open_day else event.day
-    status = FeedStatus.TENTATIVE if event.is_provisional else FeedStatus.CONFIRMED
-    if event.state is EventState.CANCELLED:
-        status = FeedStatus.CANCELLED
-    return FeedEvent(
-        uid=event.uid,
-        title=f"{event.title}（日子待定）" if event.has_open_day else event.title,
-        created_at=event.created_at,
-        changed_at=event.changed_at,
-        starts=day if event.is_whole_day else event.starts_at,
-        ends=event.last_day + timedelta(days=1) if event.is_whole_day else event.ends_at,
-        sequence=event.sequence,
-        status=status,
-        place=event.place_label,
-        description=_description(event),
-        contact=event.contact,
-        categories=(event.theme.name, *(kind.name for kind in event.kinds)),
-        url=url,
-    )
-
-
-def _description(event: Event) -> str:
-    lines = (
-        f"承办：{event.unit.short_name}",
-        event.provisional_reason if event.is_provisional else "",
-        f"线路：{event.route.name}" if event.route else "",
-        f"讲师：{event.lecturer.name}" if event.lecturer else "",
-        f"线上：{event.online}" if event.online else "",
-        event.content,
-        f"原因：{event.reason}" if event.reason else "",
-    )
-    return "\n".join(filter(None, lines))

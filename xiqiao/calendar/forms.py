@@ -12,7 +12,7 @@ from xiqiao.calendar.catalogue import default_title, kinds, kinds_by_ids, themes
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, refuse_unlikely_year
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import LONGEST_TEACHING, Audience, Event, Theme
-from xiqiao.calendar.queries import FIRST_LEVEL, place_called, units_by_ids
+from xiqiao.calendar.planning_queries import FIRST_LEVEL, place_called, units_by_ids
 from xiqiao.calendar.series import Series
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -39,6 +39,7 @@ class GuideForm(EditForm):
     source = field_of(MonthlyGuide.source)
 
     def texts(self) -> dict[str, str]:
+        """Return the typed texts by column name, for `save_guide`."""
         return {
             "topic": self.topic.data,
             "acts": self.acts.data,
@@ -65,14 +66,14 @@ def index() -> Response:
 def show(year: int, month: int) -> Response:
     """Show a published guide; a draft only to the office."""
     require("read_calendar")
-    guide = find_guide(year, month)
+    guide = _guide_at(year, month)
     if guide is None or (guide.published_at is None and not may("keep_guide")):
         abort(404)
     return page("calendar/guide.html", guide=guide, text=guide_text(guide))
 
 
-def find_guide(year: int, month: int) -> MonthlyGuide | None:
-    """Return the guide that the address names, if it was written."""
+def _guide_at(year: int, month: int) -> MonthlyGuide | None:
+    """Return the guide that the address names; None if it is not written, and 404 for an impossible month."""
     if year not in YEARS or not 1 <= month <= 12:
         abort(404)
     return guide_of(year, month)
@@ -80,13 +81,16 @@ def find_guide(year: int, month: int) -> MonthlyGuide | None:
 
 @bp.route("/<int:year>/<int:month>/edit", methods=["GET", "POST"])
 def edit(year: int, month: int) -> Response:
+    """Write or change a guide. A new one starts with the recurring texts of the latest earlier guide."""
     require("keep_guide")
-    guide = find_guide(year, month)
-    form = GuideForm.drawn(guide, version=0)  # 0 for a new guide: it conflicts with one that is saved meanwhile
+    guide = _guide_at(year, month)
     page_values: dict[str, Any] = {}
+    # A new guide has the version 0, so that it conflicts with one that somebody else saves meanwhile.
     if guide is None and (previous := guide_before(year, month)):
         form = GuideForm(version=0, acts=previous.acts, headings=previous.headings, source=previous.source)
         page_values = {"intro": f"规定动作、议程和依据照{previous.month}月的填好了，可以改。"}
+    else:
+        form = GuideForm.drawn(guide, version=0)
     return ask(
         form,
         lambda: save_guide(year, month, texts=form.texts(), drawn_from=form.version.data, by=current_user),
@@ -116,7 +120,7 @@ def withdraw(year: int, month: int) -> Response:
 
 def _editable_guide(year: int, month: int) -> MonthlyGuide:
     require("keep_guide")
-    guide = find_guide(year, month)
+    guide = _guide_at(year, month)
     if guide is None:
         raise RuleBroken("这个月还没有编写指引。")
     return guide

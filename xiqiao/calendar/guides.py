@@ -50,6 +50,7 @@ def all_guides(*, with_drafts: bool) -> list[MonthlyGuide]:
 
 
 def guide_of(year: int, month: int) -> MonthlyGuide | None:
+    """Return the guide of a month, published or not."""
     return db.session.scalar(_guide(), {"of_year": year, "of_month": month})
 
 
@@ -61,7 +62,7 @@ def _guide() -> Select[MonthlyGuide]:
 
 
 def guide_before(year: int, month: int) -> MonthlyGuide | None:
-    """Return the latest guide of an earlier month."""
+    """Return the latest guide of an earlier month, published or not."""
     is_earlier = tuple_(MonthlyGuide.year, MonthlyGuide.month) < (year, month)
     return db.session.scalar(select(MonthlyGuide).where(is_earlier).order_by(*NEWEST_FIRST).limit(1))
 
@@ -121,9 +122,10 @@ def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
 
 
 def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: datetime) -> None:
-    """Append the text of the guide to the content of the event. Raises RuleBroken if that was done before.
+    """Append the text of the guide to the content of the event.
 
-    The text is never cut. If the content becomes too long, the event's form asks to shorten it at the next edit.
+    Raises RuleBroken if the guide is not published or was taken before, or if the event is settled. The text is
+    never cut: if the content becomes too long, the event's form asks to shorten it at the next edit.
     """
     refuse_settled(event)
     if guide is None or guide.published_at is None:

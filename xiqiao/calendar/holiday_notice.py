@@ -10,7 +10,7 @@ import re
 import unicodedata
 from datetime import date
 
-from xiqiao.calendar.working_days import HOLIDAYS, days_between, festivals
+from xiqiao.calendar.working_days import STATUTORY_DAY_COUNTS, days_between, festivals
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.text import day as long_day
 from xiqiao.core.text import shortened
@@ -24,26 +24,42 @@ MOST_DAYS_IN_RANGE = 20
 LONGEST_LINE = 80
 #: Most characters in the name of a day.
 LONGEST_NAME = 20
+#: Most characters of a heading that become a name. This leaves room for 调休.
+LONGEST_FESTIVAL_NAME = 16
 
+# The patterns read text after NFKC, in which brackets, commas and colons are ASCII.
+#: 2月15日(周日), with optional year, month and remark.
 DATE = r"(?:\d{4}年)?(?:\d{1,2}月)?\d{1,2}[日号](?:\([^()]*\))?"
+#: A date or a range: 2月15日至23日.
 SPAN = rf"{DATE}(?:[至到~—-]+{DATE})?"
+#: Several of them, as one group: 1月1日至3日、5日.
 SPANS = rf"({SPAN}(?:[、和及]{SPAN})*)"
+#: DATE with groups for year, month, day and remark.
 ONE_DATE = re.compile(r"(?:(\d{4})年)?(?:(\d{1,2})月)?(\d{1,2})[日号](?:\(([^()]*)\))?")
+#: Days off, and optionally their number: 1月1日至3日放假共3天.
 OFF_PART = re.compile(rf"(?:其中)?{SPANS}(?:放假调休|调休放假|放假|调休)(?:(?:共)?(\d{{1,2}})天)?")
+#: Make-up workdays: 2月14日上班; 2月14日调休补班.
 WORK_PART = re.compile(rf"(?:其中)?{SPANS}(?:调休|正常)?[上补]班")
+#: Number of the days off that were just named: 共9天; 连休9天.
 COUNT_PART = re.compile(r"(?:共|连休|放假)(?:放假)?(\d{1,2})天")
+#: Remarks after days off that add no day.
 IGNORED_PART = re.compile(r"不调休|调休|放假|与周末连休")
 
+#: 2027-1-1 周五 休 元旦, with groups for year, month, day, optional weekday, kind and name.
 LIST_LINE = re.compile(
     r"(\d{4})[-./年](\d{1,2})[-./月](\d{1,2})日?[\s,]*(?:\(?(?:周|星期)([一二三四五六日天])\)?)?[\s,]*(休|班|off|work)[\s,]+(\S.*)"
 )
 FESTIVAL = r"(?:元旦节?|春节|清明节?|五一劳动节|劳动节|端午节?|中秋节?|国庆节?)"
+#: Number of a section: in Chinese numerals (二、), or in digits (2. or (2)) unless a digit follows, as in a date.
 NUMBERING = re.compile(r"(?:\(?[一二三四五六七八九十]{1,2}\)?[、.]|\(?\d{1,2}\)?[、.)](?!\d))")
+#: Group 1: known festivals before a colon or a digit (国庆节、中秋节:). Group 2: any words before ":" and a digit.
 HEADING = re.compile(rf"({FESTIVAL}(?:[、和及]{FESTIVAL})*)(?:假期)?(?::|(?=\d))|([^:\d,。]{{1,20}}):(?=\d)")
 #: Headings that name no holiday: 放假时间：, 调休上班：, 各村、各单位：.
 NOT_A_HOLIDAY_NAME = re.compile(r"放假|休假|上班|补班|调休|安排|时间|日期|通知|^各|(村|社区|单位|部门|支部)$")
-#: Line break within a sentence, as in text copied from a PDF.
+#: Line break within a sentence, as in text copied from a PDF. It follows a character that ends no sentence,
+#: or the 号 of a date (but not that of a document number).
 BREAK_IN_SENTENCE = re.compile(r"(?:(?<=[\d年月日(、,:至到周放调上共星])|(?<=月\d号)|(?<=月\d\d号))[^\S\n]*\n\s*")
+#: Year in the title (2027年部分节假日安排) or in the opening sentence (现将2027年).
 YEAR_OF_NOTICE = re.compile(r"(?:(\d{4})年(?:部分)?节假日(?:放假)?安排|现将(\d{4})年)")
 #: Placeholder that the form shows for a year without a notice. People may leave it above the text that they paste.
 NOT_YET = "尚未公布"
@@ -59,6 +75,7 @@ def read_notice(text: str, year: int) -> "NoticeReading":
             reading.read_list_line(match)
         else:
             prose.append(line)
+    # A sentence ends at 。, a semicolon, a line break, or a full stop that is not part of a number.
     for piece in re.split(r"[。;\n]|\.(?!\d)", BREAK_IN_SENTENCE.sub("", "\n".join(prose))):
         if (sentence := re.sub(r"\s", "", piece)) not in ("", NOT_YET):
             reading.read_sentence(sentence)
@@ -90,17 +107,21 @@ class NoticeReading:
     # -- prose
 
     def read_sentence(self, sentence: str) -> None:
+        """Store the days of a sentence. One that is not fully understood is added to `doubts` or `passed_over`."""
         match = YEAR_OF_NOTICE.search(sentence)
         year = int(match[1] or match[2]) if match else self.year
         if year != self.year:
             raise ValueError(f"这是{year}年的放假安排，不是{self.year}年的。")
         numbering = NUMBERING.match(sentence)
         body = self._read_heading(sentence[numbering.end() :] if numbering else sentence)
+        # Split at commas, except those within brackets: (农历正月初七,周一).
         parts = re.sub(r"\([^()]*\)", lambda bracket: bracket[0].replace(",", "、"), body).split(",")
-        results = [self._try_read_part(part) for part in parts if part not in ("", "其中")]
-        if all(results):
+        # A list and no generator, so that the parts after one that is not understood are read too.
+        understood = [self._try_read_part(part) for part in parts if part not in ("", "其中")]
+        if all(understood):
             return
-        if re.search(r"\d[日号]", sentence) and re.search(r"放假|调休|上班|补班|休息|公休", sentence):
+        is_about_days_off = re.search(r"\d[日号]", sentence) and re.search(r"放假|调休|上班|补班|休息|公休", sentence)
+        if is_about_days_off:
             self.doubts.append(f"这句没有全读懂，请自己核对：“{shortened(sentence, 60)}”")
         else:
             self.passed_over.append(shortened(sentence, 20))
@@ -204,7 +225,7 @@ class NoticeReading:
     def _main_name(self, day: date) -> str:
         """Return the section's festival with the most statutory days off; without one, the festivals of the day."""
         if names := self._festivals_of_section():
-            return max(names, key=lambda name: HOLIDAYS.get(name, 0))[:16]  # leaves room for 调休
+            return max(names, key=lambda name: STATUTORY_DAY_COUNTS.get(name, 0))[:LONGEST_FESTIVAL_NAME]
         return "、".join(festivals(day.year).get(day, ())) or "放假"
 
     # -- doubts
@@ -232,4 +253,4 @@ class NoticeReading:
 def _full_name(name: str) -> str:
     """Return the name in the law: 清明节 for 清明, 劳动节 for 五一劳动节."""
     stem = name.removesuffix("节").removeprefix("五一")
-    return next((legal_name for legal_name in HOLIDAYS if legal_name.removesuffix("节") == stem), name)
+    return next((legal_name for legal_name in STATUTORY_DAY_COUNTS if legal_name.removesuffix("节") == stem), name)

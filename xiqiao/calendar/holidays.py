@@ -1,4 +1,7 @@
-"""Days off and make-up workdays of each year by the official notice (`known_days`), and 纪念日."""
+"""Marked days of each year, read from the rulebook: days off and make-up workdays, and 纪念日.
+
+Each year's official notice is one rule, which this module declares. `known_days` merges them for `working_days`.
+"""
 
 import csv
 import re
@@ -12,8 +15,9 @@ from types import MappingProxyType
 from typing import Any
 
 from xiqiao.calendar.holiday_notice import NOT_YET, OFF, WORK, read_notice
-from xiqiao.calendar.settings import COMMEMORATIONS, GROUP, YearDay
+from xiqiao.calendar.settings import COMMEMORATIONS, HOLIDAY_GROUP
 from xiqiao.calendar.working_days import Arranged, Days, festivals
+from xiqiao.calendar.year_day import YearDay
 from xiqiao.core.cache import cached
 from xiqiao.core.clock import today
 from xiqiao.core.dates import WEEKDAYS
@@ -46,6 +50,7 @@ class HolidayYear(RuleKind[Any]):
     usual_reason: str = "录入放假通知"
 
     def source_in(self, text: str) -> str:
+        """Return the title of the notice, with its document number if the pasted text has one."""
         number = DOCUMENT_NUMBER.search(unicodedata.normalize("NFC", text))
         return f"国务院办公厅关于{self.year}年部分节假日安排的通知{f'（{number[0]}）' if number else ''}"
 
@@ -96,7 +101,7 @@ def _holidays_of(year: int) -> Definition[list[HolidayRow]]:
     return Definition(
         key=f"office.holidays.{year}",
         label=f"节假日和调休（{year}年）",
-        group=GROUP,
+        group=HOLIDAY_GROUP,
         kind=HolidayYear(year),
         first=(First(rows, source, date(year, 1, 1)),),
         owner=OFFICE,
@@ -140,6 +145,7 @@ def _days_known_on(on: date) -> Days:
 
 
 def _festivals_missing_from(year: int, days: Collection[date]) -> list[str]:
+    """Return the names of the festivals whose own day is not among these days."""
     return ["、".join(names) for day, names in sorted(festivals(year).items()) if day not in days]
 
 

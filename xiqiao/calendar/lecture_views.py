@@ -1,4 +1,4 @@
-"""Pages of 五个走进: request a lecture, and accept or decline the request."""
+"""Pages of 五个走进: list the lectures, request one, and accept or decline the request."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -12,7 +12,6 @@ from wtforms import SelectChoice, SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.roles import OFFICE
-from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.calendar_query import EventFilter
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, store_confirmed_day_off
 from xiqiao.calendar.day_picker import is_month_turned, picker_of
@@ -30,6 +29,8 @@ from xiqiao.calendar.lectures import (
     lectures_from,
 )
 from xiqiao.calendar.models import Event
+from xiqiao.calendar.planning_queries import hall_of, place_called, units_to_plan_for
+from xiqiao.calendar.queries import editable_event, event_for, visible_event
 from xiqiao.calendar.reply_forms import refuse_answer_to_old_time
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.time_spans import span_of
@@ -65,7 +66,10 @@ class LectureForm(DayForm):
     contact_phone = PlannedForm.contact_phone
 
     def fill_choices(self, lecturers: Iterable[Lecturer], units: Sequence[Unit], *, is_for_guests: bool) -> None:
-        """Fill the choices. A topic is identified by its text, as its position may change while the page is open."""
+        """Fill the choices, and drop `guest` and `unit_id` where there is nothing to choose.
+
+        A topic is identified by its text, as its position may change while the page is open.
+        """
         self.topic.choices = [SelectChoice("", "请选择")] + [
             SelectChoice(
                 f"{lecturer.id}:{topic}",
@@ -84,7 +88,7 @@ class LectureForm(DayForm):
 
 
 bp = Blueprint("lecture", __name__, url_prefix="/calendar/lectures")
-bp.add_app_template_test(has_left, "gone")
+bp.add_app_template_global(has_left)
 
 
 @bp.get("")
@@ -101,8 +105,8 @@ def index() -> Response:
 def ask(event_id: int | None = None) -> Response:
     """Request a lecture, or change the request for an event. `?lecturer=` limits the topics to one lecturer."""
     require("plan_events")
-    event = calendar.editable_event(event_id) if event_id else None
-    units = [event.unit] if event else calendar.units_to_plan_for(viewer_of(current_user))
+    event = editable_event(event_id) if event_id else None
+    units = [event.unit] if event else units_to_plan_for(viewer_of(current_user))
     lecturers = lecturers_to_ask(id_of(request.args.get("lecturer", "")))
     values = SimpleNamespace(**(_values_of(event) if event else _initial_values(units)))
     form = LectureForm.drawn(values)
@@ -119,17 +123,18 @@ def ask(event_id: int | None = None) -> Response:
 
 def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan:
     """Return the plan that the form describes."""
-    chosen_unit = next((unit for unit in units if "unit_id" not in form or unit.id == form.unit_id.data), None)
     day = form.day.data
     starts_at, ends_at = span_of(day, day, starts=form.starts.data, ends=form.ends.data)
     if event is None or day != event.day:
         refuse_day_off(day, is_meant=form.is_off.data)
-    place, room = calendar.place_called(form.place_words.data)
+    place, room = place_called(form.place_words.data)
     lecturer_id, _, topic = form.topic.data.partition(":")
     if event:
         plan = replace(plan_of(event), starts_at=starts_at, ends_at=ends_at, is_whole_day=False)
     else:
-        plan = blank_lecture(chosen_unit, guest=form.data.get("guest", ""), starts_at=starts_at, ends_at=ends_at)
+        plan = blank_lecture(
+            _chosen_unit(form, units), guest=form.data.get("guest", ""), starts_at=starts_at, ends_at=ends_at
+        )
     return replace(
         plan,
         title=topic,
@@ -142,17 +147,25 @@ def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan
     )
 
 
+def _chosen_unit(form: LectureForm, units: Sequence[Unit]) -> Unit | None:
+    """Return the unit that listens; None for an outside organisation."""
+    if "unit_id" not in form:  # the person plans for one unit only
+        return next(iter(units), None)
+    return next((unit for unit in units if unit.id == form.unit_id.data), None)
+
+
 def _initial_values(units: Sequence[Unit]) -> dict[str, Any]:
-    """Return the initial values: the person's unit and its hall. The office has to choose a unit."""
+    """Return the initial values: the person's unit and its hall; for the office, an outside organisation."""
     contact = {"contact": current_user.name}
     if holds_any(current_user, OFFICE):
         return contact | {"unit_id": OUTSIDE_UNIT, "place_words": ""}
-    hall = calendar.hall_of(units[0])
+    hall = hall_of(units[0])
     return contact | {"unit_id": units[0].id, "place_words": hall.name if hall else ""}
 
 
 def _values_of(event: Event) -> dict[str, Any]:
     """Return the values of the form for an earlier request."""
+    # The label adds 线上 by itself, so it must not be saved as a part of the place.
     place = event.place_label.removesuffix("线上").rstrip("，") if event.online else event.place_label
     values = form_values(event) | {"topic": f"{event.lecturer_id}:{event.title}", "place_words": place}
     if event.ends_at - event.starts_at == timedelta(minutes=USUAL_MINUTES):
@@ -161,7 +174,8 @@ def _values_of(event: Event) -> dict[str, Any]:
 
 
 def _asked_event(event_id: int) -> Event:
-    event = calendar.event_for("answer_lecture", event_id)
+    """Return an event whose request the person may answer. Raises RuleBroken if it moved since the page was drawn."""
+    event = event_for("answer_lecture", event_id)
     refuse_answer_to_old_time(event)
     return event
 
@@ -180,4 +194,4 @@ def decline(event_id: int) -> Response:
     if form.accepts(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
         say("已告诉请课的单位。")
         return go("lecture.index")
-    return event_page(calendar.visible_event(event_id), form)
+    return event_page(visible_event(event_id), form)

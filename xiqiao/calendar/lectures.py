@@ -23,7 +23,7 @@ from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
@@ -36,7 +36,11 @@ THEME_SIGN = "课"
 
 
 def blank_lecture(unit: Unit | None, *, guest: str, starts_at: datetime, ends_at: datetime) -> Plan:
-    """Return the plan of a lecture without topic and lecturer. The town holds one for an outside organisation."""
+    """Return the plan of a lecture without topic and lecturer.
+
+    With a unit, that unit holds it and listens, and `guest` only names who asked. Without one, the town holds it for
+    the outside organisation `guest`.
+    """
     holder = unit or town()
     if holder is None or not (unit or guest):
         raise RuleBroken("请写明是哪个单位请的。", "guest")
@@ -85,14 +89,16 @@ def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
         raise RuleBroken(f"{day(event.starts_at)}{clock_text(event.starts_at)}已经过了，请约以后的时间。", "day")
     overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
     for booking, may_read in bookings(viewer_of(by), *overlaps, place_id=None, lecturer_id=event.lecturer_id):
-        if event.lecturer and (booking.asked_at or booking.state is not EventState.DRAFT):
+        is_binding = booking.asked_at or booking.state is not EventState.DRAFT  # a draft binds once it is a request
+        if event.lecturer and is_binding:
             details = f"（{booking.unit.short_name}“{booking.title}”）" if may_read else ""
-            refuse(
+            raise RuleBroken(
                 f"{event.lecturer.name}{event_time_text(booking)}已有安排{details}，请换个时间，或另请一位。", "starts"
             )
 
 
 def _asked_lecturer(event: Event) -> Lecturer:
+    """Return the lecturer whose answer is awaited. Raises RuleBroken if there is none."""
     if event.asked_at is None or event.lecturer is None:
         raise RuleBroken("这次约课已经答复过了，或者没有请讲师。")
     return event.lecturer
@@ -110,7 +116,7 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
 
 def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:
     """Record that the lecturer accepts, and publish the event."""
-    _asked_lecturer(event)
+    _asked_lecturer(event)  # refuses a request that is answered already
     _refuse_unavailable_time(event, by, at)
     event.asked_at = None
     publish_event(event, by=by, at=at)

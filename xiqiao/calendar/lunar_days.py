@@ -82,12 +82,17 @@ def day_of_term(year: int, term: str) -> date | None:
     """Return the day of a solar term such as 清明 in a year; None outside 1900 to 2100."""
     if not 1900 <= year <= 2100:
         return None
-    return date.fromordinal(TermUtils.nth_term_day(year, term_name=term).toordinal())
+    day: date = TermUtils.nth_term_day(year, term_name=term)  # annotated, since borax is untyped
+    return day
 
 
 def day_of_lunar(year: int, month: int, day: int) -> date | None:
-    """Return the solar date of a lunar date outside leap months; None for day 30 of a month with 29 days."""
+    """Return the solar date of a lunar date outside leap months.
+
+    The result is None for day 30 of a month with 29 days, and for a year that borax does not know.
+    """
     try:
-        return date.fromordinal(LunarDate(year, month, day).to_solar_date().toordinal())
+        solar_day: date = LunarDate(year, month, day).to_solar_date()
     except InvalidLunarDateError:
         return None
+    return solar_day

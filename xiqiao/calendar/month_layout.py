@@ -22,11 +22,11 @@ FIRST_WIDE_CHARACTER = "\u2e80"
 
 @dataclass(frozen=True)
 class Bar:
-    """Part of a multi-day event within one week. It covers `span` days; `is_begun` means that it began earlier."""
+    """Part of a multi-day event within one week. It covers `span` days; `is_continued` means that it began earlier."""
 
     line: AgendaLine
     span: int
-    is_begun: bool
+    is_continued: bool
 
 
 @dataclass(frozen=True)
@@ -43,6 +43,7 @@ class DayCell:
 
     @property
     def count(self) -> int:
+        """Return the number of lines and bars on the day."""
         return len(self.lines) + sum(map(bool, self.lanes))
 
 
@@ -60,8 +61,9 @@ def _week(week: Sequence[date], agenda: Sequence[AgendaLine]) -> list[DayCell]:
     cells = []
     for number, day in enumerate(week):
         lanes_of_day = [lane[number] for lane in lanes]
-        while lanes_of_day and not lanes_of_day[-1]:
+        while lanes_of_day and not lanes_of_day[-1]:  # empty rows at the bottom need no space
             lanes_of_day.pop()
+        # Lines of one day, and lines without a fixed day on the last possible one.
         day_lines = [line for line in week_lines if line.last_day == day and (line.day == day or line.has_open_day)]
         cells.append(DayCell(day, lanes_of_day, day_lines))
     return cells
@@ -71,20 +73,20 @@ def _lanes(week: Sequence[date], agenda: Iterable[AgendaLine]) -> list[list[Bar 
     """Arrange the bars of a week in rows that do not overlap. Each row has seven values, as in `DayCell.lanes`."""
     first = week[0]
     lanes: list[list[Bar | bool]] = []
-    for line in sorted(agenda, key=lambda line: (line.day, line.day - line.last_day)):  # longest first
+    for line in sorted(agenda, key=lambda line: (line.day, line.day - line.last_day)):  # earliest, then longest
         begin = max((line.day - first).days, 0)
         end = min((line.last_day - first).days, 6)
         lane = next((lane for lane in lanes if not any(lane[begin : end + 1])), None)
         if lane is None:
             lane = list[Bar | bool]([False] * 7)
             lanes.append(lane)
-        bar = Bar(line, span=end - begin + 1, is_begun=line.day < first)
+        bar = Bar(line, span=end - begin + 1, is_continued=line.day < first)
         lane[begin : end + 1] = [bar, *[True] * (end - begin)]
     return lanes
 
 
 def month_size(weeks: Sequence[Sequence[DayCell]]) -> str:
-    """Return the CSS class with which a month fills its sheet."""
+    """Return the CSS class of the largest font in which the month fits on one sheet, else `SEVERAL_SHEETS`."""
     for name, line_length, line_count in MONTH_SIZES:
         if sum(max(_height(cell, line_length) for cell in week) for week in weeks) <= line_count:
             return name

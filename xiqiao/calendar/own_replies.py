@@ -39,8 +39,8 @@ class OwnReply:
     text: str
     #: Reason why the member cannot answer now; empty if they can.
     why_not: str
-    #: Result of `queue_length`. `own_replies` leaves it unset.
-    queue: int | None = None
+    #: People that a new sign-up would wait behind. None if a place is free, and always in `own_replies`.
+    queue_length: int | None = None
 
 
 def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | None:
@@ -48,11 +48,14 @@ def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | N
     is_asked = event.audience is Audience.OPEN or event.wants_reply
     if member is None or event.state is EventState.DRAFT or not is_asked or not may_answer(event, member):
         return None
-    return replace(own_replies([event], member.id, at)[event.id], queue=queue_length(event))
+    return replace(own_replies([event], member.id, at)[event.id], queue_length=queue_length(event))
 
 
 def own_replies(events: Sequence[Event], member_id: int, at: datetime) -> dict[int, OwnReply]:
-    """Return the member's own reply to each of many events, in at most two queries and without the queue."""
+    """Return the member's own reply by event id, in at most two queries and without the length of the queue.
+
+    Events that ask for neither reply nor sign-up are left out. The caller checks that the events are for the member.
+    """
     answers: list[Reply | SignUp] = []
     for model, is_sign_up in ((SignUp, True), (Reply, False)):
         if event_ids := [event.id for event in events if (event.audience is Audience.OPEN) == is_sign_up]:
@@ -73,7 +76,7 @@ def _answers_of_member(model: type[SignUp] | type[Reply]) -> Select[Any]:
 
 
 def _latest(event: Event, rows: Iterable[Reply | SignUp]) -> Reply | SignUp | None:
-    """Return a person's answer for the present day of the event, else the last one."""
+    """Return a person's answer for the present time of the event, else the last one."""
     return max(rows, key=lambda row: (event.is_answered_by(row), row.at), default=None)
 
 
@@ -84,7 +87,7 @@ def _is_signed_up(row: Reply | SignUp | None) -> bool:
 
 def _own_reply(event: Event, row: Reply | SignUp | None, at: datetime) -> OwnReply:
     is_sign_up = event.audience is Audience.OPEN
-    if row is not None and not event.is_answered_by(row):
+    if row is not None and not event.is_answered_by(row):  # the event was moved, and the answer is obsolete
         why_not = refusal_of(refuse_late, event, at)
         return OwnReply(is_sign_up, row=None, text="" if why_not else _asked_again_text(row), why_not=why_not)
     why_not = refusal_of(refuse_withdrawal if _is_signed_up(row) else refuse_late, event, at)

@@ -1,7 +1,7 @@
-"""Lists of the participants of an event.
+"""Lists of the participants of an event, and its 签到表.
 
-The functions with `own` in their name are limited to the signed-in person's lists: organisers see everybody, while the
-clerk of a participating branch sees only that branch.
+The functions with `own` in their name are limited to the signed-in person's lists: organisers see everybody, while
+the clerk of a participating branch sees only that branch.
 """
 
 from collections.abc import Iterable, Sequence
@@ -33,15 +33,15 @@ def expected_people(event: Event) -> list[Member]:
         return []
     if event.audience is Audience.INVITED:
         is_on_roll = and_(has_fact(event.day, *ON_ROLL), ~has_fact(event.day, *ENDED))
-        return members_by_ids((guest.id for guest in event.invitees), is_on_roll)
+        return _members_by_ids((guest.id for guest in event.invitees), is_on_roll)
     units = event.units_as(Part.AUDIENCE)
     if event.whose is Whose.COMMITTEE:
-        return members_by_ids(post.member_id for unit in units for post in committee_of(unit, event.day))
+        return _members_by_ids(post.member_id for unit in units for post in committee_of(unit, event.day))
     lines = (line for unit in units for line in roll(unit, event.day, at_meeting=True))
-    return members_by_ids(line.member_id for line in lines if line.is_expected)
+    return _members_by_ids(line.member_id for line in lines if line.is_expected)
 
 
-def members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
+def _members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
     members = select(Member).where(Member.id.in_(list(dict.fromkeys(member_ids))), *conditions).order_by(*name_order())
     return list(db.session.scalars(members.options(joinedload(Member.branch))))
 
@@ -49,12 +49,12 @@ def members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) 
 def listed_people(event: Event) -> list[Member]:
     """Return the people on the sign-in sheet: the expected ones, or those with a place."""
     if event.audience is Audience.OPEN:
-        return members_by_ids(row.member_id for row in sign_ups_of(event) if row.state is SignUpState.CONFIRMED)
+        return _members_by_ids(row.member_id for row in sign_ups_of(event) if row.state is SignUpState.CONFIRMED)
     return expected_people(event)
 
 
 def people_who_came(event: Event) -> list[Member]:
-    return members_by_ids(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event.id)))
+    return _members_by_ids(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event.id)))
 
 
 def _units_on_own_lists(event: Event) -> Sequence[Unit]:
@@ -64,11 +64,14 @@ def _units_on_own_lists(event: Event) -> Sequence[Unit]:
 
 
 def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
-    """Filter people to those on the signed-in person's lists: members of the branch, and others whom it expects."""
+    """Filter people to those on the signed-in person's lists.
+
+    Organisers keep everybody. Others keep those whose 组织关系 is at one of their units on the day of the event.
+    """
     if may("keep_event", event):
         return list(people)
     lines = (line for unit in _units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
-    member_ids = {line.member_id for line in lines if line.belongs or line.is_expected}
+    member_ids = {line.member_id for line in lines if line.belongs}
     return [member for member in people if member.id in member_ids]
 
 
@@ -82,7 +85,7 @@ def own_listed_people(event: Event) -> list[Member]:
     return people_on_own_lists(people, event)
 
 
-def sign_in_sheet_of(event: Event) -> Paper:
+def own_sign_in_sheet(event: Event) -> Paper:
     """Return the 签到表 with the people on this person's lists."""
     facts = [
         ("活动", event.title),

@@ -33,6 +33,7 @@ class PhotographForm(Form):
     may_go_out = BooleanField("可以对外（看不出是谁）")
     is_removed = BooleanField("去掉这张")
     shown_caption = HiddenField()
+    #: "True" or "False", since a hidden field holds text.
     shown_may_go_out = HiddenField()
 
 
@@ -48,12 +49,12 @@ def add(event_id: int) -> Response:
     received = inspect_uploads(request.files.getlist("photograph"), limit=MOST_PHOTOGRAPHS, only_images=True)
     if not received:
         raise RuleBroken("请先选照片。")
-    event = event_with_editable_photographs(event_id)
+    event = event_with_editable_photographs(event_id)  # read again, since the inspection ended the transaction
     old_count = len(photographs_of(event))
     add_photographs(event, received, by=current_user, at=now())
     photographs = photographs_of(event)
     redirect = go("event.show", event_id=event_id, _anchor="photographs")
-    status = 201 if len(photographs) > old_count else 200
+    status = 201 if len(photographs) > old_count else 200  # 200: the event had these photographs already
     return part("calendar/_photographs_sent.html", redirect, status=status, event_id=event_id, photographs=photographs)
 
 

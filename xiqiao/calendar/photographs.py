@@ -24,6 +24,7 @@ from xiqiao.organisation.queries import ids_inside
 
 #: Limit for each event, since every photograph enlarges every backup.
 MOST_PHOTOGRAPHS = 30
+#: Photographs shown on the page of a unit, and beside a month of the calendar.
 MOST_ON_UNIT_PAGE = 4
 MOST_BESIDE_MONTH = 6
 
@@ -67,14 +68,17 @@ def _latest(*conditions: ColumnElement[bool]) -> Select[EventPhotograph]:
 
 
 def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
-    """Return the latest photographs of the events that a unit or one below it holds."""
+    """Return the first photograph of each of the latest events that a unit or one below it holds.
+
+    Only events that the signed-in person may see count.
+    """
     is_below = EventUnit.unit_id.in_(ids_inside([unit.path]))
     is_held = Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below))
     return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(MOST_ON_UNIT_PAGE)).all()
 
 
 def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
-    """Return the latest photographs of a part of the calendar."""
+    """Return the first photograph of each of the latest events in a part of the calendar."""
     return db.session.scalars(_latest_in(criteria.template), criteria.viewer.parameters).all()
 
 
@@ -84,7 +88,10 @@ def _latest_in(criteria: AgendaCriteria) -> Select[EventPhotograph]:
 
 
 def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> None:
-    """Add the photographs that the event does not have yet. Raises RuleBroken for one that cannot be read."""
+    """Add the photographs that the event does not have yet.
+
+    Raises RuleBroken for one that cannot be read, and beyond `MOST_PHOTOGRAPHS`.
+    """
     digests = {photograph.file.digest for photograph in photographs_of(event)}
     for upload in received:
         if upload.inspected is None:

@@ -49,8 +49,9 @@ def may_keep_event(person: Person, event: Event) -> Verdict:
 @rule
 def may_answer_lecture(person: Person, event: Event) -> Verdict:
     """答复约课：被请的讲师本人；党建办；讲师没有账号的，由请他的单位打电话问好后代答。"""
-    may_answer = _is_lecturer(person, event) or holds_any(person, OFFICE)
-    return may_answer or (serves(person, event.unit) and not _has_lecturer_account(event)) or No("约课由讲师本人答复。")
+    if _is_lecturer(person, event) or holds_any(person, OFFICE):
+        return True
+    return (serves(person, event.unit) and not _has_lecturer_account(event)) or No("约课由讲师本人答复。")
 
 
 def _has_lecturer_account(event: Event) -> bool:
@@ -63,11 +64,13 @@ def concerned_paths(person: Person, event: Event) -> list[str]:
     """Return the paths of the person's units that contain a holder of the event, or overlap its audience."""
     holders = [unit.path for unit in event.units_as(Part.HOLDER)]
     audience = [unit.path for unit in event.units_as(Part.AUDIENCE)] if event.audience is Audience.UNITS else []
-    return [
-        path
-        for path in person.reach(*LOCAL)
-        if any(unit_path.startswith(path) for unit_path in (*holders, *audience)) or path.startswith(tuple(audience))
-    ]
+
+    def is_concerned(own_path: str) -> bool:
+        contains_participant = any(path.startswith(own_path) for path in (*holders, *audience))
+        is_inside_audience = own_path.startswith(tuple(audience))
+        return contains_participant or is_inside_audience
+
+    return list(filter(is_concerned, person.reach(*LOCAL)))
 
 
 @rule

@@ -36,7 +36,7 @@ def reminder_state(account_id: int) -> tuple[datetime | None, set[NoticeKind]]:
     """Return the moment up to which the person has seen all notices, and the kinds that they turned off."""
     rows = db.session.execute(_seen_and_off(), {"account": account_id}).all()
     kinds_off = {kind for _, kind in rows if kind}
-    seen_at = rows[0][0] if rows else None
+    seen_at = rows[0].seen_at if rows else None
     if seen_at and is_ahead(seen_at, now()):  # stored while the clock was wrong; it would hide new notices
         return None, kinds_off
     return seen_at, kinds_off
@@ -44,6 +44,7 @@ def reminder_state(account_id: int) -> tuple[datetime | None, set[NoticeKind]]:
 
 @built_once
 def _seen_and_off() -> Rows:
+    """Select a row for each kind that is off, or one row without a kind; each has the same `seen_at`."""
     return (
         select(ReminderSeen.seen_at, ReminderOff.kind)
         .select_from(Account)

@@ -1,37 +1,21 @@
-"""Pages of 提醒, and the number of new ones that every page shows."""
+"""Pages of 提醒: list the notices, mark them as seen, and choose their kinds."""
 
-from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime
 
-from flask import Blueprint, Response, request, session
+from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.calendar.models import NoticeKind
 from xiqiao.calendar.reminder_state import choose_kinds, reminder_state, see_all
-from xiqiao.calendar.reminders import Notice, notices_for
+from xiqiao.calendar.reminders import notices_for
+from xiqiao.calendar.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.pages import go, page, say
 
 bp = Blueprint("reminder", __name__, url_prefix="/calendar/bell")
-
-#: Session key of the number of new notices.
-UNSEEN_COUNT = "bell"
-
-
-def count_unseen(notices: Iterable[Notice]) -> int:
-    """Count the new notices. The session keeps the number, so that other pages need no query."""
-    count = sum(notice.is_new for notice in notices)
-    if last_count() != count:
-        session[UNSEEN_COUNT] = count
-    return count
-
-
-def last_count() -> int:
-    """Return the number of new notices that was counted last."""
-    return int(session.get(UNSEEN_COUNT, 0))
 
 
 @bp.get("")
@@ -43,7 +27,7 @@ def index() -> Response:
     return page(
         "calendar/reminders.html",
         notices=own_notices,
-        unseen=count_unseen(own_notices),
+        unseen=refresh_unseen_count(own_notices),
         drawn_at=at,
         kinds=list(NoticeKind),
         kinds_off=kinds_off,
@@ -64,6 +48,7 @@ def see() -> Response:
 
 @bp.post("/kinds")
 def choose() -> Response:
+    """Turn on the ticked kinds of notices, and turn off the others."""
     require("read_calendar")
     ticked = request.form.getlist("kind")
     choose_kinds(current_user.id, [kind for kind in NoticeKind if kind.value in ticked])

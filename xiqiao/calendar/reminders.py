@@ -107,6 +107,7 @@ def _sort_key(notice: Notice) -> tuple[int, float]:
 
 
 def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
+    """Return the notice for a group of `count` changes, of which `first` is the one to show."""
     today = local(at).date()
     days = (first.old_day or first.event.day, first.event.day)
     return Notice(
@@ -162,10 +163,15 @@ def _time_and_place_text(event: Event) -> str:
 
 @built_once
 def _coming_events(viewer: Viewer) -> Rows:
+    """Select the coming events that may give a notice, for a `Viewer.template`.
+
+    A row has the event, the person's valid reply and valid sign-up (or None), whether a reply is soon due, and
+    whether the person has a sign-up at all, even one for an earlier time.
+    """
     member: BindParameter[int] = bindparam("viewer")
     at: BindParameter[datetime] = bindparam("at")
     deadline = func.coalesce(Event.reply_until, Event.starts_at)
-    wants_reply = and_(
+    is_reply_due = and_(
         Event.wants_reply, Event.audience != Audience.OPEN, deadline > at, deadline <= bindparam("ahead")
     )
     current_sign_up = aliased(SignUp)  # aliases, since `is_own` has a subquery on the table itself
@@ -177,10 +183,10 @@ def _coming_events(viewer: Viewer) -> Rows:
         SignUp.member_id == member, SignUp.state == SignUpState.CONFIRMED, SignUp.promoted_at > bindparam("lately")
     )
     asked_to_speak = select(Event.id).where(viewer.is_asked())
-    is_soon = and_(or_(Event.day == bindparam("tomorrow"), wants_reply), viewer.is_own())
+    is_soon = and_(or_(Event.day == bindparam("tomorrow"), is_reply_due), viewer.is_own())
     is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
     return (
-        select(Event, Reply, current_sign_up, and_(viewer.is_audience(), wants_reply), has_signed_up)
+        select(Event, Reply, current_sign_up, and_(viewer.is_audience(), is_reply_due), has_signed_up)
         .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_still_valid()))
         .outerjoin(
             current_sign_up,
@@ -197,10 +203,12 @@ def _coming_events(viewer: Viewer) -> Rows:
 
 
 def closes_at(event: Event) -> datetime:
+    """Return the moment until which members may reply or sign up."""
     return event.reply_until or event.starts_at
 
 
 def _reply_notice(event: Event) -> Notice:
+    """Return 待回复. It appears `REPLY_AHEAD` before the deadline, or at the publication if that is later."""
     deadline = event.reply_until
     until = f"{short_day(local(deadline).date())} {clock_text(deadline)}" if deadline else "活动开始"
     detail = f"{event_time_text(event)}。请在{until}前回复参加或请假。"

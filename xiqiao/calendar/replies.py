@@ -36,10 +36,10 @@ def reply(
     at: datetime,
     is_on_behalf: bool = False,
 ) -> Reply:
-    """Store 参加 or 请假. Raises RuleBroken after the deadline.
+    """Store 参加 or 请假. Raises RuleBroken after the deadline, or if the member is not asked.
 
     The branch may enter a reply on a member's behalf until the event begins. The lecturer may reply until then too,
-    even if the event asks for no replies.
+    even if the event asks for no replies. For a reply by 个人卡, `by` is None and `by_name` names the card.
     """
     is_lecturer = event.lecturer is not None and event.lecturer.member_id == member.id
     if not is_lecturer and (not event.wants_reply or event.audience is Audience.OPEN):
@@ -65,7 +65,7 @@ def reply(
 
 
 def excuses_of_lecturers() -> Select[Reply]:
-    """Select the replies of lecturers who cannot come to an event on its present day."""
+    """Select the replies of lecturers who cannot come to an event at its present time."""
     is_lecturer = and_(Lecturer.id == Event.lecturer_id, Lecturer.member_id == Reply.member_id)
     replies = select(Reply).join(Event).join(Lecturer, is_lecturer)
     return replies.where(Reply.answer == Answer.EXCUSED, Reply.is_still_valid())
@@ -78,7 +78,10 @@ def excuse_of_lecturer(event: Event) -> Reply | None:
 
 
 def refuse_late(event: Event, at: datetime, *, is_on_behalf: bool = False) -> None:
-    """Refuse an answer after the deadline; one that is entered on a member's behalf, only after the start."""
+    """Refuse an answer unless the event is published and its deadline has not passed.
+
+    An answer that is entered on a member's behalf may be late, until the event begins.
+    """
     is_sign_up = event.audience is Audience.OPEN
     act = "报名" if is_sign_up else "回复"
     if event.state not in PUBLISHED_STATES:
@@ -117,7 +120,8 @@ def summary_of(event: Event, people: Sequence[Member]) -> ReplySummary:
 def refuse_unseen_replies(summary: ReplySummary, answer: Answer, *, drawn_at: str, by: Person) -> None:
     """Refuse to overwrite different replies that others entered after the page was drawn.
 
-    `drawn_at` is an ISO time in UTC, so that it compares as text. The refusal redraws the page with a new time.
+    `drawn_at` is an ISO time in UTC, so that it compares as text. A reply stores only the name of who entered it, so
+    the person's own are known by name. The refusal redraws the page with a new time.
     """
     overwritten = (row for row in (*summary.attending, *summary.excused) if row.answer is not answer)
     if newer := [row for row in overwritten if row.at.isoformat() > drawn_at and row.by_name != actor_name(by)]:

@@ -36,7 +36,7 @@ def store_answer(
 ) -> str:
     """Store the answer and return the confirmation to show. `form` comes from `answer_form(act)`."""
     refuse_answer_to_old_time(event)
-    if isinstance(form, ReplyForm):
+    if isinstance(form, ReplyForm):  # the act is "reply"
         answer = form.answer.data
         replies.reply(event, member, answer, reason=form.reason.data, by=by, by_name=by_name, at=now())
         return f"已回复：{answer.label}。"
@@ -51,7 +51,12 @@ def sign_up_confirmation(sign_up: SignUp) -> str:
 
 
 def refuse_answer_to_old_time(event: Event) -> None:
-    """Refuse an answer if the event was moved since the page was drawn."""
-    is_coming = event.state is not EventState.CANCELLED and event.starts_at > now()
-    if is_coming and request.form.get("hours", str(event.hours)) != str(event.hours):
+    """Refuse an answer if the event was moved since the page was drawn.
+
+    The page posts the time that it showed in the field `hours`; a request without it passes. An event that has begun
+    or is cancelled passes too, since the action has a better refusal. Unlike `Event.is_coming`, drafts are checked:
+    a request for a lecture is one.
+    """
+    is_ahead = event.state is not EventState.CANCELLED and event.starts_at > now()
+    if is_ahead and request.form.get("hours", str(event.hours)) != str(event.hours):
         raise RuleBroken(f"活动改到了{near_day_text(event)}，请按新的时间再答复。")

@@ -1,4 +1,4 @@
-"""Pages of 回复、报名、到场: people's own answers, and the lists in which organisers enter answers for others."""
+"""Pages of 回复、报名、到场: people's own answers, the lists in which organisers answer for others, and 签到表."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -15,9 +15,9 @@ from xiqiao.calendar.models import Answer, Audience, Event, SignUp
 from xiqiao.calendar.participants import (
     own_expected_people,
     own_listed_people,
+    own_sign_in_sheet,
     people_on_own_lists,
     people_who_came,
-    sign_in_sheet_of,
 )
 from xiqiao.calendar.queries import editable_event, event_for, read_event, visible_event
 from xiqiao.calendar.reply_forms import (
@@ -71,7 +71,7 @@ def own_member() -> Member:
 @bp.post("/sign-up", defaults={"act": "sign-up"})
 @bp.post("/reply", defaults={"act": "reply"})
 def answer(event_id: int, act: AnswerAct) -> Response:
-    """Store the person's own reply."""
+    """Store the person's own reply, sign-up or withdrawal."""
     event = read_event(event_id)
     form = answer_form(act)
     if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
@@ -202,7 +202,7 @@ def answer_for(event_id: int) -> Response:
     if form.accepts(enter_all):
         say(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return go("reply.index", event_id=event_id)
-    event = event_with_own_lists(event_id)
+    event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
     return replies_page(event, own_summary(event), form)
 
 
@@ -217,10 +217,10 @@ def move_up(event_id: int) -> Response:
 
 @bp.get("/arrivals")
 def arrivals(event_id: int) -> Response:
-    return arrivals_page(event_with_own_lists(event_id), AnswerForm())
+    return arrivals_page(event_with_own_lists(event_id), Form())
 
 
-def arrivals_page(event: Event, form: AnswerForm) -> Response:
+def arrivals_page(event: Event, form: Form) -> Response:
     people = own_listed_people(event)
     arrived_members = [member for member in people_who_came(event) if member in people]
     url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
@@ -237,8 +237,9 @@ def arrivals_page(event: Event, form: AnswerForm) -> Response:
 
 @bp.post("/arrivals")
 def tick_arrivals(event_id: int) -> Response:
+    """Enter or undo the arrivals of the ticked members, as the pressed button says."""
     event = event_with_own_lists(event_id)
-    form = AnswerForm()
+    form = Form()
     is_undo = request.form.get("act") == "undo"
 
     def tick_all() -> int:
@@ -264,7 +265,7 @@ def sheet(event_id: int, form: str) -> Response:
     back_link = (url_for("reply.index", event_id=event_id), "回复情况")
     name = f"签到表 {event.title[:30]} {event.day}"
     labels = {"docx": "签到表（Word）"}
-    return papers_page(form, "签到表", [sign_in_sheet_of(event)], file_name=name, labels=labels, back=back_link)
+    return papers_page(form, "签到表", [own_sign_in_sheet(event)], file_name=name, labels=labels, back=back_link)
 
 
 def event_by_door_code(event_id: int, code: str) -> Event:
@@ -276,6 +277,7 @@ def event_by_door_code(event_id: int, code: str) -> Event:
 
 @bp.get("/door/<code>")
 def at_the_door(event_id: int, code: str) -> Response:
+    """Show the page that the QR code at the door leads to. It only asks, since a GET cannot write."""
     event = event_by_door_code(event_id, code)
     return page(
         "ui/ask.html",

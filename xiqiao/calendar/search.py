@@ -16,13 +16,14 @@ from xiqiao.core.clock import today
 from xiqiao.core.search import Hit, finds
 from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_on, is_unit
 from xiqiao.core.search_words import day_called, day_pattern
+from xiqiao.core.statements import Rows
 from xiqiao.core.text import brief_day
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.rulebook.definitions import YEARS
 
 
-def _matching_events(word_count: int, *, may_see: ColumnElement[bool], may_know: ColumnElement[bool]) -> Any:
+def _matching_events(word_count: int, *, may_see: ColumnElement[bool], may_know: ColumnElement[bool]) -> Rows:
     """Select events that match all search words: matches in the title first, then coming events, then past ones.
 
     `may_know` selects further events whose title and day the person may know without opening their page.
@@ -43,7 +44,7 @@ def _matching_events(word_count: int, *, may_see: ColumnElement[bool], may_know:
     return events.where(or_(may_see, may_know)).order_by(*order)
 
 
-def _visible_events(word_count: int, person: Person) -> Any:
+def _visible_events(word_count: int, person: Person) -> Rows:
     """Select events that the person may see, and 直联 without a lecturer, whose time and place everybody may know."""
     if holds_any(person, OFFICE):
         return _matching_events(word_count, may_see=true(), may_know=false())
@@ -61,13 +62,16 @@ def _visible_events(word_count: int, person: Person) -> Any:
 
 @finds("活动", "read_calendar")
 def events_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for event_id, title, since, until, state, unit, may_read, has_open_day in find_rows(_visible_events, words, person):
-        state_text = f"，{state.label}" if state in (EventState.DRAFT, EventState.CANCELLED) else ""
-        days = brief_day(since) if since == until else f"{brief_day(since)}至{brief_day(until)}"
-        if has_open_day:
-            days = f"{period_text(since, until)}，日子待定"
-        url = url_for("event.show", event_id=event_id) if may_read else url_for("outreach.index")
-        yield Hit(title, url, f"{days}，{unit}{state_text}", names=" ".join(filter(day_pattern, words)))
+    for row in find_rows(_visible_events, words, person):
+        state_text = f"，{row.state.label}" if row.state in (EventState.DRAFT, EventState.CANCELLED) else ""
+        days_text = brief_day(row.day)
+        if row.has_open_day:
+            days_text = f"{period_text(row.day, row.last_day)}，日子待定"
+        elif row.last_day != row.day:
+            days_text += f"至{brief_day(row.last_day)}"
+        url = url_for("event.show", event_id=row.id) if row.may_read else url_for("outreach.index")
+        day_words = " ".join(filter(day_pattern, words))
+        yield Hit(row.title, url, f"{days_text}，{row.short_name}{state_text}", names=day_words)
 
 
 @finds("页面", "read_calendar")

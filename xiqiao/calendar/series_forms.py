@@ -8,7 +8,7 @@ from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.calendar.forms import PlannedForm, common_plan, fill_planned_choices, planned_form_values, unit_choices
 from xiqiao.calendar.models import Audience
-from xiqiao.calendar.queries import branches_below, units_by_ids, units_to_join
+from xiqiao.calendar.planning_queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.recurrence import WEEKS, Repeat, RepeatRule
 from xiqiao.calendar.series import Series, SeriesPreview, new_series
 from xiqiao.calendar.settings import USUAL_MINUTES

@@ -1,21 +1,17 @@
 """Settings of the calendar: messages to channels, days that are marked each year, and lengths of time."""
 
-import re
-from calendar import isleap, monthrange
-from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import timedelta
 
-from xiqiao.calendar.lunar_days import TERMS, day_of_lunar, day_of_term
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.core.characters import plain_signs
-from xiqiao.jobs.settings import GROUP as CHANNELS
+from xiqiao.calendar.year_day import YearDay
+from xiqiao.jobs.settings import GROUP as CHANNEL_GROUP
 from xiqiao.jobs.settings import HABIT, HOUR
 from xiqiao.rulebook.definitions import YES_NO, First, RuleTable, Wording, declare
 
 DIGEST_HOUR = declare(
     "calendar.digest_hour",
     "每天发活动汇总的时间",
-    group=CHANNELS,
+    group=CHANNEL_GROUP,
     kind=HOUR,
     first=[First(8, HABIT)],
     explanation="设置了通知渠道（单位群机器人、邮箱）时，每天这个时间发一条全镇活动汇总；没有内容就不发。",
@@ -25,7 +21,7 @@ CHANNEL_RULES = {
     kind: declare(
         f"calendar.out_{kind.value}",
         f"渠道：{label}",
-        group=CHANNELS,
+        group=CHANNEL_GROUP,
         kind=YES_NO,
         first=[First(True, HABIT)],
         explanation=explanation,
@@ -37,8 +33,7 @@ CHANNEL_RULES = {
         (NoticeKind.CANCELLED, "取消", "全镇活动取消立即发（免打扰时间除外）。"),
     )
 }
-GROUP = "节假日和纪念日"
-LUNAR = "农历"
+HOLIDAY_GROUP = "节假日和纪念日"
 #: Day, short name for a cell of the calendar, and full name.
 FIRST_COMMEMORATIONS = [
     ["03-05", "学雷锋日", "学雷锋纪念日"],
@@ -59,10 +54,20 @@ COMMEMORATIONS_SOURCE = (
     "《全国年节及纪念日放假办法》，全国人大常委会关于设立有关纪念日的决定，《老年人权益保障法》；"
     "七一、学雷锋日、清明祭英烈为惯例"
 )
+COMMEMORATIONS = declare(
+    "office.commemorations",
+    "纪念日",
+    group=HOLIDAY_GROUP,
+    kind=RuleTable((("日子", YearDay()), ("简称", Wording(5)), ("全称", Wording(30))), most=100),
+    first=[First(FIRST_COMMEMORATIONS, COMMEMORATIONS_SOURCE)],
+    explanation="每年在日历上标出的日子，不放假。本镇的革命纪念日请加在这里。日子写成 7-1、农历9-9 或节气名。",
+)
+
 #: How long after publication an event without replies can become a draft again.
 REVOCABLE_FOR = timedelta(minutes=30)
 #: Length of an event without an end.
 USUAL_MINUTES = 120
+#: How long a 个人卡 lists a move or cancellation.
 CHANGE_SHOWN_ON_CARD = timedelta(days=14)
 #: How long before the deadline people are reminded to reply.
 REPLY_AHEAD = timedelta(days=7)
@@ -70,11 +75,12 @@ REPLY_AHEAD = timedelta(days=7)
 MONTHS_AHEAD = 12
 #: Half a year, since a plan may say no more about the date than 上半年.
 LONGEST_EVENT = timedelta(days=184)
+#: How far the search for a free day looks.
 FREE_DAY_SEARCH_LENGTH = timedelta(days=20)
 #: How far from today several events can be moved together.
-MOST_AHEAD = timedelta(days=366)
-#: Days to choose from when several events are moved: from the Monday before the first event to the fourth Sunday.
-DAYS_OF_ACTS = timedelta(days=27)
+FURTHEST_BULK_MOVE = timedelta(days=366)
+#: When several events are moved, four weeks are offered. This leads from the first Monday to the last Sunday.
+BULK_MOVE_CHOICE_LENGTH = timedelta(days=27)
 #: Events at least this long are campaigns, such as three weeks of 反诈宣传. They do not clash with other events.
 CAMPAIGN_LENGTH = timedelta(days=6)
 #: A revised plan may move an event this far; the importer still recognises it by title and unit.
@@ -88,7 +94,7 @@ AROUND_DAY = timedelta(days=3)
 #: Longest time between feasts that a plan names together, as in 元旦、春节期间.
 LONGEST_SEASON = timedelta(days=55)
 #: How often calendar programs should read a feed.
-REFRESH = timedelta(hours=6)
+FEED_REFRESH_INTERVAL = timedelta(hours=6)
 #: How long a notice is shown.
 NEWS_KEPT = timedelta(days=30)
 #: How long a cancellation or move is listed above other notices.
@@ -99,42 +105,3 @@ MOST_PLANNED_PER_NIGHT = timedelta(days=92)
 GUIDE_AHEAD = timedelta(days=7)
 #: How long after the deadline of 作品征集 the desk reminds people to choose works.
 ARTWORK_REMINDER_LENGTH = timedelta(days=30)
-
-
-@dataclass(frozen=True)
-class YearDay(Wording):
-    """A day that comes every year: 7-1, a lunar one (农历9-9), or a solar term (清明)."""
-
-    def parse(self, text: str) -> str:
-        value = plain_signs(text)
-        if value in TERMS:
-            return value
-        if match := re.fullmatch(rf"({LUNAR})?(\d{{1,2}})[-./月](\d{{1,2}})日?", value):
-            lunar = match[1] or ""
-            month = int(match[2])
-            day = int(match[3])
-            if 1 <= month <= 12 and 1 <= day <= (30 if lunar else monthrange(2000, month)[1]):
-                return f"{lunar}{month:02d}-{day:02d}"
-        raise ValueError("请写成 7-1、农历9-9，或节气名，例如清明。")
-
-    def days_in(self, year: int, value: str) -> list[date]:
-        """Return the days of a commemoration in a year: one, rarely none (2-29) or two (a lunar date near New Year)."""
-        if value in TERMS:
-            days = [day_of_term(year, value)]
-        elif value.startswith(LUNAR):
-            month, day = map(int, value.removeprefix(LUNAR).split("-"))
-            days = [day_of_lunar(lunar_year, month, day) for lunar_year in (year - 1, year)]
-        else:
-            month, day = map(int, value.split("-"))
-            days = [date(year, month, day)] if (month, day) != (2, 29) or isleap(year) else []
-        return [day for day in days if day is not None and day.year == year]
-
-
-COMMEMORATIONS = declare(
-    "office.commemorations",
-    "纪念日",
-    group=GROUP,
-    kind=RuleTable((("日子", YearDay()), ("简称", Wording(5)), ("全称", Wording(30))), most=100),
-    first=[First(FIRST_COMMEMORATIONS, COMMEMORATIONS_SOURCE)],
-    explanation="每年在日历上标出的日子，不放假。本镇的革命纪念日请加在这里。日子写成 7-1、农历9-9 或节气名。",
-)

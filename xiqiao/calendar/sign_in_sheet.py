@@ -18,7 +18,8 @@ def sign_in_paper(facts: Sequence[tuple[str, str]], people: Sequence[Sequence[st
     """Return the sheet. Each person is a row of cells from 姓名 on; missing cells are left blank for writing."""
     free_rows = ROWS_ON_FIRST_SHEET - len(people)
     spare_count = free_rows if LEAST_SPARE_ROWS <= free_rows < SPARE_ROWS else SPARE_ROWS
-    rows = [_padded([str(number), *cells]) for number, cells in enumerate([*people, *[()] * spare_count], 1)]
+    spare_rows = [()] * spare_count
+    rows = [_padded([str(number), *cells]) for number, cells in enumerate([*people, *spare_rows], 1)]
     table = Table(list(COLUMNS), rows, list(COLUMNS.values()), height=10)
     return Paper(TITLE, (Facts([(label, text or "　") for label, text in facts], LABEL_WIDTH), table))
 

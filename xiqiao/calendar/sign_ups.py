@@ -24,7 +24,8 @@ def sign_up(
 ) -> SignUp:
     """Sign a member up, or add them to the queue if the event is full. Repeating the call changes nothing.
 
-    The organiser may sign somebody up on their behalf until the event begins.
+    The organiser may sign somebody up on their behalf until the event begins. For a sign-up by 个人卡, `by` is None and
+    `by_name` names the card.
     """
     if event.audience is not Audience.OPEN:
         raise RuleBroken("这次活动不用报名。")
@@ -56,7 +57,10 @@ def _sign_up_on_its_day(event: Event, member: Member) -> SignUp:
 
 
 def withdraw(event: Event, member: Member, *, by: Person | None, by_name: str = "", at: datetime) -> None:
-    """Withdraw a sign-up, also after the deadline. The next in the queue gets the place."""
+    """Withdraw a sign-up, also after the deadline, and give the place to the next in the queue.
+
+    Nothing happens if the member is not signed up. Raises RuleBroken once the event has begun.
+    """
     row = sign_up_of(event.id, member.id)
     if row is None or row.state is SignUpState.WITHDRAWN:
         return

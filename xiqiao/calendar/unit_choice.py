@@ -3,7 +3,7 @@
 from flask import Response, request
 from flask_login import current_user
 
-from xiqiao.calendar.queries import units_to_plan_for
+from xiqiao.calendar.planning_queries import units_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.exceptions import RuleBroken

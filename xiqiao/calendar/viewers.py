@@ -50,7 +50,7 @@ _AudienceUnit = aliased(EventUnit)
 class Viewer:
     """Reader of the calendar.
 
-    Its methods return SQL conditions on `Event` for a query, and not bools.
+    Its methods, though named like tests, return SQL conditions on `Event` for a query. Only `keeps_all` is a bool.
     """
 
     member_id: int | None
@@ -77,6 +77,7 @@ class Viewer:
 
     @property
     def keeps_all(self) -> bool:
+        """Return whether the person may edit all events, as the office may."""
         return "/" in self.kept_paths
 
     @property
@@ -189,7 +190,7 @@ def _template(kept_paths: tuple[str, ...]) -> Viewer:
 def viewer_of(person: Person) -> Viewer:
     """Return the viewer for a person who is signed in, in one query."""
     kept_paths = ["/"] if holds_any(person, OFFICE) else person.reach(*LOCAL)
-    return viewer_of_member(person.member_id, kept_paths, account_id=person.id)
+    return viewer_of_member(person.member_id, kept_paths=kept_paths, account_id=person.id)
 
 
 def viewer_of_unit(unit: Unit) -> Viewer:
@@ -197,8 +198,12 @@ def viewer_of_unit(unit: Unit) -> Viewer:
     return _viewer_in([(unit.path, unit.kind)], kept_paths=[unit.path])
 
 
-def viewer_of_member(member_id: int | None, kept_paths: Sequence[str] = (), account_id: int | None = None) -> Viewer:
-    """Return the viewer for a member, who may have only a personal card and no account."""
+def viewer_of_member(member_id: int | None, *, kept_paths: Sequence[str] = (), account_id: int | None = None) -> Viewer:
+    """Return the viewer for a member, who may have only a personal card and no account.
+
+    Without `kept_paths` the viewer may edit nothing. With `account_id`, the unit of that account counts as one of
+    the member's.
+    """
     rows = db.session.execute(_home_units(), {"member": member_id, "account": account_id, "today": today()})
     return _viewer_in([(path, kind) for path, kind in rows], kept_paths=kept_paths, member_id=member_id)
 
@@ -224,7 +229,7 @@ def _viewer_in(
     """Return the viewer for somebody who belongs to these units, given by path and kind."""
     unit_ids = {int(part) for path, _ in units for part in path.strip("/").split("/")}
     below_town = [(path, kind) for path, kind in units if kind not in (UnitKind.TOWN, UnitKind.PARTY_OFFICE)]
-    # Members of a party group belong to the branch above it.
+    # Members of a party group belong to the branch above it, whose path lacks the last id.
     branches = {
         path[: path.rindex("/", 0, -1) + 1] if kind is UnitKind.PARTY_GROUP else path
         for path, kind in below_town

@@ -1,27 +1,25 @@
 """Pages of the calendar: list, month, week and year, and the events of a gathered line."""
 
 from collections import Counter
-from contextlib import suppress
 from datetime import date, timedelta
 from typing import Any
 
-from flask import Blueprint, Response, abort, request
+from flask import Blueprint, Response, request
 from flask_login import current_user
 
-from xiqiao.calendar.agenda_criteria import Scope, home_paths, scopes_for
+from xiqiao.calendar.agenda_criteria import Scope, owner_text, scopes_for
 from xiqiao.calendar.agenda_lines import Circle, by_day, by_first_day, week_of
 from xiqiao.calendar.agenda_queries import events_of_line, lines, lines_up_to
-from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
+from xiqiao.calendar.calendar_query import CalendarQuery, day_or_404, usual_scope
 from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of
 from xiqiao.calendar.guides import guide_of
 from xiqiao.calendar.month_layout import month_sheet, month_size
 from xiqiao.calendar.photographs import photographs_in
-from xiqiao.calendar.queries import units_at
 from xiqiao.calendar.recurrence import last_day_of
-from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
 from xiqiao.calendar.sign_ups import queued_event_ids
+from xiqiao.calendar.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.calendar.year_layout import plan_rows
 from xiqiao.core.authority import require
@@ -43,13 +41,7 @@ DAYS_BESIDE_MONTH = 14
 bp = Blueprint("calendar", __name__, url_prefix="/calendar")
 
 
-def owner_text(viewer: Viewer, scope: Scope) -> str:
-    """Return whose calendar it is, for paper and copied texts: 全镇；樵东村"""
-    paths = home_paths(viewer, scope)
-    return "、".join(unit.short_name for unit in units_at(paths)) if paths else scope.label
-
-
-def common_context(form: CalendarQuery, viewer: Viewer, day: date) -> dict[str, Any]:
+def _common_context(form: CalendarQuery, viewer: Viewer, day: date) -> dict[str, Any]:
     """Return the context that all calendar pages have in common."""
     active_themes = themes(day.year)
     return {
@@ -81,15 +73,16 @@ def index() -> Response:
         counts=Counter(line.theme.id for line in agenda),
         next_since=until + timedelta(days=1),
         previous_since=since - timedelta(days=DAYS_IN_LIST),
-        unseen=count_unseen(notices_for(viewer, current_user.id, now())),
+        unseen=refresh_unseen_count(notices_for(viewer, current_user.id, now())),
         queued_event_ids=queued_event_ids(viewer.member_id),
-        **common_context(form, viewer, since),
+        **_common_context(form, viewer, since),
     )
 
 
 @bp.get("/month")
 @bp.get("/month/<int:year>/<int:month>")
 def month(year: int | None = None, month: int | None = None) -> Response:
+    """Show a month, by default the current one, with the coming events or those of `?day=` beside it."""
     require("read_calendar")
     form = CalendarQuery.read()
     viewer = viewer_of(current_user)
@@ -119,7 +112,7 @@ def month(year: int | None = None, month: int | None = None) -> Response:
         guide=guide_of(first.year, first.month),
         photographs=photographs_in(form.criteria(viewer, first, last)),
         signs=signs_of(since, until),
-        **common_context(form, viewer, first),
+        **_common_context(form, viewer, first),
     )
 
 
@@ -128,13 +121,6 @@ def _coming_days(first: date, last: date) -> tuple[date, date]:
     if not first <= today() <= last:
         return first, last
     return today(), max(last, today() + timedelta(days=DAYS_BESIDE_MONTH))
-
-
-def day_or_404(year: int, month: int, day: int = 1) -> date:
-    with suppress(ValueError):
-        if year in YEARS:
-            return date(year, month, day)
-    abort(404)
 
 
 @bp.get("/week")
@@ -155,7 +141,7 @@ def week(year: int | None = None, month: int = 0, day: int = 0) -> Response:
         days=by_day(agenda, monday, sunday),
         counts=Counter(line.theme.id for line in agenda),
         signs=signs_of(monday, sunday),
-        **common_context(form, viewer, monday),
+        **_common_context(form, viewer, monday),
     )
 
 
@@ -172,7 +158,7 @@ def year(year: int | None = None) -> Response:
     if form.chosen_scope is not Scope.MINE:  # the plan is printed, and the same for everybody
         agenda = [line for line in agenda if line.circle is not Circle.INVITED]
     rows = plan_rows(agenda, first.year)
-    return page("calendar/year.html", year=first.year, rows=rows, **common_context(form, viewer, first))
+    return page("calendar/year.html", year=first.year, rows=rows, **_common_context(form, viewer, first))
 
 
 @bp.get("/day/<int:year>/<int:month>/<int:day>")
@@ -186,4 +172,4 @@ def gathered(year: int, month: int, day: int) -> Response:
         form.criteria(viewer, on, on), series_id=form.series.data, like=form.like.data, circle=form.circle.data
     )
     events = first_rows(group, form.number.data)
-    return page("calendar/gathered.html", on=on, listing=events, **common_context(form, viewer, on))
+    return page("calendar/gathered.html", on=on, listing=events, **_common_context(form, viewer, on))

@@ -17,7 +17,7 @@ from xiqiao.core.db import Labelled
 from xiqiao.core.lists import grouped_rows
 
 #: Statutory days off for each festival, by 《全国年节及纪念日放假办法》 as in force from 2025.
-HOLIDAYS = {
+STATUTORY_DAY_COUNTS = {
     "元旦": 1,
     "春节": 4,
     "清明节": 1,
@@ -55,7 +55,7 @@ def days_off_by_law(year: int) -> frozenset[date]:
     for day, names in festivals(year).items():
         for name in names:
             first = day - ONE_DAY if name == "春节" else day
-            days.update(first + ONE_DAY * number for number in range(HOLIDAYS[name]))
+            days.update(first + ONE_DAY * number for number in range(STATUTORY_DAY_COUNTS[name]))
     return frozenset(days)
 
 
@@ -77,7 +77,7 @@ class Arranged:
 
 @dataclass(frozen=True)
 class Days:
-    """Days off and workdays by the notices. `official` has the years whose notice is complete."""
+    """Working calendar: days off and workdays by the notices. `official` has the years whose notice is complete."""
 
     arranged: Mapping[date, Arranged]
     official: frozenset[int]
@@ -98,7 +98,7 @@ def days_between(since: date, until: date) -> Iterator[date]:
 
 
 def is_holiday(day: date, days: Days) -> bool:
-    """Return whether a day is off by the notice or, before it is known, by law. A plain weekend is no holiday."""
+    """Return whether a day is off by the notice or, until that is complete, by law. A plain weekend is no holiday."""
     if entry := days.arranged.get(day):
         return not entry.is_work
     return day.year not in days.official and day in days_off_by_law(day.year)
@@ -187,6 +187,7 @@ def state_of_year(year: int, days: Days) -> str:
     """Return a sentence, without a full stop, on the notice for a year."""
     if year in days.official:
         return f"{year}年放假安排已公布"
+    # The last days of December do not count, since they may come from next year's notice.
     if any(day.year == year and (day.month, day.day) < REACH_OF_NEW_YEAR for day in days.arranged):
         return f"{year}年放假安排没有录全"
     if days.official and year < max(days.official):

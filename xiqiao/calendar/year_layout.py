@@ -14,11 +14,15 @@ MOST_ROWS = 28
 LEAST_DATES_FOR_OWN_ROW = 4
 #: With more dates than this in a month, a cell shows their rhythm or number instead.
 MOST_DATES = 3
+#: A date of a series is minor if the month's main date has at least this many times its events.
+MINOR_DATE_FACTOR = 10
+#: Percentage of the dates, and of the weeks, that must have one weekday for 每周四.
+WEEKLY_PERCENTAGE = 80
 
 
 @dataclass(frozen=True)
-class PlanField:
-    """Cell of a row, spanning `months` columns. It shows either its `days` or a `rhythm` such as 每周四."""
+class PlanCell:
+    """Cell of a row, spanning `months` columns. It shows its `rhythm`, such as 每周四, if it has one; else `days`."""
 
     months: int = 1
     days: Sequence[tuple[str, AgendaLine]] = ()
@@ -34,14 +38,14 @@ class PlanRow:
     title: str
     #: Units, time and place.
     facts: Sequence[str]
-    fields: Sequence[PlanField]
+    cells: Sequence[PlanCell]
     is_own: bool
     is_provisional: bool
 
 
 @dataclass
 class _MonthRun:
-    """Months from `first` to `last` that share a field."""
+    """Months from `first` to `last` that share a cell."""
 
     first: int
     last: int
@@ -49,11 +53,15 @@ class _MonthRun:
 
 
 def plan_rows(agenda: Iterable[AgendaLine], year: int) -> list[PlanRow]:
-    """Return the rows of a plan. Only events with the same units, place and hours share one."""
+    """Return the rows of a plan.
+
+    Lines with the same title, unit, hours and place share a row. Each theme may also have a shared row, for local
+    events that only bear the theme's name and, in a long plan, for rare ones.
+    """
     # An event of 31 December that ends after midnight belongs to the old year.
     lines_of_year = [line for line in agenda if line.last_day.year >= year]
     groups = grouped_rows(((line.theme.id, _details(line)), line) for line in _without_minor_dates(lines_of_year))
-    if len(groups) > MOST_ROWS:
+    if len(groups) > MOST_ROWS:  # rare events lose their details, and so join the shared row of their theme
         groups = grouped_rows(
             ((theme_id, None if _is_rare(lines) else details), line)
             for (theme_id, details), lines in groups.items()
@@ -64,15 +72,16 @@ def plan_rows(agenda: Iterable[AgendaLine], year: int) -> list[PlanRow]:
 
 
 def _without_minor_dates(agenda: Sequence[AgendaLine]) -> list[AgendaLine]:
-    """Drop the dates to which a few branches moved their event of a series.
-
-    These are dates with at most a tenth as many events as the series' main date in that month.
-    """
+    """Drop the dates to which a few branches moved their event of a series (see `MINOR_DATE_FACTOR`)."""
     largest: Counter[tuple[int | None, int]] = Counter()
     for line in agenda:
         key = line.series_id, line.day.month
         largest[key] = max(largest[key], line.count)
-    return [line for line in agenda if not line.series_id or line.count * 10 > largest[line.series_id, line.day.month]]
+    return [
+        line
+        for line in agenda
+        if not line.series_id or line.count * MINOR_DATE_FACTOR > largest[line.series_id, line.day.month]
+    ]
 
 
 def _is_rare(agenda: Sequence[AgendaLine]) -> bool:
@@ -99,6 +108,7 @@ def _hours_text(line: AgendaLine) -> str:
     if line.event and line.event.is_whole_day:
         return "全天"
     ends_at = line.event.ends_at if line.event else line.ends_at
+    # As a gathered line without （暂定）, it shows clock times only.
     return replace(line, event=None, ends_at=ends_at, is_provisional=False).hours_text()
 
 
@@ -116,25 +126,25 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
         line=largest,
         title=largest.theme.name if is_shared else largest.title,
         facts=[fact for fact in facts if fact],
-        fields=_fields_of_shared_row(agenda, year) if is_shared else _fields(agenda, year),
+        cells=_cells_of_shared_row(agenda, year) if is_shared else _cells(agenda, year),
         is_own=any(line.own_event for line in agenda),
         is_provisional=is_provisional,
     )
 
 
-def _fields_of_shared_row(agenda: Sequence[AgendaLine], year: int) -> list[PlanField]:
+def _cells_of_shared_row(agenda: Sequence[AgendaLine], year: int) -> list[PlanCell]:
     """Return twelve cells, each with the days of its month or, if they are many, the number of events."""
     by_day = sorted(agenda, key=lambda line: line.day)
     months = grouped_rows((line.day.month if line.day.year == year else 1, line) for line in by_day)
     return [
-        PlanField(days=[(_days_text(line, year), line) for line in months[month]])
+        PlanCell(days=[(_days_text(line, year), line) for line in months[month]])
         if len(months[month]) <= MOST_DATES
-        else PlanField(rhythm=f"{sum(line.count for line in months[month])} 次")
+        else PlanCell(rhythm=f"{sum(line.count for line in months[month])} 次")
         for month in range(1, 13)
     ]
 
 
-def _fields(agenda: Sequence[AgendaLine], year: int) -> list[PlanField]:
+def _cells(agenda: Sequence[AgendaLine], year: int) -> list[PlanCell]:
     """Return the cells of a row. An event that reaches into the next month merges the cells of both months."""
     is_frequent = max(Counter(line.day.month for line in agenda).values()) > MOST_DATES
     longest_gap = 1 if is_frequent else 0  # a frequent event also merges consecutive months
@@ -147,15 +157,15 @@ def _fields(agenda: Sequence[AgendaLine], year: int) -> list[PlanField]:
             runs[-1].lines.append(line)
         else:
             runs.append(_MonthRun(first, last, [line]))
-    fields = list[PlanField]()
+    cells = list[PlanCell]()
     month = 1
     for run in runs:
-        fields += [PlanField()] * (run.first - month)
+        cells += [PlanCell()] * (run.first - month)
         rhythm = _rhythm_text(run.lines) if is_frequent and len(run.lines) > 1 else ""
         days = [(_days_text(line, year), line) for line in run.lines]
-        fields.append(PlanField(months=run.last - run.first + 1, days=days, rhythm=rhythm))
+        cells.append(PlanCell(months=run.last - run.first + 1, days=days, rhythm=rhythm))
         month = run.last + 1
-    return fields + [PlanField()] * (13 - month)
+    return cells + [PlanCell()] * (13 - month)
 
 
 def _days_text(line: AgendaLine, year: int) -> str:
@@ -169,7 +179,7 @@ def _days_text(line: AgendaLine, year: int) -> str:
 
 
 def _rhythm_text(lines: Sequence[AgendaLine]) -> str:
-    """Return the weekday (每周四) if at least 80% of the dates and of the weeks have it, else the number of dates.
+    """Return the weekday (每周四) if nearly all dates and weeks have it, else the number of dates.
 
     The lines are sorted by day. Cancelled dates do not count.
     """
@@ -178,5 +188,5 @@ def _rhythm_text(lines: Sequence[AgendaLine]) -> str:
         return "已取消"
     weeks = (lines[-1].day - lines[0].day).days // 7 + 1
     name, count = Counter(map(weekday, days)).most_common(1)[0]
-    is_weekly = count * 5 >= max(len(days), weeks) * 4
+    is_weekly = count * 100 >= max(len(days), weeks) * WEEKLY_PERCENTAGE
     return f"每{name}" if is_weekly else f"{len(days)} 次"

@@ -16,7 +16,8 @@ from xiqiao.calendar.lectures import ask_lecturer
 from xiqiao.calendar.lunar_days import day_of_lunar
 from xiqiao.calendar.models import Answer, Audience, Event, Kind, Theme
 from xiqiao.calendar.photographs import add_photographs, describe_photograph, photographs_of
-from xiqiao.calendar.queries import WHOLE_EVENTS, place_called
+from xiqiao.calendar.planning_queries import place_called
+from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.replies import reply
 from xiqiao.calendar.series import new_series

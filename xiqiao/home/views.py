@@ -3,8 +3,8 @@
 from flask import Blueprint, Response, make_response, render_template, request, session
 
 from xiqiao.accounts.sign_in_views import TYPED
-from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
+from xiqiao.calendar.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, person_here, public, require
 from xiqiao.core.clock import now, today
@@ -35,11 +35,11 @@ def desk() -> Response:
     viewer = viewer_of(account)
     news = notices_for(viewer, account.id, at)
     if begins_with_town(account):
-        return town_page(month_of(today()), desk_lines=waiting_for(account, news), unseen=count_unseen(news))
+        return town_page(month_of(today()), desk_lines=waiting_for(account, news), unseen=refresh_unseen_count(news))
     panels = event_panels(account, coming_lines(account, viewer, at), news=news, at=at)
     return page(
         "home/desk.html",
-        unseen=count_unseen(news),
+        unseen=refresh_unseen_count(news),
         waiting=waiting_for(account, panels.other_news),
         is_only_member=is_only_member(account),
         next_line=panels.next_line,

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlalchemy import select
 
 from xiqiao.audit.record import record
-from xiqiao.calendar.queries import units_to_join
+from xiqiao.calendar.planning_queries import units_to_join
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

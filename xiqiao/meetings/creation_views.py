@@ -15,7 +15,7 @@ from xiqiao.calendar.catalogue import kinds
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.calendar.forms import unit_choices
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import units_to_join, units_to_plan_for
+from xiqiao.calendar.planning_queries import units_to_join, units_to_plan_for
 from xiqiao.calendar.unit_choice import unit_from_query
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict

@@ -13,7 +13,7 @@ from tests.cast import one
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.feeds import FeedKind
-from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.planning_queries import hall_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db

@@ -17,7 +17,8 @@ from xiqiao.calendar.date_format import event_time_text, short_day, time_text
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.guides import MonthlyGuide
 from xiqiao.calendar.models import Audience, EventState, Kind, Theme
-from xiqiao.calendar.queries import changes_of, hall_of
+from xiqiao.calendar.planning_queries import hall_of
+from xiqiao.calendar.queries import changes_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db

@@ -6,7 +6,7 @@ from tests.calendar.answers import logged, member
 from tests.calendar.subscriptions.conftest import LOGIN, NAME, feed, read
 from tests.cast import account, one
 from xiqiao.accounts.cards import card_of, issue_card
-from xiqiao.calendar.feeds import Feed, FeedKind, feed_of, revoke_feed
+from xiqiao.calendar.feeds import Feed, FeedKind, feed_by_code, revoke_feed
 from xiqiao.core.clock import now
 
 
@@ -48,7 +48,7 @@ def test_a_code_of_a_card_is_no_feeds(context):
     card = issue_card(member(NAME), by=account("lin"), at=now())
     made = feed(FeedKind.PERSONAL)
     proof = card.code.partition("-")[2]
-    assert feed_of(f"{made.id}-{proof}") is None
+    assert feed_by_code(f"{made.id}-{proof}") is None
     assert card_of(f"{card.id}-{made.code.partition('-')[2]}") is None
 
 

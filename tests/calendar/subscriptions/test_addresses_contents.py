@@ -10,7 +10,8 @@ from tests.calendar.answers import answer, enter, leave, member
 from tests.calendar.conftest import at, drawn_up, invited, loaded, published, soon
 from tests.calendar.subscriptions.conftest import NAME, feed, read
 from tests.cast import one
-from xiqiao.calendar.feeds import FeedKind, as_feed_event, events_in
+from xiqiao.calendar.feed_events import as_feed_event
+from xiqiao.calendar.feeds import FeedKind, events_in
 from xiqiao.calendar.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
