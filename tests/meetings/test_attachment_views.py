@@ -81,6 +81,15 @@ def test_papers_are_added_shown_small_and_opened(visitor, record, in_db):
     assert "请选择文件" in upload(feng, record, status=409)
 
 
+@pytest.mark.parametrize("mode", ["RGBA", "LA", "P"])
+def test_the_transparent_ground_of_a_picture_is_white_in_word(visitor, record, in_db, mode):
+    picture = io.BytesIO()
+    Image.new("RGBA", (40, 40)).convert(mode).save(picture, "PNG")
+    upload(visitor("feng"), record, ("透明.png", picture.getvalue()))
+    printed = Image.open(io.BytesIO(in_db(lambda: as_jpeg(loaded(1).files[0].file.digest))))
+    assert printed.getpixel((0, 0)) == (255, 255, 255)
+
+
 def test_one_spoilt_file_keeps_no_other_out_and_is_named(visitor, record, monkeypatch):
     feng = visitor("feng")
     upload(feng, record, ("坏的.jpg", b"\xff\xd8\xff\xe0 no picture"), ("绝密.jpg", photograph()), ("程序.exe", b"MZ"))

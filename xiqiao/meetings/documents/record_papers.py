@@ -246,10 +246,12 @@ def photograph_papers(record: Record, mark: str = "") -> list[Paper]:
 
 def as_jpeg(digest: str) -> bytes:
     """Return the picture as JPEG, no larger than it is printed."""
-    image: Image.Image = Image.open(path_of(digest))
+    image = Image.open(path_of(digest)).convert("RGBA")
     image.thumbnail(PRINTED_PIXELS)
+    on_white = Image.new("RGB", image.size, "white")  # JPEG has no transparency
+    on_white.paste(image, mask=image)
     target = io.BytesIO()
-    image.convert("RGB").save(target, "JPEG", quality=80)
+    on_white.save(target, "JPEG", quality=80)
     return target.getvalue()
 
 
