@@ -1,7 +1,7 @@
 """Papers of 民主评议: the blank 测评表, and the summary of tallies and grades."""
 
 from tests.meetings.test_papers_layouts import read, varied
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
+from xiqiao.meetings.documents.assessment_papers import assessment_form_of_record, grades_paper
 from xiqiao.meetings.votes.models import TALLIES
 
 
@@ -15,7 +15,7 @@ def test_the_blank_sheet_and_the_summary_follow_the_roll_and_grade_no_probationa
     record = varied(assessments=[*assessments, graded("样例甲", "合格", (1, 0, 0, 0, 0))])
     record.content["roll"][1]["name"] = "样例甲"
     assert (
-        read(assessment_paper(record, "草稿"), grades_paper(record, "草稿"))
+        read(assessment_form_of_record(record, "草稿"), grades_paper(record, "草稿"))
         == """\
 # 民主评议党员测评表 (no mark, letter: False, copies: 1)
 样例镇样例村第一党支部委员会　　2026年1月
@@ -47,7 +47,7 @@ Signatures(roles=('监票人', '计票人', '党支部书记'), has_seal=True)""
 def test_columns_and_sentences_that_would_be_empty_are_left_out():
     record = varied(assessments=[graded("样例甲", "不合格")])
     del record.content["roll"][1:]
-    assert "预备" not in read(assessment_paper(record))
+    assert "预备" not in read(assessment_form_of_record(record))
     assert [block.text for block in grades_paper(record).blocks[1:3]] == [
         "序号\t姓名\t评定等次\n1\t样例甲\t不合格",
         "正式党员 1 人：优秀 0 人，合格 0 人，基本合格 0 人，不合格 1 人。",

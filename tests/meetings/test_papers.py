@@ -18,7 +18,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.paper import text_of
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers
-from xiqiao.meetings.documents.topic_blocks import written_blocks
+from xiqiao.meetings.documents.topic_blocks import stored_item_blocks
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.settings import LECTURE_APART
@@ -76,7 +76,7 @@ def test_the_page_shows_pasted_minutes_without_the_head_that_it_has_already(cont
     item.text = head = "东一经济社十一月党员大会记录\n地点：东一党群服务站\n温家兴主持，冯月好记录\n列席：何站长"
     for title, text in (("修路", f"{head}\n"), (MINUTES, "")):
         item.title = title
-        assert text_of(written_blocks(item, meeting)) == f"{text}{item.points}\n决议：{item.decision}"
+        assert text_of(stored_item_blocks(item, meeting)) == f"{text}{item.points}\n决议：{item.decision}"
 
 
 def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold, in_db):

@@ -8,8 +8,8 @@ from xiqiao.core.paper import Facts, Table
 from xiqiao.core.word import WordFile
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
 from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
-from xiqiao.meetings.documents.summary_paper import minutes_paper
-from xiqiao.meetings.documents.template_fields import example_record
+from xiqiao.meetings.documents.summary_paper import summary_paper
+from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.votes.models import TALLIES
@@ -78,7 +78,7 @@ WORDINGS = {
         (BRIEF | {"source": "本系统记录", "assessments": []}, "没有写议题。", "民主测评"),
         (BRIEF, "议题：样例样例"),
     ],
-    minutes_paper: [
+    summary_paper: [
         ({}, "出席：样例甲、样例乙、样例丙、样例丁、欧阳样例（预备党员）\n", "缺席："),
         ({"place": "", "online": "腾讯会议"}, "样例甲通过线上方式主持"),
         ({"place": "", "kinds": []}, "样例甲主持召开会议。"),
@@ -198,7 +198,7 @@ Signatures(roles=('主持人', '记录人'), has_seal=False)"""
 
 def test_the_minutes_have_the_decisions_and_no_speeches():
     assert (
-        read(minutes_paper(awkward(), "草稿"))
+        read(summary_paper(awkward(), "草稿"))
         == """\
 # 一月会纪要 (草稿, letter: True, copies: 1)
 2026年1月15日（周四）19:30–20:45，样例甲在样例村党群服务站二楼会议室主持召开样例。应到 9 人，实到 7 人。现将会议议定事项纪要如下：

@@ -9,8 +9,8 @@ from docx.oxml.ns import qn
 
 from xiqiao.core.paper import Signed
 from xiqiao.core.word import CENTER, WordFile, word_of
-from xiqiao.meetings.documents.summary_paper import DECIDED, minutes_paper
-from xiqiao.meetings.documents.template_fields import example_record
+from xiqiao.meetings.documents.summary_paper import DECIDED, summary_paper
+from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.documents.topic_blocks import without_head
 from xiqiao.meetings.formatted_text import blocks_of
 
@@ -21,7 +21,7 @@ CHARACTER = 15.75
 @pytest.fixture(scope="module")
 def minutes():
     record = example_record("党员大会")
-    return Document(io.BytesIO(word_of([minutes_paper(record)])))
+    return Document(io.BytesIO(word_of([summary_paper(record)])))
 
 
 def beginning(document, words):

@@ -11,14 +11,14 @@ from xiqiao.core.paper import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.word import WordFile, word_of
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, filed_paper
 from xiqiao.meetings.documents.record_papers import record_papers
-from xiqiao.meetings.documents.summary_paper import minutes_paper
-from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, ballot
+from xiqiao.meetings.documents.summary_paper import summary_paper
+from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, typed_ballot
 
 RECORD = varied()
 #: Papers that differ in their blocks or margins, and what has to be read on them.
 DOCUMENTS = {
     "record": (*record_papers(RECORD), ["补选支部委员", "主持人（签字）"]),
-    "minutes": (minutes_paper(RECORD), ["会议决定：同意修缮方案", "（因病"]),
+    "minutes": (summary_paper(RECORD), ["会议决定：同意修缮方案", "（因病"]),
     "archive": (
         filed_paper(ARCHIVE_LIST, [["东一支部", "党课", "20260115", "", "永久", ""]], owner="东一"),
         ["归档文件目录", "20260115", "整理人（签字）"],
@@ -32,7 +32,9 @@ def ballots() -> list[Paper]:
     subjects = "选举支部委员会委员", "选举出席镇党代表大会的代表，" * 4, "选举支部代表"
     names = [f"候选人{number}" for number in range(SHORT_BALLOT + 1)]
     return [
-        ballot("东一支部", date(2026, 7, 1), names if subject is subjects[-1] else names[:-1], subject, 5)
+        typed_ballot(
+            "东一支部", date(2026, 7, 1), names if subject is subjects[-1] else names[:-1], subject=subject, seats=5
+        )
         for subject in subjects
     ]
 

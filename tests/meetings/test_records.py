@@ -1,7 +1,7 @@
 """The words in which pages and papers give the content of a record."""
 
 from tests.meetings.ready import finalised
-from xiqiao.meetings.documents.template_fields import example_record
+from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.models import MINUTES, Confirmation
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.records import Record, attendance_text

@@ -9,7 +9,8 @@ from tests.meetings.searching import hit_kinds, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Task
-from xiqiao.meetings.search_index import differences, indexed_at_once, rebuild
+from xiqiao.meetings.search_index import indexed_at_once
+from xiqiao.meetings.search_repair import index_all_meetings, meeting_differences
 from xiqiao.meetings.tasks import note_progress
 
 pytestmark = pytest.mark.both_engines
@@ -36,7 +37,7 @@ def test_the_index_follows_every_change_in_the_same_transaction(start, person):
     db.session.delete(item)
     db.session.commit()
     assert hit_kinds(who, "修路") == []
-    assert list(differences()) == []
+    assert list(meeting_differences()) == []
 
 
 def test_many_records_can_be_indexed_at_once(start, person):
@@ -59,7 +60,7 @@ def run(app, command: str):
 
 
 def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app, monkeypatch):
-    monkeypatch.setattr("xiqiao.meetings.search_index.BATCH", 1)
+    monkeypatch.setattr("xiqiao.meetings.search_repair.BATCH", 1)
     start("东二", title="……", place="")
     meeting = start("东一")
     written(meeting, "修路", "架桥", "植树", "党费。" * 300 + "收齐")
@@ -97,6 +98,6 @@ def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app, monk
 def test_a_damaged_search_table_of_sqlite_is_found_and_rebuilt(start):
     start("东一")
     db.session.execute(text("UPDATE search_text_docsize SET id = -id"))
-    assert len(list(differences())) == 2
-    rebuild()
-    assert list(differences()) == []
+    assert len(list(meeting_differences())) == 2
+    index_all_meetings()
+    assert list(meeting_differences()) == []

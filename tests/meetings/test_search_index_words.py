@@ -4,7 +4,7 @@ import pytest
 
 from tests.meetings.searching import marked
 from xiqiao.meetings.search_excerpts import excerpts
-from xiqiao.meetings.search_terms import rows_of, terms_of, tokens
+from xiqiao.meetings.search_terms import terms_of, token_rows, tokens
 
 
 @pytest.mark.parametrize(
@@ -39,7 +39,7 @@ def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
 
 def test_a_row_ends_after_4000_tokens_or_250_repeats_and_the_next_overlaps_it_by_the_longest_term():
     for text, lengths in ((" ".join(map(str, range(4001))), [4000, 61]), ("党。" * 501, [250, 250, 121]), ("。", [])):
-        assert [len(row.split()) for row in rows_of(text)] == lengths
+        assert [len(row.split()) for row in token_rows(text)] == lengths
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.documents.template_fields import example_record
+from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.redaction import WITHHELD, without_criticism

@@ -13,7 +13,7 @@ from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference, db
-from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectifications
+from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectification_rows
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks import correct_task, hand_on_task, reopen_task, set_task_target
 
@@ -37,7 +37,7 @@ def found_wanting(is_criticism=False, has_item=True, **more):
 
 
 def lines_of(meeting, *, reads=True):
-    return list(rectifications([meeting], lambda _: reads))
+    return list(rectification_rows([meeting], lambda _: reads))
 
 
 def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(context):

@@ -18,17 +18,15 @@ from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.secrecy import MARKED
 from xiqiao.files.store import path_of
-from xiqiao.meetings.documents.template_fields import (
+from xiqiao.meetings.documents.template_fields import SheetSource, field_descriptions, values_of
+from xiqiao.meetings.documents.template_filling import (
     EXAMPLE_MARK,
-    SheetSource,
     empty_record,
     example_record,
-    field_descriptions,
     fill_template,
     try_template,
-    values_of,
 )
-from xiqiao.meetings.documents.templates import DocumentKind, templates_at, uses_of
+from xiqiao.meetings.documents.templates import DocumentKind, templates_in_use, uses_of
 from xiqiao.meetings.documents.word_marks import apply_marks
 
 PAGE = "/meetings/templates/1/record"
@@ -210,7 +208,7 @@ def test_a_record_of_two_kinds_follows_the_template_of_the_kind_that_is_chosen(v
         for _ in range(2):
             template_added(is_used=True)
         _, first = uses_of(1, DocumentKind.RECORD)
-        assert templates_at(first.began_at, kinds_of("members_meeting"))[1, DocumentKind.RECORD].number == 1
+        assert templates_in_use(first.began_at, kinds_of("members_meeting"))[1, DocumentKind.RECORD].number == 1
     clerk = visitor("zhou")
     assert "不在用" in clerk.post("/meetings/templates/versions/4/withdrawal")
     clerk.fill_in(PAGE, file=(io.BytesIO(word("{{ 地点 }}")), "表样.docx"))

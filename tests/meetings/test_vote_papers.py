@@ -9,13 +9,13 @@ from tests.meetings.ready import member_named
 from tests.meetings.test_papers_layouts import ADMITTED, ELECTION, awkward, read, varied
 from xiqiao.core.clock import today
 from xiqiao.meetings.documents.vote_papers import (
-    ballot,
     ballot_papers,
     papers_of_vote,
+    report_paper,
     request_paper,
     resolution_paper,
+    typed_ballot,
     typed_candidates,
-    vote_paper,
 )
 from xiqiao.meetings.votes.rules import CONFIRMATION, DISMISSAL, EXTENSION, early_text
 from xiqiao.members.probation import end_of_probation
@@ -56,7 +56,7 @@ def test_each_election_and_each_vote_on_a_person_has_its_ballot():
     ],
 )
 def test_one_typed_name_is_voted_on_for_a_membership_and_short_ballots_share_a_sheet(names, subject, title, copies):
-    paper = ballot("东一", date(2026, 7, 1), [*names], subject)
+    paper = typed_ballot("东一", date(2026, 7, 1), [*names], subject=subject, seats=None)
     assert (paper.title, paper.copies, subject in read(paper)) == (title, copies, True)
 
 
@@ -70,7 +70,7 @@ def test_candidates_are_typed_with_any_numbers_and_commas():
 def test_the_report_has_the_figures_in_the_order_in_which_they_are_read_out():
     record, election = awkward(), varied(vote=ELECTION | {"at": ""})
     assert (
-        read(vote_paper(record, record.votes[0]), vote_paper(election, election.votes[0]))
+        read(report_paper(record, record.votes[0]), report_paper(election, election.votes[0]))
         == """\
 # 表决结果报告单 (no mark, letter: False, copies: 1)
 单位：样例镇样例村第一党支部委员会

@@ -98,7 +98,7 @@ def test_a_village_takes_away_how_many_lack_a_meeting_and_who(visitor, keys, mon
     )
     count = len(rows_in(answer, "待办和逾期")) - 1
     for most, status in ((count, 200), (count - 1, 409)):
-        monkeypatch.setattr("xiqiao.meetings.documents.workbooks.ROWS_MOST", most)
+        monkeypatch.setattr("xiqiao.meetings.documents.workbooks.MOST_ROWS", most)
         wen.open(address, status=status)
 
 

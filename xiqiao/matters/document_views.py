@@ -25,7 +25,7 @@ from xiqiao.matters.settings import DECIDED_BY, DECISION_LIST, PUBLIC_FORM, VOTE
 from xiqiao.matters.stations import station_code, stations_of
 from xiqiao.matters.steps import decision_list, last_round
 from xiqiao.matters.village_papers import decision_workbook, finished_paper, form_papers, notice_paper
-from xiqiao.meetings.documents.workbooks import ROWS_MOST, list_download, read_for_workbook
+from xiqiao.meetings.documents.workbooks import MOST_ROWS, list_download, read_for_workbook
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.queries import in_force
 
@@ -38,14 +38,14 @@ def list_file() -> Response:
     require("read_matters")
     matter_filter = MatterFilter.read()
     query = filtered_matters(matter_filter, current_user).options(*ROW, selectinload(Matter.steps))
-    matters = read_for_workbook(query, f"符合条件的事项多于 {ROWS_MOST} 件，请先筛选。")
+    matters = read_for_workbook(query, f"符合条件的事项多于 {MOST_ROWS} 件，请先筛选。")
     arguments = matter_filter.filter_arguments()
     filters = "、".join(f"{matter_filter[name].label.text}={value}" for name, value in arguments.items())
     record_access("access.matters_exported", by=current_user, count=len(matters), filters=filters or "全部")
     countdown = countdown_today()
     rows = [list_row(matter, countdown.lamp(matter)) for matter in matters]
     heads = list(rows[0]) if rows else ["没有符合条件的事项"]
-    return list_download("办事列表", headers=heads, rows=[list(row.values()) for row in rows], count_text="件")
+    return list_download("办事列表", headers=heads, rows=[list(row.values()) for row in rows], measure_word="件")
 
 
 @papers_at(bp, "/decisions", "xlsx")

@@ -12,7 +12,7 @@ from xiqiao.core.phones import without_phones
 from xiqiao.matters.models import Matter
 from xiqiao.matters.queries import visible_matters
 from xiqiao.meetings.search_index import BATCH, SearchPassage, SearchRow, add_rows, passages_with, phrase_of
-from xiqiao.meetings.search_terms import SearchTerm, rows_of
+from xiqiao.meetings.search_terms import SearchTerm, token_rows
 
 #: Maximum number of matters among the results of the full-text search in meeting records.
 MOST_SHOWN = 5
@@ -36,7 +36,7 @@ def index_rows(matter: Matter) -> list[str]:
     is_restricted = matter.is_reported or matter.responsible_id is not None
     own_texts = () if is_restricted else (matter.place, matter.text)
     step_texts = sorted(step.text for step in matter.steps if not step.is_of_reporter)
-    return rows_of(without_phones("\n".join([matter.title, matter.code, *own_texts, *step_texts])))
+    return token_rows(without_phones("\n".join([matter.title, matter.code, *own_texts, *step_texts])))
 
 
 def index_all_matters() -> int:

@@ -1,4 +1,4 @@
-"""Pages for the files of a record, and for 已核对."""
+"""Pages for the files of a record, and for 已核对, the note that it was compared with these papers."""
 
 from typing import Any
 
@@ -37,7 +37,8 @@ bp.add_app_template_filter(last_removal)
 def files_context(meeting: Meeting) -> dict[str, Any]:
     """Return the values of `_files.html`. The stamp changes whenever the files or the code for a phone change."""
     upload = valid_upload(meeting, now())
-    stamp = ".".join(map(str, [upload.id if upload else "", *(file.id for file in meeting.files)]))
+    ids = [upload.id if upload else "", *(file.id for file in meeting.files)]
+    stamp = ".".join(map(str, ids))
     return {"meeting": meeting, "upload_code": upload, "stamp": stamp}
 
 
@@ -63,21 +64,22 @@ def index(meeting_id: int) -> Response:
 
 @bp.post("/files")
 def add_file(meeting_id: int) -> Response:
-    refuse_settled(meeting_for_files(meeting_id))
+    """Store the uploaded files and say how many were new."""
+    refuse_settled(meeting_for_files(meeting_id))  # before the slow inspection
     received = inspect_uploads(request.files.getlist("file"), limit=MOST_FILES)
     meeting = meeting_for_files(meeting_id)  # the record may have changed during the inspection
     if not received:
         raise RuleBroken("请选择文件。")
     result = add_files(meeting, received, by=current_user, at=now())
-    file_list = go("attachment.index", meeting_id=meeting_id)
+    files_page = go("attachment.index", meeting_id=meeting_id)
     if wants_part():  # the upload script sends one file at a time
         return part(
-            "meetings/_files_sent.html", file_list, status=result.status, result=result, **files_context(meeting)
+            "meetings/_files_sent.html", files_page, status=result.status, result=result, **files_context(meeting)
         )
     for message in (*result.faults, *result.warnings):
         say(message, "warning")
     say(f"收到 {result.added} 个附件。")
-    return file_list
+    return files_page
 
 
 @bp.get("/files/changes")
@@ -111,6 +113,7 @@ def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
 
 @bp.post("/files/<int:file_id>/move")
 def move(meeting_id: int, file_id: int) -> Response:
+    """Move a file one place up with `step=up`, else one place down."""
     meeting = meeting_for_files(meeting_id)
     move_file(meeting, find_or_404(meeting.files, file_id), step=-1 if request.form.get("step") == "up" else 1)
     return files_part(meeting)
@@ -125,9 +128,9 @@ def remove(meeting_id: int, file_id: int) -> Response:
 
 @bp.post("/files/putting-back")
 def put_back(meeting_id: int) -> Response:
-    """Restore the last removed file."""
+    """Restore the last removed file. If there is none, as on a stale page, only the list is shown again."""
     put_file_back(meeting_for_files(meeting_id), by=current_user)
-    return files_part(meeting_for_files(meeting_id))
+    return files_part(meeting_for_files(meeting_id))  # loaded anew, since the undo expires the rows
 
 
 @bp.post("/checking")

@@ -1,4 +1,7 @@
-"""Actions on the files of a record. A photograph is a file with a caption, and is printed with the record."""
+"""Files of a record (附件): adding, ordering, removing, restoring and finding them.
+
+A photograph is a file with a caption, and is printed with the record.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -31,7 +34,8 @@ MOST_PHOTOGRAPHS = 6
 LONGEST_CAPTION = 60
 
 
-def move_file(meeting: Meeting, record_file: RecordFile, step: int) -> None:
+def move_file(meeting: Meeting, record_file: RecordFile, *, step: int) -> None:
+    """Move a file one place: up if `step` is -1, down if it is 1."""
     refuse_settled(meeting)
     move_row(meeting.files, record_file, step)
 
@@ -51,6 +55,8 @@ def _removal_prefix(meeting: Meeting) -> str:
 
 
 class FileRemoval(NamedTuple):
+    """Removal of a file, with the remembered act that takes it back."""
+
     file_name: str
     act: RememberedAct
 
@@ -71,7 +77,11 @@ def _has_file(meeting: Meeting, digest: str) -> bool:
 
 
 def put_file_back(meeting: Meeting, *, by: Person) -> None:
-    """Put the last removed file back with its caption, even beyond the limits. Load the record anew afterwards."""
+    """Undo the `last_removal`, if there is one. The file returns with its caption, even beyond the limits.
+
+    Raises RuleBroken if a row that the removal changed was changed again. The undo expires all loaded rows, so load
+    the record anew before its relations are read.
+    """
     refuse_settled(meeting)
     if removal := last_removal(meeting):
         record("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
@@ -95,24 +105,27 @@ class UploadResult:
         """Return the status for the script that sends files one by one (`static/js/uploads/sends-files.js`)."""
         if self.added:
             return 201
-        return 200 if self.duplicates else 422
+        return 200 if self.duplicates else 422  # the script counts 200 as 原来就有
 
 
 def add_files(
-    meeting: Meeting, received: Sequence[Received], *, upload: PhoneUpload | None = None, by: Person, at: datetime
+    meeting: Meeting, received: Sequence[Received], *, phone_upload: PhoneUpload | None = None, by: Person, at: datetime
 ) -> UploadResult:
-    """Add the files to the record, skipping unreadable and duplicate ones. `upload` is set if a phone sent them."""
+    """Add the files to the record, skipping unreadable ones, duplicates and those beyond `MOST_FILES`.
+
+    `phone_upload` is the code by which a phone sent them; None for files from a computer.
+    """
     refuse_settled(meeting)
     result = UploadResult()
-    for upload_file in received:
-        if upload_file.inspected is None:
-            result.faults.append(f"{upload_file.name}：{upload_file.fault}")
+    for sent_file in received:
+        if sent_file.inspected is None:
+            result.faults.append(f"{sent_file.name}：{sent_file.fault}")
         elif len(meeting.files) >= MOST_FILES:
-            result.faults.append(f"{upload_file.name}：一份记录最多 {MOST_FILES} 个附件。")
-        elif _has_file(meeting, digest_of(upload_file.inspected.content)):
+            result.faults.append(f"{sent_file.name}：一份记录最多 {MOST_FILES} 个附件。")
+        elif _has_file(meeting, digest_of(sent_file.inspected.content)):
             result.duplicates += 1
         else:
-            file = store_file(upload_file.inspected, upload_file.name, by=by, at=at)
+            file = store_file(sent_file.inspected, sent_file.name, by=by, at=at)
             position = max((record_file.position for record_file in meeting.files), default=0) + 1
             meeting.files.append(
                 RecordFile(
@@ -120,13 +133,14 @@ def add_files(
                     position=position,
                     added_at=at,
                     added_by_name=by.name,
-                    upload_id=upload.id if upload else None,
+                    upload_id=phone_upload.id if phone_upload else None,
                 )
             )
-            record("meeting.file_added", by=by, about=meeting, file=upload_file.name, how="手机" if upload else "电脑")
+            device = "手机" if phone_upload else "电脑"
+            record("meeting.file_added", by=by, about=meeting, file=sent_file.name, how=device)
             result.added += 1
-            if upload_file.inspected.warning:
-                result.warnings.append(upload_file.inspected.warning)
+            if sent_file.inspected.warning:
+                result.warnings.append(sent_file.inspected.warning)
     return result
 
 
@@ -135,7 +149,10 @@ def photographs_of(meeting: Meeting) -> list[RecordFile]:
 
 
 def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Person, at: datetime) -> UploadResult:
-    """Add photographs to the printed sheet. Those that do not fit become plain attachments."""
+    """Add photographs to the printed sheet. Those that do not fit become plain attachments.
+
+    A picture that the record already has is a duplicate. If it is a plain attachment, it stays one.
+    """
     old_files = {*meeting.files}
     result = add_files(meeting, received, by=by, at=at)
     room = max(0, MOST_PHOTOGRAPHS - len(photographs_of(meeting)))
@@ -148,7 +165,7 @@ def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Perso
 
 
 def save_captions(meeting: Meeting, captions: Mapping[int, str]) -> None:
-    """Store the captions of photographs, by id. Raises RuleBroken for one that is too long."""
+    """Store captions by the id of the photograph; the others keep theirs. Raises RuleBroken for a too long one."""
     refuse_settled(meeting)
     for photograph in photographs_of(meeting):
         caption = clean_text(captions.get(photograph.id, photograph.words or ""))
@@ -158,7 +175,7 @@ def save_captions(meeting: Meeting, captions: Mapping[int, str]) -> None:
 
 
 def frozen_file(content: Content, file_id: int) -> File | None:
-    """Return the stored file if a finalised version lists it with its digest."""
+    """Return the stored file if this frozen content lists it with its digest, else None."""
     digests = [facts["sha256"] for facts in content["files"] if facts.get("id") == file_id]
     return db.session.scalar(select(File).where(File.id == file_id, File.digest.in_(digests)))
 

@@ -26,12 +26,15 @@ TABLE_END = "[/表格]"
 LINE_BREAK = "[换行]"
 JOINED_LEFT = "[并左]"
 JOINED_ABOVE = "[并上]"
+JOIN_MARKS = (JOINED_LEFT, JOINED_ABOVE)
+#: Captures the words from [粗] to [/粗] within a line, provided that neither mark occurs in between.
 BOLD = re.compile(r"\[粗\]((?:(?!\[/?粗\]).)+)\[/粗\]")
 #: Captures the lines from [表格] to [/表格], provided that neither mark occurs in between.
+#: Each mark has a line of its own; {0} stands for the spaces around it.
 WHOLE_TABLE = re.compile(
     r"^{0}\[表格\]{0}\n((?:(?!{0}\[/?表格\]{0}$).*\n)*){0}\[/表格\]{0}$".format(r"[^\S\n]*"), re.MULTILINE
 )
-#: A line of a list begins with one of • 1. 1、 （1） ① and a space.
+#: A line of a list begins with its indent, one of • 1. 1、 1） （1） ①, and a space.
 LIST_MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
 #: Most columns of a table in Word.
 MOST_COLUMNS = 60
@@ -41,7 +44,7 @@ def blocks_of(text: str) -> list[Block]:
     """Return the paragraphs, lists and tables of a text."""
     blocks: list[Block] = []
     for number, part in enumerate(WHOLE_TABLE.split(text)):
-        blocks += _table(part) if number % 2 else _paragraphs(part)
+        blocks += _table(part) if number % 2 else _paragraphs(part)  # every second part is a captured table
     return blocks
 
 
@@ -73,28 +76,26 @@ def _runs(text: str) -> Runs:
 
 
 def _table(text: str) -> list[Block]:
-    """Return the table of these lines, or plain lines if they cannot be one.
-
-    A cell spans the joined cells to its right and below it, unless one of those contains text.
-    """
+    """Return the table of these lines, or the lines with their marks if there are none or too many columns."""
     lines = [line for line in text.split("\n") if line.strip()]
     rows = [[cell.strip() for cell in re.split("\t" if "\t" in line else "｜", line)] for line in lines]
     width = max(map(len, rows), default=0)
     if not 0 < width <= MOST_COLUMNS:
         return plain_blocks(f"{TABLE}\n{text}\n{TABLE_END}")
     texts = [row + [""] * (width - len(row)) for row in rows]
-    cells: dict[tuple[int, int], Cell | None] = {}
+    cells: dict[tuple[int, int], Cell | None] = {}  # None for a place that another cell spans
     for row, column in product(range(len(texts)), range(width)):
         if (row, column) in cells:
             continue
+        # A cell spans the joined cells to its right and below it.
         across = 1 + _count_marks(JOINED_LEFT, texts[row][column + 1 :])
         down = 1 + _count_marks(JOINED_ABOVE, (texts[y][column] for y in range(row + 1, len(texts))))
-        covered = list(product(range(row, row + down), range(column, column + across)))
-        if any(texts[y][x] not in (JOINED_LEFT, JOINED_ABOVE) for y, x in covered[1:]):
+        _, *spanned_places = product(range(row, row + down), range(column, column + across))
+        if all(texts[y][x] in JOIN_MARKS for y, x in spanned_places):
+            cells |= dict.fromkeys(spanned_places)
+        else:  # the span would hide a cell that is not joined
             across = down = 1
-            covered = covered[:1]
-        cells |= dict.fromkeys(covered)
-        cell_text = "" if texts[row][column] in (JOINED_LEFT, JOINED_ABOVE) else texts[row][column]
+        cell_text = "" if texts[row][column] in JOIN_MARKS else texts[row][column]
         cells[row, column] = Cell(tuple(_runs(line.strip()) for line in cell_text.split(LINE_BREAK)), across, down)
     return [Grid(tuple(tuple(cells[row, column] for column in range(width)) for row in range(len(texts))))]
 

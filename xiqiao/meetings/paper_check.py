@@ -9,7 +9,7 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 
 
 def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime) -> None:
-    """Set or clear 已核对."""
+    """Set or clear 已核对, and log it. Raises RuleBroken if there is no check to clear."""
     refuse_settled(meeting)
     if not is_checked and meeting.checked_at is None:
         raise RuleBroken("这份记录没有标明已核对。")
@@ -19,12 +19,16 @@ def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime
 
 
 def clear_check(meeting: Meeting) -> None:
+    """Clear 已核对 without a log entry, as part of an act that has its own."""
     meeting.checked_at = None
     meeting.checked_by_name = None
 
 
 def is_changed_since_check(meeting: Meeting) -> bool:
-    """Return whether text or files changed after the check. Removals leave no time, so they `clear_check`."""
+    """Return whether an item was changed or a file added after the check.
+
+    A removal leaves no time to compare, so the actions that remove call `clear_check` instead.
+    """
     checked_at = meeting.checked_at
     if checked_at is None:
         return False

@@ -29,7 +29,7 @@ class PhoneAccess(NamedTuple):
 
 
 def find_access(code: str, *, device: str, at: datetime) -> PhoneAccess | None:
-    """Return None if the code is not valid on this phone, or if its issuer may no longer edit the record."""
+    """Return what a code opens; None if it is not valid on this phone, or its issuer may no longer edit the record."""
     upload_id = id_in(code)
     upload = db.session.get(PhoneUpload, upload_id) if upload_id else None
     if upload is None or not is_proved(code, purpose=UPLOAD_PURPOSE, key=upload.id, nonce=upload.nonce):
@@ -44,11 +44,13 @@ def find_access(code: str, *, device: str, at: datetime) -> PhoneAccess | None:
 
 
 def _unclosed_uploads(meeting: Meeting) -> Sequence[PhoneUpload]:
+    """Return the codes that nobody closed, including expired ones."""
     uploads = select(PhoneUpload).where(PhoneUpload.meeting_id == meeting.id, PhoneUpload.closed_at.is_(None))
     return db.session.scalars(uploads).all()
 
 
 def valid_upload(meeting: Meeting, at: datetime) -> PhoneUpload | None:
+    """Return the code that a phone can use now, if any. There is at most one."""
     return next((upload for upload in _unclosed_uploads(meeting) if upload.is_valid(at)), None)
 
 

@@ -1,4 +1,4 @@
-"""Pages for sending photographs from a phone, which has a code instead of an account."""
+"""Pages for sending photographs from a phone, which has a code instead of an account; and issuing that code."""
 
 import secrets
 from typing import Any
@@ -47,8 +47,9 @@ def phone_page(upload: PhoneUpload, meeting: Meeting, result: UploadResult | Non
     sent_count = sum(file.upload_id == upload.id for file in meeting.files)
     context: dict[str, Any] = {"upload": upload, "sent_count": sent_count, "result": result or UploadResult()}
     status = result.status if result else 200
-    whole_page = page("meetings/phone.html", 200 if status < 400 else status, meeting=meeting, **context)
-    if is_target("main"):
+    page_status = 200 if status == 201 else status  # only the script tells new files from duplicates
+    whole_page = page("meetings/phone.html", page_status, meeting=meeting, **context)
+    if is_target("main"):  # htmx asks for a new page
         return whole_page
     return part("meetings/_phone_sent.html", whole_page, status=status, **context)
 
@@ -63,12 +64,12 @@ def show(code: str) -> Response:
 @bp.post("/u/<code>")
 @by_code
 def receive(code: str) -> Response:
-    """Receive photographs. The first one binds the code to this phone."""
-    access_or_404(code)
+    """Receive photographs as attachments. The first one binds the code to this phone."""
+    access_or_404(code)  # refuse an invalid code before the slow inspection
     device = cookie.setdefault(DEVICE, secrets.token_urlsafe(16))
     received = inspect_uploads(request.files.getlist("photo"), limit=MOST_FILES, only_images=True)
     upload, meeting, issuer = access_or_404(code)  # the code may have been closed during the inspection
-    result = add_files(meeting, received, upload=upload, by=issuer, at=now())
+    result = add_files(meeting, received, phone_upload=upload, by=issuer, at=now())
     if not received:
         result.faults.append("请先选照片。")
     if result.added or result.duplicates:

@@ -29,7 +29,7 @@ bp.add_app_template_filter(photographs_of)
 
 @bp.post("/<int:meeting_id>/photographs")
 def add(meeting_id: int) -> Response:
-    refuse_settled(meeting_for_files(meeting_id))
+    refuse_settled(meeting_for_files(meeting_id))  # before the slow inspection
     received = inspect_uploads(request.files.getlist("photo"), limit=MOST_FILES, only_images=True)
     meeting = meeting_for_files(meeting_id)  # the record may have changed during the inspection
     result = add_photographs(meeting, received, by=current_user, at=now())
@@ -42,16 +42,20 @@ def add(meeting_id: int) -> Response:
 
 @bp.post("/<int:meeting_id>/photographs/words")
 def save_words(meeting_id: int) -> Response:
-    """Save the captions. The buttons that remove or restore a photograph post the same form."""
+    """Save the captions, then remove or restore a photograph if its button sent the form.
+
+    Those buttons share the form so that typed captions are not lost.
+    """
     meeting = meeting_for_files(meeting_id)
     fields = {photograph.id: f"words-{photograph.id}" for photograph in photographs_of(meeting)}
-    save_captions(meeting, {file_id: request.form[field] for file_id, field in fields.items() if field in request.form})
+    captions = {file_id: request.form[field] for file_id, field in fields.items() if field in request.form}
+    save_captions(meeting, captions)
     if removed_id := request.form.get("remove", type=int):
         remove_file(meeting, find_or_404(meeting.files, removed_id), by=current_user, at=now())
         return photographs_part(meeting)
     if "put-back" in request.form:
         put_file_back(meeting, by=current_user)
-        return photographs_part(meeting_for_files(meeting_id))
+        return photographs_part(meeting_for_files(meeting_id))  # loaded anew, since the undo expires the rows
     return part("meetings/_photographs_saved.html", _back_to_photographs(meeting), saved_at=now())
 
 
@@ -62,6 +66,10 @@ def _back_to_photographs(meeting: Meeting) -> Response:
 def photographs_part(
     meeting: Meeting, faults: Sequence[str] = (), *, keeps_typed_captions: bool = False, status: int = 200
 ) -> Response:
+    """Update the list of photographs and show the `faults`; without htmx return to the record's page.
+
+    `keeps_typed_captions` leaves the fields as they are in the browser, where they may have unsaved text.
+    """
     if not wants_part():
         for fault in faults:
             say(fault, "warning")
@@ -80,6 +88,7 @@ def photographs_part(
 def read_photograph(digest: str) -> Response:
     """Send a photograph of a record to people who may read its files."""
     meetings = records_with_file(person_here(), digest) or abort(404)
+    # Several records may have the same picture. One readable record is enough; else the first gives the refusal.
     meeting = next((meeting for meeting in meetings if may("read_meeting_files", meeting)), meetings[0])
     require("read_meeting_files", meeting)
     return send(next(record_file.file for record_file in meeting.files if record_file.file.digest == digest))

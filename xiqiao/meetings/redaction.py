@@ -1,10 +1,11 @@
-"""Removal of criticism from the content of a record, for readers outside the branch."""
+"""Removal of criticism (批评与自我批评) from the content of a record, for readers outside the branch."""
 
 from xiqiao.core.authority import may
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.snapshot import DONE, UNDONE, Content
 
+#: Placeholder for a reader who may not read the criticism.
 WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
 #: Placeholder on papers that leave the branch. It is used even if their author may read the criticism.
 LEFT_OUT = "（批评与自我批评的内容不写入本件）"
@@ -12,9 +13,10 @@ WITHHELD_FILE = "（只给本支部和党建办查看）"
 
 
 def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
-    """Remove criticism, and everything that may reveal it, for readers outside the branch."""
+    """Return a copy without criticism and anything that may reveal it. `placeholder` replaces its text."""
     blanks = {"text": placeholder, "points": "", "decision": ""}
-    agenda = [_without_outcomes(item | blanks if item["is_criticism"] else item) for item in content["agenda"]]
+    blanked_items = (item | blanks if item["is_criticism"] else item for item in content["agenda"])
+    agenda = [_without_outcomes(item) for item in blanked_items]
     hidden_item_ids: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}
     if _is_for_criticism(content):
         hidden_item_ids.add(None)  # votes and tasks without an item are criticism too
@@ -22,6 +24,7 @@ def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden_item_ids else vote for vote in content["votes"]]
     files = content["files"]
     if has_restricted_files(content):
+        # Without a caption (`words`), a photograph is not printed either.
         files = [
             {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None}
             for number, file in enumerate(files, 1)
@@ -39,14 +42,15 @@ def _is_for_criticism(content: Content) -> bool:
 
 
 def _without_outcomes(item: Content) -> Content:
-    """Hide the outcomes of earlier tasks that come from criticism.
+    """Reduce the outcome of each earlier task that comes from criticism to the bare fact that it is done.
 
-    The first two layouts do not say where a task comes from, so all their outcomes are hidden.
+    Snapshots of the first two layouts do not say where a task comes from, so all their outcomes are hidden.
     """
-    followed = [
-        {**task, "state": DONE} if task.get("is_criticism", True) and task["state"] not in ("", UNDONE) else task
-        for task in item["followed"]
-    ]
+    followed = []
+    for task in item["followed"]:
+        has_outcome = task["state"] not in ("", UNDONE)
+        is_hidden = has_outcome and task.get("is_criticism", True)
+        followed.append({**task, "state": DONE} if is_hidden else task)
     return {**item, "followed": followed}
 
 

@@ -1,4 +1,8 @@
-"""Full-text search in the records that a person may read."""
+"""Search in the records that a person may read.
+
+It serves the filter of the list (`with_words`), the search page (`hits_of`) and the search field of every page
+(`find_records`, `find_passages`).
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -64,6 +68,7 @@ class PassageHit:
     """Passage that contains all terms of a search."""
 
     meeting: Meeting
+    #: Label of the passage's source, such as 议题.
     kind: str
     excerpts: list[list[Piece]]
     heading: str = ""
@@ -102,8 +107,9 @@ def _readable(person: Person) -> ColumnElement[bool]:
     """SQL: passages that the person may read, within visible records."""
     # Not every reader of a record may read the notes on its tasks.
     readable_tasks = visible_tasks(person).with_only_columns(Task.id).order_by(None)
+    is_not_criticism = and_(SearchPassage.is_criticism == false(), ~_is_criticism_without_item())
     return and_(
-        or_(and_(SearchPassage.is_criticism == false(), ~_is_criticism_without_item()), is_criticism_readable(person)),
+        or_(is_not_criticism, is_criticism_readable(person)),
         or_(SearchPassage.note_id.is_(None), SearchPassage.task_id.in_(readable_tasks)),
     )
 
@@ -127,9 +133,10 @@ def with_words(meetings: Select[Meeting], person: Person, search_text: str) -> S
     that.
     """
     for word in search_text.split()[:MOST_TERMS]:
-        phrases = [*map(phrase_of, terms_of(word))]
+        phrases = [*map(phrase_of, terms_of(word))]  # none for a word of punctuation alone
         in_text = Meeting.id.in_(_with_passages(select(Meeting.id), person, phrases)) if phrases else false()
-        meetings = meetings.where(or_(is_of_unit(word), in_text, cast(Meeting.day, String).like(day_pattern(word))))
+        on_day = cast(Meeting.day, String).like(day_pattern(word))
+        meetings = meetings.where(or_(is_of_unit(word), in_text, on_day))
     return meetings
 
 
@@ -143,9 +150,9 @@ def hits_of(
     if not terms:
         return Page([], has_more=False)
     newest = _newest(_with_passages(meetings, person, [*map(phrase_of, terms)]))
-    passages = db.session.execute(newest.offset((page_number - 1) * HITS_PER_PAGE).limit(HITS_PER_PAGE + 1)).all()
-    hits = _load_hits(passages[:HITS_PER_PAGE], terms, RECORDS.options(*LISTED))
-    return Page(hits, has_more=len(passages) > HITS_PER_PAGE)
+    id_pairs = db.session.execute(newest.offset((page_number - 1) * HITS_PER_PAGE).limit(HITS_PER_PAGE + 1)).all()
+    hits = _load_hits(id_pairs[:HITS_PER_PAGE], terms, records=RECORDS.options(*LISTED))
+    return Page(hits, has_more=len(id_pairs) > HITS_PER_PAGE)
 
 
 def _newest(meetings_with_passages: Select[Meeting]) -> Rows:
@@ -155,10 +162,8 @@ def _newest(meetings_with_passages: Select[Meeting]) -> Rows:
     return id_pairs.group_by(SearchPassage.id).order_by(None).order_by(*order)
 
 
-def _load_hits(
-    id_pairs: Iterable[Any], terms: Sequence[SearchTerm], records: Select[Meeting] = RECORDS
-) -> list[PassageHit]:
-    """Build a hit for each pair of passage id and record id."""
+def _load_hits(id_pairs: Iterable[Any], terms: Sequence[SearchTerm], *, records: Select[Meeting]) -> list[PassageHit]:
+    """Build a hit for each pair of passage id and record id. `records` loads the records by `KEYS`."""
     record_by_passage: dict[int, int] = dict(id_pairs)
     if not record_by_passage:
         return []
@@ -184,7 +189,7 @@ def _hit(passage: SearchPassage, meeting: Meeting, terms: Sequence[SearchTerm]) 
     return PassageHit(meeting, "名称、地点和列席", excerpts(columns_text(meeting.sitting, SITTING_COLUMNS), terms))
 
 
-def _records(word_count: int, person: Person) -> Any:
+def _records(word_count: int, person: Person) -> Rows:
     """Select the records that have every word in title, unit or day. The words are bind parameters."""
     records = without_void(visible_meetings(person)).join(Meeting.sitting).join(Meeting.unit)
     for number in range(word_count):
@@ -204,17 +209,21 @@ def find_records(person: Person, words: Sequence[str]) -> Iterator[Hit]:
 
 @built_once
 def _passages(phrase_count: int, person: Person, _engine: str) -> Rows:
-    """Select the newest passages that contain every phrase. The phrases are bind parameters; SQL differs by engine."""
+    """Select the newest passages that contain every phrase. The phrases are bind parameters.
+
+    `_engine` only keys the cache, because the SQL differs by engine.
+    """
     phrases = [bindparam(f"phrase{number}", type_=String()) for number in range(phrase_count)]
     return _newest(_with_passages(without_void(visible_meetings(person)), person, phrases)).limit(HITS_READ)
 
 
 @finds(CONTENT, "list_meetings")
 def find_passages(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    """Find the newest passages that contain all words, each with its first excerpt."""
     terms = terms_of(" ".join(words))
     phrases = {f"phrase{number}": phrase_of(term) for number, term in enumerate(terms)}
-    passages = db.session.execute(_passages(len(terms), person, db.engine.name), phrases).all() if terms else []
-    for hit in _load_hits(passages, terms):
+    id_pairs = db.session.execute(_passages(len(terms), person, db.engine.name), phrases).all() if terms else []
+    for hit in _load_hits(id_pairs, terms, records=RECORDS):
         text = "".join(piece.text for piece in hit.excerpts[0]) if hit.excerpts else hit.heading
         yield Hit(
             hit.meeting.sitting.title, hit.url, f"{brief_day(hit.meeting.day)}，{hit.meeting.unit.short_name}：{text}"

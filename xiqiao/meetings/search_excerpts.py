@@ -20,7 +20,10 @@ class Piece:
 
 
 def excerpts(text: str, terms: Sequence[SearchTerm]) -> list[list[Piece]]:
-    """Return the text around the first hit of each term, with all hits marked. Overlapping excerpts are merged."""
+    """Return the text around the first hit of each term, with all hits marked.
+
+    Overlapping excerpts are merged, and only the first `MOST_EXCERPTS` are returned.
+    """
     hits_by_term = _hits(text, terms)
     windows: list[tuple[int, int]] = []
     for hit_start, hit_end in sorted(hits[0] for hits in hits_by_term if hits):
@@ -35,10 +38,14 @@ def excerpts(text: str, terms: Sequence[SearchTerm]) -> list[list[Piece]]:
 
 
 def _hits(text: str, terms: Sequence[SearchTerm]) -> list[list[tuple[int, int]]]:
-    """Return start and end of the hits of each term in the text."""
+    """Return start and end of the hits of each term in the text.
+
+    A hit that ends inside a folded character, as 一 does in ㈠, does not cover that character.
+    """
     folded_text = fold_text(text)
     # Folding may lengthen the text (㎡ becomes m2), so map each folded position back to the original one.
-    positions = [position for position, character in enumerate(text) for _ in fold_character(character)] + [len(text)]
+    positions = [position for position, character in enumerate(text) for _ in fold_character(character)]
+    positions.append(len(text))  # the end of a hit at the end of the text
     return [
         [(positions[match.start()], positions[match.end()]) for match in term.pattern.finditer(folded_text)]
         for term in terms
@@ -46,6 +53,7 @@ def _hits(text: str, terms: Sequence[SearchTerm]) -> list[list[tuple[int, int]]]
 
 
 def _pieces(text: str, window: range, hit_positions: set[int]) -> Iterator[Piece]:
+    """Split a window of the text into hits and the rest, with … where the text goes on."""
     if window.start > 0:
         yield Piece("…")
     for is_hit, positions in groupby(window, hit_positions.__contains__):

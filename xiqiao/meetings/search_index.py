@@ -3,8 +3,8 @@
 A passage is the text of an agenda item, a vote, a task or a note on it, or title, place and guests of a sitting. Unit,
 state, day and permissions are not indexed; each search reads them from the records. `search_terms.py` makes the tokens.
 
-A session hook indexes a sitting again after each flush that changes its text, in the same transaction. Only UPDATE
-statements outside the session are missed; `xiqiao search verify` finds them.
+A session hook indexes a sitting again after each flush that changes its text, in the same transaction. Only
+statements that bypass the flush are missed; `search_repair.py` finds and mends what they changed.
 """
 
 import re
@@ -34,7 +34,6 @@ from sqlalchemy import (
     or_,
     select,
     table,
-    text,
 )
 from sqlalchemy.dialects.postgresql import TSQUERY, TSVECTOR
 from sqlalchemy.orm import Mapped, Session, mapped_column, relationship
@@ -45,7 +44,7 @@ from xiqiao.core.statements import Rows
 from xiqiao.imports.importers import split_keys
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, Task, TaskNote
-from xiqiao.meetings.search_terms import SearchTerm, rows_of
+from xiqiao.meetings.search_terms import SearchTerm, token_rows
 from xiqiao.meetings.votes.models import Vote
 
 #: Size of the range of row ids that each passage owns. The largest request (2 MB) needs about 5,300 rows.
@@ -54,8 +53,6 @@ ROW_IDS_PER_PASSAGE = 10_000
 LEXEME = re.compile(r"'([^']*)':([\d,]+)")
 #: FTS5 table with its hidden column of the same name, which MATCH needs.
 FTS = table("search_text", column("rowid", Integer), column("search_text"))
-#: Ids of the rows in the FTS5 table.
-FTS_ROWS = table("search_text_docsize", column("id"))
 #: Columns that are searched.
 SITTING_COLUMNS = ("title", "place", "observers")
 TASK_COLUMNS = ("text", "problem", "closing_note")
@@ -94,7 +91,7 @@ class SearchPassage(Model):
 
     __table_args__ = (Index("ix_search_passage_sitting", "sitting_id"),)
 
-    #: None for a passage of another feature.
+    #: None for the passage of a matter (`matters/search_index.py`).
     sitting_id: Mapped[int | None] = mapped_column(ForeignKey("sitting.id", ondelete="CASCADE"))
     #: None for a text that all records of the sitting share.
     meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id", ondelete="CASCADE"), index=True)
@@ -127,135 +124,7 @@ class SearchRow(Base):
     tokens: Mapped[str] = mapped_column(Tokens)
 
 
-def _is_sqlite() -> bool:
-    return db.engine.dialect.name == "sqlite"
-
-
-def phrase_of(term: SearchTerm) -> str:
-    """Return the term in the query language of the database."""
-    if _is_sqlite():
-        return f'"{" ".join(term.tokens)}"{" *" if term.is_prefix else ""}'
-    return " <-> ".join(f"'{token}'" for token in term.tokens) + (":*" if term.is_prefix else "")
-
-
-def passages_with(phrase: str | BindParameter[str]) -> Select[int]:
-    """Select the ids of passages with this phrase, which `phrase_of` returned."""
-    if _is_sqlite():
-        return select(FTS.c.rowid // ROW_IDS_PER_PASSAGE).where(FTS.c.search_text.op("MATCH")(phrase))
-    value = literal(phrase, String) if isinstance(phrase, str) else phrase
-    return select(SearchRow.passage_id).where(SearchRow.tokens.op("@@")(cast(value, TSQUERY)))
-
-
-class PassageKey(NamedTuple):
-    """Key of a passage. A key with only `sitting_id` means the title, place and 列席 of the sitting."""
-
-    sitting_id: int
-    meeting_id: int | None = None
-    item_id: int | None = None
-    task_id: int | None = None
-    vote_id: int | None = None
-    note_id: int | None = None
-
-
-class PassageContent(NamedTuple):
-    """Indexed content of a passage, with its tokens as `rows_of` splits them."""
-
-    is_criticism: bool
-    rows: list[str]
-
-
-class StoredPassage(NamedTuple):
-    id: int
-    content: PassageContent
-
-
-def columns_text(row: Any, names: Sequence[str]) -> str:
-    return "\n".join(getattr(row, name) for name in names)
-
-
-def item_text(item: Any) -> str:
-    """Return the text of an item without its title."""
-    return "\n".join(without_marks(part) for part in (item.presenter, item.text, item.points, item.decision) if part)
-
-
-@event.listens_for(Session, "after_flush")
-def update_index(session: Session, _context: object) -> None:
-    """Index the sittings that this flush changed."""
-    changed_rows = (*session.new, *session.dirty, *session.deleted)
-    sitting_ids = {row.id for row in changed_rows if isinstance(row, Sitting)}
-    sitting_ids |= {row.sitting_id for row in changed_rows if isinstance(row, AgendaItem)}
-    meeting_ids = {row.meeting_id for row in changed_rows if isinstance(row, Task | Vote)}
-    task_ids = {row.task_id for row in changed_rows if isinstance(row, TaskNote)}
-    if meeting_ids or task_ids:
-        is_of_task = Meeting.id.in_(select(Task.meeting_id).where(Task.id.in_(task_ids)))
-        sittings = select(Meeting.sitting_id).where(or_(Meeting.id.in_(meeting_ids), is_of_task))
-        sitting_ids |= set(session.connection().scalars(sittings))
-    if WAITING in session.info:
-        session.info[WAITING] |= sitting_ids
-    else:
-        index_sittings(session.connection(), sitting_ids)
-
-
-@contextmanager
-def indexed_at_once() -> Iterator[None]:
-    """Index all records that change within the block once, at its end."""
-    session = db.session()
-    session.info[WAITING] = set[int]()
-    try:
-        yield
-        session.flush()
-    finally:
-        waiting_ids = session.info.pop(WAITING)
-    index_sittings(session.connection(), waiting_ids)
-
-
-def index_sittings(connection: Connection, sitting_ids: Collection[int]) -> None:
-    """Update the changed passages of these sittings."""
-    for batch_ids in split_keys(sorted(sitting_ids), BATCH):
-        current = current_passages(connection, batch_ids)
-        indexed = stored_passages(connection, batch_ids)
-        outdated_ids = [stored.id for key, stored in indexed.items() if current.get(key) != stored.content]
-        if outdated_ids:
-            connection.execute(DELETE_PASSAGES, {"keys": outdated_ids})
-        for key, content in current.items():
-            if key not in indexed or indexed[key].content != content:
-                passage = {**key._asdict(), "is_criticism": content.is_criticism}
-                add_rows(connection, connection.execute(INSERT_PASSAGE, passage).scalar_one(), content.rows)
-
-
-def add_rows(connection: Connection, passage_id: int, rows: Iterable[str]) -> None:
-    """Store the tokens of a new passage (`rows_of`)."""
-    values = [
-        {"id": passage_id * ROW_IDS_PER_PASSAGE + number, "passage_id": passage_id, "tokens": row}
-        for number, row in enumerate(rows, 1)
-    ]
-    if values:
-        connection.execute(INSERT_ROWS, values)
-
-
-def current_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassageKey, PassageContent]:
-    """Return the passages of these sittings as the index should have them."""
-    texts: dict[PassageKey, tuple[bool, str]] = {}
-    sittings, items, votes, tasks, notes = (
-        connection.execute(statement, {"keys": [*sitting_ids]}) for statement in INDEXED_ROWS
-    )
-    for sitting in sittings:
-        texts[PassageKey(sitting_id=sitting.id)] = False, columns_text(sitting, SITTING_COLUMNS)
-    for item in items:
-        key = PassageKey(sitting_id=item.sitting_id, item_id=item.id)
-        texts[key] = item.is_criticism, f"{item.title}\n{item_text(item)}"
-    for vote in votes:
-        key = PassageKey(sitting_id=vote.sitting_id, meeting_id=vote.meeting_id, vote_id=vote.id)
-        texts[key] = bool(vote.is_criticism), columns_text(vote, VOTE_COLUMNS)
-    for task in tasks:
-        key = PassageKey(sitting_id=task.sitting_id, meeting_id=task.meeting_id, task_id=task.id)
-        texts[key] = bool(task.is_criticism), columns_text(task, TASK_COLUMNS)
-    for note in notes:
-        key = PassageKey(sitting_id=note.sitting_id, meeting_id=note.meeting_id, task_id=note.task_id, note_id=note.id)
-        texts[key] = bool(note.is_criticism), note.text
-    return {key: PassageContent(is_criticism, rows_of(text)) for key, (is_criticism, text) in texts.items()}
-
-
+#: Ids for which a statement is run. The statements are built once, because they run after most flushes.
 KEYS: BindParameter[int] = bindparam("keys", expanding=True)
 STORED_PASSAGES = (
     select(SearchPassage.__table__, SearchRow.tokens)
@@ -288,6 +157,136 @@ INDEXED_ROWS: tuple[Rows, ...] = (
 )
 
 
+def is_sqlite() -> bool:
+    return db.engine.dialect.name == "sqlite"
+
+
+def phrase_of(term: SearchTerm) -> str:
+    """Return the term in the query language of the database."""
+    if is_sqlite():
+        return f'"{" ".join(term.tokens)}"{" *" if term.is_prefix else ""}'
+    return " <-> ".join(f"'{token}'" for token in term.tokens) + (":*" if term.is_prefix else "")
+
+
+def passages_with(phrase: str | BindParameter[str]) -> Select[int]:
+    """Select the ids of passages with this phrase, which `phrase_of` returned."""
+    if is_sqlite():
+        return select(FTS.c.rowid // ROW_IDS_PER_PASSAGE).where(FTS.c.search_text.op("MATCH")(phrase))
+    value = literal(phrase, String) if isinstance(phrase, str) else phrase
+    return select(SearchRow.passage_id).where(SearchRow.tokens.op("@@")(cast(value, TSQUERY)))
+
+
+class PassageKey(NamedTuple):
+    """Key of a passage. A key with only `sitting_id` means the title, place and 列席 of the sitting."""
+
+    sitting_id: int
+    meeting_id: int | None = None
+    item_id: int | None = None
+    task_id: int | None = None
+    vote_id: int | None = None
+    note_id: int | None = None
+
+
+class PassageContent(NamedTuple):
+    """Indexed content of a passage, with its tokens as `token_rows` splits them."""
+
+    is_criticism: bool
+    rows: list[str]
+
+
+class StoredPassage(NamedTuple):
+    id: int
+    content: PassageContent
+
+
+def columns_text(row: Any, names: Sequence[str]) -> str:
+    """Return these columns of a model or a result row, one on each line."""
+    return "\n".join(getattr(row, name) for name in names)
+
+
+def item_text(item: Any) -> str:
+    """Return the text of an agenda item, a model or a result row, without its title and its marks."""
+    return "\n".join(without_marks(part) for part in (item.presenter, item.text, item.points, item.decision) if part)
+
+
+@event.listens_for(Session, "after_flush")
+def update_index(session: Session, _context: object) -> None:
+    """Index the sittings that this flush changed; within `indexed_at_once`, note them for its end."""
+    changed_rows = (*session.new, *session.dirty, *session.deleted)
+    sitting_ids = {row.id for row in changed_rows if isinstance(row, Sitting)}
+    sitting_ids |= {row.sitting_id for row in changed_rows if isinstance(row, AgendaItem)}
+    meeting_ids = {row.meeting_id for row in changed_rows if isinstance(row, Task | Vote)}
+    task_ids = {row.task_id for row in changed_rows if isinstance(row, TaskNote)}
+    if meeting_ids or task_ids:
+        is_of_task = Meeting.id.in_(select(Task.meeting_id).where(Task.id.in_(task_ids)))
+        sittings = select(Meeting.sitting_id).where(or_(Meeting.id.in_(meeting_ids), is_of_task))
+        sitting_ids |= set(session.connection().scalars(sittings))
+    if WAITING in session.info:
+        session.info[WAITING] |= sitting_ids
+    else:
+        index_sittings(session.connection(), sitting_ids)
+
+
+@contextmanager
+def indexed_at_once() -> Iterator[None]:
+    """Index all records that change within the block once, at its end."""
+    session = db.session()
+    session.info[WAITING] = set[int]()
+    try:
+        yield
+        session.flush()
+    finally:
+        waiting_ids = session.info.pop(WAITING)
+    index_sittings(session.connection(), waiting_ids)
+
+
+def index_sittings(connection: Connection, sitting_ids: Collection[int]) -> None:
+    """Bring the passages of these sittings up to date. A changed one is deleted and added again."""
+    for batch_ids in split_keys(sorted(sitting_ids), BATCH):
+        current = current_passages(connection, batch_ids)
+        indexed = stored_passages(connection, batch_ids)
+        outdated_ids = [stored.id for key, stored in indexed.items() if current.get(key) != stored.content]
+        if outdated_ids:
+            connection.execute(DELETE_PASSAGES, {"keys": outdated_ids})
+        for key, content in current.items():
+            if key not in indexed or indexed[key].content != content:
+                passage = {**key._asdict(), "is_criticism": content.is_criticism}
+                add_rows(connection, connection.execute(INSERT_PASSAGE, passage).scalar_one(), content.rows)
+
+
+def add_rows(connection: Connection, passage_id: int, rows: Iterable[str]) -> None:
+    """Store the tokens of a new passage (`token_rows`)."""
+    values = [
+        {"id": passage_id * ROW_IDS_PER_PASSAGE + number, "passage_id": passage_id, "tokens": row}
+        for number, row in enumerate(rows, 1)
+    ]
+    if values:
+        connection.execute(INSERT_ROWS, values)
+
+
+def current_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassageKey, PassageContent]:
+    """Return the passages of these sittings as the index should have them."""
+    texts: dict[PassageKey, tuple[bool, str]] = {}  # whether the passage is criticism, and its text
+    sittings, items, votes, tasks, notes = (
+        connection.execute(statement, {"keys": [*sitting_ids]}) for statement in INDEXED_ROWS
+    )
+    for sitting in sittings:
+        texts[PassageKey(sitting_id=sitting.id)] = False, columns_text(sitting, SITTING_COLUMNS)
+    for item in items:
+        key = PassageKey(sitting_id=item.sitting_id, item_id=item.id)
+        texts[key] = item.is_criticism, f"{item.title}\n{item_text(item)}"
+    for vote in votes:
+        key = PassageKey(sitting_id=vote.sitting_id, meeting_id=vote.meeting_id, vote_id=vote.id)
+        texts[key] = bool(vote.is_criticism), columns_text(vote, VOTE_COLUMNS)
+    for task in tasks:
+        key = PassageKey(sitting_id=task.sitting_id, meeting_id=task.meeting_id, task_id=task.id)
+        texts[key] = bool(task.is_criticism), columns_text(task, TASK_COLUMNS)
+    for note in notes:
+        key = PassageKey(sitting_id=note.sitting_id, meeting_id=note.meeting_id, task_id=note.task_id, note_id=note.id)
+        texts[key] = bool(note.is_criticism), note.text
+    return {key: PassageContent(is_criticism, token_rows(text)) for key, (is_criticism, text) in texts.items()}
+
+
 def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassageKey, StoredPassage]:
     """Return the indexed passages of these sittings."""
     passages: dict[PassageKey, StoredPassage] = {}
@@ -297,42 +296,3 @@ def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dic
         if row.tokens is not None:
             passage.content.rows.append(row.tokens)
     return passages
-
-
-def rebuild() -> int:
-    """Index all sittings again and return their number. Commits often, so that other writers do not wait long."""
-    rebuild_fts = "INSERT INTO search_text (search_text) VALUES ('rebuild')"
-    db.session.execute(text(rebuild_fts if _is_sqlite() else "REINDEX INDEX ix_search_row_tokens"))
-    db.session.commit()
-    all_ids = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
-    for sitting_ids in split_keys(all_ids, BATCH):
-        index_sittings(db.session.connection(), sitting_ids)
-        db.session.commit()
-    return len(all_ids)
-
-
-def differences() -> Iterator[str]:
-    """Yield a sentence for each difference between index and records."""
-    all_ids = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
-    connection = db.session.connection()
-    for sitting_ids in split_keys(all_ids, BATCH):
-        current = current_passages(connection, sitting_ids)
-        indexed = stored_passages(connection, sitting_ids)
-        for key in sorted(current.keys() | indexed.keys(), key=lambda ids: [row_id or 0 for row_id in ids]):
-            if key not in indexed:
-                yield f"{_passage_label(key)}没有收录。"
-            elif key not in current:
-                yield f"{_passage_label(key)}已经没有了，还收录着。"
-            elif current[key] != indexed[key].content:
-                yield f"{_passage_label(key)}收录的内容与记录不一致。"
-    if _is_sqlite():
-        row_ids = select(SearchRow.id)
-        fts_ids = select(FTS_ROWS.c.id)
-        for row_id in (*db.session.scalars(row_ids.except_(fts_ids)), *db.session.scalars(fts_ids.except_(row_ids))):
-            yield f"索引第 {row_id} 行与数据库的检索表不一致。"
-
-
-def _passage_label(key: PassageKey) -> str:
-    kinds = (("议题", key.item_id), ("表决", key.vote_id), ("任务进展", key.note_id), ("任务", key.task_id))
-    part = next((f"{label} {row_id}" for label, row_id in kinds if row_id), "名称、地点和列席")
-    return f"会议 {key.sitting_id} 的{part}"

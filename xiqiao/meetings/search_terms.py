@@ -43,8 +43,8 @@ def _tokens_of(run: str) -> list[str]:
     return [run[index : index + 2] for index in range(len(run))]
 
 
-def rows_of(text: str) -> list[str]:
-    """Split the tokens into rows that both engines store completely.
+def token_rows(text: str) -> list[str]:
+    """Return the tokens of a text, separated by spaces, in rows that both engines store completely.
 
     Neighbouring rows overlap by the longest term, so that one of them contains each phrase.
     """
@@ -60,6 +60,7 @@ def rows_of(text: str) -> list[str]:
 
 
 def _end_of_row(all_tokens: Sequence[str], start: int) -> int:
+    """Return the index after the last token that fits in the row that begins at `start`."""
     end = min(len(all_tokens), start + MOST_TOKENS_PER_ROW)
     counts: Counter[str] = Counter()
     for index in range(start, end):
@@ -81,11 +82,11 @@ class SearchTerm:
 
 
 def terms_of(search_text: str) -> list[SearchTerm]:
-    """Return the terms of a search. Raises RuleBroken for too many or too long ones."""
-    groups = [RUN.findall(word) for word in re.findall(r"[^\W_]+", fold_text(search_text))]
-    if any(sum(map(len, runs)) > LONGEST_TERM for runs in groups):
+    """Return the terms of a search, divided at spaces and punctuation. Raises RuleBroken for too many or too long."""
+    runs_by_word = [RUN.findall(word) for word in re.findall(r"[^\W_]+", fold_text(search_text))]
+    if any(sum(map(len, runs)) > LONGEST_TERM for runs in runs_by_word):
         raise RuleBroken(f"每个词最多 {LONGEST_TERM} 个字。", "words")
-    terms = list(dict.fromkeys(map(_term_of, groups)))
+    terms = list(dict.fromkeys(map(_term_of, runs_by_word)))
     if len(terms) > MOST_TERMS:
         raise RuleBroken(f"一次最多找 {MOST_TERMS} 个词。", "words")
     return terms
@@ -97,5 +98,6 @@ def _term_of(runs: Sequence[str]) -> SearchTerm:
     is_prefix = len(last_run) == 1 and not last_run.isascii()
     if not is_prefix and not last_run.isascii():
         term_tokens.pop()  # the index has the trailing single character only where a run ends
+    # An ASCII run matches only as a whole word, as it does in the index.
     pattern = r"[\W_]*".join(rf"(?<![a-z0-9]){run}(?![a-z0-9])" if run.isascii() else run for run in runs)
     return SearchTerm(tuple(term_tokens), is_prefix=is_prefix, pattern=re.compile(pattern))

@@ -15,7 +15,7 @@ from xiqiao.meetings.views import RecordFilter
 
 
 class RecordSearchForm(RecordFilter):
-    """Form for the full-text search."""
+    """Filter of the list of records, with the words to find. The list's own field `search` is not used here."""
 
     words = StringField("找什么", [Optional(), Length(max=200)], default="")
 
@@ -25,7 +25,7 @@ bp = Blueprint("meeting_search", __name__)
 
 @bp.get("/search")
 def index() -> Response:
-    """Show the passages with all terms; void records only if the filter asks for them."""
+    """Show the passages with all terms. Void records are searched only if the filter asks for that state."""
     require("list_meetings")
     form = RecordSearchForm.read()
     terms = []
@@ -36,7 +36,7 @@ def index() -> Response:
         form.words.errors = [error.sentence]
         status = 422
     records = form.narrow(visible_meetings(current_user))
-    hits = hits_of(
-        records if form.state.data else without_void(records), current_user, terms=terms, page_number=form.number.data
-    )
+    if not form.state.data:
+        records = without_void(records)
+    hits = hits_of(records, current_user, terms=terms, page_number=form.number.data)
     return page("meetings/search.html", status, form=form, terms=terms, listing=hits)

@@ -22,7 +22,7 @@ from xiqiao.core.ids import id_of
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.core.paging import first_rows
-from xiqiao.meetings.documents.workbooks import ROWS_MOST, TASK_HEADERS, list_download, read_for_workbook, task_cells
+from xiqiao.meetings.documents.workbooks import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.minutes import only_item
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
@@ -150,11 +150,11 @@ def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_tasks")
     form = TaskFilter.read()
-    listed_rows = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
+    listed_rows = read_for_workbook(form.tasks(), f"符合条件的任务多于 {MOST_ROWS} 项，请先筛选。")
     record_access("access.tasks_exported", by=current_user, count=len(listed_rows), filters=form.conditions_text)
     days = known_days()
     rows = [task_cells(task, working_days_late(task, today(), days)) for task in listed_rows]
-    return list_download(form.title, headers=TASK_HEADERS, rows=rows, count_text="项")
+    return list_download(form.title, headers=TASK_HEADERS, rows=rows, measure_word="项")
 
 
 @tasks.get("/tasks/<int:task_id>")

@@ -15,7 +15,10 @@ from xiqiao.organisation.queries import ids_inside
 
 
 def finalised_records(person: Person, *, is_ticked: bool) -> Select[Meeting]:
-    """Select the ticked or unticked final records that this person keeps, except those taken from the platform."""
+    """Select the final records that this person keeps, except those taken from the platform.
+
+    Ticked ones come newest first; unticked ones oldest first, as they have waited longest.
+    """
     records = select(Meeting).where(Meeting.state.in_(SETTLED), Meeting.source != Source.PLATFORM).options(*LISTED)
     if not holds_any(person, OFFICE):
         records = records.where(is_kept_in(ids_inside(person.reach(*LOCAL))))

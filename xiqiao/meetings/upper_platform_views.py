@@ -39,12 +39,13 @@ def index() -> Response:
 def tick() -> Response:
     """Tick the chosen records as copied to the upper platform; with `act=undo` untick them."""
     require("record_meetings")
-    is_undone = request.form.get("act") == "undo"
-    records = ticked_rows(finalised_records(person_here(), is_ticked=is_undone), Meeting.id, MOST_ON_PLATFORM)
+    is_undo = request.form.get("act") == "undo"
+    # `ticked_rows` means the boxes chosen in the form, `is_ticked` the stored 已录上级平台.
+    records = ticked_rows(finalised_records(person_here(), is_ticked=is_undo), Meeting.id, MOST_ON_PLATFORM)
     if not records:
         raise RuleBroken("没有勾选会议记录。")
     for meeting in records:
         require("keep_meeting", meeting)
-    count = set_platform_tick(records, by=current_user, ticked_at=None if is_undone else now())
-    say(f"已取消 {count} 份记录的勾选。" if is_undone else f"已勾选 {count} 份记录：已录上级平台。")
-    return go("external_platform.index", ticked="y" if is_undone else None)
+    count = set_platform_tick(records, by=current_user, ticked_at=None if is_undo else now())
+    say(f"已取消 {count} 份记录的勾选。" if is_undo else f"已勾选 {count} 份记录：已录上级平台。")
+    return go("external_platform.index", ticked="y" if is_undo else None)

@@ -32,7 +32,7 @@ from xiqiao.jobs.queue import count_overdue_jobs
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
-from xiqiao.meetings.search_index import differences as meeting_differences
+from xiqiao.meetings.search_repair import meeting_differences
 from xiqiao.meetings.snapshot import is_unchanged
 from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backup import backups_fault, damaged_backups, list_backups

@@ -12,7 +12,7 @@ from xiqiao.meetings.snapshot import FULL_MEMBER, PROBATIONARY_MEMBER, Content
 from xiqiao.meetings.votes.models import TALLIES, Grade
 
 NO_GRADE = "预备党员，不评定等次"
-#: Headings with their widths in millimetres.
+#: Headings of the 汇总表 with their widths in millimetres.
 SUMMARY_COLUMNS = {
     "序号": 13,
     "姓名": 25,
@@ -25,22 +25,22 @@ SUMMARY_COLUMNS = {
 }
 
 
-def assessment_paper(record: Record, _mark: str = "") -> Paper:
+def assessment_form_of_record(record: Record, _mark: str = "") -> Paper:
     """Draw a blank 民主测评表 for the roll of the record. A blank form carries no draft mark."""
     people = [(line["standing"], line["name"]) for line in record.content["roll"]]
-    return assessment_sheet(record.unit, record.starts.date(), people)
+    return assessment_form(record.unit, record.starts.date(), people)
 
 
-def assessment_sheet(unit: str, on: date, people: Sequence[tuple[str, str]]) -> Paper:
+def assessment_form(unit: str, on: date, people: Sequence[tuple[str, str]]) -> Paper:
     """Draw a blank 民主测评表 from the standing and name of each person; 预备党员 get no grade."""
-    names = grouped_rows(people)
+    names_by_standing = grouped_rows(people)
     heads = ("序号", "姓名", *(grade.label for grade in Grade))
-    rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(names[FULL_MEMBER], 1)]
+    rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(names_by_standing[FULL_MEMBER], 1)]
     blocks: list[Block] = [
         Note(f"{unit}　　{on.year}年{on.month}月"),
         Table(heads, rows, widths=(16, 36, 26, 26, 26, 26), height=9),
     ]
-    if probationary_members := names[PROBATIONARY_MEMBER]:
+    if probationary_members := names_by_standing[PROBATIONARY_MEMBER]:
         blocks.append(Note(f"预备党员不评定等次：{'、'.join(probationary_members)}。"))
     blocks.append(Note("在同意的一格内画“○”，每人只选一格，多选的无效。本表不署名。"))
     return Paper("民主评议党员测评表", blocks)
@@ -52,8 +52,8 @@ def grades_paper(record: Record, mark: str = "") -> Paper:
         raise RuleBroken("这份记录没有登记民主测评。")
     blocks = (
         Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_text}")], width=24),
-        grades_table(record, list(summary_rows(record)), SUMMARY_COLUMNS),
-        paragraph(summary_sentence(record)),
+        grades_table(record, list(_summary_rows(record)), SUMMARY_COLUMNS),
+        paragraph(_summary_text(record)),
         Signatures(("监票人", "计票人", "党支部书记"), has_seal=True),
     )
     return Paper("民主评议党员汇总表", blocks, mark)
@@ -71,7 +71,7 @@ def grades_table(record: Record, rows: Sequence[Sequence[str]], columns: dict[st
     return Table(tuple(heads), rows, tuple(widths), size=12)
 
 
-def summary_rows(record: Record) -> Iterator[list[str]]:
+def _summary_rows(record: Record) -> Iterator[list[str]]:
     """Yield the numbered rows of the full members, then those of the 预备党员, then the totals.
 
     A frozen assessment has only a name, so namesakes are matched in the order of the roll.
@@ -86,17 +86,17 @@ def summary_rows(record: Record) -> Iterator[list[str]]:
     rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, PROBATIONARY_MEMBER)]
     yield from ([str(number), *row] for number, row in enumerate(rows, 1))
     if record.has_tallies:
-        yield ["", "合计", *(str(sum(row[name] or 0 for row in record.assessments)) for name in TALLIES), ""]
+        yield ["", "合计", *(str(sum(row[tally] or 0 for row in record.assessments)) for tally in TALLIES), ""]
 
 
 def _cells(assessment: Content | None) -> list[str]:
     """Return the tallies and the grade of one member."""
     if assessment is None:
         return [*([""] * len(TALLIES)), "没有测评"]
-    return [*(str(assessment[name]) for name in TALLIES), assessment["grade"] or "未评定"]
+    return [*(str(assessment[tally]) for tally in TALLIES), assessment["grade"] or "未评定"]
 
 
-def summary_sentence(record: Record) -> str:
+def _summary_text(record: Record) -> str:
     """Sum up the grades: 正式党员 3 人：优秀 1 人，合格 2 人，基本合格 0 人，不合格 0 人。"""
     grades = Counter(row["grade"] for row in record.assessments)
     full_members = _names(record, FULL_MEMBER)

@@ -1,4 +1,4 @@
-"""Numbered lists that are printed, signed and filed: 归档文件目录 and 整改清单."""
+"""Numbered lists that are printed, signed and filed: rows and layout of 归档文件目录 and 整改清单."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -26,11 +26,13 @@ class FiledList(NamedTuple):
     #: Label of the download links.
     file_label: str
     heads: Sequence[str]
+    #: Widths of the columns on paper, in millimetres.
     widths: Sequence[int]
     left_aligned_columns: Sequence[int]
     signers: Sequence[str]
-    #: Text after the number of rows in the footer of the workbook.
-    count_text: str
+    #: End of the workbook's footer, after the number of rows: a measure word, and any warning.
+    footer_ending: str
+    #: Shown on the page in place of a list without rows.
     empty_text: str
 
 
@@ -42,7 +44,7 @@ ARCHIVE_LIST = FiledList(
     widths=(14, 50, 72, 25, 14, 21, 29),
     left_aligned_columns=(1, 2, 6),
     signers=("整理人", "检查人"),
-    count_text="份。",
+    footer_ending="份。",
     empty_text="这一年没有已定稿的会议记录。",
 )
 RECTIFICATION = FiledList(
@@ -52,7 +54,7 @@ RECTIFICATION = FiledList(
     widths=(12, 48, 49, 20, 37, 32, 27),
     left_aligned_columns=(1, 2, 5, 6),
     signers=("党支部书记", "填表人"),
-    count_text="项。含个人信息，用后妥善保管。",
+    footer_ending="项。含个人信息，用后妥善保管。",
     empty_text="没有写明问题的任务。在交办任务时写上查出的问题，就列入整改清单。",
 )
 #: Text in place of a problem, for people who may not read criticism.
@@ -67,7 +69,7 @@ def filed_paper(layout: FiledList, rows: Rows, *, owner: str) -> Paper:
 
 
 def _filed_workbook(layout: FiledList, rows: Rows, *, owner: str) -> bytes:
-    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {layout.count_text}"
+    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {layout.footer_ending}"
     numbered_rows = [(number, *row) for number, row in enumerate(rows, 1)]
     title = f"{owner}{layout.title}"
     return write_workbook([Sheet(layout.title, layout.heads, numbered_rows, title=title, footer=[footer])])
@@ -81,13 +83,17 @@ def filed_page(
     owner: str,
     file_name: str,
     back: tuple[str, str],
-    year: int | None = None,
+    year: int | None,
 ) -> Response:
-    """Show a numbered list if `file_type` is "", else send it as a "docx" or "xlsx" file."""
+    """Show a numbered list if `file_type` is "", else send it as a "docx" or "xlsx" file.
+
+    The links to the files keep the `year`, which is None for the list of one record.
+    """
+    shows_empty_text = not rows and not file_type  # a file has its table even without rows
     return papers_page(
         file_type,
         layout.title,
-        [filed_paper(layout, rows, owner=owner)] if rows or file_type else [],
+        [] if shows_empty_text else [filed_paper(layout, rows, owner=owner)],
         file_name=file_name,
         labels={"docx": f"{layout.file_label}（Word）", "xlsx": f"{layout.file_label}（Excel）"},
         back=back,
@@ -105,19 +111,21 @@ def archive_rows(meetings: Iterable[Meeting]) -> list[list[Value]]:
         kinds = "、".join(sheet_title(kind) for kind in record.kinds)
         title = f"{kinds}：{record.title}" if kinds else record.title
         title += f"（{record.ordinal}）" if record.ordinal else ""
-        rows.append([record.unit, title, f"{record.starts:%Y%m%d}", "", retention_of(meeting), _note(meeting)])
+        rows.append([record.unit, title, f"{record.starts:%Y%m%d}", "", retention_of(meeting), _whereabouts(meeting)])
     return rows
 
 
-def _note(meeting: Meeting) -> str:
+def _whereabouts(meeting: Meeting) -> str:
     """Return where the paper of a record is, if it is kept elsewhere."""
     if meeting.source is Source.BRIEF:
         return f"纸质在{meeting.kept_at}"
     return "" if meeting.is_kept_here else meeting.source.label
 
 
-def rectifications(meetings: Iterable[Meeting], reads_criticism: Callable[[Meeting], bool]) -> Iterator[list[Value]]:
-    """Yield the rows of 整改清单 by meeting, without criticism for people who may not read it."""
+def rectification_rows(
+    meetings: Iterable[Meeting], reads_criticism: Callable[[Meeting], bool]
+) -> Iterator[list[Value]]:
+    """Yield a row of 整改清单 for each task that names a problem, without criticism for people who may not read it."""
     for meeting in meetings:
         for task in meeting.tasks:
             if task.problem:
@@ -133,7 +141,7 @@ def rectifications(meetings: Iterable[Meeting], reads_criticism: Callable[[Meeti
 
 
 def _state_text(task: Task, *, is_hidden: bool) -> str:
-    """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）"""
+    """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）. `is_hidden` drops the closing note."""
     if task.closed_on is not None:
         return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")
     return "未完成（已过时限）" if task.due_on is not None and task.due_on < today() else "未完成"

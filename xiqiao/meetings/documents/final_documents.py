@@ -16,8 +16,8 @@ from xiqiao.files.models import File
 from xiqiao.files.store import path_of
 from xiqiao.jobs.queue import job
 from xiqiao.meetings.documents.record_papers import record_papers
-from xiqiao.meetings.documents.template_fields import office_document
-from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_at
+from xiqiao.meetings.documents.template_filling import document_from_template
+from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_in_use
 from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.redaction import without_criticism
@@ -46,31 +46,40 @@ def draw_document(**_: Any) -> None:
     """Do nothing. The job stays registered because an earlier release may have left it in the queue."""
 
 
-def template_of(version: MeetingVersion) -> Template | None:
+def _template_of_version(version: MeetingVersion) -> Template | None:
     """Return the office's template that was in use when the version was finalised, if any.
 
-    A record of several kinds has none: it uses the built-in form, with all sheets in one file.
+    A record of several kinds has none: it uses the built-in form, with all sheets in one file. Unlike
+    `choose_template`, this reads the kinds from the version, because the record may have others by now.
     """
     kinds = content_in(version)["kinds"]
     if len(kinds) != 1:
         return None
     kind = db.session.scalar(select(Kind).where(Kind.key == kinds[0]["key"]))
-    return templates_at(version.frozen_at, [kind]).get((kind.id, DocumentKind.RECORD)) if kind else None
+    return templates_in_use(version.frozen_at, [kind]).get((kind.id, DocumentKind.RECORD)) if kind else None
 
 
-def final_version_with(meeting: Meeting, template: Template | None) -> MeetingVersion | None:
-    """Return the last version of a settled record, if its Word file uses this template (None: the built-in form)."""
-    version = meeting.versions[-1] if meeting.is_settled and meeting.versions else None
-    return version if version and meeting.is_kept_here and template == template_of(version) else None
+def final_version_using(meeting: Meeting, template: Template | None) -> MeetingVersion | None:
+    """Return the last version of a settled record, if its Word file uses this template (None: the built-in form).
+
+    A record whose text is kept elsewhere has no such file.
+    """
+    if not (meeting.is_settled and meeting.is_kept_here and meeting.versions):
+        return None
+    version = meeting.versions[-1]
+    return version if template == _template_of_version(version) else None
 
 
 def final_document(version: MeetingVersion, *, reads_criticism: bool) -> bytes:
-    """Return the stored file for this reader, or draw it. Raises RuleBroken for a bad template."""
+    """Return the stored file for this reader, or draw it. Raises RuleBroken for a bad template.
+
+    A stored file that is missing on disk raises FileNotFoundError: a new drawing would not be the filed document.
+    """
     content = content_in(version)
     readable_content = content if reads_criticism else without_criticism(content)
     is_whole = readable_content == content
     if stored_document := db.session.scalar(select(FinalDocument).filter_by(version_id=version.id, is_whole=is_whole)):
         return path_of(stored_document.file.digest).read_bytes()
     record = Record(readable_content)
-    template = template_of(version)
-    return office_document(template, record) if template else word_of(record_papers(record))
+    template = _template_of_version(version)
+    return document_from_template(template, record, draft_line="") if template else word_of(record_papers(record))

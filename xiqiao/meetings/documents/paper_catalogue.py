@@ -10,10 +10,10 @@ from flask_login import current_user
 from xiqiao.core.clock import now
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
+from xiqiao.meetings.documents.assessment_papers import assessment_form_of_record, grades_paper
 from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
-from xiqiao.meetings.documents.summary_paper import minutes_paper
-from xiqiao.meetings.documents.templates import DocumentKind, templates_for
+from xiqiao.meetings.documents.summary_paper import summary_paper
+from xiqiao.meetings.documents.templates import DocumentKind, templates_of_record
 from xiqiao.meetings.documents.vote_papers import ballot_papers
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.records import Record
@@ -25,6 +25,7 @@ class RecordPaper(NamedTuple):
     name: str
     #: Takes the record and the mark of a draft.
     draw: Callable[[Record, str], Paper | list[Paper]]
+    #: Hint on printing, shown above the paper.
     advice: str = ""
     #: Set if the office may upload a Word template for this paper.
     document_kind: DocumentKind | None = None
@@ -35,9 +36,11 @@ class RecordPaper(NamedTuple):
 #: Papers by the last part of their address.
 PAPERS = {
     "record": RecordPaper("会议记录", record_papers, document_kind=DocumentKind.RECORD),
-    "minutes": RecordPaper("会议纪要", minutes_paper, document_kind=DocumentKind.MINUTES),
+    "minutes": RecordPaper("会议纪要", summary_paper, document_kind=DocumentKind.MINUTES),
     "sign-in": RecordPaper("签到表", sign_in_sheet, document_kind=DocumentKind.SIGN_IN),
-    "assessment": RecordPaper("空白测评表", assessment_paper, advice="每名到会党员一张，打印时在“份数”里填到会人数。"),
+    "assessment": RecordPaper(
+        "空白测评表", assessment_form_of_record, advice="每名到会党员一张，打印时在“份数”里填到会人数。"
+    ),
     "ballot": RecordPaper(
         "空白选票", ballot_papers, advice="打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
     ),
@@ -46,16 +49,17 @@ PAPERS = {
 
 
 def draft_line(meeting: Meeting) -> str:
-    """Return the mark on papers of a record that is not settled: its state, and who printed it when."""
+    """Return the mark on papers of an open record: its state, and who printed it when. It is "" once settled."""
     return "" if meeting.is_settled else f"{meeting.state.label}，{moment(now())} {current_user.name}打印"
 
 
 def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:
     """Yield label and address of each Word file of these `PAPERS`, the templates before the built-in form."""
-    templates = templates_for(meeting)
+    templates = templates_of_record(meeting)
     for key in keys:
         paper = PAPERS[key]
         url = partial(url_for, "meeting_document.paper", meeting_id=meeting.id, key=key, form="docx")
+        # Each kind of meeting may have its own 会议记录; the other papers follow the first kind.
         kinds = meeting.sitting.kinds if paper.document_kind is DocumentKind.RECORD else meeting.sitting.kinds[:1]
         kinds_with_template = [kind for kind in kinds if (kind.id, paper.document_kind) in templates]
         for kind in kinds_with_template:

@@ -10,7 +10,7 @@ DECISIONS = "会议决议"
 
 
 def platform_fields(meeting_record: Record) -> dict[str, str]:
-    """Return the fields of the form on the upper platform, without criticism."""
+    """Return the texts for the form of the upper platform by label, without criticism and without empty fields."""
     shared_record = meeting_record.passed_on
     decisions = (block for item in shared_record.agenda for block in shared_record.blocks(item["decision"]))
     contents = (text_of([Heading(topic.title), *topic_blocks(shared_record, topic)]) for topic in shared_record.topics)

@@ -1,4 +1,4 @@
-"""Papers of a record: 会议记录, its photographs, and 签到表.
+"""Papers of a record: 会议记录 with its sheet of photographs, and 签到表.
 
 会议记录 follows the official form (docs/rules.md#records). The `Layout` of each kind of meeting says which facts are in
 the head and who signs. An office that has other forms can upload Word templates.
@@ -35,13 +35,15 @@ HEAD = ("单位", "次数", "一并召开", "主题", "议题", "题目", "授�
         "记录人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到", "入党介绍人")  # fmt: skip
 #: Labels that name the subject. If several have the same text, only the first is printed.
 SUBJECTS = ("主题", "题目", "议题")
+#: Everybody who may have to sign a sheet, in the printed order.
 SIGNERS = ("主持人", "授课人", "谈话人", "谈话对象", "监票人", "计票人", "记录人")
 #: Labels that are left out for 谈心谈话, which has no chair and no head count.
-NOT_OF_TALKS = {"次数", "一并召开", "主持人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到"}
+OMITTED_FOR_TALKS = {"次数", "一并召开", "主持人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到"}
 #: Finds the 党课 among several agenda items by its title.
 LECTURE_TITLE = re.compile("党课|[讲授上微]课")
 #: A full-width space. Empty facts are dropped, so this keeps a line that is filled in by hand.
 BLANK_TO_FILL_IN = "　"
+#: Largest width and height of a picture in a Word file.
 PRINTED_PIXELS = (1200, 1200)
 #: Headings of the table 民主测评 with their widths in millimetres.
 GRADE_COLUMNS = {"姓名": 30, "优秀": 18, "合格": 18, "基本合格": 24, "不合格": 21, "废票": 18, "评定等次": 27}
@@ -69,6 +71,7 @@ LAYOUTS = {
     "committee_election": Layout(signatures=("主持人", "监票人", "计票人", "记录人")),
     "talk": Layout(("谈话人", "谈话对象"), heading="谈话内容", signatures=("谈话人", "谈话对象")),
 }
+#: Labels that a sheet leaves out unless one of its layouts names them.
 EXTRA_LABELS = {label for layout in (ADMISSION_LAYOUT, *LAYOUTS.values()) for label in layout.extra_labels}
 
 
@@ -86,8 +89,9 @@ class RecordSheet:
         return sheet_title("、".join(kind.name for kind in self.kinds))
 
 
-def sheet_title(kind: str) -> str:
-    return f"{kind}会议记录" if kind.endswith("会") else f"{kind}记录"
+def sheet_title(kind_name: str) -> str:
+    """Return the title of a sheet: 支委会会议记录, but 党课记录."""
+    return f"{kind_name}会议记录" if kind_name.endswith("会") else f"{kind_name}记录"
 
 
 def sheets_of(record: Record) -> list[RecordSheet]:
@@ -102,11 +106,11 @@ def sheets_of(record: Record) -> list[RecordSheet]:
 
 
 def sheet_of(record: Record, kinds: Sequence[RecordedKind]) -> RecordSheet:
-    """Merge the layouts of these kinds."""
+    """Merge the layouts of these kinds. The first one gives the heading."""
     layouts = [layout_of(record, kind.key) for kind in kinds]
     omitted_labels = EXTRA_LABELS - {label for layout in layouts for label in layout.extra_labels}
     if layouts == [LAYOUTS["talk"]]:
-        omitted_labels |= NOT_OF_TALKS
+        omitted_labels |= OMITTED_FOR_TALKS
     signers = {signer for layout in layouts for signer in layout.signatures}
     return RecordSheet(
         kinds,
@@ -116,14 +120,14 @@ def sheet_of(record: Record, kinds: Sequence[RecordedKind]) -> RecordSheet:
     )
 
 
-def layout_of(record: Record, key: str) -> Layout:
-    if key == "members_meeting" and any(vote["decision_key"] in ON_PERSONS for vote in record.votes):
+def layout_of(record: Record, kind_key: str) -> Layout:
+    if kind_key == "members_meeting" and any(vote["decision_key"] in ON_PERSONS for vote in record.votes):
         return ADMISSION_LAYOUT
-    return LAYOUTS.get(key, STANDARD)
+    return LAYOUTS.get(kind_key, STANDARD)
 
 
 def facts_of(record: Record, sheet: RecordSheet) -> list[tuple[str, str]]:
-    """Return the known facts for the head of the sheet."""
+    """Return label and text of the known facts for the head of the sheet, with no subject twice."""
     all_facts = all_facts_of(record, sheet.kinds)
     facts = {label: all_facts[label] for label in sheet.labels if all_facts[label]}
     for label, later_label in combinations(SUBJECTS, 2):
@@ -138,7 +142,8 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
     own_title = "" if has_default_title else record.title
     subjects = "\n".join(record.subjects) or own_title
     lecture_items = [item for item in record.agenda if LECTURE_TITLE.search(item["title"])]
-    presenters = dict.fromkeys(item["presenter"] for item in lecture_items or record.agenda if item["presenter"])
+    presented_items = lecture_items or record.agenda
+    presenters = dict.fromkeys(item["presenter"] for item in presented_items if item["presenter"])
     pasted_lecture = _pasted_lecture(record)
     members = [line["name"] for line in record.content["roll"] if line["was_there"] and line["name"] != record.chair]
     conversation_partners = [*members, *(name for name, _ in record.guests)]
@@ -154,6 +159,7 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
         "主持人": record.chair,
         "谈话人": record.chair,
         "记录人": record.recorder,
+        # Where nobody else is named, the chair is taken to have given the 党课.
         "授课人": "、".join(presenters) or pasted_lecture.lecturer or record.chair,
         "谈话对象": "、".join(conversation_partners),
         "列席": "\n".join(record.observers),
@@ -175,24 +181,25 @@ def _ordinal(record: Record, kinds: Sequence[RecordedKind]) -> str:
 
 def _introducers(record: Record) -> str:
     """Name the 入党介绍人; leave room to write them by hand if nobody recorded them."""
-    votes = [vote for vote in record.votes if vote.get("introducers")]
+    introduced_votes = [vote for vote in record.votes if vote.get("introducers")]
     has_one_person = sum(vote["decision_key"] in ON_PERSONS for vote in record.votes) == 1
-    if votes and has_one_person:
-        return str(votes[0]["introducers"])
-    if votes:
-        return "\n".join(f"{vote['person_name']}：{vote['introducers']}" for vote in votes)
+    if introduced_votes and has_one_person:
+        return str(introduced_votes[0]["introducers"])
+    if introduced_votes:
+        return "\n".join(f"{vote['person_name']}：{vote['introducers']}" for vote in introduced_votes)
     is_needed = any(vote["decision_key"] in (ADMISSION, CONFIRMATION) for vote in record.votes)
     return BLANK_TO_FILL_IN if is_needed else ""
 
 
 def _pasted_lecture(record: Record) -> LectureReading:
-    """Return title and lecturer of a 党课 as pasted minutes name them."""
+    """Return title and lecturer of a 党课 as pasted minutes name them. Minutes without the word 课 are not read."""
     text = "\n".join(without_marks(topic.item["text"]) for topic in record.topics if topic.item and topic.is_minutes)
     people = [RollName(line["member_id"], line["name"]) for line in record.content["roll"]]
     return read_lecture(Minutes(text, people, record.starts.date())) if "课" in text else LectureReading()
 
 
 def record_papers(record: Record, mark: str = "") -> list[Paper]:
+    """Draw the sheets of 会议记录 and the sheet of photographs. `mark` is the mark of a draft."""
     papers = [
         Paper(sheet.title, (*record_blocks(record, sheet), Signatures(sheet.signatures)), mark)
         for sheet in sheets_of(record)
@@ -206,6 +213,7 @@ def first_sheet_blocks(record: Record) -> list[Block]:
 
 
 def record_blocks(record: Record, sheet: RecordSheet) -> Iterator[Block]:
+    """Yield a sheet without its signatures: head, topics, grades, and notes on files and origin."""
     yield Facts(facts_of(record, sheet))
     yield Heading(sheet.heading)
     yield from meeting_blocks(record)

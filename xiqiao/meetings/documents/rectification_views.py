@@ -1,4 +1,7 @@
-"""整改清单 of a record or of a year, as page, Word file and workbook."""
+"""整改清单 of a record or of a year, as page, Word file and workbook.
+
+The argument `form` of the views comes from `papers_at`: it is the suffix of the file, or "" for the page.
+"""
 
 from flask import Blueprint, Response
 from flask_login import current_user
@@ -7,8 +10,8 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.imports.exports import Value
 from xiqiao.imports.paper_pages import papers_at
-from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectifications
-from xiqiao.meetings.documents.views import back_to
+from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectification_rows
+from xiqiao.meetings.documents.views import back_to_documents
 from xiqiao.meetings.documents.yearbook import records_of_year
 from xiqiao.meetings.documents.yearbook_views import YearQuery, back_to_year
 from xiqiao.meetings.models import Meeting
@@ -19,8 +22,8 @@ from xiqiao.meetings.unit_choice import unit_for
 bp = Blueprint("task_rectification", __name__, url_prefix="/meetings")
 
 
-def _rectification_rows(meetings: list[Meeting]) -> list[list[Value]]:
-    return list(rectifications(meetings, lambda meeting: bool(may("read_criticism", meeting))))
+def _readable_rows(meetings: list[Meeting]) -> list[list[Value]]:
+    return list(rectification_rows(meetings, lambda meeting: bool(may("read_criticism", meeting))))
 
 
 @papers_at(bp, "/<int:meeting_id>/documents/rectification", "docx", "xlsx")
@@ -29,10 +32,11 @@ def of_record(meeting_id: int, form: str) -> Response:
     return filed_page(
         form,
         RECTIFICATION,
-        _rectification_rows([meeting]),
+        _readable_rows([meeting]),
         owner=f"{meeting.unit.name}《{meeting.sitting.title}》",
         file_name=read_record(meeting).file_name(RECTIFICATION.title),
-        back=back_to(meeting),
+        back=back_to_documents(meeting),
+        year=None,
     )
 
 
@@ -41,7 +45,7 @@ def of_year(unit_id: int, form: str) -> Response:
     """Show the 整改清单 of a year. A download is logged, because it contains a year of names."""
     unit = unit_for("read_yearbooks", unit_id)
     year = YearQuery.read().year.data
-    rows = _rectification_rows(records_of_year(unit, year))
+    rows = _readable_rows(records_of_year(unit, year))
     if form:
         record_access(
             "access.rectifications_exported", by=current_user, about=unit.reference, year=year, count=len(rows)

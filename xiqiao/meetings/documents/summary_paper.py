@@ -17,24 +17,29 @@ from xiqiao.meetings.records import Record, RecordedAbsence, Topic
 CHINESE_LIST = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*"
 #: Mark of a list item: 2. or （二） or • or 第二， or 二是.
 ITEM_MARK = r"\d+[.．、）)]|[（(]\w{1,3}[）)]|[•①-⑳]|第?[一二三四五六七八九十]+[，是]"
-#: The next line, with the list items, remarks in brackets or table rows that follow it.
+#: Any other list: the next line, and the lines after it that begin with an `ITEM_MARK`, begin with a bracket (a
+#: remark), or have a tab after some text (a table row).
 OTHER_LIST = rf"\s*\n.+(?:\n+[ 　]*(?:{ITEM_MARK}|[（(]|.*\S\t).*)*"
 #: Passage of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
     rf"""
-    (?:(?<=[。\n])|^)[ 　]*                            # beginning of a sentence
-    (?:(?:{ITEM_MARK}|[一二三四五六七八九十]+、)[ ]?)?
-    (?:经[^。，\n]*，)?
-    (?:决议(?!草案)|(?<=研究，|讨论，)决定|
-    (?:会议|支委会|党?支部|(?:支部)?(?:党员)?大会)(?:一致|研究|讨论)?(?:决定|同意|议定|明确))
-    [^。\n]*。?(?:[二三四五六七八九十]是[^。\n]*。?)*    # the rest, with 二是…。三是…。
-    (?:(?<=[：:])(?:{CHINESE_LIST}|{OTHER_LIST}))?     # the list below a colon
+    (?:(?<=[。\n])|^)[ 　]*                             # beginning of a sentence
+    (?:(?:{ITEM_MARK}|[一二三四五六七八九十]+、)[ ]?)?  # its number in a list
+    (?:经[^。，\n]*，)?                                 # 经讨论，
+    (?:
+        决议(?!草案)                                    # 决议, but not a draft of one
+      | (?<=研究，|讨论，)决定                          # 经研究，决定
+      | (?:会议|支委会|党?支部|(?:支部)?(?:党员)?大会)  # the body, and its verb: 支委会研究决定
+        (?:一致|研究|讨论)?(?:决定|同意|议定|明确)
+    )
+    [^。\n]*。?(?:[二三四五六七八九十]是[^。\n]*。?)*   # the rest, with 二是…。三是…。
+    (?:(?<=[：:])(?:{CHINESE_LIST}|{OTHER_LIST}))?      # the list below a colon
     """,
     re.VERBOSE,
 )
 
 
-def minutes_paper(record: Record, mark: str = "") -> Paper:
+def summary_paper(record: Record, mark: str = "") -> Paper:
     """Draw 会议纪要. Criticism is left out, because the paper is passed on outside the branch."""
     record = record.passed_on
     blocks_by_topic = [[*_decision_blocks(record, topic)] for topic in record.topics]
@@ -44,11 +49,11 @@ def minutes_paper(record: Record, mark: str = "") -> Paper:
     has_numbers = any(block.text.startswith("一、") for topic_blocks in blocks_by_topic for block in topic_blocks)
     is_numbered = record.is_numbered and not has_numbers
     for number, (topic, topic_blocks) in enumerate(zip(record.topics, blocks_by_topic, strict=True), 1):
-        if number > 1 or not topic.is_minutes:
+        if number > 1 or not topic.is_minutes:  # pasted minutes at the beginning need no heading
             blocks.append(Heading(f"{numeral(number)}、{topic.title}" if is_numbered else topic.heading))
         blocks += topic_blocks
-    people = zip(("出席：", "请假：", "缺席：", "列席："), attendance_names(record), strict=True)
-    blocks += [Gap(), *(paragraph(names, label, is_hanging=True) for label, names in people if names), Gap()]
+    labelled_names = zip(("出席：", "请假：", "缺席：", "列席："), attendance_names(record), strict=True)
+    blocks += [Gap(), *(paragraph(names, label, is_hanging=True) for label, names in labelled_names if names), Gap()]
     blocks.append(Signed(record.unit, day(record.starts.date())))
     return Paper(f"{record.title}纪要", blocks, mark, is_letter=True)
 
@@ -58,12 +63,15 @@ def _opening(record: Record) -> str:
     kinds = "、".join(record.kinds) or "会议"
     online = "通过线上方式" if record.content["online"] else ""
     place = f"在{record.content['place']}" if record.content["place"] else online
-    count = f"应到 {record.figures['expected']} 人，实到 {record.figures['present']} 人。" if record.present else ""
-    return f"{record.time_text}，{record.chair}{place}主持召开{kinds}。{count}"
+    counts = f"应到 {record.figures['expected']} 人，实到 {record.figures['present']} 人。" if record.present else ""
+    return f"{record.time_text}，{record.chair}{place}主持召开{kinds}。{counts}"
 
 
 def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
-    """Yield decisions, results of votes and tasks of one topic."""
+    """Yield earlier tasks, text, decision, results of votes and new tasks of one topic.
+
+    Of pasted minutes only the passages that `DECIDED` finds are printed; other wordings of a decision are missed.
+    """
     item = topic.item
     if item:
         yield from (paragraph(record.followed_text(task)) for task in item["followed"])

@@ -1,21 +1,16 @@
-"""Fields of the office's Word templates, filled from a record or from an example."""
+"""Fields that the office's Word templates may use, and their values for a record."""
 
-import json
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from operator import attrgetter, itemgetter
-from pathlib import Path
 from typing import Any, NamedTuple
 
 from xiqiao.core.text import day
-from xiqiao.files.word_templates import Fields, fill, refuse_unsafe_template, refuse_without_fields
+from xiqiao.files.word_templates import Fields
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.documents.summary_paper import attendance_names
-from xiqiao.meetings.documents.templates import DocumentKind, Template, bytes_of
 from xiqiao.meetings.documents.topic_blocks import candidate_result, opinions_on
-from xiqiao.meetings.documents.word_marks import apply_marks
-from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import Content
 from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS
@@ -23,26 +18,15 @@ from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS
 #: Values of an agenda item for a topic that has only votes or tasks.
 NO_ITEM: Content = {"presenter": "", "text": "", "points": "", "decision": "", "followed": []}
 ROW_NUMBER = "序号"
-EXAMPLE_MARK = "样例：人名和内容都是编的，只用来看版式"
-EXAMPLE_FILE = Path(__file__).parent / "sample_record.json"
 #: In a value this character starts a new Word paragraph with the style of the field.
 NEW_PARAGRAPH = "\a"
-
-
-def office_document(template: Template, record: Record, draft_line: str = "") -> bytes:
-    """Fill a template with a record. `draft_line` is printed above it, except on the blank 签到表."""
-    if template.document is DocumentKind.MINUTES:
-        record = record.passed_on  # 会议纪要 leaves the branch, so criticism is removed
-    mark = "" if template.document is DocumentKind.SIGN_IN else draft_line
-    kind_names = {kind["key"]: kind["name"] for kind in record.content["kinds"]}
-    kind = kind_names.get(template.kind.key, template.kind.name)
-    return fill_template(bytes_of(template), record, kind, mark=mark)
 
 
 class SheetSource(NamedTuple):
     """Source of a template's fields: a record, on the sheet of one of its kinds."""
 
     record: Record
+    #: Name of the kind of meeting.
     kind: str
 
 
@@ -55,7 +39,7 @@ class TemplateField:
 
     name: str
     meaning: str
-    #: Function that reads the value from the source or row, or the key of a text in the row.
+    #: Function that reads the value from the SheetSource or the row; or a key of the row, which `_text` reads.
     getter: Callable[[Any], Any] | str
     fields: tuple["TemplateField", ...] = ()
 
@@ -67,6 +51,7 @@ def _text(row: Content, name: str) -> str:
 
 
 def _figure(name: str) -> Callable[[SheetSource], str]:
+    """Return the getter for one of the head counts."""
     return lambda source: _text(source.record.figures, name)
 
 
@@ -83,9 +68,12 @@ def _earlier_tasks(item: Content) -> str:
 
 
 def _attendance_text(line: Content) -> str:
-    return str(line["presence"] if line["was_there"] else line["absence"] or line["presence"])
+    """Return how a person attended, or why not."""
+    absence = "" if line["was_there"] else line["absence"]
+    return str(absence or line["presence"])
 
 
+# Fields of the rows of lists.
 CANDIDATE = (
     TemplateField("姓名", "候选人姓名", "name"),
     TemplateField("赞成", "票数", "in_favour"),
@@ -148,6 +136,7 @@ ASSESSMENT = (
     *(TemplateField(word, "票数", name) for word, name in zip(TALLY_WORDS, TALLIES, strict=True)),
     TemplateField("评定等次", "评定的等次", "grade"),
 )
+#: Fields at the top level of a template.
 FIELDS: tuple[TemplateField, ...] = (
     TemplateField("表名", "例如 支部党员大会会议记录", lambda source: sheet_title(source.kind)),
     TemplateField("单位", "全称", attrgetter("record.unit")),
@@ -194,7 +183,10 @@ def field_names(fields: Sequence[TemplateField] = FIELDS) -> Fields:
 
 
 def values_of(source: Any, fields: Sequence[TemplateField] = FIELDS) -> dict[str, Any]:
-    """Map the name of each field to its value. The value of a list is one such mapping for each row."""
+    """Map the name of each field to its value. The value of a list is one such mapping for each row.
+
+    `source` is a SheetSource for `FIELDS`, and a row for the fields of a list.
+    """
     values: dict[str, Any] = {}
     for field in fields:
         value = _text(source, field.getter) if isinstance(field.getter, str) else field.getter(source)
@@ -205,50 +197,7 @@ def values_of(source: Any, fields: Sequence[TemplateField] = FIELDS) -> dict[str
 
 
 def field_descriptions(fields: Sequence[TemplateField] = FIELDS, path: str = "") -> Iterator[tuple[str, str]]:
-    """Yield the full name of each field, such as 议程.标题, and its meaning."""
+    """Yield the full name of each field, such as 议程.标题, and its meaning. `path` names the lists around them."""
     for field in fields:
         yield f"{path}{field.name}", f"{field.meaning}{'（列表）' if field.fields else ''}"
         yield from field_descriptions(field.fields, f"{path}{field.name}.")
-
-
-def try_template(content: bytes, kind: str) -> bytes:
-    """Fill a template with an empty record and with the example, and return the example.
-
-    Raises RuleBroken if anything is wrong with the file. It takes about a second, so call it outside the write
-    queue.
-    """
-    refuse_unsafe_template(content)
-    refuse_without_fields(content)
-    fill_template(content, empty_record(kind), kind, mark="")
-    return fill_template(content, example_record(kind), kind, mark=EXAMPLE_MARK)
-
-
-def fill_template(content: bytes, record: Record, kind: str, *, mark: str) -> bytes:
-    """Fill a template with a record, and apply the formatting of its texts. `mark` becomes the first paragraph."""
-    document = fill(content, field_names(), values=values_of(SheetSource(record, kind)), mark=mark)
-    texts = (item[name] for item in record.agenda for name in ("text", "points", "decision"))
-    has_formatting = any(without_marks(text) != text for text in texts)
-    return apply_marks(document) if has_formatting else document
-
-
-def example_record(kind: str) -> Record:
-    content = json.loads(EXAMPLE_FILE.read_text("utf-8"))
-    return Record({**content, "title": f"样例{kind}", "kinds": [{"key": "", "name": kind}]})
-
-
-def empty_record(kind: str) -> Record:
-    """Return a record with nothing filled in yet. A template must work for that too."""
-    content = example_record(kind).content
-    nobody = {"name": ""}
-    empty_values = {
-        **{name: [] for name, value in content.items() if isinstance(value, list)},
-        "kinds": content["kinds"],
-        "figures": dict.fromkeys(content["figures"]),
-        "number": None,
-        "ends_at": None,
-        "place": "",
-        "chair": nobody,
-        "recorder": nobody,
-        "confirmation": {},
-    }
-    return Record({**content, **empty_values})

@@ -20,7 +20,8 @@ from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import LARGEST
 from xiqiao.imports.downloads import as_download
-from xiqiao.meetings.documents.template_fields import field_descriptions, try_template
+from xiqiao.meetings.documents.template_fields import field_descriptions
+from xiqiao.meetings.documents.template_filling import try_template
 from xiqiao.meetings.documents.templates import (
     DocumentKind,
     Template,
@@ -28,7 +29,7 @@ from xiqiao.meetings.documents.templates import (
     bytes_of,
     change_use,
     starter_template,
-    templates_at,
+    templates_in_use,
     uses_of,
     versions_of,
 )
@@ -52,21 +53,27 @@ def document_or_404(value: str) -> DocumentKind:
 
 
 def template_or_404(template_id: int) -> Template:
+    """Return the template, after requiring the right to keep templates."""
     require("keep_templates")
     return one_or_404(select(Template), template_id)
 
 
 @bp.get("")
 def index() -> Response:
+    """Show which template is in use for each kind of meeting and document."""
     require("keep_templates")
     all_kinds = kinds(with_former=True)
     return page(
-        "meetings/templates.html", kinds=all_kinds, documents=list(DocumentKind), in_use=templates_at(now(), all_kinds)
+        "meetings/templates.html",
+        kinds=all_kinds,
+        documents=list(DocumentKind),
+        in_use=templates_in_use(now(), all_kinds),
     )
 
 
 @bp.get("/fields")
 def fields() -> Response:
+    """List the fields that a template may use."""
     require("keep_templates")
     return page("meetings/template_fields.html", fields=field_descriptions(), documents=list(DocumentKind))
 
@@ -90,7 +97,7 @@ def show(kind_id: int, document: str) -> Response:
         name = clean_file_name(form.file.data.filename or "")
         content = form.file.data.read(LARGEST + 1)  # one byte more than allowed, so that a larger file is refused
         try:
-            with reading_aside():
+            with reading_aside():  # the trial is slow, and must not hold up other writers
                 try_template(content, kind.name)
         except RuleBroken as error:
             form.refuse(error)
@@ -114,6 +121,7 @@ def show(kind_id: int, document: str) -> Response:
 
 @bp.get("/versions/<int:template_id>/file.docx")
 def file(template_id: int) -> Response:
+    """Download the template as it was uploaded."""
     return send(template_or_404(template_id).file)
 
 
@@ -128,7 +136,7 @@ def example(template_id: int) -> Response:
 @bp.post("/versions/<int:template_id>/use", defaults={"puts_in_use": True})
 @bp.post("/versions/<int:template_id>/withdrawal", defaults={"puts_in_use": False})
 def change(template_id: int, puts_in_use: bool) -> Response:
-    """Put a template in use, or withdraw it. It is checked again first, since the fields may have changed."""
+    """Put a template in use, or withdraw it. Before use it is tried again, since the fields may have changed."""
     template = template_or_404(template_id)
     if puts_in_use:
         content = bytes_of(template)

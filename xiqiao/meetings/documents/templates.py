@@ -38,6 +38,7 @@ class Template(Model):
 
     kind_id: Mapped[int] = mapped_column(ForeignKey("event_kind.id"))
     document: Mapped[DocumentKind]
+    #: Counts the versions of one kind of meeting and document, from 1.
     number: Mapped[int]
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
     note: Mapped[str] = mapped_column(String(100), default="")
@@ -80,38 +81,40 @@ def uses_of(kind_id: int, document_kind: DocumentKind) -> list[TemplateUse]:
     return list(db.session.scalars(query.order_by(TemplateUse.id.desc())))
 
 
-def templates_at(at: datetime, kinds: Iterable[Kind]) -> dict[tuple[int, DocumentKind], Template]:
+def templates_in_use(at: datetime, kinds: Iterable[Kind]) -> dict[tuple[int, DocumentKind], Template]:
     """Return the templates in use at that moment, keyed by the id of the kind of meeting and the document."""
     query = select(TemplateUse).where(TemplateUse.kind_id.in_([kind.id for kind in kinds]))
     uses = db.session.scalars(query.where(TemplateUse.began_at <= at).order_by(TemplateUse.id))
+    # The newest use of each key overwrites the earlier ones.
     newest = {(use.kind_id, use.document): use.template for use in uses}
     return {key: template for key, template in newest.items() if template is not None}
 
 
-def templates_for(meeting: Meeting) -> dict[tuple[int, DocumentKind], Template]:
+def templates_of_record(meeting: Meeting) -> dict[tuple[int, DocumentKind], Template]:
     """Return the templates for a record. A finalised one keeps those that were in use when it was finalised."""
-    last_version = meeting.versions[-1] if meeting.versions else None
-    at = last_version.frozen_at if last_version and last_version.reopened_at is None else now()
-    return templates_at(at, meeting.sitting.kinds)
+    is_frozen = bool(meeting.versions) and meeting.versions[-1].reopened_at is None
+    at = meeting.versions[-1].frozen_at if is_frozen else now()
+    return templates_in_use(at, meeting.sitting.kinds)
 
 
-def template_for(meeting: Meeting, document_kind: DocumentKind, kind_key: str | None) -> Template | None:
-    """Return the template for this kind of meeting, or else for the first; None for the built-in form.
+def choose_template(meeting: Meeting, document_kind: DocumentKind, kind_key: str | None) -> Template | None:
+    """Return the record's template for the kind of meeting `kind_key`; None for the built-in form.
 
-    The 会议记录 of several kinds uses the built-in form, unless one kind is chosen.
+    If the record does not have that kind, or `kind_key` is None, its first kind counts. Only the 会议记录 of several
+    kinds then uses the built-in form, which has the sheets of all of them.
     """
     kinds = meeting.sitting.kinds
     chosen_kinds = [kind for kind in kinds if kind.key == kind_key]
     if not chosen_kinds and len(kinds) > 1 and document_kind is DocumentKind.RECORD:
         return None
     first_kind = next(iter(chosen_kinds or kinds), None)
-    return templates_for(meeting).get((first_kind.id, document_kind)) if first_kind else None
+    return templates_of_record(meeting).get((first_kind.id, document_kind)) if first_kind else None
 
 
 def add_template(
     kind: Kind, document_kind: DocumentKind, upload: Inspected, *, name: str, note: str, by: Person, at: datetime
 ) -> Template:
-    """Store the next version of a template, which `template_fields.try_template` has checked. It is not in use yet."""
+    """Store the next version of a template, which `template_filling.try_template` has checked. It is not in use yet."""
     number = max((version.number for version in versions_of(kind.id, document_kind)), default=0) + 1
     file = store_file(upload, name, by=by, at=at)
     template = Template(
@@ -133,8 +136,11 @@ def add_template(
 
 
 def change_use(template: Template, *, puts_in_use: bool, by: Person, at: datetime) -> None:
-    """Put a template in use, or go back to the built-in form. Finalised records keep their template."""
-    current_template = templates_at(at, [template.kind]).get((template.kind_id, template.document))
+    """Put a template in use, or go back to the built-in form. Raises RuleBroken if that is the state already.
+
+    Finalised records keep their template.
+    """
+    current_template = templates_in_use(at, [template.kind]).get((template.kind_id, template.document))
     if puts_in_use and current_template is template:
         raise RuleBroken(f"第 {template.number} 版已经在用。")
     if not puts_in_use and current_template is not template:
@@ -164,7 +170,7 @@ def starter_template(document_kind: DocumentKind) -> bytes:
 
 
 def bytes_of(template: Template) -> bytes:
-    """Read the file. Raises RuleBroken if it is missing after a restore."""
+    """Read the file of a template. Raises RuleBroken if it is missing, as it may be after a restore."""
     try:
         return path_of(template.file.digest).read_bytes()
     except FileNotFoundError:

@@ -1,4 +1,4 @@
-"""Blocks of a paper for the items of an agenda, with their votes and tasks."""
+"""Blocks of a paper for the items of an agenda and their votes and tasks, and the words for a vote."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -13,28 +13,33 @@ from xiqiao.meetings.snapshot import OUTCOMES, Content
 from xiqiao.meetings.votes.models import Outcome
 from xiqiao.meetings.votes.voting import written_opinions_text
 
-#: Lines that may repeat the table at the top of the paper: 时间：…; 主持：…　记录：…; 应到10人，实到8人.
+#: Lines that may repeat the table at the top of the paper.
 HEAD_LINE = re.compile(
-    "(?:本?支部)?应到[^。]*实到[^。]*。?|[^。]{2,12}主持[^。]{2,12}记录|"
+    "(?:本?支部)?应到[^。]*实到[^。]*。?|"  # 应到10人，实到8人。
+    "[^。]{2,12}主持[^。]{2,12}记录|"  # 张三主持，李四记录
+    # A label with a colon, and at most one sentence: 会议地点：…; 缺席人员：…
     "(?:会议)?(?:时间|地点|主持人?|记录人?|(?:参加|参会|到会|出席|缺席|请假|列席|应到|实到)(?:人员|情况|人数|党员)?)"
     "[ 　]*[：:][^。]*。?"
 )
-#: Words that tell nothing new in a title or a head line: labels, kinds of meetings, times, figures and punctuation.
+#: Words that tell nothing new in a title or a head line.
 HEAD_WORDS = re.compile(
-    "会议|时间|地点|主持|记录|参加|参会|到会|出席|缺席|请假|列席|应到|实到|人员|情况|人数|全体|同志|"
-    "本?党?支部|党员|大会|支委会|委员会|党小组会?|党课|主题党日|活动|组织生活会|"
+    "会议|时间|地点|主持|记录|参加|参会|到会|出席|缺席|请假|列席|应到|实到|人员|情况|人数|全体|同志|"  # labels
+    "本?党?支部|党员|大会|支委会|委员会|党小组会?|党课|主题党日|活动|组织生活会|"  # units and kinds of meetings
+    # Times, figures, fillers and punctuation.
     r"[上中下]午|星期|季度|[\d一二三四五六七八九十年月日号周今昨早晚上时点分半至第次人名由无]|\W"
 )
 #: End of the sentence of an election. Sentences are stored, so `voting.elect` must not reword it.
 OUTCOME_AT_THE_END = re.compile(f"，(?:{'|'.join(OUTCOMES)})。$")
 UNFINISHED = "（未完，下次会议继续。）"
+#: Outcome of a candidate as papers word it.
 ELECTED = {Outcome.PASSED: "当选", Outcome.FAILED: "未当选", Outcome.DEFERRED: "未定"}
 
 
 def meeting_blocks(record: Record) -> Iterator[Block]:
-    """Yield the topics of the meeting in their order."""
+    """Yield the topics of the meeting in their order, or a sentence on why there are none."""
     for number, topic in enumerate(record.topics, 1):
         presenter = f"（{topic.item['presenter']}）" if topic.item and topic.item["presenter"] else ""
+        # Pasted minutes at the beginning need no heading, unless it has to name their presenter.
         if number > 1 or presenter or not topic.is_minutes:
             numbering = f"{number}. " if record.is_numbered else ""
             yield Heading(f"{numbering}{topic.heading}{presenter}", level=3)
@@ -44,19 +49,19 @@ def meeting_blocks(record: Record) -> Iterator[Block]:
 
 
 def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
-    """Yield text, speeches, decision, votes and tasks of one topic."""
+    """Yield earlier tasks, text, speeches, decision, votes and new tasks of one topic."""
     item = topic.item
     if item:
         yield from (paragraph(record.followed_text(task)) for task in item["followed"])
-        text = record.blocks(item["text"])
+        text_blocks = record.blocks(item["text"])
         if topic.is_minutes:
             people = (record.chair, record.recorder, *record.observers)
-            text = without_head(text, "\n".join((record.unit, record.title, record.place_text, *people)))
-        yield from text
+            text_blocks = without_head(text_blocks, "\n".join((record.unit, record.title, record.place_text, *people)))
+        yield from text_blocks
         yield from record.blocks(item["points"])
         yield from with_lead("决议：", record.blocks(item["decision"]))
     for vote in topic.votes:
-        yield from _blocks_of_vote(vote, topic.title)
+        yield from _blocks_of_vote(vote, heading=topic.title)
     item_text = without_marks(item["text"]) if item else ""
     for task in topic.tasks:
         if record.task_text(task) not in item_text:  # tasks read from pasted minutes are already in the text
@@ -65,14 +70,14 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
         yield paragraph(UNFINISHED)
 
 
-def written_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
-    """Return text, speeches and decision of a stored item."""
-    text = blocks_of(item.text)
+def stored_item_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
+    """Return text, speeches and decision of an item as the database has it now, for the pages of its record."""
+    text_blocks = blocks_of(item.text)
     if item.is_minutes:
         sitting = meeting.sitting
         people = (meeting.chair_name, meeting.recorder_name, sitting.observers)
-        text = without_head(text, "\n".join((meeting.unit.name, sitting.title, sitting.place, *people)))
-    return [*text, *blocks_of(item.points), *with_lead("决议：", blocks_of(item.decision))]
+        text_blocks = without_head(text_blocks, "\n".join((meeting.unit.name, sitting.title, sitting.place, *people)))
+    return [*text_blocks, *blocks_of(item.points), *with_lead("决议：", blocks_of(item.decision))]
 
 
 def without_head(blocks: Sequence[Block], head_facts: str) -> list[Block]:
@@ -80,8 +85,9 @@ def without_head(blocks: Sequence[Block], head_facts: str) -> list[Block]:
 
     A line stays if it has any word that is neither in `HEAD_WORDS` nor in `head_facts`.
     """
-    title_count = 1 if blocks and blocks[0].text.endswith("记录") else 0
-    head = [*blocks[:title_count], *takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks[title_count:])]
+    titles = [block for block in blocks[:1] if block.text.endswith("记录")]
+    head_lines = takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks[len(titles) :])
+    head = [*titles, *head_lines]
     kept_lines = [block for block in head if any(word not in head_facts for word in HEAD_WORDS.split(block.text))]
     return [*kept_lines, *blocks[len(head) :]]
 
@@ -97,14 +103,15 @@ def with_lead(lead: str, blocks: Sequence[Block]) -> list[Block]:
 
 
 def vote_blocks(record: Record) -> list[Block]:
-    return [block for vote in record.votes for block in _blocks_of_vote(vote)]
+    """Return the blocks of all votes of a record, without their items."""
+    return [block for vote in record.votes for block in _blocks_of_vote(vote, heading="")]
 
 
-def _blocks_of_vote(vote: Content, heading: str = "") -> Iterator[Block]:
+def _blocks_of_vote(vote: Content, *, heading: str) -> Iterator[Block]:
     """Yield the result and the figures of a vote. Its subject is left out if it equals the heading above."""
     method = "，".join(filter(None, (vote["method"], vote["at"])))
-    result = f"{method}。" if vote["subject"] == heading else f"{vote['subject']}（{method}）。"
-    result += result_sentence(vote)
+    opening = f"{method}。" if vote["subject"] == heading else f"{vote['subject']}（{method}）。"
+    result = opening + result_sentence(vote)
     figures = "".join(_figure_sentences(vote))
     if vote["candidates"]:
         yield paragraph(result, "表决：")
@@ -136,7 +143,8 @@ def candidates_table(vote: Content) -> Table:
 
 def _figure_sentences(vote: Content) -> Iterator[str]:
     """Yield the other figures: 反对 1 票，弃权 0 票。发出选票 21 张，收回 21 张，有效 20 张，废票 1 张。"""
-    if not vote["candidates"] and (vote["in_favour"] or vote["against"] or vote["abstained"]):
+    has_figures = vote["in_favour"] or vote["against"] or vote["abstained"]
+    if has_figures and not vote["candidates"]:  # the figures of an election are in its table
         yield f"反对 {vote['against']} 票，弃权 {vote['abstained']} 票。"
     if opinions := opinions_on(vote):
         yield f"会前书面意见：{opinions}。"
@@ -147,7 +155,7 @@ def _figure_sentences(vote: Content) -> Iterator[str]:
 
 
 def opinions_on(vote: Content) -> str:
-    """Describe the written opinions. Layouts before 5 stored only those in favour."""
+    """Describe the written opinions (书面意见); "" if there are none. Snapshots before layout 5 have only 赞成."""
     return written_opinions_text(
         vote["written"], against=vote.get("written_against", 0), abstained=vote.get("written_abstained", 0)
     )

@@ -1,7 +1,9 @@
-"""Documents of records: pages to print, Word files, text to copy, and blank forms for the meeting.
+"""Pages and downloads of documents: of a record and its votes, of a planned meeting, and the list of records.
 
-The documents of a finalised record show its frozen version. Word files follow the office's template if there is
-one, and the built-in form otherwise.
+The documents of a finalised record show its frozen version. Word files follow the office's template if there is one,
+and the built-in form otherwise.
+
+The argument `form` of a view comes from `papers_at`: it is the suffix of the file, or "" for the page.
 """
 
 from collections.abc import Sequence
@@ -20,18 +22,24 @@ from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.paper_pages import papers_at, papers_page
-from xiqiao.meetings.documents.assessment_papers import assessment_sheet
-from xiqiao.meetings.documents.final_documents import final_document, final_version_with
+from xiqiao.meetings.documents.assessment_papers import assessment_form
+from xiqiao.meetings.documents.final_documents import final_document, final_version_using
 from xiqiao.meetings.documents.paper_catalogue import PAPERS, draft_line, word_links
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers
-from xiqiao.meetings.documents.template_fields import office_document
-from xiqiao.meetings.documents.templates import DocumentKind, template_for
-from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
-from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, election_ballot, papers_of_vote, typed_candidates
+from xiqiao.meetings.documents.template_filling import document_from_template
+from xiqiao.meetings.documents.templates import DocumentKind, Template, choose_template
+from xiqiao.meetings.documents.topic_blocks import stored_item_blocks, vote_blocks
+from xiqiao.meetings.documents.vote_papers import (
+    VOTE_PAPERS,
+    election_ballot,
+    papers_of_vote,
+    typed_ballot,
+    typed_candidates,
+)
 from xiqiao.meetings.documents.workbooks import (
     MEETING_HEADERS,
-    ROWS_MOST,
+    MOST_ROWS,
     list_download,
     meeting_cells,
     read_for_workbook,
@@ -69,11 +77,11 @@ class BallotQuery(QueryForm):
         """Draw the ballot for the typed candidates; nothing while there are none."""
         if not self.candidates:
             return []
-        return [ballot(unit, on, self.candidates, subject=self.subject.data, seats=self.seats.data)]
+        return [typed_ballot(unit, on, self.candidates, subject=self.subject.data, seats=self.seats.data)]
 
 
 documents = Blueprint("meeting_document", __name__, url_prefix="/meetings")
-for _filter in (first_sheet_blocks, vote_blocks, written_blocks, papers_of_vote):
+for _filter in (first_sheet_blocks, vote_blocks, stored_item_blocks, papers_of_vote):
     documents.add_app_template_filter(_filter)
 
 
@@ -81,17 +89,18 @@ for _filter in (first_sheet_blocks, vote_blocks, written_blocks, papers_of_vote)
 def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_meetings")
-    form = RecordFilter.read()
-    too_many_text = f"符合条件的记录多于 {ROWS_MOST} 份，请先按年度或单位筛选。"
-    meetings = read_for_workbook(select_records(form).options(*LISTED), too_many_text)
-    record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=form.conditions_text)
+    query = RecordFilter.read()
+    too_many_text = f"符合条件的记录多于 {MOST_ROWS} 份，请先按年度或单位筛选。"
+    meetings = read_for_workbook(select_records(query).options(*LISTED), too_many_text)
+    record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=query.conditions_text)
     numbers = numbers_of(meetings)
     rows = [meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
-    return list_download("会议记录列表", headers=MEETING_HEADERS, rows=rows, count_text="份")
+    return list_download("会议记录列表", headers=MEETING_HEADERS, rows=rows, measure_word="份")
 
 
 @documents.get("/<int:meeting_id>/documents")
 def index(meeting_id: int) -> Response:
+    """Show the links to the papers of a record, and its text for copying to 上级平台."""
     meeting = visible_meeting(meeting_id)
     record = read_record(meeting)
     return page(
@@ -107,7 +116,9 @@ def index(meeting_id: int) -> Response:
 
 @documents.get("/<int:meeting_id>/documents/print")
 def print_one(meeting_id: int) -> Response:
-    return _print_page([visible_meeting(meeting_id)], url_for("meeting.show", meeting_id=meeting_id))
+    return _print_page(
+        [visible_meeting(meeting_id)], url_for("meeting.show", meeting_id=meeting_id), is_passed_on=False
+    )
 
 
 @documents.route("/documents/print", methods=["GET", "POST"])
@@ -120,8 +131,8 @@ def print_many() -> Response:
     return _print_page(ticked_records(), url_for("meeting.index"), is_passed_on=holds_any(current_user, OFFICE))
 
 
-def _print_page(meetings: Sequence[Meeting], back: str, *, is_passed_on: bool = False) -> Response:
-    """Show the sheets of these records, the oldest first."""
+def _print_page(meetings: Sequence[Meeting], back_url: str, *, is_passed_on: bool) -> Response:
+    """Show the sheets of these records in their order. `is_passed_on` removes criticism for every reader."""
     papers = list[Paper]()
     for meeting in meetings:
         record = read_record(meeting)
@@ -133,14 +144,14 @@ def _print_page(meetings: Sequence[Meeting], back: str, *, is_passed_on: bool = 
         papers=papers,
         file_name="",
         labels={},
-        back=(back, "返回"),
+        back=(back_url, "返回"),
         advice=advice,
     )
 
 
 @documents.get("/<int:meeting_id>/versions/<int:number>/record.docx")
 def version_file(meeting_id: int, number: int) -> Response:
-    """Download the Word file of any version."""
+    """Download the Word file of any version. A record whose text is kept elsewhere has none."""
     meeting = visible_meeting(meeting_id)
     version = frozen_version(meeting, number)
     if not meeting.is_kept_here:
@@ -156,37 +167,42 @@ def _frozen_word_file(meeting: Meeting, version: MeetingVersion) -> Response:
 
 
 def _log_grades_access(meeting: Meeting, record: Record) -> None:
-    """Log the access if the record has people's grades."""
+    """Log the download of a 会议记录 if it has people's grades. Its page and its print are not logged."""
     if record.assessments:
         record_access("access.grades_exported", by=current_user, about=meeting.reference, count=len(record.assessments))
 
 
-def _template_or_frozen_file(meeting: Meeting, record: Record, document_kind: DocumentKind) -> Response | None:
-    """Send the Word file of the final version, or a filled template; None if the built-in form has to be drawn."""
+def _requested_template(meeting: Meeting, document_kind: DocumentKind) -> Template | None:
+    """Return the template that a link of `word_links` asks for; None for the built-in form."""
     is_plain = request.args.get("form") == "plain"  # in the query, `form` is the layout and not the file type
-    template = None if is_plain else template_for(meeting, document_kind, request.args.get("kind"))
-    if document_kind is DocumentKind.RECORD:
-        _log_grades_access(meeting, record)
-        if version := final_version_with(meeting, template):
-            return _frozen_word_file(meeting, version)
-    if template is None:
-        return None
-    content = office_document(template, record, draft_line(meeting))
-    return as_download(content, f"{record.file_name(document_kind.label)}.docx")
+    return None if is_plain else choose_template(meeting, document_kind, request.args.get("kind"))
 
 
 @papers_at(documents, "/<int:meeting_id>/documents/<key>", "docx")
 def paper(meeting_id: int, key: str, form: str) -> Response:
-    """Show one of `PAPERS`, or download it."""
+    """Show one of `PAPERS`, or download it.
+
+    A download is the first of these that applies: the file of the final version, a filled template, the built-in
+    form.
+    """
     meeting = visible_meeting(meeting_id)
     record_paper = PAPERS.get(key) or abort(404)
     record = read_record(meeting)
-    if (
-        form
-        and record_paper.document_kind
-        and (download := _template_or_frozen_file(meeting, record, record_paper.document_kind))
-    ):
-        return download
+    if form and record_paper.document_kind:
+        template = _requested_template(meeting, record_paper.document_kind)
+        if record_paper.document_kind is DocumentKind.RECORD:
+            _log_grades_access(meeting, record)
+            if version := final_version_using(meeting, template):
+                return _frozen_word_file(meeting, version)
+        if template:
+            content = document_from_template(template, record, draft_line=draft_line(meeting))
+            return as_download(content, f"{record.file_name(template.document.label)}.docx")
+    return _built_in_paper(meeting, record, key=key, file_type=form)
+
+
+def _built_in_paper(meeting: Meeting, record: Record, *, key: str, file_type: str) -> Response:
+    """Show or send one of `PAPERS` in its built-in form. Typed candidates replace the ballots of the record."""
+    record_paper = PAPERS[key]
     query = BallotQuery.read() if key == "ballot" else None
     ballots = query.ballots(record.unit, record.starts.date()) if query else []
     papers = ballots or record_paper.draw(record, draft_line(meeting))
@@ -194,12 +210,12 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
         count = len(record.assessments)
         record_access("access.assessment_exported", by=current_user, about=meeting.reference, count=count)
     return papers_page(
-        form,
+        file_type,
         record_paper.name,
         papers if isinstance(papers, list) else [papers],
         file_name=record.file_name(record_paper.name),
         labels={"docx": f"{record_paper.name}（Word）"},
-        back=back_to(meeting),
+        back=back_to_documents(meeting),
         advice=record_paper.advice,
         query=query,
     )
@@ -217,11 +233,11 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
     for unit in recording_units(event, current_user):
         unit_name = unit_as_of(unit, event.day).name
         lines = call_roll(unit, event.kinds, event.day)
-        if query:
+        if query:  # a ballot
             papers += query.ballots(unit_name, event.day) or [election_ballot(unit_name, event.day)]
             count_texts.append(f"{unit.short_name}有选举权的 {sum(line.is_entitled_to_elect for line in lines)} 人")
         else:
-            papers.append(assessment_sheet(unit_name, event.day, [(line.standing.label, line.name) for line in lines]))
+            papers.append(assessment_form(unit_name, event.day, [(line.standing.label, line.name) for line in lines]))
             count_texts.append(f"{unit.short_name}应到 {sum(line.is_expected for line in lines)} 人")
     name = PAPERS[key].name
     back = url_for("reply.index", event_id=event.id), "回复情况"
@@ -231,10 +247,12 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
     return papers_page(form, name, papers, file_name=file_name, labels=labels, back=back, advice=advice, query=query)
 
 
-def back_to(meeting: Meeting) -> tuple[str, str]:
+def back_to_documents(meeting: Meeting) -> tuple[str, str]:
+    """Return address and label of the back link to the documents of a record."""
     return url_for("meeting_document.index", meeting_id=meeting.id), "打印和下载"
 
 
+# The report is the page of the vote itself, so it has an address without a key as well.
 @papers_at(documents, VOTE_ADDRESS, "docx", file=f"{VOTE_ADDRESS}/report")
 @papers_at(documents, f"{VOTE_ADDRESS}/<key>", "docx")
 def vote(meeting_id: int, vote_id: int, form: str, key: str = "report") -> Response:
@@ -242,15 +260,16 @@ def vote(meeting_id: int, vote_id: int, form: str, key: str = "report") -> Respo
     meeting = visible_meeting(meeting_id)
     record = read_record(meeting)
     recorded_vote = next((vote for vote in record.votes if vote["id"] == vote_id), None) or abort(404)
-    name = dict(papers_of_vote(recorded_vote)).get(key) or abort(404)
+    if key not in dict(papers_of_vote(recorded_vote)):
+        abort(404)
+    name, draw = VOTE_PAPERS[key]
     advice = "打印时在“份数”里填有表决权的到会人数的一半，沿虚线裁开。" if key == "ballot" else ""
-    _, draw = VOTE_PAPERS[key]
     return papers_page(
         form,
         name,
         [draw(record, recorded_vote)],
         file_name=record.file_name(f"{name} {recorded_vote['subject'][:30]}"),
         labels={"docx": f"{name}（Word）"},
-        back=back_to(meeting),
+        back=back_to_documents(meeting),
         advice=advice,
     )

@@ -23,8 +23,9 @@ SHORT_BALLOT = 6
 #: Number of empty rows on a blank ballot.
 ROWS_TO_WRITE = 8
 UNSIGNED = "本票不署名。"
-#: Words in a typed subject that ask for a 表决票 instead of an election ballot.
+#: Words in a typed subject that ask for a 表决票 instead of an election ballot. 预备人选 are elected.
 MEMBERSHIP_WORDS = re.compile("接收|转正|正式党员|预备(?!人选)")
+#: Papers that are sent with a 请示 at the end of the 预备期.
 PROBATION_ENCLOSURES = ("中国共产党入党志愿书", "本人的书面转正申请", "预备期培养教育考察材料")
 
 
@@ -46,7 +47,7 @@ def typed_candidates(text: str) -> list[str]:
     return list(filter(None, map(bare_name, re.split("[、，,;；]", "、".join(lines)))))
 
 
-def ballot(unit: str, on: date, names: Sequence[str], subject: str = "", seats: int | None = None) -> Paper:
+def typed_ballot(unit: str, on: date, names: Sequence[str], *, subject: str, seats: int | None) -> Paper:
     """Draw a ballot for names that were typed before the vote was recorded, when its kind is not known yet."""
     if len(names) == 1 and MEMBERSHIP_WORDS.search(subject):
         return person_ballot(unit, on, names[0], subject=subject)
@@ -68,10 +69,11 @@ def election_ballot(
         Note("在同意的一格内画“○”，每名候选人只选一格，多画的这一名无效。", is_small=True),
         Note(f"赞成的人数等于或少于应选名额的有效，多于应选名额的整张无效。{UNSIGNED}", is_small=True),
     ]
-    return Paper("选　　票", blocks, copies=2 if 0 < len(names) <= SHORT_BALLOT else 1)
+    is_short = 0 < len(names) <= SHORT_BALLOT
+    return Paper("选　　票", blocks, copies=2 if is_short else 1)
 
 
-def person_ballot(unit: str, on: date, name: str, subject: str) -> Paper:
+def person_ballot(unit: str, on: date, name: str, *, subject: str) -> Paper:
     """Draw 表决票 for one person."""
     blocks: list[Block] = [
         Note(f"{unit}　　{day(on)}"),
@@ -82,8 +84,8 @@ def person_ballot(unit: str, on: date, name: str, subject: str) -> Paper:
     return Paper("表　决　票", blocks, copies=2)
 
 
-def vote_paper(record: Record, vote: Content) -> Paper:
-    """Draw 表决结果报告单, which the tellers sign."""
+def report_paper(record: Record, vote: Content) -> Paper:
+    """Draw the 报告单 of a vote or an election, which the tellers sign."""
     title = "选举结果报告单" if vote["candidates"] else "表决结果报告单"
     tables = [candidates_table(vote)] if vote["candidates"] else []
     return Paper(title, (Facts(vote_facts(record, vote), width=44), *tables, Signatures(("监票人", "计票人"))))
@@ -159,7 +161,10 @@ DECISION_WORDS = {
 
 
 def _figures_text(vote: Content) -> str:
-    """Describe attendance and figures of a vote that has passed."""
+    """Describe attendance and figures of a vote that has passed.
+
+    The threshold is worded as 《发展党员工作细则》 has it, whichever rule of the office decided the vote.
+    """
     opinions = opinions_on(vote)
     opinions_text = f"；会前书面意见{opinions}" if opinions else ""
     return (
@@ -215,12 +220,20 @@ def _ballot_of_vote(record: Record, vote: Content) -> Paper:
     return person_ballot(record.unit, record.starts.date(), name=vote["person_name"], subject=vote["subject"])
 
 
-#: Name of each paper and the function that draws it, by the last part of its address.
-VOTE_PAPERS: dict[str, tuple[str, Callable[[Record, Content], Paper]]] = {
-    "report": ("报告单", vote_paper),
-    "ballot": ("表决票", _ballot_of_vote),
-    "resolution": ("写入入党志愿书的决议", resolution_paper),
-    "request": ("报党委的请示", request_paper),
+class VotePaper(NamedTuple):
+    """Paper that may be offered for a vote."""
+
+    name: str
+    #: Takes the record and the vote.
+    draw: Callable[[Record, Content], Paper]
+
+
+#: Papers by the last part of their address.
+VOTE_PAPERS = {
+    "report": VotePaper("报告单", report_paper),
+    "ballot": VotePaper("表决票", _ballot_of_vote),
+    "resolution": VotePaper("写入入党志愿书的决议", resolution_paper),
+    "request": VotePaper("报党委的请示", request_paper),
 }
 
 
@@ -231,4 +244,4 @@ def papers_of_vote(vote: Content) -> list[tuple[str, str]]:
         keys.append("ballot")
         if OUTCOMES[vote["outcome"]] is Outcome.PASSED:
             keys += ["resolution", "request"]
-    return [(key, VOTE_PAPERS[key][0]) for key in keys]
+    return [(key, VOTE_PAPERS[key].name) for key in keys]

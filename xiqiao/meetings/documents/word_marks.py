@@ -34,42 +34,46 @@ def apply_marks(content: bytes) -> bytes:
 
 
 def _text(element: BaseOxmlElement) -> str:
+    """Return the text of a paragraph. Tabs at its ends stay, because they separate cells."""
     return Paragraph(element, NO_PARENT).text.strip(" ")
 
 
 def _replace_table(first: BaseOxmlElement) -> None:
-    """Replace the paragraphs from `first` to the end mark by a table. The last paragraph stays, empty.
+    """Replace the paragraphs from `first` to the end mark by a table. Marks that make no table stay as they are.
 
-    A label before the start mark, such as 决议：, stays above the table.
+    A label before the start mark, such as 决议：, stays above the table. The last paragraph stays too, empty, because
+    Word needs one after a table in a cell.
     """
-    lines = [first]
-    while _text(lines[-1]).strip() != TABLE_END:
-        next_line = lines[-1].getnext()
-        if next_line is None or next_line.tag != qn("w:p"):
+    paragraphs = [first]
+    while _text(paragraphs[-1]).strip() != TABLE_END:
+        next_element = paragraphs[-1].getnext()
+        if next_element is None or next_element.tag != qn("w:p"):
             return
-        lines.append(next_line)
-    grid = blocks_of("\n".join([TABLE, *map(_text, lines[1:])]))[0]
+        paragraphs.append(next_element)
+    grid = blocks_of("\n".join([TABLE, *map(_text, paragraphs[1:])]))[0]
     if not isinstance(grid, Grid):
         return
-    file = WordFile()
-    file.grid(grid, _width_of(first.getparent()))
-    table = file.document.tables[0]._tbl
-    next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook"))).addprevious(_borders())  # the schema's order
+    scratch_file = WordFile()  # draws the table as built-in forms do; it is then moved into the document
+    scratch_file.grid(grid, _width_of(first.getparent()))
+    table = scratch_file.document.tables[0]._tbl
+    # The schema wants the borders before these two properties.
+    later_property = next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook")))
+    later_property.addprevious(_borders())
     first.addnext(table)
     if _text(first).strip() != TABLE:
-        for label_run in Paragraph(lines.pop(0), NO_PARENT).runs:
+        for label_run in Paragraph(paragraphs.pop(0), NO_PARENT).runs:
             if TABLE in label_run.text:
                 label_run.text = label_run.text.replace(TABLE, "")
-    for line in lines[:-1]:
-        line.getparent().remove(line)
-    for run in lines[-1].findall(qn("w:r")):
-        lines[-1].remove(run)
+    for element in paragraphs[:-1]:
+        element.getparent().remove(element)
+    for run in paragraphs[-1].findall(qn("w:r")):
+        paragraphs[-1].remove(run)
 
 
 def _width_of(parent: BaseOxmlElement) -> int:
     """Return the width for a table in millimetres: that of the text, or of the cell around it."""
     width = parent.find(f"{qn('w:tcPr')}/{qn('w:tcW')}")
-    if width is None or width.get(qn("w:type")) != "dxa":
+    if width is None or width.get(qn("w:type")) != "dxa":  # no cell, or its width is not given in twips
         return WIDTH
     cell_width = int(Twips(int(width.get(qn("w:w")))).mm)
     return min(WIDTH, max(LEAST_NESTED_WIDTH, cell_width - CELL_MARGINS))
@@ -88,9 +92,9 @@ def _replace_bold(element: BaseOxmlElement) -> None:
     if len(parts) == 1:
         return
     for number, part in enumerate(parts):
-        copy = deepcopy(element)
-        element.addprevious(copy)
-        run = WordRun(copy, NO_PARENT)
+        run_element = deepcopy(element)
+        element.addprevious(run_element)
+        run = WordRun(run_element, NO_PARENT)
         run.text = part
         if number % 2:
             run.bold = True

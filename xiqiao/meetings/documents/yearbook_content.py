@@ -43,22 +43,24 @@ class Yearbook:
         self.term = present_term(unit.id, self.roll_day)
         self.posts = in_office(unit, self.roll_day)
         self.roll_lines = [line for line in roll(unit, self.roll_day) if line.standing is not RollStanding.GONE]
-        query = select(Member).where(Member.id.in_([line.member_id for line in self.roll_lines]))
-        self.members = {member.id: member for member in db.session.scalars(query)}
+        members = select(Member).where(Member.id.in_([line.member_id for line in self.roll_lines]))
+        self.members = {member.id: member for member in db.session.scalars(members)}
         units = select(Unit).where(Unit.id.in_(unit_ids_below(unit, self.roll_day)))
         self.groups = list(db.session.scalars(units.filter_by(kind=UnitKind.PARTY_GROUP).order_by(Unit.path)))
-        plan_query = AgendaCriteria(
+        plan_criteria = AgendaCriteria(
             viewer_of_unit(unit), Scope.BRANCH, since=date(year, 1, 1), until=date(year, 12, 31)
         )
-        self.plan = year_plan(planned_lines(plan_query), year)
+        self.plan = year_plan(planned_lines(plan_criteria), year)
         settled_meetings = records_of_year(unit, year, only_settled=True)
         numbers = numbers_of(settled_meetings)
+        #: Final records, with their numbers (第几次) as they are counted today.
         self.entries = list[Entry]()
         for meeting in settled_meetings:
             content = record_of(meeting, reads_criticism=False).passed_on.content
             self.entries.append((meeting, Record({**content, "number": numbers.get(meeting.id)})))
-        total, _ = count_records_of_year(unit, year)
-        self.open_count = total - len(settled_meetings)
+        #: Number of records that the book lacks because they are not final yet.
+        self.open_count = count_records_of_year(unit, year).total - len(self.entries)
+        #: Duties (应开会议) of the year.
         self.board = board_of([unit.path], year_of(date(year, 1, 1)))
 
     def by_kind(self) -> dict[str, list[Entry]]:
@@ -66,4 +68,5 @@ class Yearbook:
         entries = grouped_rows(
             (name, (meeting, record)) for meeting, record in self.entries for name in record.kinds or ["没有类别"]
         )
-        return {name: entries[name] for name in (*self.board.names.values(), *entries) if name in entries}
+        ordered_names = (*self.board.names.values(), *entries)  # kinds that the board does not know come last
+        return {name: entries[name] for name in ordered_names if name in entries}

@@ -42,6 +42,7 @@ class BookList(NamedTuple):
 
     @property
     def table(self) -> Block:
+        """Return the printed columns as a table, or a sentence if there are no rows."""
         if not self.rows:
             return paragraph("没有登记。")
         is_printed = [width != NOT_PRINTED for width in self.columns.values()]
@@ -51,6 +52,7 @@ class BookList(NamedTuple):
 
 
 def lists_of(book: Yearbook) -> list[BookList]:
+    """Return the lists in their printed order. The workbook puts its sheets by kind before the last two."""
     return [
         BookList(
             "组织基本情况", {"项目": 34, "内容": 82, "说明": 40}, [*_branch_rows(book)], left_aligned_columns=(1, 2)
@@ -67,7 +69,10 @@ def lists_of(book: Yearbook) -> list[BookList]:
             left_aligned_columns=(2, 4),
         ),
         BookList(
-            "会议总表", MEETING_COLUMNS, [_meeting_row(*entry) for entry in book.entries], left_aligned_columns=(2, 3)
+            "会议总表",
+            MEETING_COLUMNS,
+            [_meeting_row(*entry, kind=None) for entry in book.entries],
+            left_aligned_columns=(2, 3),
         ),
         BookList(
             "应开会议",
@@ -142,15 +147,15 @@ def _plan_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
 
 
 def _duty_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
-    """Yield each kind of meeting with the months that lack a record."""
+    """Yield a row for each kind of meeting and each unit that owes it, with the periods that lack a record."""
     duties_by_kind = grouped_rows(
         ((book.board.name(duty.rule), duty.debtor.name), duty) for duty in book.board.duties if not duty.why_not
     )
     for (kind, debtor), duties in duties_by_kind.items():
         required = sum(duty.rule.least for duty in duties)
-        held_meetings = sum(len(duty.met_by) for duty in duties)
-        missing = "、".join(duty.period.label_in_year for duty in duties if duty.state(book.today).is_lacking)
-        yield [kind, debtor, required, held_meetings, missing]
+        held = sum(len(duty.met_by) for duty in duties)
+        lacking_text = "、".join(duty.period.label_in_year for duty in duties if duty.state(book.today).is_lacking)
+        yield [kind, debtor, required, held, lacking_text]
 
 
 def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
@@ -173,13 +178,14 @@ def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
     yield "应到人数", sentence(totals(book.roll_lines)), as_of
 
 
-def _meeting_row(meeting: Meeting, record: Record, kind: str | None = None) -> Sequence[Value]:
-    """Return the row of a record for the list of all meetings, or for the list of one `kind`.
+def _meeting_row(meeting: Meeting, record: Record, *, kind: str | None) -> Sequence[Value]:
+    """Return the row of a record for the list of one `kind`, or for the list of all meetings if that is None.
 
     Records are numbered by their first kind, so the lists of their other kinds show no number.
     """
+    shows_number = kind is None or kind in record.kinds[:1]
     return [
-        record.content["number"] if kind is None or kind in record.kinds[:1] else None,
+        record.content["number"] if shows_number else None,
         record.starts.date().isoformat(),
         record.content["unit_short"],
         record.title,
@@ -205,6 +211,7 @@ def _decisions(record: Record) -> Iterator[str]:
 
 
 def _task_rows(entries: Sequence[Entry]) -> Iterator[Sequence[Value]]:
+    """Yield the tasks in their present state, without the problem and the result of those from criticism."""
     for meeting, _ in entries:
         for task in meeting.tasks:
             is_hidden = is_from_criticism(task)

@@ -1,4 +1,7 @@
-"""Pages for 支部工作手册 and 归档文件目录 of one unit and year: read, print and hand in."""
+"""Pages for 支部工作手册 and 归档文件目录 of one unit and year: read, print, hand in, and see what is missing.
+
+The argument `form` of a view comes from `papers_at`: it is the suffix of the file, or "" for the page.
+"""
 
 from typing import Any
 
@@ -42,6 +45,7 @@ class YearQuery(QueryForm):
     """Choice of a year. The default is this year, or in January the previous one."""
 
     year = SelectField("年度", coerce=int)
+    #: Page of the list of missing yearbooks.
     number = page_number()
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -65,17 +69,17 @@ def index() -> Response:
 def show(unit_id: int) -> Response:
     """Show the lists of this unit and year, and the units below."""
     unit = unit_for("read_yearbooks", unit_id)
-    form = YearQuery.read()
-    year = form.year.data
-    count, settled_count = count_records_of_year(unit, year)
+    query = YearQuery.read()
+    year = query.year.data
+    counts = count_records_of_year(unit, year)
     is_branch = unit.form in BRANCH_FORMS
     return page(
         "meetings/yearbook.html",
         unit=unit,
-        form=form,
+        form=query,
         year=year,
-        count=count,
-        settled_count=settled_count,
+        count=counts.total,
+        settled_count=counts.settled,
         is_branch=is_branch,
         submission=last_submission(unit, year) if is_branch else None,
         missing=missing_yearbooks(unit, year),
@@ -94,7 +98,7 @@ def printed(unit_id: int, form: str) -> Response:
     return papers_page(
         form,
         "支部工作手册",
-        [yearbook_paper(book, _footer())] if form != "xlsx" else [],
+        [yearbook_paper(book, _footer())] if form != "xlsx" else [],  # slow to draw, and not part of the workbook
         file_name=yearbook_name(unit, book.year),
         labels={"docx": "支部工作手册（Word）", "xlsx": "名册、计划和会议清单（Excel）"},
         back=back_to_year(unit, book.year),
@@ -108,6 +112,7 @@ def _footer() -> str:
 
 
 def back_to_year(unit: Unit, year: int) -> tuple[str, str]:
+    """Return address and label of the back link to the lists of a year."""
     return url_for("yearbook.show", unit_id=unit.id, year=year), f"工作手册和归档目录：{unit.short_name}"
 
 
@@ -125,6 +130,7 @@ def submit(unit_id: int) -> Response:
 
 @bp.get("/<int:unit_id>/submission.docx")
 def submission(unit_id: int) -> Response:
+    """Download the yearbook as it was last handed in. The access is logged."""
     unit = unit_for("read_yearbooks", unit_id)
     year = YearQuery.read().year.data
     last = last_submission(unit, year) or abort(404)
@@ -134,22 +140,24 @@ def submission(unit_id: int) -> Response:
 
 @bp.get("/<int:unit_id>/missing")
 def missing(unit_id: int) -> Response:
+    """List the branches whose yearbook is missing or out of date."""
     unit = unit_for("read_yearbooks", unit_id)
-    form = YearQuery.read()
-    year = form.year.data
+    query = YearQuery.read()
+    year = query.year.data
     yearbooks = missing_yearbooks(unit, year)
     return page(
         "meetings/yearbooks_missing.html",
         unit=unit,
-        form=form,
+        form=query,
         year=year,
         yearbooks=yearbooks,
-        listing=slice_of(yearbooks, form.number.data),
+        listing=slice_of(yearbooks, query.number.data),
     )
 
 
 @papers_at(bp, "/<int:unit_id>/archive-list", "docx", "xlsx")
 def archive_list(unit_id: int, form: str) -> Response:
+    """Show or download 归档文件目录."""
     unit = unit_for("read_yearbooks", unit_id)
     year = YearQuery.read().year.data
     rows = archive_rows(records_of_year(unit, year, only_settled=True))
