@@ -15,8 +15,8 @@ from xiqiao.matters.project_papers import bulletin, project_cells
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot, projects_on
 from xiqiao.matters.steps import next_step, steps_to_do
 from xiqiao.matters.taking_back import take_back
-from xiqiao.meetings.duties import Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
+from xiqiao.meetings.periods import Period, period_of
 
 pytestmark = pytest.mark.usefixtures("context")
 

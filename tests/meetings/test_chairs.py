@@ -35,7 +35,7 @@ def test_a_secretary_without_a_member_is_not_taken_for_a_recorder_without_one(in
     with in_db:
         meeting, secretary = loaded(key), account("wen")
         meeting.recorder_id = secretary.member_id = None
-        confirm(meeting, Confirmation.DELEGATE, why_not="已去世", by=secretary)
+        confirm(meeting, Confirmation.DELEGATE, why_chair_cannot="已去世", by=secretary)
         assert meeting.is_settled
 
 

@@ -19,11 +19,11 @@ from xiqiao.core.desk import lines_of
 from xiqiao.home import views
 from xiqiao.meetings import desk
 from xiqiao.meetings import duty_views as board_pages
-from xiqiao.meetings.duty_actions import urgent_duties
 from xiqiao.meetings.duty_models import Waiver
+from xiqiao.meetings.duty_queries import urgent_duties
 from xiqiao.meetings.models import MeetingState, Source, Task
 from xiqiao.meetings.settings import FREQUENCIES
-from xiqiao.meetings.transitions import finalise_entered
+from xiqiao.meetings.transitions import finalise_external
 from xiqiao.members.facts import FactKind
 from xiqiao.rulebook.actions import change_rule
 
@@ -176,7 +176,7 @@ def test_a_reopened_record_stands_there_with_its_last_reason_and_other_drafts_in
     thursday, tuesday = date(2025, 3, 6), date(2025, 3, 11)
     meeting = loaded(final("东一", thursday, source=Source.WORKBOOK).id)
     reopen(meeting, "日期抄错")
-    finalise_entered(meeting, by=None, at=now())
+    finalise_external(meeting, by=None, at=now())
     reopen(meeting, "人数抄错")
     final("东一", YESTERDAY, state=MeetingState.DRAFT)
     final("东一", thursday, state=MeetingState.DRAFT, source=Source.WORKBOOK)

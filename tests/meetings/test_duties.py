@@ -5,22 +5,12 @@ from datetime import date, timedelta
 
 import pytest
 
-from xiqiao.meetings.duties import (
-    CountedRecord,
-    Debtor,
-    DutyBoard,
-    DutyRule,
-    Period,
-    findings,
-    owed,
-    period_of,
-    periods_within,
-    settle,
-)
+from xiqiao.meetings.duties import CountedRecord, Debtor, DutyBoard, DutyRule, findings, owed, settle
 from xiqiao.meetings.duty_table import branch_board, branch_rows
 from xiqiao.meetings.duty_views import period_links
 from xiqiao.meetings.kind_table import Debtors, Rhythm
 from xiqiao.meetings.models import MeetingState
+from xiqiao.meetings.periods import Period, period_of, periods_within
 from xiqiao.organisation.models import Unit
 
 YEAR = Period(date(2026, 1, 1), 12)
@@ -237,7 +227,7 @@ def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
 
 def test_a_field_shows_the_last_meeting_of_the_groups_or_the_first_group_without_one(board, as_recorder):
     shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
-    assert [(field.words, field.url, field.months) for _, fields in shown.rows for field in fields] == [
+    assert [(field.text, field.url, field.months) for _, fields in shown.rows for field in fields] == [
         ("不计", "", 1),
         ("15日", "/meetings/8", 1),
         ("30日前", "/meetings/new?unit=4&kind=group", 1),

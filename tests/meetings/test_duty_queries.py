@@ -9,19 +9,19 @@ from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enab
 from xiqiao.appraisal.rubrics.data_sources import sources
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import (
     PARTY_DAY,
     asked_period,
     board_of,
-    branches_not_enabled,
-    completed,
+    completion_by_unit,
     findings_of,
     late_duties,
     year_of,
 )
 from xiqiao.meetings.models import MeetingState, Source
+from xiqiao.meetings.periods import Period
 from xiqiao.meetings.settings import FREQUENCIES
+from xiqiao.meetings.unit_queries import branches_not_enabled
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit
 from xiqiao.rulebook.actions import change_rule
@@ -45,7 +45,7 @@ def test_nobody_is_asked_for_what_was_due_before_the_office_began_and_a_register
     why = [duty.why_not for duty in found.duties if duty.period.since.month == 5 and duty.rule.kind_key == "party_day"]
     assert why == [f"{YEAR}年5月在开始使用本系统（{YEAR}年11月12日）以前，没有记录的不计。"]
     assert [said.why_not for _, (said,) in found.uncounted(WHOLE)] == ["还没有定稿，定稿以后才计。"]
-    held = completed(PARTY_DAY, [unit_named("东一")], WHOLE.since, WHOLE.until)
+    held = completion_by_unit(PARTY_DAY, [unit_named("东一")], WHOLE.since, WHOLE.until)
     assert held[unit_named("东一").id][:2] == (1, 3), "the yearly figures say the same"
 
 
@@ -151,7 +151,7 @@ def test_held_of_owed_counts_whole_periods_with_a_line_for_each_and_a_village_su
     enable("东一", "东二")
     final("东一", date(YEAR, 3, 31), "party_day")
     village, branch = unit_named("樵东村"), unit_named("东一")
-    found = completed(PARTY_DAY, [village, branch], date(YEAR, 1, 2), date(YEAR, 4, 29))
+    found = completion_by_unit(PARTY_DAY, [village, branch], date(YEAR, 1, 2), date(YEAR, 4, 29))
     assert found[branch.id] == (1, 2, ("2026年2月 东一 主题党日：没有记录", "2026年3月 东一 主题党日：2026年3月31日"))
     assert found[village.id][:2] == (1, 4)
     sit_on_committee("东一")
@@ -171,4 +171,4 @@ def test_a_rule_of_two_meetings_is_two_that_are_owed(person):
     )
     for month in (4, 4, 5):
         final("东一", date(YEAR, month, 9), "party_day")
-    assert completed(PARTY_DAY, [branch], WHOLE.since, date(YEAR, 6, 30))[branch.id][:2] == (3, 3 + 3 * 2)
+    assert completion_by_unit(PARTY_DAY, [branch], WHOLE.since, date(YEAR, 6, 30))[branch.id][:2] == (3, 3 + 3 * 2)

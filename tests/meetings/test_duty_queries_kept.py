@@ -15,10 +15,10 @@ from tests.turns import turn
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
-from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting
+from xiqiao.meetings.periods import Period
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.organisation.models import UnitKind

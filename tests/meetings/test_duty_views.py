@@ -14,10 +14,10 @@ from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.counted_records import shortfalls
-from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.meetings.periods import period_of
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
 
@@ -98,7 +98,7 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     board = zhou.open(f"/duties/{town}?{QUARTER}")
     assert cells(board, "东二")["主题党日"] == "4月、6月逾期"
     assert ">樵东村</small>" in board
-    monkeypatch.setattr("xiqiao.meetings.duty_table.MOST_NAMED", 2)
+    monkeypatch.setattr("xiqiao.meetings.duty_table.MOST_PERIODS_NAMED", 2)
     assert cells(zhou.open(f"/duties/{town}?{QUARTER}"), "东一")["主题党日"] == "3 次逾期"
     who = zhou.open(f"/duties/{village}/{MAY}")
     assert f'<a href="/duties/{branch}">东一</a>' in who

@@ -15,7 +15,7 @@ from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
-from xiqiao.meetings.external_records import correct_entry, record_brief
+from xiqiao.meetings.external_records import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, MeetingState, Source
 from xiqiao.meetings.rolls import expected_by_roll
 from xiqiao.meetings.snapshot import content_in
@@ -145,7 +145,7 @@ def test_a_line_of_a_register_gets_its_first_version_when_it_is_opened_again(per
     [version] = meeting.versions
     assert (version.frozen_at, version.confirmed_by_name) == (finalised_at, "冯月好")
     fixed = brief(title="平台上的会", expected=None, present=None, kept_at="平台编号 17")
-    correct_entry(meeting, fixed, is_another=False, drawn_from=meeting.version, by=person("feng"), at=now())
+    correct_external_record(meeting, fixed, is_another=False, drawn_from=meeting.version, by=person("feng"), at=now())
     (change,) = differences(*map(content_in, committed(meeting).versions))
     assert (change.label, change.old, change.new) == ("纸质存放处", "", "平台编号 17")
 

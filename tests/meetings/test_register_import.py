@@ -21,7 +21,7 @@ from xiqiao.imports.rereading import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.register_import import RegisterImporter, expected_reader
-from xiqiao.meetings.transitions import finalise_entered
+from xiqiao.meetings.transitions import finalise_external
 from xiqiao.meetings.upper_platform import set_platform_tick
 
 ON = date(YEAR - 1, 5, 9)
@@ -176,7 +176,7 @@ def test_a_record_that_was_opened_again_has_a_version_and_keeps_its_batch(take_i
     batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
     meeting = records()[0]
     reopen(meeting, "人数抄错", by=account("lin"))
-    finalise_entered(meeting, by=account("lin"), at=now())
+    finalise_external(meeting, by=account("lin"), at=now())
     db.session.commit()
     assert [len(each.versions) for each in records()] == [2, 0]
     with pytest.raises(RuleBroken, match="不能整批撤回"):

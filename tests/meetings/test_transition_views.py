@@ -15,8 +15,8 @@ from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments import add_files
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.queries import can_chair_sign_in
 from xiqiao.meetings.records import record_of
-from xiqiao.meetings.workflow import can_chair_sign_in
 
 
 @pytest.fixture

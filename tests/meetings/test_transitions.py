@@ -19,13 +19,13 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, moment
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
-from xiqiao.meetings.numbering import first_kind, numbers_of
+from xiqiao.meetings.numbering import first_kind_id, numbers_of
 from xiqiao.meetings.phone_uploads import open_upload
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.records import Record, record_of
 from xiqiao.meetings.snapshot import FIGURE_LABELS, content_in, content_of, is_unchanged
-from xiqiao.meetings.tasks import correct_task, end_task, reopen_task, withdraw_task
-from xiqiao.meetings.transitions import archive, finalise_entered, give_back
+from xiqiao.meetings.tasks import close_task_unchecked, correct_task, reopen_task, withdraw_task
+from xiqiao.meetings.transitions import archive, finalise_external, give_back
 from xiqiao.meetings.votes.deciding import take_vote
 
 
@@ -45,7 +45,7 @@ from xiqiao.meetings.votes.deciding import take_vote
 def test_what_the_form_asks_for_must_be_there_before_anybody_is_asked_to_confirm(context, spoil, words):
     meeting = ready("东一")
     spoil(meeting)
-    for action in (ask_confirmation, confirm, usual(finalise_entered)):
+    for action in (ask_confirmation, confirm, usual(finalise_external)):
         with pytest.raises(RuleBroken, match=words):
             action(meeting)
     assert (meeting.state, meeting.versions) == (MeetingState.DRAFT, [])
@@ -146,7 +146,7 @@ def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhe
     ]
     assert [*numbers_of(meetings).values()] == [3, 2, 1, 1, 1, 1, 4, 5, 6]
     assert numbers_of(meetings[:1]) == {1: 3}
-    assert first_kind(loaded(1).sitting.kinds) == kinds_of("members_meeting")[0].id
+    assert first_kind_id(loaded(1).sitting.kinds) == kinds_of("members_meeting")[0].id
 
 
 def test_a_number_goes_with_its_record_and_that_of_a_void_one_with_its_paper(context):
@@ -194,7 +194,7 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
     void(loaded(other.meeting_id), "重复")
     meeting = ready("东一", kinds=("committee_meeting",))
     open_task, done = (give_task(meeting, None, Task(text=text, owner_name="村外的人")) for text in ("量路", "买灯"))
-    end_task(done, "买好了", by=None, at=now())
+    close_task_unchecked(done, "买好了", by=None, at=now())
     kept = give_task(
         started("东一", kinds=("committee_meeting",), title="另一次"), None, Task(text="修门", owner_name="甲")
     )

@@ -16,9 +16,9 @@ from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import hidden_late_duties
 from xiqiao.meetings.models import Task
+from xiqiao.meetings.periods import Period
 from xiqiao.meetings.upper_platform import finalised_records
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind

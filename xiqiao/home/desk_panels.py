@@ -16,11 +16,11 @@ from xiqiao.core.authority import holds_any
 from xiqiao.core.clock import local
 from xiqiao.home.town import duties_due, month_of
 from xiqiao.meetings.desk import owed_meetings
-from xiqiao.meetings.duties import period_of
-from xiqiao.meetings.duty_actions import urgent_duties
-from xiqiao.meetings.duty_queries import board_of, hidden_late_duties, only_branch
+from xiqiao.meetings.duty_queries import board_of, hidden_late_duties, urgent_duties
 from xiqiao.meetings.duty_table import branch_board, branch_rows
 from xiqiao.meetings.kind_table import Rhythm
+from xiqiao.meetings.periods import period_of
+from xiqiao.meetings.unit_queries import only_branch
 
 #: Most lines of coming events.
 MOST_EVENTS = 5

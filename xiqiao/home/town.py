@@ -30,9 +30,10 @@ from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import first_five
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.matters.figures import UnitFigure, answered_in_time
-from xiqiao.meetings.duties import DutyBoard, Period, period_of
+from xiqiao.meetings.duties import DutyBoard
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import SETTLED, Meeting, Task
+from xiqiao.meetings.periods import Period, period_of
 from xiqiao.meetings.task_queries import open_tasks
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.rules import ELECTION, OFFICERS, ON_PERSONS

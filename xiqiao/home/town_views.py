@@ -28,8 +28,8 @@ from xiqiao.home.town import (
     weeks_of,
 )
 from xiqiao.matters.desk import closed_matter_items, due_matter_items
-from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import board_of
+from xiqiao.meetings.periods import Period
 
 #: Earlier years in an address are taken for a mistake.
 FIRST_YEAR = 2000

@@ -25,7 +25,7 @@ from xiqiao.matters.receipts import reports_to_check, reports_with_news
 from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
 from xiqiao.matters.steps import MatterEvent
-from xiqiao.meetings.duties import Period
+from xiqiao.meetings.periods import Period
 from xiqiao.rulebook.queries import in_force
 
 #: One more than `first_five` shows, so that it adds 等.

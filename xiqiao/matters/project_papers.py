@@ -12,7 +12,7 @@ from xiqiao.core.text import day
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, money
 from xiqiao.matters.steps import MatterEvent, is_milestone
-from xiqiao.meetings.duties import Period
+from xiqiao.meetings.periods import Period
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import town
 

@@ -12,8 +12,8 @@ from xiqiao.core.pages import page
 from xiqiao.imports import paper_pages
 from xiqiao.matters.project_papers import LIST_TITLE, bulletin, bulletin_author, list_paper, list_rows, list_workbook
 from xiqiao.matters.projects import ProjectState, projects_on, urgency
-from xiqiao.meetings.duties import Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
+from xiqiao.meetings.periods import Period, period_of
 
 EARLIEST_YEAR = 2000
 

@@ -20,7 +20,7 @@ from xiqiao.matters.settings import DECISION_LINES, MEETING_NAMES, PUBLIC_FORM
 from xiqiao.matters.step_days import raised_on
 from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round
 from xiqiao.matters.vote_records import invalid_votes
-from xiqiao.meetings.duties import Period
+from xiqiao.meetings.periods import Period
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import ids_inside, public_phone
 from xiqiao.rulebook.queries import in_force

@@ -25,6 +25,7 @@ NOT_FOLLOWING_UP = ("committee_election", *CRITICISM_KINDS)
 def new_item(
     position: int, title: str, kinds: Collection[Kind], followed: list[Task], *, by: Person | None, at: datetime
 ) -> AgendaItem:
+    """Make an unsaved item that follows up the tasks in `followed`, if any."""
     return AgendaItem(
         position=position,
         title=shortened(title, 100),
@@ -38,7 +39,10 @@ def new_item(
 def first_items(
     sitting: Sitting, units: Sequence[Unit], headings: Sequence[str], *, by: Person | None, at: datetime
 ) -> list[AgendaItem]:
-    """Make the agenda of a new record: open tasks of earlier meetings, unfinished items, and then the headings."""
+    """Make the agenda of a new record: open tasks of earlier meetings, unfinished items, and then the headings.
+
+    In a joint meeting, the tasks are those of all units, but the unfinished items are those of the first unit alone.
+    """
     tasks = _tasks_to_follow_up(sitting, units)
     tasks_by_title = {FOLLOW_UP: tasks} if tasks else {}
     for title in (*_unfinished_titles(sitting, units[0]), *headings):
@@ -58,9 +62,9 @@ def _tasks_to_follow_up(sitting: Sitting, units: Sequence[Unit]) -> list[Task]:
     if kinds.isdisjoint(FOLLOWING_UP) or not kinds.isdisjoint(NOT_FOLLOWING_UP):
         return []
     unit_ids = [unit.id for unit in units]
-    giving_unit = aliased(Unit)
-    is_inherited = and_(Task.unit_id.in_(unit_ids), giving_unit.ended_on < sitting.day)
-    tasks = select(Task).join(Task.meeting).join(Meeting.sitting).join(giving_unit, Meeting.unit_id == giving_unit.id)
+    origin_unit = aliased(Unit)  # its meeting gave the task; a merger changes only `Task.unit_id`
+    is_inherited = and_(Task.unit_id.in_(unit_ids), origin_unit.ended_on < sitting.day)
+    tasks = select(Task).join(Task.meeting).join(Meeting.sitting).join(origin_unit, Meeting.unit_id == origin_unit.id)
     tasks = tasks.where(
         or_(Meeting.unit_id.in_(unit_ids), is_inherited),
         Meeting.state != MeetingState.VOID,
@@ -108,7 +112,7 @@ def _unfinished_titles(sitting: Sitting, unit: Unit) -> Sequence[str]:
 
 
 def guide_lines(sitting: Sitting) -> list[tuple[str, str]]:
-    """Return each line of the monthly guide with its heading: 规定动作, 学习内容 or 讨论.
+    """Return (heading, line) for each line of the monthly guide. Headings are 规定动作, 学习内容 and 讨论.
 
     The guide comes from the event. A 主题党日 whose event has no guide uses the guide of its month.
     """

@@ -25,9 +25,9 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.phone_uploads import valid_upload
 from xiqiao.meetings.queries import kept_meeting, visible_meeting
-from xiqiao.meetings.records import frozen_version
 from xiqiao.meetings.redaction import has_restricted_files
 from xiqiao.meetings.snapshot import content_in
+from xiqiao.meetings.transition_views import frozen_version
 
 bp = Blueprint("attachment", __name__, url_prefix="/meetings/<int:meeting_id>")
 bp.add_app_template_filter(is_changed_since_check)

@@ -19,7 +19,9 @@ class Transition:
     key: str
     label: str
     from_state: MeetingState
+    #: Name of the authority rule that each record must pass.
     rule: str
+    #: Called as `action(meeting, by=person, at=moment)`. It may raise RuleBroken.
     action: Callable[..., object]
 
 

@@ -38,11 +38,13 @@ def do(key: str) -> Response:
     meetings = ticked_records()
     seen_digests = {meeting.id: request.form.get(f"seen-{meeting.id}", "") for meeting in meetings}
     apply = partial(apply_to_each, transition, meetings, seen_digests, by=current_user, at=now())
+    # A confirmation cannot be undone, since it stores a version that never changes.
     refusals = undoable("归档", apply, by=current_user) if transition is ARCHIVE else apply()
     if len(refusals) < len(meetings):
         say(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")
     if not refusals:
         return go("meeting.index", **RecordFilter.read().filter_arguments())
+    # A refused record was rolled back, so its relations must be read again.
     return _bulk_page(transition, [meeting for meeting in ticked_records() if meeting.id in refusals], refusals)
 
 

@@ -16,8 +16,8 @@ from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, crowded, within, without
 from xiqiao.core.statements import Rows
-from xiqiao.meetings.duties import Period, periods_between
 from xiqiao.meetings.kind_table import Rhythm
+from xiqiao.meetings.periods import Period, periods_between
 from xiqiao.members.dated_conditions import is_full
 from xiqiao.members.facts import ENDED, FactKind
 from xiqiao.members.models import COMMITTEE, Fact, Member, Post

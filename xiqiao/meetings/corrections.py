@@ -13,7 +13,7 @@ from xiqiao.meetings.agenda import renew_follow_up
 from xiqiao.meetings.creation import Outline, refuse_outline, refuse_second_record, usual_chair, write_shared_facts
 from xiqiao.meetings.minutes import refuse_fixed
 from xiqiao.meetings.models import Meeting, Sitting, refuse_settled
-from xiqiao.meetings.numbering import first_kind, renumber
+from xiqiao.meetings.numbering import first_kind_id, renumber
 from xiqiao.meetings.policy import is_for_criticism, units_to_record_for
 from xiqiao.meetings.queries import sibling_records, with_relations
 from xiqiao.meetings.roll_names import on_roll
@@ -36,12 +36,12 @@ def change_facts(
     sitting = meeting.sitting
     is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
     if is_other_kind or _shared_facts(outline) != _shared_facts(sitting):
-        refuse_fixed(meeting)
+        refuse_fixed(meeting)  # also if another unit has finalised its record
     refuse_settled(meeting)
     sitting.check_version(drawn_from)
     refuse_outline(outline, at)
-    old_series = sitting.day.year, first_kind(sitting.kinds)
-    new_series = outline.day.year, first_kind(outline.kinds)
+    old_series = sitting.day.year, first_kind_id(sitting.kinds)
+    new_series = outline.day.year, first_kind_id(outline.kinds)
     is_other_roll = is_other_kind or outline.day != sitting.day
     if is_for_criticism(outline.kinds) and not is_for_criticism(sitting.kinds):
         _mark_items_as_criticism(sitting)
@@ -54,10 +54,10 @@ def change_facts(
     if old_series != new_series:
         for unit_record in (meeting, *sibling_records(meeting)):
             renumber(unit_record, old_series=old_series, new_series=new_series)
-    changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
+    roll_changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
     meeting.chair_id = meeting.chair_id or on_roll(meeting, outline.chair_name)
     meeting.recorder_id = meeting.recorder_id or on_roll(meeting, outline.recorder_name)
-    return changes
+    return roll_changes
 
 
 def _mark_items_as_criticism(sitting: Sitting) -> None:
@@ -72,7 +72,7 @@ def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
 
 
 def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> None:
-    """Store the facts and log the changes, if there are any."""
+    """Store the facts and log the changes, if there are any. The caller has checked them."""
     sitting = meeting.sitting
     old_content = content_of(meeting)
     write_shared_facts(sitting, outline)
@@ -108,7 +108,11 @@ def _refresh_rolls(meeting: Meeting, *, by: Person | None, at: datetime) -> list
 
 
 def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetime) -> list[str]:
-    """Move a draft to another unit; return the changes of its roll in words. Raises RuleBroken."""
+    """Move a draft to another unit; return the changes of its roll in words. Raises RuleBroken.
+
+    The chair becomes the usual one of that unit. The unit may already have another record of the same day and kind:
+    unlike `creation.refuse_doubles`, this does not ask.
+    """
     refuse_fixed(meeting)
     if meeting.versions:
         raise RuleBroken("定过稿的记录不能换单位。确实记错了的，请作废，在那个单位重新记录。")
@@ -134,7 +138,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     return roll_changes
 
 
-def units_for(meeting: Meeting, person: Person) -> list[Unit]:
+def units_to_move_to(meeting: Meeting, person: Person) -> list[Unit]:
     """Return the units to which this person may move the record."""
     units_below, neighbours = units_to_join(meeting.unit)
     units = dict.fromkeys([*units_to_record_for(person), *units_below, *neighbours])

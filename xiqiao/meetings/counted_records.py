@@ -12,13 +12,17 @@ from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.meetings.attendance import counts, unmarked
 from xiqiao.meetings.committees import seated_on
-from xiqiao.meetings.duties import CountedRecord, Period, Rules, of_period
+from xiqiao.meetings.duties import CountedRecord, Rules, of_period
 from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source, sitting_to_kind
+from xiqiao.meetings.periods import Period
 from xiqiao.meetings.rolls import expected_by_roll, widest_circle
 from xiqiao.meetings.settings import LEAST_PRESENT
 from xiqiao.meetings.votes.notation import Threshold
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
+
+#: Rows of the query in `_read_records` for one record. They differ only in `key` and `whose` of the kind.
+KindRows = Sequence[Any]
 
 
 def all_records_in(paths: Collection[str], period: Period) -> list[CountedRecord]:
@@ -58,25 +62,26 @@ def _read_records(paths: Collection[str], condition: ColumnElement[bool]) -> lis
         .order_by(Meeting.day, Meeting.id, Kind.position)
     )
     records = grouped_rows((row.id, row) for row in db.session.execute(statement)).values()
+    # A typed 应到 may be too low, so a 支委会 is also measured against the size of the committee on its day.
     committee_days = {rows[0].id: (rows[0].unit_id, rows[0].day) for rows in records if _is_typed_committee(rows)}
     sizes_by_day = seated_on(set(committee_days.values()))
     sizes = {meeting_id: sizes_by_day[unit_day] for meeting_id, unit_day in committee_days.items()}
     return [_counted_record(rows, committee_size=sizes.get(rows[0].id, 0)) for rows in records]
 
 
-def _is_typed_committee(rows: Sequence[Any]) -> bool:
+def _is_typed_committee(rows: KindRows) -> bool:
     """Return whether the record is of a committee meeting and has typed figures instead of a roll."""
     has_typed_figures = rows[0].source is not Source.HERE and rows[0].present is not None
     return has_typed_figures and widest_circle([row.whose for row in rows]) is Whose.COMMITTEE
 
 
-def _counted_record(rows: Sequence[Any], committee_size: int) -> CountedRecord:
+def _counted_record(rows: KindRows, committee_size: int) -> CountedRecord:
     """Make a record from its rows, one for each kind."""
     row = rows[0]
     circles = {kind_row.key: kind_row.whose for kind_row in rows}
     reasons = {}
     if row.state in SETTLED:
-        reasons = too_few(
+        reasons = shortfalls_by_kind(
             circles, expected=row.expected, present=row.present, on=row.day, committee_size=committee_size
         )
     return CountedRecord(
@@ -91,7 +96,7 @@ def _counted_record(rows: Sequence[Any], committee_size: int) -> CountedRecord:
     )
 
 
-def too_few(
+def shortfalls_by_kind(
     circles: Mapping[str, Whose], *, expected: int | None, present: int | None, on: date, committee_size: int = 0
 ) -> dict[str, str]:
     """Map the key of each kind for which too few people came to a sentence that says so.
@@ -113,14 +118,17 @@ def too_few(
 
 
 def shortfalls(meeting: Meeting) -> list[str]:
-    """Return the sentences of `too_few` for an open record, once everybody on its roll is marked."""
+    """Return the sentences of `shortfalls_by_kind` for an open record, once everybody on its roll is marked."""
     circles = {kind.key: kind.whose for kind in meeting.sitting.kinds}
     if meeting.is_kept_here:
         if unmarked(meeting.attendance):
             return []
         figures = counts(meeting.attendance)
-        return list(too_few(circles, expected=figures.expected, present=figures.present, on=meeting.day).values())
+        reasons = shortfalls_by_kind(circles, expected=figures.expected, present=figures.present, on=meeting.day)
+        return list(reasons.values())
     is_committee = widest_circle(circles.values()) is Whose.COMMITTEE
     size = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day) if is_committee else 0
-    reasons = too_few(circles, expected=meeting.expected, present=meeting.present, on=meeting.day, committee_size=size)
+    reasons = shortfalls_by_kind(
+        circles, expected=meeting.expected, present=meeting.present, on=meeting.day, committee_size=size
+    )
     return list(reasons.values())

@@ -1,4 +1,4 @@
-"""Begin a record, from an event or without one, with the roll of its day and its first items."""
+"""Begin a record, with the roll of its day and its first items. Corrections reuse its `Outline` and checks."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,8 +14,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.meetings.agenda import first_items
-from xiqiao.meetings.models import MINUTES, Meeting, MeetingState, Sitting
-from xiqiao.meetings.queries import record_text, records_like
+from xiqiao.meetings.models import MINUTES, Meeting, MeetingState, Sitting, record_text
+from xiqiao.meetings.queries import records_like
 from xiqiao.meetings.rolls import attendance_lines, call_roll, groups_that_meet, invited_circle, mark_from_event
 from xiqiao.meetings.settings import OLDEST_MEETING
 from xiqiao.members.models import Post, PostKind
@@ -70,14 +70,14 @@ def outline_of(event: Event, units: Sequence[Unit]) -> Outline:
 
 
 def can_start_at_once(event: Event, units: Sequence[Unit]) -> bool:
-    """Return whether unit and kinds are clear, and no such record exists."""
+    """Return whether no form is needed: unit and kinds are clear, and the unit has no such record of that day."""
     if len(units) != 1 or not event.kinds or groups_that_meet(units, event.kinds):
         return False
     return not records_like(units[0], event.kinds, event.day)
 
 
 def start_record(outline: Outline, *, event: Event | None = None, by: Person | None, at: datetime) -> list[Meeting]:
-    """Begin a record, with one Meeting for each unit. Raises RuleBroken for impossible facts.
+    """Begin a record, with one Meeting for each unit, linked to `event` if there is one. Raises RuleBroken.
 
     The acting person becomes the recorder of each unit for which they may record.
     """
@@ -95,8 +95,13 @@ def start_record(outline: Outline, *, event: Event | None = None, by: Person | N
     return meetings
 
 
-def start_own_record(outline: Outline, *, is_another: bool, event: Event | None, by: Person, at: datetime) -> Meeting:
-    """Begin the records of the units that this person chose, and return the first one that they keep."""
+def start_chosen_records(
+    outline: Outline, *, is_another: bool, event: Event | None, by: Person, at: datetime
+) -> Meeting:
+    """Begin the records of the units that this person chose, and return the first one that they may edit.
+
+    Unlike `start_record`, this refuses doubles, and needs at least one unit for which the person records.
+    """
     refuse_doubles(outline, is_another=is_another, by=by)
     if not any(verdict("record_meeting_at", by, unit) for unit in outline.units):
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
@@ -123,7 +128,7 @@ def write_shared_facts(sitting: Sitting, outline: Outline) -> None:
 
 
 def refuse_outline(outline: Outline, at: datetime) -> None:
-    """Raise RuleBroken for impossible facts: no kind, a day in the future or too long ago, or wrong figures."""
+    """Raise RuleBroken for impossible facts: no kind, wrong times or figures, or a unit that had ended by then."""
     if not outline.kinds:
         raise RuleBroken("请选择会议类别。", "kinds")
     if outline.starts_at > at + LEAD_TIME:
@@ -149,7 +154,7 @@ def refuse_event(event: Event, units: Sequence[Unit]) -> None:
 
 
 def refuse_second_record(event_id: int, units: Sequence[Unit]) -> None:
-    """Raise RuleBroken if one of the units already has a valid record of this event."""
+    """Raise RuleBroken if a unit already has a valid record linked to this event. Nobody can overrule this."""
     records = select(Unit.short_name).join(Meeting, Meeting.unit_id == Unit.id).join(Meeting.sitting)
     records = records.where(Sitting.event_id == event_id, Meeting.state != MeetingState.VOID)
     if names := list(db.session.scalars(records.where(Unit.id.in_([unit.id for unit in units])))):

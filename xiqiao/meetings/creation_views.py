@@ -24,27 +24,28 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField,
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import can_start_at_once, outline_of, start_own_record, start_record
+from xiqiao.meetings.creation import can_start_at_once, outline_of, start_chosen_records, start_record
 from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.forms import (
     PLACE_LENGTH,
     NeededToFinalise,
     form_values,
+    full_outline_from,
     holding_units,
     kinds_field,
     offer_groups,
     party_group_field,
-    whole_outline_in,
 )
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.pasted_facts import kind_ids_in, meeting_day_in
-from xiqiao.meetings.policy import recording_units
+from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.proposals import paste_minutes
-from xiqiao.meetings.queries import existing_units_at, recorded_event, units_even_if_ended, usual_place
+from xiqiao.meetings.queries import recorded_event, usual_place
 from xiqiao.meetings.reading.facts import MeetingFacts, read_facts
 from xiqiao.meetings.reading.text import Minutes
 from xiqiao.meetings.unit_choice import units_page
+from xiqiao.meetings.unit_queries import existing_units_at, units_even_if_ended
 from xiqiao.meetings.views import bp
 from xiqiao.organisation.models import Unit
 
@@ -74,12 +75,16 @@ class StartForm(Form):
         description="粘贴在这里。日期、时间、地点不填的，照里面写的；还没有写的，不用填",
     )
 
-    def fill_in_from_text(self, since: date | None, default_place: str) -> None:
-        """Fill empty fields from the pasted minutes."""
+    def fill_in_from_text(self, late_entry_since: date | None, default_place: str) -> None:
+        """Fill empty fields from the pasted minutes, before the form is validated.
+
+        For a late entry (补录), a day without a year takes its year from `late_entry_since`.
+        """
         text = without_marks(self.text.data or "")
-        facts = read_facts(Minutes(text, (), since or today()), meeting_start=self.starts.data) or MeetingFacts("")
+        minutes = Minutes(text, (), late_entry_since or today())
+        facts = read_facts(minutes, meeting_start=self.starts.data) or MeetingFacts("")
         for field, value in (
-            (self.day, meeting_day_in(text, since, today())),
+            (self.day, meeting_day_in(text, late_entry_since, today())),
             (self.starts, facts.starts),
             (self.ends, facts.ends),
             (self.place, facts.place or default_place),
@@ -92,13 +97,13 @@ class StartForm(Form):
 
 @bp.post("/start/<int:event_id>")
 def start(event_id: int) -> Response:
-    """Begin the record of an event (开始记录), or go to the existing one."""
+    """Begin the record of an event (开始记录). Go to the existing one instead, or to the form if facts are unclear."""
     event = recorded_event(event_id)
     require("record_meetings")
     if meeting := readable_record(event):
         is_writable = meeting.is_open and may("keep_meeting", meeting)
         return go("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
-    units = recording_units(event, current_user)
+    units = event_units_to_record_for(event, current_user)
     if not can_start_at_once(event, units):
         return go("meeting.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, by=current_user, at=now())
@@ -106,17 +111,17 @@ def start(event_id: int) -> Response:
 
 
 def show_new_record(meeting: Meeting) -> Response:
-    """Go to the page where the record is written."""
+    """Say that the record was begun, and go to the page where it is written."""
     say(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
     return go("minutes.edit", meeting_id=meeting.id)
 
 
-def units_and_event() -> tuple[list[Unit], Event | None]:
+def _permitted_units_and_event() -> tuple[list[Unit], Event | None]:
     """Return the units and the event that the query string names. Abort if the person may not record for them."""
     require("record_meetings")
     if event_id := id_of(request.args.get("event", "")):
         event = recorded_event(event_id)
-        return recording_units(event, current_user), event
+        return event_units_to_record_for(event, current_user), event
     unit = unit_from_query()
     if unit is not None:
         require("record_meeting_at", unit)
@@ -126,8 +131,8 @@ def units_and_event() -> tuple[list[Unit], Event | None]:
 @bp.route("/new", methods=["GET", "POST"])
 def new() -> Response:
     """Ask for the facts of a new record, and first for the unit if the person has several."""
-    units, event = units_and_event()
-    since = late_since()
+    units, event = _permitted_units_and_event()  # no units if the address names none
+    since = _late_entry_since()
     if request.method == "POST":
         form = StartForm()
         form.fill_in_from_text(since, default_place=usual_place(units[0]) if units else "")
@@ -139,6 +144,7 @@ def new() -> Response:
             back = url_for("meeting.index"), "会议记录"
             return units_page(heading="记录哪个单位的会议", units=all_units, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
+    # A form that was sent to an address without a unit may name any unit of the person.
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
     offer_groups(form, units_even_if_ended(form.units.data or ()))
     if form.accepts(lambda: _begin(form, event)):
@@ -147,16 +153,17 @@ def new() -> Response:
 
 
 def _begin(form: StartForm, event: Event | None) -> Meeting:
+    """Begin the record that the form describes, and store the pasted minutes in it."""
     units = holding_units(form, units_even_if_ended(form.units.data or ()))
-    outline = replace(whole_outline_in(form, units), headings=[MINUTES])
-    meeting = start_own_record(outline, is_another=form.is_another.data, event=event, by=current_user, at=now())
+    outline = replace(full_outline_from(form, units), headings=[MINUTES])
+    meeting = start_chosen_records(outline, is_another=form.is_another.data, event=event, by=current_user, at=now())
     if form.text.data:
         paste_minutes(meeting, form.text.data, by=current_user, at=now())
     return meeting
 
 
-def late_since() -> date | None:
-    """Return `?since=`: the first day of the period whose meeting is entered late."""
+def _late_entry_since() -> date | None:
+    """Return `?since=`, the first day of the period whose meeting is entered late (补录); None if it is no date."""
     try:
         return date.fromisoformat(request.args.get("since", ""))
     except ValueError:

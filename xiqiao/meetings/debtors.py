@@ -20,7 +20,7 @@ States = Sequence[Any]
 
 
 def read_debtors(paths: Collection[str], days: Days) -> Iterator[Debtor]:
-    """Yield the branches inside these paths, and then the groups."""
+    """Yield the branches inside these paths, and then the groups (党小组)."""
     committee_spans = committees(ids_inside(paths), days)
     units = grouped_rows((state.unit_id, state) for state in _read_states(paths, days))
     branches = {
@@ -29,6 +29,7 @@ def read_debtors(paths: Collection[str], days: Days) -> Iterator[Debtor]:
         if states[-1].form is not UnitForm.GROUP
     }
     groups = [_group(states, branches) for unit_id, states in units.items() if unit_id not in branches]
+    # Drop the parent branches, which were read only for their groups.
     return (debtor for debtor in (*branches.values(), *groups) if debtor.path.startswith(tuple(paths)))
 
 
@@ -68,7 +69,10 @@ def _group(states: States, branches: Mapping[int, Debtor]) -> Debtor:
 
 
 def _read_states(paths: Collection[str], days: Days) -> Sequence[Any]:
-    """Read the states of these units and their parent branches on these days, without 功能型党支部."""
+    """Read the states that branches and groups had on these days, without 功能型党支部.
+
+    The parents of the paths are included, since a group is enabled only while its branch is.
+    """
     parent_paths = map(parent_path, paths)
     statement = (
         select(

@@ -1,4 +1,4 @@
-"""Lines of the desk about records, owed meetings, yearbooks and tasks."""
+"""Lines of the desk (工作台) about records, owed meetings, yearbooks and tasks, each with its query."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -24,14 +24,15 @@ from xiqiao.core.text import first_five
 from xiqiao.meetings.documents.yearbook import branches_to_remind
 from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules
 from xiqiao.meetings.duty_models import DutyReminder
-from xiqiao.meetings.duty_queries import asked_period, board_of, only_branch, served_paths
-from xiqiao.meetings.event_records import is_of_units, unrecorded_events
+from xiqiao.meetings.duty_queries import asked_period, board_of
+from xiqiao.meetings.event_records import is_of_bound_units, unrecorded_events
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.meetings.queries import CRITICISM_MARKS, LISTED, NO_MEMBER
 from xiqiao.meetings.readiness import is_late
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, TASKS_AHEAD, YEARBOOK_DAY
 from xiqiao.meetings.task_queries import is_owner, open_tasks
+from xiqiao.meetings.unit_queries import only_branch, served_paths
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
@@ -53,15 +54,16 @@ def _duty_lines(account: Account) -> Iterator[TodoItem]:
     reminders = db.session.scalars(_reminders(), {"units": [*account.own_units(*LOCAL)]})
     reminded_by = {reminder.key: reminder.by_name for reminder in reminders}
     on = today()
-    if urgent := [duty for duty in lacking if duty.state(on) is DutyState.LATE or duty.key in reminded_by]:
+    pressing = [duty for duty in lacking if duty.state(on) is DutyState.LATE or duty.key in reminded_by]
+    if pressing:
         branch = only_branch(account)
-        names = [reminded_by[duty.key] for duty in urgent if duty.key in reminded_by]
+        names = [reminded_by[duty.key] for duty in pressing if duty.key in reminded_by]
         yield meeting_todo(
-            title=f"{len(urgent)} 项应开会议没有记录",
+            title=f"{len(pressing)} 项应开会议没有记录",
             detail=f"{names[-1]}已提醒" if names else "",
             action="看是哪些",
             url=f"#board-{branch.id}" if branch else url_for("duty.index"),
-            due=min(duty.period.until for duty in urgent),
+            due=min(duty.period.until for duty in pressing),
         )
 
 
@@ -71,6 +73,7 @@ def _deadline(meeting_day: date) -> date:
 
 
 def records_to_confirm(account: Account) -> list[Meeting]:
+    """Return the records that wait for this person's confirmation, the oldest first."""
     waiting = db.session.scalars(_awaiting_records(account, today()))
     return [meeting for meeting in waiting if verdict("confirm_meeting", account, meeting)]
 
@@ -96,7 +99,11 @@ def _unit_and_day(meeting: Meeting) -> str:
 
 
 def _unrecorded_events(account: Account, board: DutyBoard | None) -> list[Event]:
-    """Return events without a record in the person's units: recent ones, and older ones that a duty asks for."""
+    """Return the events in the person's units whose record is still wanted.
+
+    It is wanted if a duty asks for it. Otherwise it is wanted only until the deadline for 定稿, and not at all if the
+    duty was waived.
+    """
     on = today()
     owed_kinds = {rule.kind_key for rule in duty_rules(on)}
     events = unrecorded_events(account.own_units(*LOCAL), kind_keys=owed_kinds, since=on - OLDEST_MEETING, at=now())
@@ -167,9 +174,8 @@ def _drafts(account: Person, on: date) -> Rows:
     reason = MeetingVersion.reopened_by_name + "：" + MeetingVersion.reopen_reason
     reasons = select(reason).where(MeetingVersion.meeting_id == Meeting.id).order_by(MeetingVersion.number.desc())
     last_reason = reasons.limit(1).scalar_subquery()
-    return _records(Meeting.state == MeetingState.DRAFT, is_kept_in(units_looked_after(account, on))).add_columns(
-        last_reason
-    )
+    drafts = _records(Meeting.state == MeetingState.DRAFT, is_kept_in(units_looked_after(account, on)))
+    return drafts.add_columns(last_reason)
 
 
 def _records(*conditions: ColumnElement[bool]) -> Select[Meeting]:
@@ -179,11 +185,11 @@ def _records(*conditions: ColumnElement[bool]) -> Select[Meeting]:
 
 @built_once
 def _reminders() -> Select[DutyReminder]:
-    return select(DutyReminder).where(is_of_units(DutyReminder.unit_id))
+    return select(DutyReminder).where(is_of_bound_units(DutyReminder.unit_id))
 
 
 def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
-    """Ask for missing 支部工作手册 of last year."""
+    """Make one line for all missing 支部工作手册 of last year."""
     paths = ["/"] if holds_any(account, OFFICE) else account.reach(*LOCAL)
     year = today().year - 1
     units = db.session.scalars(branches_to_remind(paths, year)).all() if paths else ()
@@ -196,7 +202,7 @@ def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _task_lines(account: Account) -> Iterator[TodoItem]:
-    """List the tasks of the person that are late or due within a week."""
+    """List the tasks of the person that are late or due within `TASKS_AHEAD`."""
     for task in db.session.execute(_tasks_due(account, today())):
         yield meeting_todo(
             title=task.text,
@@ -218,6 +224,7 @@ def _orphaned_tasks(account: Person) -> Select[Task]:
     """Select open tasks of the person's units whose owners have all died or left the Party or the town."""
     is_open_here = Task.closed_on.is_(None), Task.unit_id.in_(ids_inside(account.reach(*LOCAL)))
     is_still_member = select(Member.id).where(Member.id == TaskOwner.member_id, Member.standing.in_(HERE)).exists()
+    # A task whose names matched no member never had owners, and is left out.
     has_lost_owners = Task.owners.any(), ~Task.owners.any(is_still_member)
     return select(Task).where(*is_open_here, *has_lost_owners).order_by(Task.due_on, Task.id)
 

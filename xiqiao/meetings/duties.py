@@ -2,84 +2,31 @@
 
 A duty counts if the unit existed, was enabled and fulfilled the condition of the rule during a whole month of the
 period. A duty from before the office began to use the system counts only if it has a record. All functions but
-`duty_rules` are pure. Other programs call them, so their names and parameters must not change.
+`duty_rules` are pure. Other programs call them, so their names and parameters must not change. The imports with `as`
+are re-exported for those programs.
+
+The reckoning has three steps: `owed` lists the duties, `settle` assigns records to them, and `findings` explains for
+a record why it counts or not. A `DutyBoard` holds the result for pages.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from functools import cached_property
 
-from xiqiao.core.dates import later
 from xiqiao.core.db import Labelled
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, within
 from xiqiao.core.text import day
 from xiqiao.meetings.kind_table import Debtors, Rhythm
-from xiqiao.meetings.kind_table import DutyTable as DutyTable  # other programs import it from here
+from xiqiao.meetings.kind_table import DutyTable as DutyTable
 from xiqiao.meetings.kind_table import kind_names as kind_names
 from xiqiao.meetings.models import OPEN, SETTLED, MeetingState, Source
+from xiqiao.meetings.periods import Period as Period
+from xiqiao.meetings.periods import period_of as period_of
+from xiqiao.meetings.periods import periods_within as periods_within
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.queries import in_force
-
-
-@dataclass(frozen=True, order=True)
-class Period:
-    """A month, quarter or year. Its values are cached, since thousands of duties share one period."""
-
-    since: date
-    months: int
-
-    @cached_property
-    def until(self) -> date:
-        return later(self.since, months=self.months) - timedelta(days=1)
-
-    def __contains__(self, day: date) -> bool:
-        return self.since <= day <= self.until
-
-    @cached_property
-    def label(self) -> str:
-        return f"{self.since.year}年{'' if self.months == 12 else self.label_in_year}"
-
-    @property
-    def label_in_year(self) -> str:
-        """Name the period without its year: 5月, 第2季度, 全年."""
-        if self.months == 1:
-            return f"{self.since.month}月"
-        return "全年" if self.months == 12 else f"第{(self.since.month + 2) // 3}季度"
-
-    @property
-    def before(self) -> "Period":
-        return Period(later(self.since, months=-self.months), self.months)
-
-    @property
-    def after(self) -> "Period":
-        return Period(later(self.since, months=self.months), self.months)
-
-    @cached_property
-    def each_month(self) -> list["Period"]:
-        return [Period(later(self.since, months=number), 1) for number in range(self.months)]
-
-
-def period_of(rhythm: Rhythm, day: date) -> Period:
-    """Return the month, quarter or year with this day."""
-    month = (day.month - 1) // rhythm.months * rhythm.months + 1
-    return Period(date(day.year, month, 1), rhythm.months)
-
-
-def periods_between(rhythm: Rhythm, since: date, until: date) -> Iterator[Period]:
-    """Yield each period that has a day in that time."""
-    period = period_of(rhythm, since)
-    while period.since <= until:
-        yield period
-        period = period.after
-
-
-def periods_within(whole: Period) -> Iterator[tuple[Rhythm, Period]]:
-    """Yield the periods in which something is owed: months, quarters and the year."""
-    for rhythm in Rhythm:
-        periods = dict.fromkeys(period_of(rhythm, month.since) for month in whole.each_month)
-        yield from ((rhythm, period) for period in periods)
 
 
 @dataclass(frozen=True)
@@ -123,6 +70,7 @@ class Debtor:
     is_group: bool
     #: Days on which the unit existed and was not a 功能型党支部.
     stood: Sequence[Span]
+    #: Days on which it was enabled (启用).
     enabled: Sequence[Span]
     #: Days on which it had a 支委会.
     committee: Sequence[Span] = ()
@@ -134,7 +82,7 @@ class Debtor:
         conditions = [(self.stood, f"没有一个整月{description}，不计。"), (self.enabled, "启用不满一个整月，不计。")]
         if rule.debtors is Debtors.WITH_COMMITTEE:
             conditions.append((self.committee, "没有一个整月有支委会（正式党员达到规定人数，委员至少 3 人），不计。"))
-        months = period.each_month
+        months = period.each_month  # one and the same month must fulfil all conditions
         for spans, sentence in conditions:
             months = [month for month in months if _is_covered(month, spans)]
             if not months:
@@ -143,14 +91,17 @@ class Debtor:
         return f"{period.label}开始以后才成立，不计。" if founded_on > period.since else ""
 
     def has_ended_in(self, period: Period) -> bool:
+        """Return whether the unit ended within the period, before its last day."""
         last_day = max((until or date.max for _, until in self.stood), default=date.max)
         return period.since <= last_day < period.until
 
     def is_bound_by(self, rule: DutyRule) -> bool:
+        """Return whether the rule is for this sort of unit: groups, or branches."""
         return self.is_group is (rule.debtors is Debtors.GROUPS)
 
 
 def _is_covered(month: Period, spans: Sequence[Span]) -> bool:
+    """Return whether the spans together contain each day of the month."""
     if any(since <= month.since and (until is None or month.until <= until) for since, until in spans):
         return True  # the usual case, and much faster than joining the spans
     return within((month.since, month.until), spans) == [(month.since, month.until)]
@@ -167,7 +118,7 @@ class CountedRecord:
     kind_keys: Collection[str]
     title: str = ""
     source: Source = Source.HERE
-    #: Kinds for which too few people came, each with a sentence (`counted_records.too_few`).
+    #: Kinds for which too few people came, each with a sentence (`counted_records.shortfalls_by_kind`).
     too_few: Mapping[str, str] = field(default_factory=dict, compare=False)
 
 
@@ -196,7 +147,7 @@ class Duty:
 
     @property
     def owed(self) -> int:
-        """Return the number of owed records; for an unasked duty the number of existing ones."""
+        """Return the number of owed records; for an unasked duty the number of those that meet it."""
         return len(self.met_by) if self.is_unasked else self.rule.least
 
     @property
@@ -271,6 +222,7 @@ def settle(duties: Iterable[Duty], records: Iterable[CountedRecord], in_use_sinc
 
 
 def _settled(duty: Duty, records: Sequence[CountedRecord], in_use_since: date) -> Duty:
+    """Return the duty with the records that meet it. An unasked duty without any does not count."""
     if duty.why_not:
         return duty
     met_by = [record for record in records if record.day in duty.period][: duty.rule.least]
@@ -351,6 +303,7 @@ class DutyBoard:
     duties: Sequence[Duty]
     records: Sequence[CountedRecord]
     rules: Rules
+    #: Names of the kinds of meeting, by key.
     names: Mapping[str, str]
 
     def name(self, rule: DutyRule) -> str:
@@ -361,7 +314,7 @@ class DutyBoard:
         return [duty for duty in self.duties if duty.period.until >= period.since and duty.period.since <= period.until]
 
     def lines(self, today: date) -> list[DutyLine]:
-        """Return a summary of each duty in each period."""
+        """Return a summary of each duty in each period. Duties that do not count are left out."""
         return [
             DutyLine(
                 rule=rule,
@@ -382,6 +335,7 @@ class DutyBoard:
     def lacking(self, today: date, *states: DutyState) -> list[Duty]:
         """Return duties in one of these states by due date. Default: open and late ones."""
         wanted_states = states or (DutyState.OPEN, DutyState.LATE)
+        # The unmet duties of one period and rule all have the same state.
         groups = (unmet for _, unmet in self._unmet_duties.values() if unmet and unmet[0].state(today) in wanted_states)
         return [duty for unmet in groups for duty in unmet]
 

@@ -1,7 +1,7 @@
 """Actions on duties: remind units, waive a duty, and undo both."""
 
 from collections.abc import Collection, Sequence
-from datetime import date, datetime
+from datetime import datetime
 
 from sqlalchemy import delete, select
 
@@ -10,22 +10,18 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lists import grouped_rows
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
+from xiqiao.meetings.duties import Duty
 from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import kind_names
-from xiqiao.meetings.settings import NOTICE_DAYS
+from xiqiao.meetings.periods import Period
 from xiqiao.organisation.models import Unit
-from xiqiao.rulebook.queries import in_force
-
-
-def urgent_duties(board: DutyBoard, on: date) -> list[Duty]:
-    """Return the duties that are late or due soon."""
-    notice_days = {rhythm: in_force(setting) for rhythm, setting in NOTICE_DAYS.items()}
-    return board.lacking(on, DutyState.LATE) + board.due_soon(on, notice_days)
 
 
 def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime) -> int:
-    """Put these duties on the desks of their units; return the number of units. Raises RuleBroken without duties."""
+    """Put these duties on the desks of their units; return the number of units. Raises RuleBroken without duties.
+
+    The log names `unit`, which the person chose. The duties may be those of units below it.
+    """
     if not duties:
         raise RuleBroken("都已完成，不用提醒。")
     for (kind_key, period), unit_ids in _units_by_duty(duties).items():
@@ -73,13 +69,13 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
     return len(duties)
 
 
-def unwaive_duty(unit: Unit, duty: Duty, *, by: Person) -> None:
+def unwaive_duty(duty: Duty, *, by: Person) -> None:
     """Undo the waiver of a duty. Raises RuleBroken if there is none."""
-    waiver = db.session.scalar(
-        select(Waiver).filter_by(unit_id=unit.id, kind_key=duty.rule.kind_key, period_since=duty.period.since)
-    )
+    unit_id, kind_key, since = duty.key
+    waiver = db.session.scalar(select(Waiver).filter_by(unit_id=unit_id, kind_key=kind_key, period_since=since))
     if waiver is None:
         raise RuleBroken("这一项没有免计。")
-    kind = kind_names()[duty.rule.kind_key]
+    unit = db.session.get_one(Unit, unit_id)
+    kind = kind_names()[kind_key]
     record("duty.unwaived", by=by, about=unit, period=duty.period.label, kind=kind, reason=waiver.reason)
     db.session.delete(waiver)

@@ -1,14 +1,12 @@
-"""Queries for boards of duties, and for the units that they show."""
+"""Queries for 应开会议: boards, the duties that are late or lacking, and how many meetings were held."""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import func, select
 
-from xiqiao.accounts.models import Account
-from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.calendar.models import Kind
 from xiqiao.core.cache import cached
 from xiqiao.core.db import db
@@ -24,24 +22,22 @@ from xiqiao.meetings.duties import (
     DutyRule,
     DutyState,
     Finding,
-    Period,
     Rules,
     Waived,
     duty_rules,
     owed,
-    period_of,
-    periods_between,
-    periods_within,
     settle,
 )
 from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import Meeting, Sitting, sitting_to_kind
-from xiqiao.meetings.settings import OLDEST_MEETING
+from xiqiao.meetings.periods import Period, period_of, periods_between, periods_within
+from xiqiao.meetings.settings import NOTICE_DAYS, OLDEST_MEETING
 from xiqiao.members.models import Fact, Member, Post
-from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm, UnitState
+from xiqiao.organisation.models import Unit, UnitState
 from xiqiao.organisation.queries import ids_inside, is_inside, merged_into
 from xiqiao.rulebook.models import RuleRow
+from xiqiao.rulebook.queries import in_force
 
 #: Kinds of 三会一课 (支部工作条例, articles 11 to 16).
 THREE_AND_ONE = ("members_meeting", "committee_meeting", "group_meeting", "party_lecture")
@@ -50,7 +46,7 @@ PARTY_DAY = ("party_day",)
 OWING_TABLES = (Unit, UnitState, Member, Fact, Post, Waiver, RuleRow)
 #: Tables that decide which meetings were held. They change more often.
 RECORD_TABLES = (Meeting, Sitting, sitting_to_kind, Kind)
-#: Holds the function that `register_first_day` was given.
+#: Holds the function that `register_first_day` was given. It belongs to a feature that this one may not import.
 _first_day_of_use: list[Callable[[], date]] = []
 
 
@@ -69,11 +65,12 @@ def year_of(on: date) -> Period:
 
 
 def rules_within(board_period: Period) -> Rules:
+    """Map each month, quarter and year that overlaps the period to the rules in force on its first day."""
     return {period: duty_rules(period.since) for _, period in periods_within(board_period)}
 
 
 def find_duty_rule(kind_key: str, since: date) -> tuple[DutyRule, Period] | None:
-    """Return the rule for this kind of meeting, and its period that begins on that day."""
+    """Return the rule for this kind of meeting, and its period that begins on that day; None without either."""
     candidates = ((rule, period_of(rule.rhythm, since)) for rule in duty_rules(since) if rule.kind_key == kind_key)
     return next(((rule, period) for rule, period in candidates if period.since == since), None)
 
@@ -82,7 +79,7 @@ def board_of(paths: Collection[str], period: Period, *, all_records: bool = Fals
     """Return the duties of these units and of all units below them.
 
     With `all_records` the board also has void records and records that no duty asks for, so that a page can explain
-    why they do not count. The period must then be a year.
+    why they do not count. Its `findings` are complete only if the period is a year.
     """
     return _cached_board(tuple(paths), period, all_records=all_records, first_day=in_use_since())
 
@@ -101,7 +98,7 @@ def _cached_duties(paths: Collection[str], period: Period) -> list[Duty]:
 
 
 def _owed_duties(paths: Collection[str], period: Period, rules: Rules) -> list[Duty]:
-    periods = [period, *rules]
+    periods = [period, *rules]  # the duties of a quarter include those of its year
     days = min(part.since for part in periods), max(part.until for part in periods)
     return owed(read_debtors(paths, days), rules, _read_waivers(paths, days))
 
@@ -120,7 +117,8 @@ def asked_period(paths: Collection[str], today: date) -> Period:
     quarter = period_of(Rhythm.QUARTER, today)
     first_day = max(_first_enabled(tuple(paths)) or today, today - OLDEST_MEETING, in_use_since())
     since = min(period_of(Rhythm.QUARTER, first_day), quarter.before).since
-    return Period(since, (quarter.since.year - since.year) * 12 + quarter.since.month - since.month + quarter.months)
+    earlier_months = (quarter.since.year - since.year) * 12 + quarter.since.month - since.month
+    return Period(since, earlier_months + quarter.months)
 
 
 @cached(Unit)
@@ -154,12 +152,16 @@ def findings_of(meeting: Meeting) -> list[tuple[str, Finding]]:
 
 
 class Completion(NamedTuple):
+    """Held and owed meetings of a unit, with a line of evidence for each duty."""
+
     held_count: int
     owed_count: int
     duty_texts: tuple[str, ...]
 
 
-def completed(kind_keys: Collection[str], units: Sequence[Unit], since: date, until: date) -> dict[int, Completion]:
+def completion_by_unit(
+    kind_keys: Collection[str], units: Sequence[Unit], since: date, until: date
+) -> dict[int, Completion]:
     """Map unit ids to the held and owed meetings of these kinds, including those of all units below.
 
     Only periods that are entirely between the two days count. Units without duties are left out.
@@ -217,20 +219,6 @@ def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
     return [duty for duty in late if duty.period.until < quarter.since or not duty.debtor.path.startswith(unit.path)]
 
 
-def served_paths(account: Account) -> list[str]:
-    """Return the paths of the branches for which this person works, or else of the units above branches."""
-    return account.reach(*BRANCH) or account.reach(*LOCAL)
-
-
-def only_branch(account: Account) -> Unit | None:
-    """Return the branch of a person who works for a single one; else None."""
-    paths = served_paths(account)
-    if len(paths) != 1:
-        return None
-    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
-    return unit if unit.form in BRANCH_FORMS else None
-
-
 def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[Duty]]]:
     """Group duties by the child of this unit to which they belong, such as a village, in the order of the tree."""
     relative_paths = ((duty.debtor.path.removeprefix(unit.path), duty) for duty in duties)
@@ -239,22 +227,7 @@ def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[D
     return [(unit_below, groups[unit_below.id]) for unit_below in units]
 
 
-def names_below(unit: Unit) -> dict[str, str]:
-    """Map the paths of the children of a unit to their short names."""
-    return dict(db.session.execute(select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)).all())
-
-
-def branches_not_enabled(unit: Unit) -> Sequence[str]:
-    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
-    branches = select(Unit.short_name).where(
-        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
-        Unit.form.in_(BRANCH_FORMS),
-        ~Unit.is_functional,
-        Unit.ended_on.is_(None),
-        Unit.enabled_on.is_(None),
-    )
-    return db.session.scalars(branches.order_by(Unit.path)).all()
-
-
-def is_branch_or_group(unit: Unit) -> bool:
-    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)
+def urgent_duties(board: DutyBoard, on: date) -> list[Duty]:
+    """Return the duties that are late or due soon."""
+    notice_days = {rhythm: in_force(setting) for rhythm, setting in NOTICE_DAYS.items()}
+    return board.lacking(on, DutyState.LATE) + board.due_soon(on, notice_days)

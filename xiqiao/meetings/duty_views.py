@@ -18,36 +18,31 @@ from xiqiao.core.paging import slice_of
 from xiqiao.core.text import first_five
 from xiqiao.imports.downloads import as_download
 from xiqiao.meetings.documents.workbooks import duty_workbook
-from xiqiao.meetings.duties import DutyRule, Period, period_of
-from xiqiao.meetings.duty_actions import (
-    remind_unit,
-    take_reminder_back,
-    unwaive_duty,
-    urgent_duties,
-    waive_duties,
-)
+from xiqiao.meetings.duties import DutyRule
+from xiqiao.meetings.duty_actions import remind_unit, take_reminder_back, unwaive_duty, waive_duties
 from xiqiao.meetings.duty_queries import (
     board_of,
-    branches_not_enabled,
     by_unit_below,
     duty_of,
     find_duty_rule,
     hidden_late_duties,
-    is_branch_or_group,
     lacking_duties,
     late_duties,
-    names_below,
     reminded_duties,
+    urgent_duties,
     year_of,
 )
 from xiqiao.meetings.duty_table import branch_board, branch_rows, duty_sections
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import OPEN
+from xiqiao.meetings.periods import Period, period_of
 from xiqiao.meetings.unit_choice import own_units_page, unit_for
+from xiqiao.meetings.unit_queries import branches_not_enabled, is_branch_or_group, names_below
 from xiqiao.organisation.models import Unit
 
-#: Most missed duties on the page.
+#: Maximum number of late duties that the page `missed` lists.
 MOST_MISSED = 200
+#: Years that an address may name.
 FIRST_YEAR = 2000
 LAST_YEAR = 2100
 
@@ -97,7 +92,7 @@ def show(unit_id: int) -> Response:
         older_duties=hidden_late_duties(unit, period, today()) if is_present_quarter else [],
         not_enabled=first_five(not_enabled),
         period_links=period_links(period),
-        period_query=query_of(period),
+        period_query=board_arguments(period),
         **values,
     )
 
@@ -164,17 +159,17 @@ def lacking(unit_id: int, kind: str, year: int, month: int) -> Response:
 
 @bp.post("/<int:unit_id>/<kind>/<int:year>/<int:month>/reminder")
 def remind(unit_id: int, kind: str, year: int, month: int) -> Response:
+    """Remind all units that lack this meeting, from this unit downwards."""
     unit = unit_for("remind_of_duties", unit_id)
-    count = remind_unit(
-        unit, lacking_duties(unit, *rule_and_period_or_404(kind, year, month)), by=current_user, at=now()
-    )
+    duties = lacking_duties(unit, *rule_and_period_or_404(kind, year, month))
+    count = remind_unit(unit, duties, by=current_user, at=now())
     say(f"已提醒 {count} 个单位，显示在他们的工作台，到完成或者免计为止。")
     return go("duty.lacking", unit_id=unit.id, kind=kind, year=year, month=month)
 
 
 @bp.post("/<int:unit_id>/below/<int:below_id>/reminder")
 def remind_below(unit_id: int, below_id: int) -> Response:
-    """Remind a branch or village of its missing meetings. The field `back` withdraws the reminder instead."""
+    """Remind a branch or village of its late meetings and those due soon. The field `back` withdraws the reminder."""
     unit = unit_for("remind_of_duties", unit_id)
     unit_below = unit_for("remind_of_duties", below_id)
     period = BoardQuery.read().period(today())
@@ -186,7 +181,7 @@ def remind_below(unit_id: int, below_id: int) -> Response:
         count = remind_unit(unit_below, duties, by=current_user, at=now())
         units_text = f"的 {count} 个单位" if count > 1 else ""
         say(f"已提醒{unit_below.short_name}{units_text}，显示在工作台，到完成或者免计为止。")
-    return go("duty.show", unit_id=unit.id, number=request.args.get("number"), **query_of(period))
+    return go("duty.show", unit_id=unit.id, number=request.args.get("number"), **board_arguments(period))
 
 
 @bp.route("/<int:unit_id>/<kind>/<int:year>/<int:month>/waiver", methods=["GET", "POST"])
@@ -198,9 +193,9 @@ def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
     return ask(
         form,
         lambda: waive_duties([duty], reason=form.reason.data, by=current_user, at=now()),
-        f"已免计：{duty_text}。",
-        (url_for("duty.show", unit_id=unit.id), f"应开会议：{unit.short_name}"),
-        then=url_for("duty.show", unit_id=unit.id, **query_of(duty.period)),
+        done=f"已免计：{duty_text}。",
+        back=(url_for("duty.show", unit_id=unit.id), f"应开会议：{unit.short_name}"),
+        then=url_for("duty.show", unit_id=unit.id, **board_arguments(duty.period)),
         heading="免计应开会议",
         submit="免计",
         intro=f"{duty.debtor.name}，{duty_text}。免计以后不再列为待办，原因大家看得到，可以取消。",
@@ -211,9 +206,9 @@ def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
 def unwaive(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("waive_duty", unit_id)
     duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
-    unwaive_duty(unit, duty, by=current_user)
+    unwaive_duty(duty, by=current_user)
     say("已取消免计，重新计入。")
-    return go("duty.show", unit_id=unit.id, **query_of(duty.period))
+    return go("duty.show", unit_id=unit.id, **board_arguments(duty.period))
 
 
 def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
@@ -222,14 +217,14 @@ def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
     length = "年" if is_year else "季度"
     other_period = period_of(Rhythm.QUARTER if is_year else Rhythm.YEAR, period.since)
     return [
-        (f"上一{length}", query_of(period.before)),
-        (f"下一{length}", query_of(period.after)),
-        ("按季度看" if is_year else "看全年", query_of(other_period)),
+        (f"上一{length}", board_arguments(period.before)),
+        (f"下一{length}", board_arguments(period.after)),
+        ("按季度看" if is_year else "看全年", board_arguments(other_period)),
     ]
 
 
-def query_of(period: Period) -> dict[str, Any]:
-    """Return the query of the board for this period."""
+def board_arguments(period: Period) -> dict[str, Any]:
+    """Return the query arguments (`BoardQuery`) for a year, or for the quarter in which a shorter period lies."""
     if period.months == Rhythm.YEAR.months:
         return {"year": period.since.year}
     return {"year": period.since.year, "quarter": (period.since.month + 2) // 3}

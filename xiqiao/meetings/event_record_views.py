@@ -26,6 +26,7 @@ def choose_event(meeting_id: int, event_id: int) -> Response:
 
 @bp.post("/<int:meeting_id>/event/<int:event_id>/withdrawal")
 def withdraw_event(meeting_id: int, event_id: int) -> Response:
+    """Undo the link between the record and this event."""
     meeting = kept_meeting(meeting_id)
     event = recorded_event(event_id)
     unlink_event(meeting, event, by=current_user, at=now())

@@ -30,17 +30,20 @@ from xiqiao.organisation.models import Unit, UnitKind
 
 
 def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], since: date, at: datetime) -> list[Event]:
-    """Return the past events of these kinds for which these units or their 党小组 have no record, the oldest first."""
+    """Return past events of these kinds after `since`, for which these units or their 党小组 have no record.
+
+    The oldest is first.
+    """
     parameters = {"units": [*unit_ids], "since": since, "now": at, "kinds": [*kind_keys]}
     events = db.session.scalars(_events_without_link(), parameters).all()
     if not events:
         return []
     first_day = events[0].day - MOST_DAYS_FROM_EVENT
     records = db.session.execute(_records_without_link(), {"units": [*unit_ids], "since": first_day}).all()
-    return [event for event in events if not any(is_record_of(row, event) for row in records)]
+    return [event for event in events if not any(_is_record_of(row, event) for row in records)]
 
 
-def is_record_of(row: Any, event: Event) -> bool:
+def _is_record_of(row: Any, event: Event) -> bool:
     """Return whether a row of `_records_without_link` is probably the record of this event."""
     most_days = timedelta(0) if row.source is Source.HERE else MOST_DAYS_FROM_EVENT
     is_of_kind = any(kind.key in row.kind_keys.split(",") for kind in event.kinds)
@@ -53,7 +56,7 @@ def _records_without_link() -> Rows:
     of_record = sitting_to_kind.c.sitting_id == Meeting.sitting_id, sitting_to_kind.c.kind_id == Kind.id
     keys = select(func.aggregate_strings(Kind.key, ",")).where(*of_record).scalar_subquery()
     records = without_void(select(Meeting)).where(
-        is_of_units(Meeting.unit_id),
+        is_of_bound_units(Meeting.unit_id),
         Meeting.day >= bindparam("since"),
         Meeting.sitting.has(Sitting.event_id.is_(None)),
     )
@@ -65,7 +68,7 @@ def _records_without_link() -> Rows:
 def _events_without_link() -> Select[Event]:
     """Select the events that have taken place and are linked to no record."""
     events = select(Event).where(
-        is_of_units(Event.unit_id),
+        is_of_bound_units(Event.unit_id),
         Event.state.in_(PUBLISHED_STATES),
         Event.day > bindparam("since"),
         Event.ends_at <= bindparam("now"),
@@ -75,8 +78,8 @@ def _events_without_link() -> Select[Event]:
     return events.options(joinedload(Event.unit), selectinload(Event.kinds)).order_by(Event.starts_at, Event.id)
 
 
-def is_of_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
-    """SQL: the unit is in the parameter `units`, or is a 党小组 of such a unit. Groups have no recorders."""
+def is_of_bound_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
+    """SQL: the unit is in the bound parameter `units`, or is a 党小组 of such a unit. Groups have no recorders."""
     in_groups = Unit.kind == UnitKind.PARTY_GROUP, Unit.parent_id.in_(bindparam("units", expanding=True))
     return or_(unit_id.in_(bindparam("units", expanding=True)), unit_id.in_(select(Unit.id).where(*in_groups)))
 
@@ -88,7 +91,7 @@ def _is_linked() -> ColumnElement[bool]:
 
 
 def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> None:
-    """Link a record to its event. The text of the record does not change."""
+    """Link a record to its event; a final record marks the event as held. Raises RuleBroken."""
     if meeting.sitting.event_id == event.id:
         return
     if meeting.sitting.event_id is not None:
@@ -103,7 +106,7 @@ def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> N
 
 
 def unlink_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> None:
-    """Undo the link. The desk then asks again for the record of the event."""
+    """Undo the link. The event counts as unrecorded again, unless another final record is linked to it."""
     if meeting.sitting.event_id != event.id:
         return
     meeting.sitting.event_id = None
@@ -113,7 +116,10 @@ def unlink_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) ->
 
 
 def records_to_choose(event: Event) -> list[Meeting] | None:
-    """Return the records that could be linked to this event; None if the event needs no record now."""
+    """Return the unlinked records that this person could link to the event; an empty list if there are none.
+
+    None means that no record is missing: the event is not over, is not published, or has a linked record.
+    """
     if event.ends_at > now() or event.state not in PUBLISHED_STATES:
         return None
     if db.session.scalar(select(Event.id).where(Event.id == event.id, _is_linked())):
@@ -128,7 +134,7 @@ def records_to_choose(event: Event) -> list[Meeting] | None:
 
 
 def doubtful_record(event: Event) -> Meeting | None:
-    """Return the linked record if its day or title differs from the event, since the link may be wrong."""
+    """Return a linked record that this person may edit, if its day or title differs: the link may be wrong."""
     linked = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == event.id)
     differs = or_(Meeting.day != event.day, Sitting.title != event.title)
     meetings = db.session.scalars(linked.where(differs).options(*LISTED).order_by(Meeting.id)).all()

@@ -18,8 +18,15 @@ from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.external_records import correct_entry, record_brief
-from xiqiao.meetings.forms import form_values, holding_units, kinds_field, offer_groups, outline_in, party_group_field
+from xiqiao.meetings.external_records import correct_external_record, record_brief
+from xiqiao.meetings.forms import (
+    basic_outline_from,
+    form_values,
+    holding_units,
+    kinds_field,
+    offer_groups,
+    party_group_field,
+)
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.meetings.queries import kept_meeting
@@ -46,7 +53,10 @@ class BriefForm(Form):
 
     def outline(self, units: Sequence[Unit]) -> Outline:
         return replace(
-            outline_in(self, units), expected=self.expected.data, present=self.present.data, kept_at=self.kept_at.data
+            basic_outline_from(self, units),
+            expected=self.expected.data,
+            present=self.present.data,
+            kept_at=self.kept_at.data,
         )
 
 
@@ -83,10 +93,12 @@ def new() -> Response:
         if roll_count and roll_count != meeting.expected:
             say(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return go("meeting.show", meeting_id=meeting.id)
+    # A refusal rolls back, so the unit is read again (`Form.accepts`).
     return page("meetings/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
 
 
 def _choose_unit() -> Response:
+    """Let the person choose a unit, or redirect to their only one. A form that is sent without a unit is refused."""
     if request.method == "POST":
         raise RuleBroken("请先选择单位。")
     units = units_to_record_for(person_here())
@@ -121,6 +133,7 @@ def correction_values(meeting: Meeting) -> SimpleNamespace:
 
 @entries.route("", methods=["GET", "POST"])
 def edit(meeting_id: int) -> Response:
+    """Correct a reopened record that is kept elsewhere, and finalise it again (更正并重新定稿)."""
     meeting = kept_meeting(meeting_id)
     if request.method != "POST":
         refuse_settled(meeting)
@@ -132,7 +145,7 @@ def edit(meeting_id: int) -> Response:
     if meeting.source is Source.BRIEF:
         form.needs(expected="请填写应到人数。", present="请填写实到人数。", kept_at="请写明纸质记录在哪里。")
     if form.accepts(
-        lambda: correct_entry(
+        lambda: correct_external_record(
             meeting,
             form.outline([meeting.unit]),
             is_another=form.is_another.data,
@@ -144,4 +157,5 @@ def edit(meeting_id: int) -> Response:
     ):
         say("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
         return go("meeting.show", meeting_id=meeting_id)
+    # A refusal rolls back, so the record is read again (`Form.accepts`).
     return page("meetings/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))

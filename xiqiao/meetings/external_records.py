@@ -1,4 +1,4 @@
-"""Actions on records that are kept elsewhere: 简录 and imported ones."""
+"""Actions on external records, whose text is kept elsewhere: 简录 (briefs of paper records) and imported ones."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -13,12 +13,12 @@ from xiqiao.meetings.creation import Outline, refuse_doubles, refuse_outline, si
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, refuse_settled
 from xiqiao.meetings.queries import load_meeting
 from xiqiao.meetings.rolls import expected_by_roll
-from xiqiao.meetings.transitions import finalise_entered, freeze
+from xiqiao.meetings.transitions import finalise_external, freeze_external
 from xiqiao.organisation.models import UnitForm
 
 
-def entered_record(outline: Outline, source: Source, *, by: Person, at: datetime) -> Meeting:
-    """Make a record of a meeting whose text is kept elsewhere. It is final at once and has no roll."""
+def new_external_record(outline: Outline, source: Source, *, by: Person, at: datetime) -> Meeting:
+    """Make an unsaved record whose text is kept elsewhere. It is final at once and has no roll."""
     (unit,) = outline.units
     return Meeting(
         sitting=sitting_from(outline),
@@ -48,10 +48,10 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
     if unit.form is UnitForm.OFFICE:
         raise RuleBroken("工作机构不开组织生活会议，请选党组织。")
     refuse_doubles(outline, is_another=is_another, by=by)
-    meeting = entered_record(outline, Source.BRIEF, by=by, at=at)
+    meeting = new_external_record(outline, Source.BRIEF, by=by, at=at)
     db.session.add(meeting)
     db.session.flush()
-    freeze(load_meeting(meeting.id), at=at, by_name=by.name)
+    freeze_external(load_meeting(meeting.id), at=at, by_name=by.name)
     record(
         "meeting.briefed",
         by=by,
@@ -65,10 +65,10 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
     return meeting
 
 
-def correct_entry(
+def correct_external_record(
     meeting: Meeting, outline: Outline, *, is_another: bool, drawn_from: int | None, by: Person, at: datetime
 ) -> MeetingVersion:
-    """Correct the facts of a record that is kept elsewhere, as a new version. Raises Outdated, RuleBroken."""
+    """Correct the facts of a reopened external record, and finalise it again. Raises Outdated, RuleBroken."""
     refuse_settled(meeting)
     if meeting.is_kept_here:
         raise RuleBroken("这份记录写在本系统里，请在会议记录页更正。")
@@ -76,4 +76,4 @@ def correct_entry(
     refuse_outline(outline, at)
     refuse_doubles(outline, is_another=is_another, by=by, corrected=meeting)
     write_facts(meeting, outline, by=by)
-    return finalise_entered(meeting, by=by, at=at)
+    return finalise_external(meeting, by=by, at=at)

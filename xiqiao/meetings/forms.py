@@ -1,4 +1,8 @@
-"""Fields and values that the forms for the facts of a meeting share."""
+"""Fields that the forms for the facts of a meeting share, and the conversion of their values.
+
+A form that is passed to these functions needs the fields `kinds`, `title`, `day` and `starts`; for the choice of a
+党小组 also `group`.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -88,8 +92,8 @@ def form_values(sitting: Event | Sitting) -> dict[str, Any]:
     }
 
 
-def outline_in(form: Form, units: Sequence[Unit]) -> Outline:
-    """Make an outline from the fields that all forms for a meeting have. Without a time it begins at midnight."""
+def basic_outline_from(form: Form, units: Sequence[Unit]) -> Outline:
+    """Make an outline from kinds, title, day and start. Without a time it begins at midnight."""
     chosen_kinds = kinds_by_ids(form.kinds.data or [])
     return Outline(
         title=form.title.data or default_title(chosen_kinds),
@@ -99,7 +103,7 @@ def outline_in(form: Form, units: Sequence[Unit]) -> Outline:
     )
 
 
-def whole_outline_in(form: Form, units: Sequence[Unit]) -> Outline:
-    """Make an outline with end and place, from a form for a record that is written here."""
+def full_outline_from(form: Form, units: Sequence[Unit]) -> Outline:
+    """Make the outline of a record that is written here, whose form also has `ends`, `place` and `online`."""
     ends_at = None if form.ends.data is None else at_minute(form.day.data, form.ends.data)
-    return replace(outline_in(form, units), ends_at=ends_at, place=form.place.data, online=form.online.data)
+    return replace(basic_outline_from(form, units), ends_at=ends_at, place=form.place.data, online=form.online.data)

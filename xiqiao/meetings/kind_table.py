@@ -1,4 +1,7 @@
-"""Types for rules of the office that are tables with a line for each kind of meeting, such as 会议频次."""
+"""Types for rules of the office that are tables with a line for each kind of meeting.
+
+`KindTable` is the general one. `DutyTable` is 会议频次, with the choices of its columns: `Rhythm` and `Debtors`.
+"""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -40,6 +43,7 @@ class KindTable(RuleKind[Any]):
         return list(rows.values())
 
     def _row(self, number: int, line: str) -> KindLine:
+        """Read one line, whose cells are separated by tabs or commas, or else by spaces. Raises ValueError."""
         cells = re.split(r"[\t,，]", line, maxsplit=len(self.columns))
         if len(cells) == 1:  # separated by spaces instead
             cells = line.rsplit(maxsplit=len(self.columns))
@@ -91,7 +95,7 @@ class Rhythm(Labelled):
 
 
 class Debtors(Labelled):
-    """Units that have a duty."""
+    """对象: the class of units on which a rule lays its duty. A single such unit is a `duties.Debtor`."""
 
     BRANCHES = "branches", "所有支部"
     WITH_COMMITTEE = "with_committee", "有支委会的支部"
@@ -111,5 +115,5 @@ class DutyTable(KindTable):
         super().__init__(names, columns, lines=14)
 
     def parse(self, text: str) -> list[KindLine]:
-        """Read the lines. The older label 有党小组的支部 is accepted too."""
+        """Read the lines. The older label 有党小组的支部 is replaced by the present one, in whichever column."""
         return super().parse(re.sub(r"有党小组的支部(?!（)", Debtors.GROUPS.label, text))

@@ -16,7 +16,7 @@ from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.paper_check import clear_check
 from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.queries import sibling_records
-from xiqiao.meetings.settings import WRITING_SPELL
+from xiqiao.meetings.settings import SAVE_LOG_INTERVAL
 from xiqiao.meetings.votes.models import Vote
 
 MOST_ITEMS = 60
@@ -85,7 +85,7 @@ def write_item(
         return
     item.check_version(drawn_from)
     by_name = actor_name(by)
-    is_new_session = item.changed_by_name != by_name or at - item.changed_at > WRITING_SPELL or item.version == 1
+    is_new_session = item.changed_by_name != by_name or at - item.changed_at > SAVE_LOG_INTERVAL or item.version == 1
     mentioned_before = mentions_criticism(item)
     for name, value in values.items():
         setattr(item, name, value)

@@ -29,7 +29,7 @@ from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_forms import attendance_answer, save_marks
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, kinds_field, whole_outline_in
+from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, full_outline_from, kinds_field
 from xiqiao.meetings.minutes import (
     add_item,
     may_add_items,
@@ -80,7 +80,7 @@ class FactsForm(EditForm):
 
     def outline(self, meeting: Meeting) -> Outline:
         return replace(
-            whole_outline_in(self, [meeting.unit]),
+            full_outline_from(self, [meeting.unit]),
             observers=self.observers.data,
             chair_name=self.chair_name.data,
             recorder_name=self.recorder_name.data,

@@ -1,4 +1,4 @@
-"""Models of sittings, with their agenda and tasks, and of the records that units keep of them."""
+"""Models of sittings with agenda and tasks, and of the units' records of them with files and versions."""
 
 import hashlib
 import json
@@ -19,6 +19,7 @@ from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.votes.models import Assessment, Vote
 from xiqiao.organisation.models import Unit
 
+#: Keeps the codes of `PhoneUpload` apart from all other derived codes.
 UPLOAD_PURPOSE = "phone_upload"
 #: Titles of the item for pasted minutes, and of the item that follows up earlier tasks. They are stored in items and
 #: frozen versions as the only mark of these items, and must not be reworded.
@@ -39,7 +40,7 @@ class RecordFile(Model):
     added_by_name: Mapped[str] = mapped_column(String(64))
     #: None unless a phone sent the file.
     upload_id: Mapped[int | None] = mapped_column(ForeignKey("meeting_phone_upload.id"))
-    #: Caption of a photograph; None for other files.
+    #: Caption. None marks a file that is no photograph; "" is a photograph without a caption.
     words: Mapped[str | None] = mapped_column(String(60))
 
     file: Mapped[File] = relationship(lazy="raise_on_sql")
@@ -146,7 +147,7 @@ class Sitting(Model, Versioned):
 
     @property
     def is_for_some(self) -> bool:
-        """Return whether only some people were invited, as to a talk."""
+        """Return whether all its kinds are for chosen people, as a talk is, instead of for a whole roll."""
         return all(kind.whose is Whose.ANYBODY for kind in self.kinds)
 
     @property
@@ -366,7 +367,7 @@ class Meeting(Model, Versioned):
 
     @property
     def roll(self) -> list[Attendance]:
-        """Return the people on the record. For a talk, these are only the marked people, once there are any."""
+        """Return the people on the record. For a talk or the like, only the marked ones, once there are any."""
         marked_lines = [line for line in self.attendance if line.presence is not None]
         return marked_lines if marked_lines and self.sitting.is_for_some else self.attendance
 
@@ -414,8 +415,13 @@ class MeetingVersion(Model):
 
 
 def refuse_settled(meeting: Meeting) -> None:
-    """Raise RuleBroken unless the record is still open."""
+    """Raise RuleBroken unless the record is open: for a void one too, not only for a settled one."""
     if meeting.state is MeetingState.VOID:
         raise RuleBroken("这份记录已作废，不能再改。作废错了的，请先恢复。")
     if not meeting.is_open:
         raise RuleBroken(f"这份记录{meeting.state.label}，不能再改。需要更正的，请先重新打开。")
+
+
+def record_text(meeting: Meeting) -> str:
+    """Name a record with its state: 《十一月党员大会》（已定稿，本系统记录）"""
+    return f"《{meeting.sitting.title}》（{meeting.state.label}，{meeting.source.label}）"

@@ -86,7 +86,7 @@ def _decision_steps(meeting: Meeting) -> Iterator[RecordStep]:
     elections = [vote for vote in meeting.votes if vote.candidates and not _is_of_delegates(vote.subject)]
     # The seats may be filled in several rounds.
     committee = names_elected(vote for vote in elections if vote.decision_key != OFFICERS)
-    if len(committee) >= COMMITTEE_LEAST:
+    if len(committee) >= COMMITTEE_LEAST:  # a whole committee is one step; only its 书记 and 副书记 get their own
         yield _committee_step(meeting, committee)
         elections = [vote for vote in elections if vote.decision_key == OFFICERS]
     for vote in elections:
@@ -123,18 +123,20 @@ def _person_steps(meeting: Meeting, vote: Vote) -> Iterator[RecordStep]:
 
 
 def _probation_step(meeting: Meeting, vote: Vote) -> RecordStep:
+    """Make the step that registers the end or extension of a 预备期."""
     member = db.session.scalars(
         select(Member).where(Member.id == vote.member_id).options(joinedload(Member.branch))
     ).one()
-    kind, text, action = REGISTRATIONS[vote.decision_key]
+    registration = REGISTRATIONS[vote.decision_key]
+    kind = registration.fact_kind
     arguments = {"member_id": member.id, "kind": kind.value, "basis": _basis(meeting)}
     url = url_for("member_fact.add", **arguments) if may("keep_member", member) else ""
     facts = valid_facts(facts_of(member.id), kind)
     # 转正 is dated to the end of the 预备期, which may precede the meeting. Other facts cannot be that early.
     is_done = bool(facts) if kind is FactKind.CONFIRMED else any(fact.since >= meeting.day for fact in facts)
     return RecordStep(
-        f"报上级党委批准{text.format(member.name)}，批准后登记",
-        action=action,
+        f"报上级党委批准{registration.text.format(member.name)}，批准后登记",
+        action=registration.button_label,
         url=url,
         source=PROBATION_SOURCE,
         is_done=is_done,
@@ -142,6 +144,7 @@ def _probation_step(meeting: Meeting, vote: Vote) -> RecordStep:
 
 
 def _admission_step(meeting: Meeting, vote: Vote) -> RecordStep:
+    """Make the step that registers an admitted person as 预备党员."""
     joined_since_meeting = Member.joined >= PartialDate.of(meeting.day)
     new_members = select(Member.id).where(
         Member.branch_id == meeting.unit_id, has_name(vote.person_name), joined_since_meeting
@@ -166,6 +169,7 @@ def _post_elected(subject: str) -> PostKind | None:
 
 
 def _post_step(meeting: Meeting, name: str, kind: PostKind | None) -> RecordStep:
+    """Make the step that registers an elected person's post. It is open again once that post has ended."""
     member_id = on_roll(meeting, name)
     new_posts = [
         post.kind
@@ -180,6 +184,7 @@ def _post_step(meeting: Meeting, name: str, kind: PostKind | None) -> RecordStep
 
 
 def _committee_step(meeting: Meeting, names: Sequence[str]) -> RecordStep:
+    """Make the step that registers the new term (换届) of an elected committee."""
     term = latest_term(meeting.unit_id)
     url = _form_url("keep_posts", "term.begin", meeting, name="、".join(names))
     text = f"{first_five(names)}当选：报上级党组织备案。支部委员会换届的先登记，新一届支委会的名册才对"

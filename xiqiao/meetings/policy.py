@@ -1,4 +1,8 @@
-"""Rules for keeping, confirming and reading records."""
+"""Authority for records, tasks, duties and yearbooks.
+
+Beside the rules stand the facts by which they decide: which units keep or record a meeting, and what counts as
+criticism (批评与自我批评). The docstring of a rule is shown to users, and is therefore Chinese.
+"""
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, time
@@ -65,7 +69,7 @@ def parent_path(path: str) -> str:
 @rule
 def may_record_event(person: Person, event: Event) -> Verdict:
     """从日历的活动开始记录：能修改活动的人；联合承办的单位各自记录，村（社区）为支部办的由参加的支部记录。"""
-    if may_keep_event(person, event) or any(serves(person, unit) for unit in units_that_record(event)):
+    if may_keep_event(person, event) or any(serves(person, unit) for unit in _units_that_record(event)):
         return True
     return No("活动由承办或参加的支部记录。")
 
@@ -137,6 +141,7 @@ def may_keep_meeting(person: Person, meeting: Meeting) -> Verdict:
 
 
 def _has_role_at_keeper(person: Person, meeting: Meeting, town_roles: Iterable[str] = OFFICE) -> bool:
+    """Return whether the person holds one of `town_roles`, or serves a unit that keeps the record."""
     return holds_any(person, town_roles) or any(serves(person, unit, town=town_roles) for unit in keepers(meeting))
 
 
@@ -233,12 +238,13 @@ def units_to_record_for(person: Person) -> list[Unit]:
     return list(db.session.scalars(units.where(is_inside(person.reach(*LOCAL)))))
 
 
-def units_that_record(event: Event) -> list[Unit]:
+def _units_that_record(event: Event) -> list[Unit]:
     """Return the units that record an event. These are its holders, unless a village holds it for its branches."""
     holders = event.units_as(Part.HOLDER) or [event.unit]
     branches = [unit for unit in event.units_as(Part.AUDIENCE) if unit.is_branch]
     return holders if any(unit.is_branch for unit in holders) or not branches else branches
 
 
-def recording_units(event: Event, person: Person) -> list[Unit]:
-    return [unit for unit in units_that_record(event) if verdict("record_meeting_at", person, unit)]
+def event_units_to_record_for(event: Event, person: Person) -> list[Unit]:
+    """Return those of the units that record this event for which the person may do so."""
+    return [unit for unit in _units_that_record(event) if verdict("record_meeting_at", person, unit)]

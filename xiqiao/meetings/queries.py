@@ -1,4 +1,4 @@
-"""Queries for records: the visible ones, with the relations that their pages need."""
+"""Queries for records: which ones a person sees, how they are filtered, and the relations that pages need."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, Select, bindparam, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
 
+from xiqiao.accounts.queries import can_sign_in
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.calendar.models import Event, Kind
 from xiqiao.calendar.queries import visible_event
@@ -21,7 +22,7 @@ from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import SETTLED, AgendaItem, Meeting, MeetingState, RecordFile, Sitting, Task
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units, ids_inside
+from xiqiao.organisation.queries import ids_inside
 
 #: An id that no member has. It replaces None in comparisons, which would otherwise become IS NULL.
 NO_MEMBER = 0
@@ -79,6 +80,7 @@ def visible_meetings(person: Person) -> Select[Meeting]:
 
 
 def with_relations(statement: Select[Meeting]) -> Select[Meeting]:
+    """Add the loader options `WHOLE` to a query for several records. For one record `load_relations` is faster."""
     return statement.options(*WHOLE)
 
 
@@ -131,7 +133,7 @@ def filter_records(
 
 
 def sibling_records(meeting: Meeting) -> list[Meeting]:
-    """Return the records of the same sitting that other units keep."""
+    """Return the records of the same sitting that other units keep, without void ones."""
     return list(db.session.scalars(_sibling_statement(), {"sitting": meeting.sitting_id, "own_id": meeting.id}))
 
 
@@ -142,7 +144,7 @@ def _sibling_statement() -> Select[Meeting]:
 
 
 def visible_meeting(meeting_id: int) -> Meeting:
-    """Return a record with all that its page shows, if this person may read it."""
+    """Return a record with all that its page shows. Abort unless the current person may read it."""
     meeting = bound_or_404(_visible_record(person_here()), meeting_id)
     load_relations(meeting)
     require("read_meeting", meeting)
@@ -184,6 +186,7 @@ def _list_statements() -> dict[str, Rows]:
 
 
 def _rows_of(owner: type[Meeting | Sitting], name: str, options: Sequence[Any]) -> Rows:
+    """Select the rows of the relation `name`, for the owner whose id is the parameter `key`."""
     rows = getattr(owner, name)
     statement = select(rows.entity.class_).select_from(owner).join(rows).where(owner.id == bindparam("key"))
     return statement.options(*options).order_by(*rows.property.order_by)
@@ -211,38 +214,17 @@ def records_like(unit: Unit, kinds: Collection[Kind], on: date) -> list[Meeting]
     return list(db.session.scalars(records.options(*LISTED).order_by(Meeting.id)).unique())
 
 
-def record_text(meeting: Meeting) -> str:
-    """Name a record with its state: 《十一月党员大会》（已定稿，本系统记录）"""
-    return f"《{meeting.sitting.title}》（{meeting.state.label}，{meeting.source.label}）"
-
-
 def usual_place(unit: Unit) -> str:
-    """Return the place of the unit's last meeting; "" without one."""
+    """Return the place of the unit's last meeting that names one; "" if none does."""
     records = without_void(select(Meeting)).join(Meeting.sitting).where(Meeting.unit_id == unit.id, Sitting.place != "")
     last_record = records.order_by(Meeting.day.desc(), Meeting.id.desc()).limit(1)
     return db.session.scalar(last_record.with_only_columns(Sitting.place)) or ""
 
 
-def units_even_if_ended(unit_ids: Collection[int]) -> Sequence[Unit]:
-    """Return these units in the order of the tree; also ended ones, since their meetings may be entered late."""
-    return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(Unit.path)).all()
-
-
-def existing_units_at(paths: Collection[str]) -> Sequence[Unit]:
-    return db.session.scalars(all_units().where(Unit.path.in_(paths))).all()
-
-
 def visible_with_relations(person: Person, meeting_ids: Collection[int]) -> list[Meeting]:
-    """Return those of these records that the person may see, the oldest first."""
+    """Return those of these records that the person may see, with all relations, the oldest first."""
     records = with_relations(visible_meetings(person).where(Meeting.id.in_(meeting_ids)))
     return list(db.session.scalars(records).unique())[::-1]
-
-
-def units_of_roles(person: Person) -> Sequence[Unit]:
-    """Return the units at which a person holds a role. For the office and its readers this is the town."""
-    is_of_town = holds_any(person, (*OFFICE, *READERS))
-    is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
-    return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
 
 
 def recorded_event(event_id: int) -> Event:
@@ -250,3 +232,8 @@ def recorded_event(event_id: int) -> Event:
     event = visible_event(event_id)
     require("record_event", event)
     return event
+
+
+def can_chair_sign_in(meeting: Meeting) -> bool:
+    """Return whether the chair is a member with an account that can sign in."""
+    return meeting.chair_id is not None and bool(db.session.scalar(select(can_sign_in(meeting.chair_id))))

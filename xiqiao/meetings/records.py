@@ -5,15 +5,13 @@ from datetime import date, datetime
 from itertools import chain
 from typing import NamedTuple
 
-from flask import abort
-
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks
-from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
+from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
@@ -173,8 +171,10 @@ class Record:
     @property
     def guests(self) -> list[tuple[str, str]]:
         """Return the name of each guest with the rest of the line (单位、职务)."""
+        # A bracket right after the name separates too: 王明（镇党委）副书记 becomes 王明 镇党委 副书记.
         lines = (re.sub("^([^、，,；;（(]+)[（(](.*?)[）)]", r"\1 \2 ", line) for line in self.observers)
-        parts = (re.split(r"(?<=..)[、，,；;：:\s]+", line, maxsplit=1) for line in lines)  # keeps 王 明, not 王 小 明
+        # The name ends at the first separator after two characters. That keeps 王 明 together, but not 王 小 明.
+        parts = (re.split(r"(?<=..)[、，,；;：:\s]+", line, maxsplit=1) for line in lines)
         return [(name, "".join(details).strip()) for name, *details in parts]
 
     def blocks(self, text: str) -> list[Block]:
@@ -222,8 +222,10 @@ class Record:
         text = str(task["text"])
         due_on = date.fromisoformat(task["due_on"]) if task["due_on"] else None
         due = f"{day(due_on)}前" if due_on and due_on != deadline_in(text, self.starts.date()) else ""
-        details = "，".join(filter(None, ("" if task["owner"] in text else task["owner"], due)))
-        return (f"{task['problem']}：" if task["problem"] else "") + text + (f"（{details}）" if details else "")
+        owner = "" if task["owner"] in text else task["owner"]
+        details = "，".join(filter(None, (owner, due)))
+        problem = f"{task['problem']}：" if task["problem"] else ""
+        return f"{problem}{text}（{details}）" if details else f"{problem}{text}"
 
     @property
     def confirmation(self) -> str:
@@ -253,7 +255,10 @@ def attendance_text(expected: int | None, present: int | None) -> str:
 
 
 def _subjects_in(minutes: Topic) -> list[str]:
-    """Return the headings of pasted minutes, and the subjects of votes that they do not name."""
+    """Return the headings of pasted minutes, and the subjects of votes that they do not name.
+
+    A vote on a person counts as named if a heading contains that person's name.
+    """
     headings = headings_in(minutes.item["text"]) if minutes.item else []
     text = "\n".join(headings)
     return headings + [
@@ -262,7 +267,7 @@ def _subjects_in(minutes: Topic) -> list[str]:
 
 
 def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
-    """Return the record, made from its last version unless it was reopened."""
+    """Return the record, made from its last version; from its present content if it has none or was reopened."""
     last = meeting.versions[-1] if meeting.versions else None
     content = content_in(last) if last and last.reopened_at is None else content_of(meeting)
     if meeting.is_open and not content["number"]:  # the paper to sign shows the number that 定稿 will give
@@ -292,7 +297,3 @@ def _absence_text(line: Content) -> str:
 def read_record(meeting: Meeting) -> Record:
     """Return the record as the current person may read it."""
     return record_of(meeting, reads_criticism=bool(may("read_criticism", meeting)))
-
-
-def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
-    return next((version for version in meeting.versions if version.number == number), None) or abort(404)

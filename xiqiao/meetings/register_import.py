@@ -26,15 +26,16 @@ from xiqiao.imports.day_cells import days_and_hours
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, find_changes, load_records, split_keys
 from xiqiao.imports.rows import Row
 from xiqiao.meetings.creation import Outline, refuse_outline
-from xiqiao.meetings.external_records import entered_record
-from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source
-from xiqiao.meetings.queries import LISTED, is_in_year, record_text, visible_meetings, without_void
+from xiqiao.meetings.external_records import new_external_record
+from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source, record_text
+from xiqiao.meetings.queries import LISTED, is_in_year, visible_meetings, without_void
 from xiqiao.meetings.upper_platform import set_platform_tick
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit
 
 MOST_PEOPLE = 5000
+#: Other headers of the column 标题.
 TITLES = also(
     "会议名称 组织生活名称 主题 名称 会议主题 活动主题 学习主题 议题 会议议题 主要议题 内容 会议内容"
     " 主要内容 活动内容 学习内容"
@@ -50,6 +51,7 @@ SHORT_FORMS = {
 
 def read_people(cell: Any) -> cells.Value:
     """Read a number of people: 12, 12人, 约12人; None if the cell is empty."""
+    # Remove words before the digits (约, 共计, 全体党员), the .0 of a numeric cell, and 人, 名, 位 or 左右 at the end.
     number = re.sub(r"^[约共计全体党员]+(?=\d)|\.0$|[人名位]?(左右)?$", "", folded(cells.text_of(cell)))
     if not number:
         return None
@@ -59,11 +61,15 @@ def read_people(cell: Any) -> cells.Value:
 
 
 def expected_reader(header: str) -> cells.Reader:
-    """Return a reader for 应到, or for both figures if the header names both: 应到9人，实到8人 is "9/8"."""
+    """Return a reader for 应到, or for both figures if the header names both: 应到9人，实到8人 is "9/8".
+
+    A cell has a single value, so both figures are one text until `figures_of` splits it.
+    """
     if "实到" not in header:
         return cells.lenient(read_people)
 
     def read(cell: Any) -> cells.Value:
+        # A short label that is not 实到, a whole number (12.5 is not two figures), any text, and a second number.
         match = re.fullmatch(r"[^\d实]{0,5}(\d+)(?!\.\d)\D+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
         return f"{read_people(match[1])}/{read_people(match[2])}" if match else read_people(cell)
 
@@ -84,7 +90,7 @@ def read_day(cell: Any) -> cells.Value:
     days = days_and_hours(cell)
     if not isinstance(days, str):
         return None
-    first, _, last = days.partition("/")
+    first, _, last = days.partition("/")  # a slash precedes the last day, and a space precedes the hours
     return cells.Mended(first, f"表里写到{last}，按第一天登记") if last else first.partition(" ")[0]
 
 
@@ -168,7 +174,7 @@ class RegisterImporter(ListImporter):
         return [register.outcome(row) for row in valid_rows]
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        """Add the new records and tick the others; return a trace for each."""
+        """Add the new records and tick the existing ones; return a trace for each line, by which `undo` finds them."""
         kinds_by_id = {kind.id: kind for kind in kinds(with_former=True)}
         meetings = [
             None if outcome.target_id else self._meeting(outcome.plan, kinds_by_id, confirmed) for outcome in outcomes
@@ -199,7 +205,7 @@ class RegisterImporter(ListImporter):
             present=plan["present"],
             kept_at=plan["kept_at"],
         )
-        meeting = entered_record(outline, self.source, by=confirmed.by, at=confirmed.at)
+        meeting = new_external_record(outline, self.source, by=confirmed.by, at=confirmed.at)
         meeting.batch_id = confirmed.batch_id
         return meeting
 
@@ -210,6 +216,7 @@ class RegisterImporter(ListImporter):
         return find_changes(traces_of_records, load_records(traces_of_records, final))
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
+        """Delete the added records, and remove the ticks that this import set."""
         for trace in traces:
             if "ticked" in trace:
                 ticked_at = datetime.fromisoformat(trace["at"])
@@ -243,6 +250,7 @@ class _RecordRegister:
         self.earlier_lines: set[tuple[int, date, int]] = set()
 
     def outcome(self, row: Row) -> RowOutcome:
+        """Decide what a line does. A new line is remembered, so that a later one for the same meeting is refused."""
         on = date.fromisoformat(str(row.values["day"]))
         units = self.units.of_row(row)
         unit = units.unit

@@ -111,11 +111,6 @@ YEARBOOK_DAY = declare(
     first=[First(10, "有的市要求次年1月10日前报送")],
     explanation="上一年的支部工作手册在1月几日前报送。没有报送的，支部和上级的工作台一直提醒。",
 )
-#: Maximum age of a meeting that can still be recorded: about ten years.
-OLDEST_MEETING = timedelta(days=3660)
-#: Maximum number of periods that a cell of the 应开会议 table names. If there are more, it shows a count.
-MOST_NAMED = 3
-
 FREQUENCIES: Definition[list[KindLine]] = declare(
     "meetings.frequencies",
     "会议频次",
@@ -154,10 +149,15 @@ NOTICE_DAYS = {
         (Rhythm.YEAR, "_year", 60, "办公惯例；《支部工作条例》第十七条：组织生活会一般在第四季度召开"),
     )
 }
+
+#: Maximum age of a meeting that can still be recorded: about ten years.
+OLDEST_MEETING = timedelta(days=3660)
+#: Maximum number of periods that a cell of the 应开会议 table names. If there are more, it shows a count.
+MOST_PERIODS_NAMED = 3
 #: An unlinked record may belong to an event only if their days are at most this far apart.
 MOST_DAYS_FROM_EVENT = timedelta(days=7)
 #: Time within which repeated saves by the same person are logged once.
-WRITING_SPELL = timedelta(minutes=30)
+SAVE_LOG_INTERVAL = timedelta(minutes=30)
 #: The desk shows a task this long before it is due.
 TASKS_AHEAD = timedelta(days=7)
 #: Maximum number of unrecorded meetings that the desk lists one by one.

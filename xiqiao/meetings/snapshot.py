@@ -79,6 +79,7 @@ def is_unchanged(version: MeetingVersion) -> bool:
 
 
 def content_in(version: MeetingVersion) -> Content:
+    """Return the content that was frozen in this version."""
     return dict(json.loads(version.content))
 
 
@@ -103,6 +104,7 @@ def content_of(meeting: Meeting) -> Content:
         # A record that is kept elsewhere has typed figures instead of a roll.
         "figures": _columns(counts(meeting.roll) if meeting.is_kept_here else meeting, FIGURE_LABELS),
         "roll": [_roll_line(line) for line in meeting.roll],
+        # An item that follows up tasks is left out while nothing is written under it.
         "agenda": [_item(item, meeting) for item in sitting.items if item.is_written or not item.followed],
         "votes": [_vote(vote) for vote in meeting.votes],
         "assessments": [
@@ -181,14 +183,15 @@ def _followed(task: Task, meeting: Meeting) -> Content:
     """Return a task of an earlier meeting. Its outcome is hidden from other units if it came from criticism."""
     is_criticism = is_from_criticism(task)
     outcome = task.outcome_on(meeting.day)
-    state = DONE if outcome and is_criticism and task.unit_id != meeting.unit_id else outcome
+    is_hidden = is_criticism and task.unit_id != meeting.unit_id
+    state = DONE if outcome and is_hidden else outcome
     return {"text": task.text, "owner": task.owner_on(meeting.day), "state": state, "is_criticism": is_criticism}
 
 
 def _vote(vote: Vote) -> Content:
     return {
         **_columns(vote, ["id", "item_id", "decision_key", "person_name", "rule", "roll"]),
-        **_columns(vote, VOTE_LABELS.keys() - {"at"}),
+        **_columns(vote, VOTE_LABELS.keys() - {"at"}),  # "at" is no column; it is made from `minute`
         "method": vote.method.label,
         "at": _clock(vote.minute),
         "outcome": vote.outcome.label,

@@ -1,4 +1,4 @@
-"""Queries for tasks (任务): which ones a person sees, and how much of each."""
+"""Queries for tasks (任务): which ones a person sees, how much of each, and how late they are."""
 
 from datetime import date
 
@@ -11,7 +11,7 @@ from xiqiao.core.authority import Person, holds_any, may, person_here
 from xiqiao.core.text import day
 from xiqiao.meetings.models import Meeting, Task, TaskOwner
 from xiqiao.meetings.policy import is_from_criticism
-from xiqiao.meetings.queries import TASK_ORIGIN
+from xiqiao.meetings.queries import NO_MEMBER, TASK_ORIGIN
 from xiqiao.meetings.snapshot import DONE
 from xiqiao.organisation.queries import ids_inside
 
@@ -27,7 +27,7 @@ WHOLE_TASK = (
 
 def is_owner(person: Person) -> ColumnElement[bool]:
     """SQL: the person has to do the task."""
-    return Task.owners.any(TaskOwner.member_id == (person.member_id or 0))
+    return Task.owners.any(TaskOwner.member_id == (person.member_id or NO_MEMBER))
 
 
 def visible_tasks(person: Person) -> Select[Task]:
@@ -39,7 +39,10 @@ def visible_tasks(person: Person) -> Select[Task]:
 
 
 def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:
-    """Select the visible tasks for a list. If `is_closed` is None, open and closed tasks are both listed."""
+    """Select the visible tasks for a list; with `only_rectifying` those of the 整改清单.
+
+    If `is_closed` is None, open and closed tasks are both listed.
+    """
     tasks = visible_tasks(person).options(*LISTED_TASK)
     if is_closed is not None:
         tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None))
@@ -53,11 +56,11 @@ def open_tasks(until: date) -> Select[Task]:
     return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until)
 
 
-def working_days_late(task: Task, today: date, days: Days) -> int:
+def working_days_late(task: Task, today: date, calendar: Days) -> int:
     """Count working days since the due date of an open task; 0 if it is not late."""
     if task.closed_on is not None or task.due_on is None:
         return 0
-    return max(working_days_between(task.due_on, today, days), 0)
+    return max(working_days_between(task.due_on, today, calendar), 0)
 
 
 def outcome_text(task: Task, meeting: Meeting) -> str:

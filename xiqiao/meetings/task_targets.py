@@ -53,6 +53,7 @@ class TargetLink(NamedTuple):
 
 
 def target_link(task: Task, person: Person) -> TargetLink | None:
+    """Return the link to the task's target; None without a target of a registered kind."""
     if task.target is None or task.target.kind not in _target_kinds:
         return None
     target_kind = _target_kinds[task.target.kind]

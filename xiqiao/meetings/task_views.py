@@ -116,9 +116,9 @@ class TaskFilter(LoggedFilter):
         )
 
 
-tasks = Blueprint("task", __name__)
-tasks.add_app_template_filter(outcome_text)
-tasks.add_app_template_filter(is_withheld)
+bp = Blueprint("task", __name__)
+bp.add_app_template_filter(outcome_text)
+bp.add_app_template_filter(is_withheld)
 
 
 def visible_task(task_id: int, rule: str = "read_task") -> Task:
@@ -128,13 +128,13 @@ def visible_task(task_id: int, rule: str = "read_task") -> Task:
     return task
 
 
-@tasks.get("/tasks")
+@bp.get("/tasks")
 def index() -> Response:
     require("list_tasks")
     form = TaskFilter.read()
     listing = first_rows(form.tasks(), form.number.data)
-    days = known_days()
-    days_late_by_task = {task.id: working_days_late(task, today(), days) for task in listing.rows}
+    calendar = known_days()
+    days_late_by_task = {task.id: working_days_late(task, today(), calendar) for task in listing.rows}
     return page(
         "meetings/tasks.html",
         form=form,
@@ -145,19 +145,19 @@ def index() -> Response:
     )
 
 
-@tasks.get("/tasks/list.xlsx")
+@bp.get("/tasks/list.xlsx")
 def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_tasks")
     form = TaskFilter.read()
     listed_rows = read_for_workbook(form.tasks(), f"符合条件的任务多于 {MOST_ROWS} 项，请先筛选。")
     record_access("access.tasks_exported", by=current_user, count=len(listed_rows), filters=form.conditions_text)
-    days = known_days()
-    rows = [task_cells(task, working_days_late(task, today(), days)) for task in listed_rows]
+    calendar = known_days()
+    rows = [task_cells(task, working_days_late(task, today(), calendar)) for task in listed_rows]
     return list_download(form.title, headers=TASK_HEADERS, rows=rows, measure_word="项")
 
 
-@tasks.get("/tasks/<int:task_id>")
+@bp.get("/tasks/<int:task_id>")
 def show(task_id: int) -> Response:
     return task_page(visible_task(task_id), TaskNoteForm(formdata=None))
 
@@ -180,9 +180,9 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
     )
 
 
-@tasks.post("/tasks/<int:task_id>/notes")
+@bp.post("/tasks/<int:task_id>/notes")
 def add_note(task_id: int) -> Response:
-    """Note progress. A note with a date also changes the due date."""
+    """Note progress. A day in 延期到 also changes the due date, which needs the right to keep the task."""
     task = visible_task(task_id, "note_task")
     form = TaskNoteForm()
 
@@ -198,8 +198,9 @@ def add_note(task_id: int) -> Response:
     return _submit_note(task_id, form, action, "已登记进展。")
 
 
-@tasks.post("/tasks/<int:task_id>/closing")
+@bp.post("/tasks/<int:task_id>/closing")
 def close(task_id: int) -> Response:
+    """Close the task (办结). A day in 延期到 is ignored, since a closed task needs no due date."""
     task = visible_task(task_id, "keep_task")
     form = TaskClosingForm()
     return _submit_note(
@@ -210,7 +211,7 @@ def close(task_id: int) -> Response:
     )
 
 
-@tasks.post("/tasks/<int:task_id>/reopening")
+@bp.post("/tasks/<int:task_id>/reopening")
 def reopen(task_id: int) -> Response:
     task = visible_task(task_id, "keep_task")
     form = TaskNoteForm()
@@ -229,10 +230,10 @@ def _submit_note(task_id: int, form: TaskNoteForm, action: Callable[[], None], d
     return go("task.show", task_id=task_id)
 
 
-@tasks.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
+@bp.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
 def hand_on(task_id: int) -> Response:
     """Give a task to other people. They can then read its criticism, so only a reader of criticism may do this."""
-    task = readable_task(task_id, "keep_task")
+    task = fully_readable_task(task_id, "keep_task")
     form = HandOnForm()
 
     def action() -> str:
@@ -244,14 +245,14 @@ def hand_on(task_id: int) -> Response:
     return ask(
         form,
         action,
-        done=str,
+        done=str,  # the action returns the sentence
         back=(url_for("task.show", task_id=task_id), "返回"),
         heading="改由别人办理",
         intro=f"{task.text}。现在由{task.owner_name}办理；会议记录不用重新打开，上面的名字不变。",
     )
 
 
-@tasks.post("/tasks/<int:task_id>/target")
+@bp.post("/tasks/<int:task_id>/target")
 def choose_target(task_id: int) -> Response:
     """Link the task to the matter or project that it became."""
     task = visible_task(task_id, "keep_task")
@@ -271,7 +272,7 @@ def requested_item(meeting: Meeting) -> AgendaItem | None:
     return readable_item(meeting, id_of(item_id) or abort(404)) if item_id else None
 
 
-@tasks.route("/meetings/<int:meeting_id>/tasks/new", methods=["GET", "POST"])
+@bp.route("/meetings/<int:meeting_id>/tasks/new", methods=["GET", "POST"])
 def give(meeting_id: int) -> Response:
     """Add a task to a record, for the item `?item=` or for the whole meeting."""
     meeting = kept_meeting(meeting_id)
@@ -283,7 +284,7 @@ def give(meeting_id: int) -> Response:
         say("任务已交办。")
         warn_of_unknown_names(form.action_result)
         return _back_to_record(meeting, TaskForm.with_hints(meeting, only_item(meeting), formdata=None), is_given=True)
-    meeting = kept_meeting(meeting_id)
+    meeting = kept_meeting(meeting_id)  # a refusal rolls back, so it is read again
     if is_target("tasks"):
         return _back_to_record(meeting, form)
     return page(
@@ -292,7 +293,10 @@ def give(meeting_id: int) -> Response:
 
 
 def _back_to_record(meeting: Meeting, form: TaskForm, *, is_given: bool = False) -> Response:
-    """Return to the page of the record, or update its list of tasks and the empty form."""
+    """Return to the page of the record; for HTMX, replace its list of tasks and the form.
+
+    With `is_given`, a task was just added, and the form stays open for the next one.
+    """
     record_page = go("minutes.edit", meeting_id=meeting.id, _anchor="tasks")
     if not is_target("tasks"):
         return record_page
@@ -313,7 +317,7 @@ def warn_of_unknown_names(task: Task) -> None:
         say(f"名册上没有对上“{'、'.join(names)}”，不会出现在本人的工作台。写错了的可以更正。", "warning")
 
 
-def readable_task(task_id: int, rule: str) -> Task:
+def fully_readable_task(task_id: int, rule: str) -> Task:
     """Return the task if the current person passes this authority rule and may read all of it; else abort."""
     task = visible_task(task_id, rule)
     if is_withheld(task):
@@ -321,23 +325,23 @@ def readable_task(task_id: int, rule: str) -> Task:
     return task
 
 
-@tasks.route("/tasks/<int:task_id>/edit", methods=["GET", "POST"])
+@bp.route("/tasks/<int:task_id>/edit", methods=["GET", "POST"])
 def correct(task_id: int) -> Response:
     """Correct a task while its record is open."""
-    task = readable_task(task_id, "correct_task")
+    task = fully_readable_task(task_id, "correct_task")
     form = TaskForm.with_hints(task.meeting, task.item, obj=task)
     meeting_id = task.meeting_id
     if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
         say("任务已更正。")
         warn_of_unknown_names(task)
         return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
-    task = readable_task(task_id, "correct_task")
+    task = fully_readable_task(task_id, "correct_task")  # a refusal rolls back, so it is read again
     return page("meetings/give_task.html", form.status, meeting=task.meeting, task=task, form=form)
 
 
-@tasks.post("/tasks/<int:task_id>/withdrawal")
+@bp.post("/tasks/<int:task_id>/withdrawal")
 def withdraw(task_id: int) -> Response:
-    task = readable_task(task_id, "correct_task")
+    task = fully_readable_task(task_id, "correct_task")
     meeting_id = task.meeting_id
     withdraw_task(task, by=current_user)
     say("任务已撤销。")

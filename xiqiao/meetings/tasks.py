@@ -1,4 +1,4 @@
-"""Actions on tasks (任务; docs/rules.md#reviews).
+"""Actions on tasks (任务; docs/rules.md#reviews), and the hook that hands them on when units merge.
 
 A task can be corrected while its record is open. Afterwards it gets progress notes and is closed.
 """
@@ -77,7 +77,10 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
 
 
 def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: Person) -> None:
-    """Copy the values of the unsaved `entered_task` to a task whose record is still open. Raises Outdated."""
+    """Copy the values of the unsaved `entered_task` to a task whose record is still open.
+
+    Raises Outdated or RuleBroken. The owner of a task that was handed on cannot be corrected.
+    """
     refuse_settled(task.meeting)
     task.check_version(drawn_from)
     _refuse_due_before_meeting(task.meeting, entered_task.due_on)
@@ -93,7 +96,7 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     task.due_on = entered_task.due_on
     task.problem = entered_task.problem
     task.bump()
-    if is_from_criticism(task):
+    if is_from_criticism(task):  # the log shows that these texts changed, but not their words
         changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
     record("task.corrected", by=by, about=_logged_task(task), changes=changes)
 
@@ -107,7 +110,7 @@ def hand_on_task(
 ) -> list[str]:
     """Give a task to other people (改由别人办理), and return the names that match no member, or several.
 
-    Papers of earlier days keep the old name. Raises RuleBroken.
+    They have it from `since`, by default from today. Papers of earlier days keep the old name. Raises RuleBroken.
     """
     _refuse_closed(task)
     since = since or local(at).date()
@@ -157,7 +160,7 @@ def names_in(owner_name: str) -> list[str]:
 
 
 def unknown_names(task: Task) -> list[str]:
-    """Return the owners' names that match nobody on the roll, or several people."""
+    """Return the owners' names for which `on_roll_or_beside` finds no single member."""
     return [name for name in names_in(task.owner_name) if on_roll_or_beside(task.meeting, name) is None]
 
 
@@ -192,11 +195,13 @@ def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person
     _refuse_closed(task)
     if done_on is not None and not task.meeting.day <= done_on <= local(at).date():
         raise RuleBroken("办结的日期应在交办任务的会议以后、今天以前。", "done_on")
-    end_task(task, note, done_on=done_on, by=by, at=at)
+    close_task_unchecked(task, note, done_on=done_on, by=by, at=at)
 
 
-def end_task(task: Task, note: str, *, done_on: date | None = None, by: Person | None, at: datetime) -> None:
-    """Close a task without the checks of `close_task`."""
+def close_task_unchecked(
+    task: Task, note: str, *, done_on: date | None = None, by: Person | None, at: datetime
+) -> None:
+    """Close a task that the caller knows to be open, today unless `done_on` is given."""
     task.closed_on = done_on or local(at).date()
     task.closing_note = note
     task.bump()

@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 from wtforms import HiddenField
 
@@ -14,16 +14,16 @@ from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.meetings import transitions
 from xiqiao.meetings.desk import records_to_confirm
-from xiqiao.meetings.models import Confirmation, Meeting
+from xiqiao.meetings.models import Confirmation, Meeting, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
-from xiqiao.meetings.queries import kept_meeting, sibling_records, visible_meeting
-from xiqiao.meetings.records import Record, frozen_version, read_record
+from xiqiao.meetings.queries import can_chair_sign_in, kept_meeting, sibling_records, visible_meeting
+from xiqiao.meetings.records import Record, read_record
 from xiqiao.meetings.redaction import has_restricted_files, readable_content
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.snapshot import content_in, content_of, digest_now, is_unchanged
 from xiqiao.meetings.transitions import confirmation_by, confirmation_text
 from xiqiao.meetings.version_differences import differences
-from xiqiao.meetings.workflow import Workflow, can_chair_sign_in
+from xiqiao.meetings.workflow import Workflow
 
 
 class ConfirmForm(Form):
@@ -51,8 +51,9 @@ bp.add_app_template_filter(can_chair_sign_in)
 bp.add_app_template_filter(retention_of)
 
 
-@bp.post("/confirmation/request", endpoint="ask")
+@bp.post("/confirmation/request", endpoint="ask")  # the name `ask` is taken by the imported helper
 def submit(meeting_id: int) -> Response:
+    """Submit the record to its chair for confirmation (提交)."""
     meeting = kept_meeting(meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())
     invitation = f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。"
@@ -73,25 +74,28 @@ def confirm(meeting_id: int) -> Response:
 def confirm_paper(meeting_id: int) -> Response:
     """Register that the chair signed the paper (主持人已在纸质签字), as most chairs do."""
     meeting = kept_meeting(meeting_id)
-    if has_criticism(meeting):
+    if has_criticism(meeting):  # nobody may finalise a text that they cannot read in full
         require("read_criticism", meeting)
     return _confirmation_page(meeting, SignatureForm(data={"signed_on": today()}), Confirmation.PAPER)
 
 
 def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confirmation) -> Response:
-    why_not = form.data.get("why_not") or ""
+    """Show the record with the form, or finalise it. After confirming in person, go to the next waiting record."""
+    why_chair_cannot = form.data.get("why_not") or ""
 
     def action() -> None:
         transitions.refuse_changed(meeting, form.seen.data)
         signed_on = form.data.get("signed_on")
-        transitions.confirm(meeting, confirmation, why_not=why_not, signed_on=signed_on, by=current_user, at=now())
+        transitions.confirm(
+            meeting, confirmation, why_chair_cannot=why_chair_cannot, signed_on=signed_on, by=current_user, at=now()
+        )
 
     if form.accepts(action):
-        say(f"{confirmation_text(confirmation, why_not)}，《{meeting.sitting.title}》定稿。")
+        say(f"{confirmation_text(confirmation, why_chair_cannot)}，《{meeting.sitting.title}》定稿。")
         if confirmation is not Confirmation.PAPER and (waiting_records := records_to_confirm(current_user)):
             return go("transition.confirm", meeting_id=waiting_records[0].id)
         return go("meeting.show", meeting_id=meeting.id)
-    meeting = visible_meeting(meeting.id)
+    meeting = visible_meeting(meeting.id)  # a refusal rolls back, so it is read again
     form.seen.data = digest_now(meeting)
     return page(
         "meetings/confirm.html",
@@ -111,7 +115,7 @@ def meeting_for(meeting_id: int, rule: str) -> Meeting:
     return meeting
 
 
-def back_to(meeting: Meeting) -> tuple[str, str]:
+def _link_to_record(meeting: Meeting) -> tuple[str, str]:
     return url_for("meeting.show", meeting_id=meeting.id), meeting.sitting.title
 
 
@@ -123,8 +127,8 @@ def give_back(meeting_id: int) -> Response:
     return ask(
         form,
         lambda: transitions.give_back(meeting, form.note.data, by=current_user, at=now()),
-        "已退回修改。记录人在工作台和这份记录上看得到您写的话。",
-        back_to(meeting),
+        done="已退回修改。记录人在工作台和这份记录上看得到您写的话。",
+        back=_link_to_record(meeting),
         template="meetings/give_back.html",
         meeting=meeting,
     )
@@ -146,8 +150,8 @@ def reopen(meeting_id: int) -> Response:
     return ask(
         form,
         lambda: transitions.reopen(meeting, form.reason.data, by=current_user, at=now()),
-        "已重新打开。改好后要再确认一次。",
-        back_to(meeting),
+        done="已重新打开。改好后要再确认一次。",
+        back=_link_to_record(meeting),
         then=url_for("minutes.edit", meeting_id=meeting_id),
         template="meetings/reopen.html",
         meeting=meeting,
@@ -162,8 +166,8 @@ def void(meeting_id: int) -> Response:
     return ask(
         form,
         lambda: transitions.void(meeting, form.reason.data, by=current_user, at=now()),
-        "已作废。记录仍看得到，写着原因。",
-        back_to(meeting),
+        done="已作废。记录仍看得到，写着原因。",
+        back=_link_to_record(meeting),
         template="meetings/void.html",
         meeting=meeting,
     )
@@ -210,3 +214,8 @@ def version(meeting_id: int, number: int) -> Response:
         is_unchanged=is_unchanged(frozen),
         shows_files=shows_files,
     )
+
+
+def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
+    """Return the version with this number; else abort with 404."""
+    return next((version for version in meeting.versions if version.number == number), None) or abort(404)

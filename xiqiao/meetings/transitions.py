@@ -1,6 +1,7 @@
-"""Change the state of records: submit, confirm, archive, reopen, void.
+"""Change the state of records: submit, give back, confirm, archive, reopen, void and restore.
 
-定稿 stores the content of a record as a version that never changes.
+定稿 stores the content of a record as a version that never changes. The state of the linked event follows that of its
+records.
 """
 
 from contextlib import suppress
@@ -37,7 +38,7 @@ from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
-from xiqiao.meetings.tasks import end_task, reopen_task
+from xiqiao.meetings.tasks import close_task_unchecked, reopen_task
 
 #: Confirmation text of a record that is kept elsewhere. No chair confirms it here, and it is stored as PAPER.
 AS_ENTERED = "按另存的材料登记"
@@ -72,12 +73,13 @@ def confirmation_by(person: Person, meeting: Meeting) -> Confirmation:
     return Confirmation.CHAIR if is_chair_of(person, meeting) else Confirmation.DELEGATE
 
 
-def confirmation_text(confirmation: Confirmation, why_not: str = "") -> str:
+def confirmation_text(confirmation: Confirmation, why_chair_cannot: str = "") -> str:
     """Describe the confirmation, with the reason (such as 已去世) if the chair can no longer confirm."""
-    return f"主持人{why_not}，由书记确认" if why_not else confirmation.label
+    return f"主持人{why_chair_cannot}，由书记确认" if why_chair_cannot else confirmation.label
 
 
 def refuse_changed(meeting: Meeting, seen_digest: str | None) -> None:
+    """Raise RuleBroken if the content no longer has the digest that the person saw."""
     if seen_digest != digest_now(meeting):
         raise RuleBroken("您打开页面之后，记录又改过。这一页已经换成现在的内容，请看过再确认。")
 
@@ -86,22 +88,22 @@ def confirm(
     meeting: Meeting,
     confirmation: Confirmation,
     *,
-    why_not: str = "",
+    why_chair_cannot: str = "",
     signed_on: date | None = None,
     by: Person | None,
     at: datetime,
 ) -> MeetingVersion:
     """Finalise a record (定稿): count, number and freeze it. Raises RuleBroken if something is missing.
 
-    A secretary who confirms because the chair no longer can gives the reason in `why_not`. A confirmation on paper
-    needs `signed_on`, the day of the chair's signature.
+    A secretary who confirms because the chair no longer can gives the reason in `why_chair_cannot`. A confirmation
+    on paper needs `signed_on`, the day of the chair's signature.
     """
     _refuse_kept_elsewhere(meeting)
     _refuse_unready(meeting, at)
     if confirmation is Confirmation.PAPER:
         _refuse_signature(meeting, signed_on=signed_on, at=at)
     is_recorder = by is not None and by.member_id is not None and by.member_id == meeting.recorder_id
-    if why_not and is_recorder:
+    if why_chair_cannot and is_recorder:
         raise RuleBroken("您是记录人，主持人又不在了：请别的书记确认。", "why_not")
     meeting.attendance = meeting.roll  # a talk among a few drops the people who were not marked
     meeting.marks_before = None
@@ -111,11 +113,11 @@ def confirm(
     meeting.entitled = figures.entitled
     meeting.entitled_present = figures.entitled_present
     meeting.number = numbers_of([meeting]).get(meeting.id)
-    how_confirmed = confirmation_text(confirmation, why_not)
+    how_confirmed = confirmation_text(confirmation, why_chair_cannot)
     return _finalise(meeting, confirmation, how_confirmed=how_confirmed, signed_on=signed_on, by=by, at=at)
 
 
-def finalise_entered(meeting: Meeting, *, by: Person | None, at: datetime) -> MeetingVersion:
+def finalise_external(meeting: Meeting, *, by: Person | None, at: datetime) -> MeetingVersion:
     """Finalise a corrected record that is kept elsewhere. It has no number here, and no chair confirms it."""
     _refuse_unready(meeting, at)
     return _finalise(meeting, Confirmation.PAPER, how_confirmed=AS_ENTERED, by=by, at=at)
@@ -135,7 +137,7 @@ def _finalise(
     meeting.returned_at = meeting.returned_by_name = meeting.return_note = None
     meeting.bump()
     close_uploads(meeting, "记录定稿", by=by, at=at)
-    version = freeze(
+    version = _freeze(
         meeting,
         at=at,
         by_name=actor_name(by),
@@ -156,20 +158,21 @@ def _finalise(
     return version
 
 
-def freeze(
+def freeze_external(meeting: Meeting, *, at: datetime, by_name: str) -> None:
+    """Store the first version of a record that is kept elsewhere."""
+    _freeze(meeting, at=at, by_name=by_name, confirmation=Confirmation.PAPER, signed_on=None, how_confirmed=AS_ENTERED)
+
+
+def _freeze(
     meeting: Meeting,
     *,
     at: datetime,
     by_name: str,
-    confirmation: Confirmation = Confirmation.PAPER,
-    signed_on: date | None = None,
-    how_confirmed: str = AS_ENTERED,
+    confirmation: Confirmation,
+    signed_on: date | None,
+    how_confirmed: str,
 ) -> MeetingVersion:
-    """Store the present content of a record and its confirmation as a new version.
-
-    Imported records get their first version only when they are reopened, since versions cannot be deleted and the
-    import could not be undone.
-    """
+    """Store the present content of a record and its confirmation as a new version."""
     content: Content = {
         **content_of(meeting),
         "confirmation": {
@@ -207,7 +210,8 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     if not meeting.is_settled:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，已定稿的才能重新打开。")
     if not meeting.versions:
-        freeze(meeting, at=meeting.finalised_at or at, by_name=meeting.created_by_name)
+        # An imported record has none yet: versions cannot be deleted, so its import could not have been undone.
+        freeze_external(meeting, at=meeting.finalised_at or at, by_name=meeting.created_by_name)
     last_version = meeting.versions[-1]
     last_version.reopened_at = at
     last_version.reopened_by_name = actor_name(by)
@@ -233,7 +237,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
     mark_event_unrecorded(meeting.sitting.event_id, by=by, at=at)
     for task in meeting.tasks:
         if task.closed_on is None:
-            end_task(task, "会议记录作废，不再办理。", by=by, at=at)
+            close_task_unchecked(task, "会议记录作废，不再办理。", by=by, at=at)
             task.is_void = True
     # Its tasks leave the agendas of later meetings, and `restore` does not put them back.
     db.session.execute(delete(item_to_task).where(item_to_task.c.task_id.in_([task.id for task in meeting.tasks])))
@@ -243,7 +247,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
 def restore(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
     """Restore a void record (恢复) as a draft or as final, and reopen the tasks that voiding closed.
 
-    Raises RuleBroken if its event has another record by now.
+    A record that was archived has to be archived again. Raises RuleBroken if its event has another record by now.
     """
     if meeting.state is not MeetingState.VOID:
         raise RuleBroken("记录没有作废。")
@@ -284,7 +288,7 @@ def _refuse_signature(meeting: Meeting, signed_on: date | None, at: datetime) ->
 
 
 def mark_event_held(meeting: Meeting, by: Person | None, at: datetime) -> None:
-    """Mark the event of the record, if it has one, as held."""
+    """Mark the event of the record as held, unless there is none or it is a draft or cancelled."""
     if meeting.sitting.event_id is None:
         return
     event = db.session.get_one(Event, meeting.sitting.event_id, options=[joinedload(Event.unit)])
@@ -296,6 +300,6 @@ def mark_event_unrecorded(event_id: int | None, by: Person | None, at: datetime)
     """Mark the event as lacking a record, unless a final one is linked to it."""
     if event_id is None:
         return
-    other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED))
-    if db.session.scalar(other_records.where(Sitting.event_id == event_id).limit(1)) is None:
+    final_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED))
+    if db.session.scalar(final_records.where(Sitting.event_id == event_id).limit(1)) is None:
         mark_unrecorded(db.session.get_one(Event, event_id, options=[joinedload(Event.unit)]), by=by, at=at)

@@ -6,7 +6,7 @@ from flask import Response
 
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.pages import go, page
-from xiqiao.meetings.queries import units_of_roles
+from xiqiao.meetings.unit_queries import units_of_roles
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
@@ -20,7 +20,11 @@ def units_page(
     back: Sequence[object] = (),
     advice: str = "",
 ) -> Response:
-    """Let the person choose a unit. Each links to `endpoint`, with its id as the argument named by `key`."""
+    """Let the person choose a unit. Each links to `endpoint`, with its id as the argument named by `key`.
+
+    `back` has the address and label of the link to the previous page, and optionally whether it uses the history of
+    the browser. `advice` is a sentence for people whose unit is not listed.
+    """
     return page(
         "meetings/units.html", heading=heading, units=units, endpoint=endpoint, key=key, back=back, advice=advice
     )

@@ -8,7 +8,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.meetings.corrections import move_to_unit, units_for
+from xiqiao.meetings.corrections import move_to_unit, units_to_move_to
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.views import bp
 
@@ -21,7 +21,7 @@ class OtherUnitForm(Form):
 def change_unit(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     form = OtherUnitForm()
-    units = units_for(meeting, current_user)
+    units = units_to_move_to(meeting, current_user)
     form.unit_id.choices = unit_choices(units)
 
     return ask(

@@ -41,7 +41,10 @@ class LabelledValue(NamedTuple):
 
 
 def differences(old: Content, new: Content) -> list[TextDifference]:
-    """Return the differences in the order of `old`, additions last. Remove criticism from both contents or neither."""
+    """Return the differences in the order of `old`, additions last.
+
+    The caller removes criticism from both contents or from neither; otherwise the removal shows as a difference.
+    """
     old_values = {value.key: value for value in _labelled_values(old)}
     new_values = {value.key: value for value in _labelled_values(new)}
     changes = []
@@ -63,6 +66,7 @@ def _changed_lines(old: str, new: str) -> tuple[str, str]:
 
 
 def _labelled_values(content: Content) -> Iterator[LabelledValue]:
+    """Yield each value that is compared, in the order of the record."""
     for key, label in TIME_LABELS.items():
         yield LabelledValue(key, label, moment_in(content[key]))
     for key, label in FACT_LABELS.items():
@@ -99,7 +103,7 @@ def _row_values(
 ) -> Iterator[LabelledValue]:
     """Yield the values of each row. Old layouts lack 入党介绍人 and some figures, which count as empty and as 0."""
     for number, row in enumerate(rows, 1):
-        row_name = row.get("name", number)
+        row_name = row.get("name", number)  # only assessments have names
         for field, label in labels.items():
             value = row.get(field, "" if field == "introducers" else 0)
             yield LabelledValue(

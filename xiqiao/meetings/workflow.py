@@ -2,11 +2,7 @@
 
 from functools import cached_property
 
-from sqlalchemy import select
-
-from xiqiao.accounts.queries import can_sign_in
 from xiqiao.core.authority import may, person_here
-from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.next_steps import next_steps
 from xiqiao.meetings.policy import is_chair_of
@@ -43,7 +39,3 @@ class Workflow:
     @cached_property
     def proposals(self) -> Proposals:
         return Proposals(self._meeting)
-
-
-def can_chair_sign_in(meeting: Meeting) -> bool:
-    return meeting.chair_id is not None and bool(db.session.scalar(select(can_sign_in(meeting.chair_id))))

@@ -46,11 +46,12 @@ from xiqiao.meetings.documents.workbooks import (
 )
 from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
-from xiqiao.meetings.policy import recording_units
+from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, recorded_event, visible_meeting
-from xiqiao.meetings.records import Record, frozen_version, read_record
+from xiqiao.meetings.records import Record, read_record
 from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
+from xiqiao.meetings.transition_views import frozen_version
 from xiqiao.meetings.views import RecordFilter, select_records, ticked_records
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, MOST_CANDIDATES
 from xiqiao.organisation.queries import unit_as_of
@@ -230,7 +231,7 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
     query = BallotQuery.read() if key == "ballot" else None
     papers = list[Paper]()
     count_texts = list[str]()
-    for unit in recording_units(event, current_user):
+    for unit in event_units_to_record_for(event, current_user):
         unit_name = unit_as_of(unit, event.day).name
         lines = call_roll(unit, event.kinds, event.day)
         if query:  # a ballot

@@ -12,9 +12,11 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.exports import Sheet, Value, write_workbook
-from xiqiao.meetings.duties import Duty, DutyBoard, Period
-from xiqiao.meetings.duty_queries import board_of, is_branch_or_group
+from xiqiao.meetings.duties import Duty, DutyBoard
+from xiqiao.meetings.duty_queries import board_of
 from xiqiao.meetings.models import Meeting, Task
+from xiqiao.meetings.periods import Period
+from xiqiao.meetings.unit_queries import is_branch_or_group
 from xiqiao.organisation.models import Unit
 
 T = TypeVar("T")

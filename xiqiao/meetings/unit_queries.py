@@ -1,0 +1,64 @@
+"""Queries for the units that the pages of records and duties offer or name."""
+
+from collections.abc import Collection, Sequence
+
+from sqlalchemy import or_, select
+
+from xiqiao.accounts.models import Account
+from xiqiao.accounts.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.db import db
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
+from xiqiao.organisation.queries import all_units, is_inside
+
+
+def units_even_if_ended(unit_ids: Collection[int]) -> Sequence[Unit]:
+    """Return these units in the order of the tree; also ended ones, since their meetings may be entered late."""
+    return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(Unit.path)).all()
+
+
+def existing_units_at(paths: Collection[str]) -> Sequence[Unit]:
+    """Return the units with exactly these paths, without ended ones."""
+    return db.session.scalars(all_units().where(Unit.path.in_(paths))).all()
+
+
+def units_of_roles(person: Person) -> Sequence[Unit]:
+    """Return the units at which a person holds a role. For the office and its readers this is the town."""
+    is_of_town = holds_any(person, (*OFFICE, *READERS))
+    is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
+    return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
+
+
+def served_paths(account: Account) -> list[str]:
+    """Return the paths of the branches for which this person works, or else of the units above branches."""
+    return account.reach(*BRANCH) or account.reach(*LOCAL)
+
+
+def only_branch(account: Account) -> Unit | None:
+    """Return the branch of a person who works for a single one; else None."""
+    paths = served_paths(account)
+    if len(paths) != 1:
+        return None
+    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
+    return unit if unit.form in BRANCH_FORMS else None
+
+
+def names_below(unit: Unit) -> dict[str, str]:
+    """Map the paths of the children of a unit to their short names."""
+    return dict(db.session.execute(select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)).all())
+
+
+def branches_not_enabled(unit: Unit) -> Sequence[str]:
+    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
+    branches = select(Unit.short_name).where(
+        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
+        Unit.form.in_(BRANCH_FORMS),
+        ~Unit.is_functional,
+        Unit.ended_on.is_(None),
+        Unit.enabled_on.is_(None),
+    )
+    return db.session.scalars(branches.order_by(Unit.path)).all()
+
+
+def is_branch_or_group(unit: Unit) -> bool:
+    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)
