@@ -1,8 +1,10 @@
 """Samples as tests want them, on the small rubric of `rounds`: its first three indicators are for judges' eyes."""
 
 from tests.appraisal.rounds import indicator, judge_of, loaded, office
-from xiqiao.appraisal.models import Round, Sample
-from xiqiao.appraisal.practice import hand_in_practice, prepare_sample
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.practice import hand_in_practice
+from xiqiao.appraisal.practice_models import Sample
+from xiqiao.appraisal.samples import prepare_sample
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.core.clock import now
 

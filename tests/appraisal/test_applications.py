@@ -40,7 +40,7 @@ class TestSelfScores:
             fill(station, round_, {"1": "0", "2": points})
             write_note(station, "新建", drawn_from=station.version, by=account("feng"))
         assert station.version == 4, "saving the same again is no change"
-        assert self_totals([station])[station.id].filled == 1
+        assert self_totals([station]) == {station.id: 0}
         assert headings_of(station)[0].missing == 1
         assert "只能改错字" in why_not_change_figures(round_)
 
@@ -62,7 +62,7 @@ class TestSelfScores:
         declare_inapplicable(station, indicator(round_, "2"), "没有台阶", **office())
         db.session.flush()
         assert (headings_of(station)[0].missing, headings_of(station)[0].total) == (0, 18)
-        assert [row.total for row in self_totals([station, other]).values()] == [18, 38]
+        assert list(self_totals([station, other]).values()) == [18, 38]
         assert [each.number for each in applicable_indicators(station)] == ["1", "3", "4", "5"]
         assert [len(optional_indicators(each)) for each in (station, other)] == [0, 1]
         assert (station.version, station.inapplicable[indicator(round_, "2").id].by_name) == (3, "林素芬")

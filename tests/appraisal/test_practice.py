@@ -8,18 +8,12 @@ import pytest
 from tests.appraisal.practice import tried, written
 from tests.appraisal.rounds import account, count_of, indicator, judge_of, moved_to, office, planned, refused
 from tests.meetings.ready import photograph
-from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
-from xiqiao.appraisal.practice import (
-    copy_sample,
-    edit_sample,
-    latest_attempts,
-    remove_sample,
-    samples_to_copy,
-    texts_of,
-)
+from xiqiao.appraisal.practice import latest_attempts
 from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
+from xiqiao.appraisal.practice_models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
+from xiqiao.appraisal.samples import copy_sample, edit_sample, remove_sample, samples_to_copy, texts_of
 from xiqiao.files.store import store_file
 from xiqiao.files.uploads import inspect
 

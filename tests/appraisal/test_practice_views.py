@@ -4,9 +4,9 @@ import pytest
 
 from tests.appraisal.practice import REFERENCE, tried, written
 from tests.appraisal.rounds import count_of, indicator, loaded, moved_to, planned
-from xiqiao.appraisal.models import PracticeSheet, Sample
-from xiqiao.appraisal.practice import whole_samples
+from xiqiao.appraisal.practice_models import PracticeSheet, Sample
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.samples import whole_samples
 from xiqiao.core.db import db
 
 A, B = "judge-a", "judge-b"

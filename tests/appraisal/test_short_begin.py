@@ -120,8 +120,8 @@ def test_the_same_table_is_used_again(clerk, in_db):
 
 def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monkeypatch):
     """The next round begins with the same stations and judges; of those nothing is to be ticked."""
-    monkeypatch.setattr(begin_page, "MOST_STATIONS", 2)
-    monkeypatch.setattr(beginning, "MOST_STATIONS", 2)
+    monkeypatch.setattr(begin_page, "SUGGEST_TEAMS_ABOVE", 2)
+    monkeypatch.setattr(beginning, "SUGGEST_TEAMS_ABOVE", 2)
     in_db(lambda: [judge_account(f"judge-{letter}") for letter in "defg"] and db.session.commit())
     place = read(clerk)
     page = clerk.fill_in(place, status=200, act="all")
@@ -141,7 +141,7 @@ def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monke
 
 
 def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in_db, monkeypatch):
-    monkeypatch.setattr(next_steps, "MOST_STATIONS", 2)
+    monkeypatch.setattr(next_steps, "SUGGEST_TEAMS_ABOVE", 2)
     place = read(clerk)
     all_ = in_db(chosen)
     few = {"places": all_["places"][:2], "judges": all_["judges"][:2]}

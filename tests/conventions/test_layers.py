@@ -82,7 +82,7 @@ def named(*names: str) -> list[Path]:
 def test_models_policies_and_queries_know_nothing_of_the_web():
     wrong = [
         f"{name_of(path)} imports {module}"
-        for path in named("models", "policy", "queries", "roles")
+        for path in named("models", "practice_models", "policy", "queries", "roles")
         for module in sorted(imports(path))
         if module.split(".")[0] in ("flask", "flask_wtf", "wtforms", "werkzeug")
         or module.endswith((".forms", ".views", "core.pages", "core.paging"))
@@ -92,7 +92,7 @@ def test_models_policies_and_queries_know_nothing_of_the_web():
 
 def test_models_use_neither_the_session_nor_the_clock():
     outside = {"xiqiao.core.db.db", "xiqiao.core.clock", "xiqiao.core.clock.now"}
-    assert not [name_of(path) for path in named("models") if imports(path) & outside]
+    assert not [name_of(path) for path in named("models", "practice_models") if imports(path) & outside]
 
 
 def test_views_never_commit():

@@ -5,7 +5,7 @@ from dataclasses import replace
 from tests.imports.books import raw_sheet
 from tests.imports.staged import reading, tables_of
 from xiqiao.accounts.importer import AccountsImporter
-from xiqiao.appraisal.importers import StationsImporter
+from xiqiao.appraisal.importer import StationsImporter
 from xiqiao.imports.cells import choice, text
 from xiqiao.imports.columns import Column
 from xiqiao.imports.date_cells import whole_date

@@ -24,7 +24,8 @@ from xiqiao.accounts.actions import issue_slip
 from xiqiao.accounts.cards import Card
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
-from xiqiao.appraisal.models import Round, Sample, Station
+from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.practice_models import Sample
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import Category, Indicator
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState

@@ -57,6 +57,7 @@ class ApplicationNoteForm(EditForm):
 
 
 def editable_station(station_id: int) -> Station:
+    """Return the station if this person may apply for it. The actions check its state and the stage."""
     station = station_or_404(station_id)
     require("apply_for_unit", station.unit)
     return station
@@ -70,7 +71,7 @@ applications = Blueprint("application", __name__, url_prefix="/stations/<int:sta
 def fill(station_id: int, number: int | None = None) -> Response:
     """Show and store the self-scores of a station.
 
-    Earlier releases had one page per heading. Their addresses still work, and `number` is ignored.
+    The address with `number` is a former one, from when each heading had its own page. It shows all headings too.
     """
     station = editable_station(station_id)
     headings = headings_of(station)

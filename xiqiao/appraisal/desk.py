@@ -1,11 +1,10 @@
-"""Desk items of the appraisal, by role. Judges only get items about their own sheets."""
+"""Desk items (我的工作台) of the appraisal, for judges, units, the office and those who confirm its decisions."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import chain
 
 from flask import url_for
-from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import CONFIRMERS, LOCAL, OFFICE
@@ -13,6 +12,7 @@ from xiqiao.appraisal.desk_queries import (
     open_applications,
     owed_sheets,
     places_with_star_news,
+    rounds_to_sign,
     rounds_with_news,
     undecided_recusals,
 )
@@ -30,7 +30,7 @@ from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.site_visits import own_visits
-from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.stars import reminder_counts, star_records, unconfirmed_changes
 from xiqiao.appraisal.station_queries import places_to_enter
@@ -53,10 +53,16 @@ NEXT_ACTIONS = {
 }
 
 
+def _round_text(round_: Round, names: Sequence[str]) -> str:
+    """Return the title of the round, followed by the names of the stations if there are several."""
+    return short_title(round_.title) + (f"：{first_five(names)}" if len(names) > 1 else "")
+
+
 def _visit_items(account: Account) -> Iterator[TodoItem]:
     """Yield the judge's next day of visits. Members see published days in their calendar, so those are skipped."""
     events = (visit_day.event for visit_day in own_visits(account.id))
-    event = next((event for event in events if not account.member_id or event.published_at is None), None)
+    has_calendar = account.member_id is not None
+    event = next((event for event in events if not (has_calendar and event.published_at)), None)
     if event:
         meeting_point = f" {event.place_words}集合" if event.place_words else ""
         yield appraisal_todo(
@@ -85,6 +91,7 @@ def _sheet_items(account: Account) -> Iterator[TodoItem]:
 
 
 def _recusal_items(account: Account) -> Iterator[TodoItem]:
+    """Yield the number of undecided recusals (回避) in each round whose panel this person leads."""
     for round_, judges in grouped_rows(db.session.execute(undecided_recusals())).items():
         count = sum(judge.account_id != account.id for judge in judges)  # nobody decides their own recusal
         if count and verdict("lead_panel", account, round_):
@@ -131,7 +138,7 @@ def _application_items(account: Account) -> Iterator[TodoItem]:
 
 
 def _station_items(account: Account) -> Iterator[TodoItem]:
-    """Yield the rounds that this person's places can still enter, and those that recently gave them stars."""
+    """Yield the rounds that this person's places can still enter, and those with their stars in 公示 or just given."""
     unit_paths = tuple(account.reach(*LOCAL))
     for round_ in db.session.scalars(rounds_with_news(account, today())).all():
         round_title = short_title(round_.title)
@@ -139,10 +146,10 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
         if round_.stage is Stage.APPLYING:
             names = [place.name for place in places_to_enter(round_) if place.unit.path.startswith(unit_paths)]
             if names:
-                subject = one_or_many(names, "{}可以申报", "{} 个站点可以申报")
+                title = one_or_many(names, "{}可以申报", "{} 个站点可以申报")
                 url = url_for("station.enter", round_id=round_.id)
-                yield appraisal_todo(subject, detail=_round_text(round_, names), action="去申报", url=url, due=due)
-        elif round_.stage is not Stage.NOTICE:
+                yield appraisal_todo(title, detail=_round_text(round_, names), action="去申报", url=url, due=due)
+        elif round_.stage is not Stage.NOTICE:  # decided, or ended with a signed list
             url = url_for("round.show", round_id=round_.id)
             yield appraisal_todo("星级评好了", detail=round_title, action="看星级", url=url)
         elif due and due >= today():
@@ -154,28 +161,28 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
 def _star_items(account: Account) -> Iterator[TodoItem]:
     """Yield open rectifications with their deadlines, and recent changes of stars."""
     place_ids = db.session.scalars(places_with_star_news(account, today())).all()
-    for record in chain.from_iterable(map(star_records, place_ids)):
-        if record.replaced_on or not record.valid_changes:
+    for star_record in chain.from_iterable(map(star_records, place_ids)):
+        if star_record.replaced_on or not star_record.changes_in_force:
             continue
-        station = record.station
-        last_change = record.valid_changes[-1]
+        station = star_record.station
+        last_change = star_record.changes_in_force[-1]
         url = url_for("star.show", station_id=station.id)
-        if record.deadline and record.is_held(today()):
-            rectification = next(change for change in reversed(record.valid_changes) if change.deadline)
+        if star_record.deadline and star_record.is_held(today()):
+            rectification = next(change for change in reversed(star_record.changes_in_force) if change.deadline)
             yield appraisal_todo(
-                f"限期整改：{station.name}", detail=rectification.reason, action="去查看", url=url, due=record.deadline
+                f"限期整改：{station.name}",
+                detail=rectification.reason,
+                action="去查看",
+                url=url,
+                due=star_record.deadline,
             )
         if last_change.confirmed_at and last_change.confirmed_at >= start_of_day(today() - STATION_NEWS):
-            detail = f"现在是{STARS[record.star]}。{last_change.reason}"
+            detail = f"现在是{STARS[star_record.star]}。{last_change.reason}"
             yield appraisal_todo(f"{last_change.kind.label}：{station.name}", detail=detail, action="去查看", url=url)
 
 
-def _round_text(round_: Round, names: Sequence[str]) -> str:
-    """Return the title of the round, followed by the names of the stations if there are several."""
-    return short_title(round_.title) + (f"：{first_five(names)}" if len(names) > 1 else "")
-
-
 def _correction_items(_account: Account) -> Iterator[TodoItem]:
+    """Yield the upheld objections whose correction is still missing."""
     for objection in objections_to_correct():
         subject = objection.indicator.name if objection.indicator else "整个结果"
         detail = f"{objection.station.name}，{subject}"
@@ -183,7 +190,7 @@ def _correction_items(_account: Account) -> Iterator[TodoItem]:
 
 
 def _round_items(_account: Account) -> Iterator[TodoItem]:
-    """Yield the next task of the office in each running round."""
+    """Yield the most urgent task of the office in each running round, unless the round only waits for others."""
     for work in running_rounds():
         round_ = work.round
         due = planned_end(round_)
@@ -211,9 +218,7 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
 
 def _signature_items(account: Account) -> Iterator[TodoItem]:
     """Yield the signatures and changes of stars to confirm, except those that this person prepared."""
-    prepared_round_ids = select(SignOff.round_id).where(SignOff.confirmed_at.is_(None))
-    rounds = select(Round).where(Round.stage.in_(REVIEWING), Round.id.in_(prepared_round_ids)).order_by(Round.id)
-    for round_ in db.session.scalars(rounds):
+    for round_ in db.session.scalars(rounds_to_sign()):
         for step in MEETINGS:
             sign_off = waiting_sign_off(round_, step)
             if sign_off and sign_off.prepared_by_id != account.id:
@@ -237,6 +242,7 @@ def _signature_item(round_: Round, sign_off: SignOff) -> TodoItem:
 
 
 def _star_reminder_items(_account: Account) -> Iterator[TodoItem]:
+    """Yield the numbers of stars whose yearly check is due, and of those whose rectification is overdue."""
     for reminder, count in reminder_counts(today()).items():
         if count:
             yield appraisal_todo(

@@ -7,9 +7,10 @@ from sqlalchemy.orm import selectinload
 
 from xiqiao.accounts.roles import HEADS, LOCAL
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
+from xiqiao.appraisal.results.models import SignOff
 from xiqiao.appraisal.rounds.models import Recusal
 from xiqiao.appraisal.rounds.queries import is_undecided_recusal
-from xiqiao.appraisal.rounds.stages import HANDLING_APPLICATIONS, MARKING, UNTIL_CLOSE, Stage
+from xiqiao.appraisal.rounds.stages import HANDLING_APPLICATIONS, MARKING, REVIEWING, UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import is_handed_in, is_to_score
@@ -55,17 +56,17 @@ def undecided_recusals() -> Rows:
 
 
 def open_applications(account: Person) -> Rows:
-    """Select the applications that this person has to complete or to review."""
+    """Select the applications that this person has to complete or to review, each with the opinion of its last step."""
     own_unit_ids = account.own_units(*LOCAL)
     is_reviewer = is_inside(account.reach(*HEADS))
-    opinion = select(StationStep.opinion).where(StationStep.station_id == Station.id).order_by(StationStep.id.desc())
+    opinions = select(StationStep.opinion).where(StationStep.station_id == Station.id).order_by(StationStep.id.desc())
     return (
         select(
             Round,
             Station.id.label("station_id"),
             Station.name,
             Station.state,
-            opinion.limit(1).scalar_subquery().label("opinion"),
+            opinions.limit(1).scalar_subquery().label("opinion"),
         )
         .join(Station, Station.round_id == Round.id)
         .join(Station.unit)
@@ -81,24 +82,37 @@ def open_applications(account: Person) -> Rows:
 
 
 def rounds_with_news(account: Person, on: date) -> Select[Round]:
-    """Select the rounds that are open to this person's places, or that recently published their stars."""
+    """Select the rounds that may have news for this person's units.
+
+    These are the rounds in 申报 in which some place of theirs is not entered, whatever its kind, and the rounds that
+    recently gave stars to their stations or announce them in a 公示. The desk makes the exact choice.
+    """
     since = start_of_day(on - STATION_NEWS)
     is_own = is_inside(account.reach(*LOCAL))
     # SQLAlchemy does not correlate a subquery by itself if it is nested two levels deep.
     entered_places = select(Station.place_id).where(Station.round_id == Round.id).correlate(Round)
-    places = select(Place.id).join(Place.unit).where(is_own, Place.id.not_in(entered_places))
-    stations = entered_places.join(Station.unit).where(is_own, Station.state == StationState.QUALIFIED)
-    is_published = or_(
+    places_left = select(Place.id).join(Place.unit).where(is_own, Place.id.not_in(entered_places))
+    own_stations = entered_places.join(Station.unit).where(is_own, Station.state == StationState.QUALIFIED)
+    has_new_stars = or_(
         Round.stage == Stage.NOTICE,
         and_(Round.stage == Stage.DECIDED, Round.stage_since >= since),
-        and_(Round.stage == Stage.DELIBERATING, Round.signed_on >= on - STATION_NEWS),
+        and_(Round.stage == Stage.DELIBERATING, Round.signed_on >= on - STATION_NEWS),  # a signed list
     )
-    has_news = or_(and_(Round.stage == Stage.APPLYING, places.exists()), and_(is_published, stations.exists()))
-    return select(Round).where(has_news).order_by(Round.id)
+    can_enter = and_(Round.stage == Stage.APPLYING, places_left.exists())
+    return select(Round).where(or_(can_enter, and_(has_new_stars, own_stations.exists()))).order_by(Round.id)
+
+
+def rounds_to_sign() -> Select[Round]:
+    """Select the rounds under review that have a prepared signature (会签) which nobody has confirmed."""
+    prepared_round_ids = select(SignOff.round_id).where(SignOff.confirmed_at.is_(None))
+    return select(Round).where(Round.stage.in_(REVIEWING), Round.id.in_(prepared_round_ids)).order_by(Round.id)
 
 
 def places_with_star_news(account: Person, on: date) -> Select[int]:
-    """Select the ids of places with a recent change of their star, or a deadline for rectification."""
+    """Select the ids of this person's places whose star was changed recently, or that ever had to rectify (整改).
+
+    Only the `StarRecord` knows whether a rectification is still open.
+    """
     since = start_of_day(on - STATION_NEWS)
     places = select(Station.place_id).join(Station.unit).join(StarChange, StarChange.station_id == Station.id)
     is_news = or_(StarChange.deadline.is_not(None), StarChange.confirmed_at >= since)

@@ -1,4 +1,4 @@
-"""Fields that several forms of the appraisal use."""
+"""Fields, validators and choices that several forms of the appraisal use."""
 
 from collections.abc import Callable, Iterable
 from decimal import Decimal
@@ -59,6 +59,7 @@ def checked_by(parse: Callable[[str], Any], error_prefix: str = "") -> Callable[
 
 
 def minute_field(label: str = "评审会会议纪要编号") -> StringField:
+    """Return the required field for the number of a meeting's minutes (会议纪要编号)."""
     return text_field(label, 60, if_empty="请写明会议纪要编号。")
 
 

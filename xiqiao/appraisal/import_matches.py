@@ -11,7 +11,10 @@ from xiqiao.resources.place_names import PlaceFinder
 
 
 class PlaceRegister(Register):
-    """Base of the registers whose rows name a place, and optionally its unit."""
+    """Base of the registers whose rows name a place, and optionally its unit.
+
+    Subclasses implement `outcome_for_place` instead of `outcome_at`, which needs a unit in every row.
+    """
 
     def __init__(self, today: date, places: Iterable[Place]) -> None:
         super().__init__(today)
@@ -20,6 +23,7 @@ class PlaceRegister(Register):
         self.listed_keys = set[tuple[int, int]]()
 
     def outcome(self, row: Row) -> RowOutcome:
+        """Return the outcome of a row, or a conflict unless it names exactly one place."""
         unit = None
         if row.values.get("unit"):
             match = self.units.of_row(row)
@@ -31,7 +35,8 @@ class PlaceRegister(Register):
             return conflict(row, "阵地里没有这个站点，请先登记。")
         if len(places) > 1:
             return conflict(row, f"有 {len(places)} 处阵地叫这个名字，请填所属单位。")
-        return self.outcome_of(places[0], row)
+        return self.outcome_for_place(places[0], row)
 
-    def outcome_of(self, place: Place, row: Row) -> RowOutcome:
+    def outcome_for_place(self, place: Place, row: Row) -> RowOutcome:
+        """Return the outcome of a row that names this place."""
         raise NotImplementedError

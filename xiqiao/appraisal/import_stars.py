@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.import_cells import STAR_HEADING, read_star, read_year, star_texts
+from xiqiao.appraisal.import_cells import STAR_HEADING, read_star, read_year, split_star_cell
 from xiqiao.appraisal.import_matches import PlaceRegister
 from xiqiao.appraisal.models import PastStar, Round, Station
 from xiqiao.appraisal.rounds.rules import ONE_TO_FIVE, STARS
@@ -24,6 +24,7 @@ from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
+#: Other headers under which lists give the star.
 STAR_HEADERS = ("评定星级", "等级", "定级", "评定等级", "结果", "级别", "拟定星级", "拟评星级", "最终星级", "评定结果")
 
 
@@ -37,20 +38,21 @@ class PastStarRegister(PlaceRegister):
         stored_stars = db.session.scalars(select(PastStar).where(PastStar.year.in_(years)))
         self.past_stars = {(past_star.year, past_star.place_id): past_star for past_star in stored_stars}
         stations = select(Round.year, Station.place_id).join(Station.round).where(Round.stage != Stage.STOPPED)
-        self.appraised_here = {(year, place_id) for year, place_id in db.session.execute(stations)}
+        #: Pairs of year and place id that a round in this program appraises. No list may give them a star.
+        self.keys_in_rounds = {(year, place_id) for year, place_id in db.session.execute(stations)}
 
-    def outcome_of(self, place: Place, row: Row) -> RowOutcome:
+    def outcome_for_place(self, place: Place, row: Row) -> RowOutcome:
         year = int(row.values.get("year") or self.default_year)
         if year > self.today.year:
             return conflict(row, f"{year}年还没有到，请核对年度。")
         if (year, place.id) in self.listed_keys:
             return conflict(row, "同一张表里已有这个站点。")
-        if (year, place.id) in self.appraised_here:
+        if (year, place.id) in self.keys_in_rounds:
             return conflict(row, "这一年的评定在本系统里，星级以评定结果为准。")
         self.listed_keys.add((year, place.id))
         return self._compare(row, place, year=year, star=int(row.values["star"] or 0))
 
-    def _compare(self, row: Row, place: Place, year: int, star: int) -> RowOutcome:
+    def _compare(self, row: Row, place: Place, *, year: int, star: int) -> RowOutcome:
         """Compare a row with the stored star of the place in that year."""
         label = f"{year}年"
         source = row.values.get("source")
@@ -58,7 +60,7 @@ class PastStarRegister(PlaceRegister):
         if old is None:
             plan = {"place_id": place.id, "year": year, "star": star, "source": source}
             return RowOutcome(Action.NEW, place.name, row, changes={label: ("", STARS[star])}, plan=plan)
-        # The old source does not prove another star, so `correct` then names the import.
+        # A row without a source keeps the old one only for the same star. Else `correct` names the import as source.
         source = source or (old.source if star == old.star else "")
         changes = changed_values({label: STARS[old.star], "依据": old.source}, {label: STARS[star], "依据": source})
         if not changes:
@@ -73,7 +75,9 @@ class PastStarRegister(PlaceRegister):
         )
 
 
-class StarHistoryImporter(ModelImporter):
+class PastStarImporter(ModelImporter):
+    """Importer of 往年星级. The day of the import gives the year of the rows that name none."""
+
     model = PastStar
     other_models = (Unit, Place)
     old_order = ("star", "source")
@@ -89,7 +93,7 @@ class StarHistoryImporter(ModelImporter):
         Column("unit", "所属单位", cells.text(100), ("所属村", "所属村（社区）", "村（社区）", "单位"),
                hint="有同名站点时要填，单位的简称或全称", example="东一"),
         Column("star", "星级", read_star, STAR_HEADERS, is_required=True, is_telling=True,
-               heading_pattern=STAR_HEADING, split=star_texts,
+               heading_pattern=STAR_HEADING, split=split_star_cell,
                hint=f"{ONE_TO_FIVE}，没有评上的填“无”", example="四星", suggestions=STARS),
         Column("source", "依据", cells.text(200), ("文件", "文号", "来源"), hint="镇党委会议或文件，写一行就够"),
         Column("year", "年度", read_year, ("年份", "评定年度"), hint="不填按上传时填的那一年", example="2025"),
@@ -100,8 +104,8 @@ class StarHistoryImporter(ModelImporter):
         return today.year - 1
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        past = select(PastStar).where(PastStar.year == day.year).order_by(PastStar.star.desc(), PastStar.id)
-        for past_star in db.session.scalars(past.options(joinedload(PastStar.place).joinedload(Place.unit))):
+        query = select(PastStar).where(PastStar.year == day.year).order_by(PastStar.star.desc(), PastStar.id)
+        for past_star in db.session.scalars(query.options(joinedload(PastStar.place).joinedload(Place.unit))):
             place = past_star.place
             yield {
                 "name": place.name,

@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 
 
 def why_not_change_inapplicable(round_: Round) -> str | None:
-    """Return a refusal unless the round is between its first application and the decision on its stars."""
+    """Return a refusal unless the round is in one of the stages from 申报 to 公示."""
     switches = round_.switches
     return round_.why_not("不适用不能再改", unless=switches.screens or switches.scores or switches.corrects)
 
@@ -33,14 +33,16 @@ def declare_inapplicable(
 ) -> None:
     """Declare an indicator 不适用 for the station, so that judges do not mark it.
 
-    After scoring has closed, `minute` is the number of the review meeting's minutes, and the declaration takes effect
-    in the next computation.
+    The caller chooses among `optional_indicators`, which omits those already declared. After scoring has closed, the
+    form asks for `minute`, the number of the review meeting's minutes, and the declaration takes effect in the next
+    computation.
     """
     refuse(why_not_change_inapplicable(station.round))
     if not indicator.is_optional:
         raise RuleBroken(f"指标表没有写明“{indicator.title}”可不适用。")
     declared_ids = {indicator.id, *station.inapplicable}
-    if not any(other.weight for other in judged_indicators(station.round) if other.id not in declared_ids):
+    remaining_indicators = [other for other in judged_indicators(station.round) if other.id not in declared_ids]
+    if not any(other.weight for other in remaining_indicators):
         raise RuleBroken("至少要留一项计分的指标。")
     station.recount_since = at
     station.inapplicable[indicator.id] = Inapplicable(
@@ -63,13 +65,17 @@ def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person,
 
 
 def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:
-    """Return a refusal if the station would lack a mark for the indicator once it applies again."""
+    """Return a refusal if the indicator, once it applies again, would lack a mark that can no longer be given.
+
+    A shared mark can be collected until scoring closes. A judge's mark can be added until the sheet is submitted.
+    """
     collected_marks = shared_marks(station.id)
-    if not is_for_judges(indicator, collected_marks):
+    if not is_for_judges(indicator, collected_marks):  # the station has one mark for all judges
         is_too_late_to_collect = station.round.switches.corrects and indicator.id not in collected_marks
         return f"“{indicator.title}”没有采集过，评分结束以后不能撤销不适用。" if is_too_late_to_collect else None
-    sheets = select(ScoreSheet.id).where(ScoreSheet.station_id == station.id, is_counted(), ~has_mark_of(indicator.id))
-    if db.session.scalar(sheets.limit(1)) is None:
+    counted_sheets = select(ScoreSheet.id).where(ScoreSheet.station_id == station.id, is_counted())
+    sheets_without_mark = counted_sheets.where(~has_mark_of(indicator.id))
+    if db.session.scalar(sheets_without_mark.limit(1)) is None:
         return None
     return f"已经提交的评分表里有没评“{indicator.title}”的，请组长先退回这些表，再撤销不适用。"
 

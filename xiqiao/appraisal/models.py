@@ -1,7 +1,4 @@
-"""Tables of rounds, judges, stations, practice samples, and later changes of stars.
-
-Practice marks have tables of their own, so that they never reach a result, ledger, log or export.
-"""
+"""Tables of a round with its judges and stations, and of the stars outside a round: later changes and imports."""
 
 import json
 from collections.abc import Mapping
@@ -15,7 +12,6 @@ from sqlalchemy.orm import Mapped, attribute_keyed_dict, mapped_column, relation
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, RoundRules, as_plain, rules_from
 from xiqiao.appraisal.rounds.stages import FINISHED, SWITCHES, Stage, Switches
-from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY
 from xiqiao.appraisal.rubrics.models import Category, Indicator, Points, RubricVersion
 from xiqiao.core.db import NO_ID_REUSE, Base, Labelled, Model, Reference, Versioned, link_table
 from xiqiao.files.models import File
@@ -59,6 +55,7 @@ class Round(Model, Versioned):
     rules_json: Mapped[str] = mapped_column(Text)
     #: Reasons for a veto (一票否决), one per line.
     vetoes: Mapped[str] = mapped_column(Text, default="")
+    #: Planned working days of each stage; see `days`.
     days_json: Mapped[str] = mapped_column(Text, default="{}")
     #: Titles and criteria that were corrected after the first mark; see `wording`.
     wording_json: Mapped[str] = mapped_column(Text, default="{}")
@@ -69,6 +66,7 @@ class Round(Model, Versioned):
     salt: Mapped[str] = mapped_column(String(32))
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
+    #: Time at which the present stage began.
     stage_since: Mapped[datetime]
     #: Stage in which the round was stopped.
     stopped_in: Mapped[str | None] = mapped_column(String(32))
@@ -149,7 +147,7 @@ class Round(Model, Versioned):
 
     @property
     def next_stage(self) -> Stage | None:
-        """Return the next stage. A short round goes from preparation straight to scoring."""
+        """Return the next stage, if there is one. A short round goes from preparation straight to scoring."""
         return Stage.SCORING if self.is_short and self.stage is Stage.PREPARING else self.stage.next
 
     @property
@@ -159,10 +157,14 @@ class Round(Model, Versioned):
 
     @property
     def takes_stations(self) -> bool:
+        """Return whether stations can be entered now, with or without an application."""
         return self.switches.applies or self.admits_directly
 
     def why_not(self, refusal: str, *, unless: bool) -> str | None:
-        """Return the refusal, prefixed with the name of the stage, or None if `unless` is true."""
+        """Return None if `unless` is true, else a sentence that names the stage and ends with `refusal`.
+
+        `unless` is the condition under which the action is allowed, mostly one of the `switches`.
+        """
         return None if unless else f"这一轮在“{self.stage.label}”阶段，{refusal}。"
 
 
@@ -294,88 +296,9 @@ class StationStep(Model, EnteredBy):
     opinion: Mapped[str] = mapped_column(String(300), default="")
 
 
-#: Photographs of a sample, which are optional.
-sample_to_file = link_table("drill_sample_to_file", sample_id="drill_sample.id", file_id="file.id")
-
-
-class Sample(Model, Versioned):
-    """样例站点: a fictitious station on which judges practise."""
-
-    __tablename__ = "drill_sample"
-    __table_args__ = (
-        UniqueConstraint("round_id", "name"),
-        CheckConstraint("lacking >= 0", name="lacking_counted"),
-        NO_ID_REUSE,
-    )
-
-    round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))
-    name: Mapped[str] = mapped_column(String(60))
-    text: Mapped[str] = mapped_column(Text, default="")
-    #: Number of indicators whose evidence is incomplete. Judges only see complete samples.
-    lacking: Mapped[int]
-    #: Time of the last edit. Judges who practised earlier see a notice that the sample has changed.
-    edited_at: Mapped[datetime]
-
-    round: Mapped[Round] = relationship(lazy="raise_on_sql")
-    evidence: Mapped[list["Evidence"]] = relationship(
-        lazy="raise_on_sql", order_by="Evidence.indicator_id", cascade="all, delete-orphan"
-    )
-    files: Mapped[list[File]] = relationship(secondary=sample_to_file, order_by=File.id, lazy="raise_on_sql")
-
-    @property
-    def reference(self) -> Reference:
-        return Reference("sample", self.id, self.name)
-
-    @property
-    def is_ready(self) -> bool:
-        return self.lacking == 0
-
-
-class Evidence(Base):
-    """Description of one indicator at a sample, with the office's reference mark and its reason."""
-
-    __tablename__ = "drill_scene"
-    __table_args__ = (CheckConstraint("(points IS NULL) = (length(entry) = 0)", name="entry_with_points"),)
-
-    sample_id: Mapped[int] = mapped_column(ForeignKey("drill_sample.id", ondelete="CASCADE"), primary_key=True)
-    indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"), primary_key=True)
-    text: Mapped[str] = mapped_column(String(300), default="")
-    entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY), default="")
-    points: Mapped[Decimal | None] = mapped_column(Points)
-    reason: Mapped[str] = mapped_column(String(300), default="")
-
-    indicator: Mapped[Indicator] = relationship(lazy="raise_on_sql")
-
-    @property
-    def is_complete(self) -> bool:
-        return bool(self.text and self.reason) and self.points is not None
-
-
-class PracticeSheet(Model):
-    """A judge's attempt at a sample. Attempts are numbered from 1."""
-
-    __tablename__ = "drill_sheet"
-    __table_args__ = (UniqueConstraint("sample_id", "judge_id", "number"), Index("ix_drill_sheet_judge", "judge_id"))
-
-    sample_id: Mapped[int] = mapped_column(ForeignKey("drill_sample.id", ondelete="CASCADE"))
-    judge_id: Mapped[int] = mapped_column(ForeignKey("judge.id"))
-    number: Mapped[int]
-    at: Mapped[datetime]
-
-    marks: Mapped[list["PracticeMark"]] = relationship(lazy="raise_on_sql")
-
-
-class PracticeMark(Base):
-    __tablename__ = "drill_mark"
-
-    sheet_id: Mapped[int] = mapped_column(ForeignKey("drill_sheet.id", ondelete="CASCADE"), primary_key=True)
-    indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"), primary_key=True)
-    entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY))
-    points: Mapped[Decimal] = mapped_column(Points)
-    reason: Mapped[str] = mapped_column(String(300), default="")
-
-
 class ChangeKind(Labelled):
+    """Kind of a `StarChange`."""
+
     RECHECK = "recheck", "年度复核合格"
     SPOT_CHECK = "spot_check", "抽查"
     RECTIFY = "rectify", "限期整改"
@@ -405,6 +328,7 @@ class StarChange(Model, EnteredBy):
     #: Last day of a rectification; None for all other kinds.
     deadline: Mapped[date | None]
     reason: Mapped[str] = mapped_column(String(200))
+    #: Number of the minutes of the meeting that decided a change of the level.
     minute: Mapped[str] = mapped_column(String(60), default="")
     #: Whether the change only takes effect when a second person confirms it.
     takes_two: Mapped[bool] = mapped_column(default=False)
@@ -420,7 +344,7 @@ class StarChange(Model, EnteredBy):
 
 
 class PastStar(Model, Versioned):
-    """往年星级: an imported star from a year before rounds were held in this program."""
+    """往年星级: an imported star, from a year in which no round in this program appraised the place."""
 
     __tablename__ = "star_history"
     __table_args__ = (

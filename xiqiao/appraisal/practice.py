@@ -1,137 +1,18 @@
-"""试评: judges practise on samples (样例站点) before the visits. Attempts do not count and are not logged.
+"""试评: the judges' attempts at the samples, made before the visits. Attempts do not count and are not logged."""
 
-The office describes the samples, and gives its own marks and reasons as a reference.
-"""
-
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import datetime
 
-from sqlalchemy import Select, delete, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import select
+from sqlalchemy.orm import selectinload
 
-from xiqiao.appraisal.models import Evidence, Judge, PracticeMark, PracticeSheet, Round, Sample
+from xiqiao.appraisal.models import Judge
+from xiqiao.appraisal.practice_models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rubrics.entry_points import normal_entry
-from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.samples import refuse_outside_practice
 from xiqiao.appraisal.sheets.entries import check_entries
-from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, points_for
-from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
-from xiqiao.audit.record import record
-from xiqiao.core.authority import Person
+from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refuse
-
-MOST_SAMPLES = 3
-MOST_SAMPLE_FILES = 6
-#: Form fields for each indicator: description, reference mark and reason.
-EVIDENCE_FIELDS = ("text", "entry", "reason")
-
-
-def indicators_for_judges(round_: Round) -> list[Indicator]:
-    """Return the indicators that each judge marks, without collected marks and system data."""
-    return [indicator for indicator in judged_indicators(round_) if is_for_judges(indicator, {})]
-
-
-def whole_samples() -> Select[Sample]:
-    """Return the query for samples with their descriptions and photographs."""
-    evidence = selectinload(Sample.evidence).joinedload(Evidence.indicator)
-    panel = joinedload(Sample.round).selectinload(Round.judges)
-    return select(Sample).options(panel, evidence, selectinload(Sample.files)).order_by(Sample.id)
-
-
-def ready_samples() -> Select[Sample]:
-    """Return the query for complete samples, which judges may try."""
-    return whole_samples().where(Sample.lacking == 0)
-
-
-def samples_to_copy(round_: Round) -> Sequence[Sample]:
-    """Return the complete samples of other rounds with the same table, unless this round has their name."""
-    present_names = select(Sample.name).where(Sample.round_id == round_.id)
-    query = ready_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id)
-    return db.session.scalars(query.where(Sample.name.not_in(present_names))).all()
-
-
-def refuse_outside_practice(round_: Round) -> None:
-    """Refuse before the table is fixed, and after scoring has closed."""
-    if round_.switches.sets_up:
-        raise RuleBroken("进入申报阶段、指标表确定以后，才能准备试评。")
-    refuse(round_.why_not("试评已经结束", unless=round_.switches.practises))
-
-
-def prepare_sample(round_: Round, texts: Mapping[str, str], *, by: Person, at: datetime) -> Sample:
-    """Add a sample, which may be incomplete. `texts` has all the keys of `texts_of`; values may be empty."""
-    refuse_outside_practice(round_)
-    if len(samples_in(round_)) >= MOST_SAMPLES:
-        raise RuleBroken(f"一轮最多准备 {MOST_SAMPLES} 个样例站点。")
-    sample = Sample(round=round_, version=1, evidence=[], files=[])
-    _write_texts(sample, texts, at)
-    db.session.add(sample)
-    db.session.flush()
-    record("sample.prepared", by=by, about=sample.reference, round=round_.title)
-    return sample
-
-
-def edit_sample(sample: Sample, texts: Mapping[str, str], *, drawn_from: int | None, by: Person, at: datetime) -> None:
-    """Change a sample, also after judges have tried it. Raises Outdated, RuleBroken."""
-    sample.check_version(drawn_from)
-    refuse_outside_practice(sample.round)
-    if texts == texts_of(sample):
-        return
-    _write_texts(sample, texts, at)
-    sample.bump()
-    record("sample.edited", by=by, about=sample.reference)
-
-
-def texts_of(sample: Sample) -> dict[str, str]:
-    """Return the texts of a sample by field name. For example, `entry_7` is the reference mark of indicator 7."""
-    texts = {"name": sample.name, "text": sample.text}
-    for piece in sample.evidence:
-        key = piece.indicator_id
-        texts |= {f"text_{key}": piece.text, f"entry_{key}": piece.entry, f"reason_{key}": piece.reason}
-    return texts
-
-
-def _write_texts(sample: Sample, texts: Mapping[str, str], at: datetime) -> None:
-    same_name = select(Sample.id).where(Sample.round_id == sample.round.id, Sample.name == texts["name"])
-    with db.session.no_autoflush:
-        if db.session.scalar(same_name) not in (None, sample.id):
-            raise RuleBroken("已经有叫这个名字的样例。", "name")
-    sample.name = texts["name"]
-    sample.text = texts["text"]
-    sample.edited_at = at
-    sample.evidence = [_evidence(indicator, texts) for indicator in indicators_for_judges(sample.round)]
-    sample.lacking = sum(not piece.is_complete for piece in sample.evidence)
-
-
-def _evidence(indicator: Indicator, texts: Mapping[str, str]) -> Evidence:
-    entry = texts[f"entry_{indicator.id}"]
-    return Evidence(
-        indicator=indicator,
-        text=texts[f"text_{indicator.id}"],
-        entry=normal_entry(entry, indicator.kind),
-        points=points_for(indicator, entry, field=f"entry_{indicator.id}") if normal_entry(entry) else None,
-        reason=texts[f"reason_{indicator.id}"],
-    )
-
-
-def copy_sample(sample_id: int, round_: Round, *, by: Person, at: datetime) -> Sample:
-    """Copy a sample of another round, with its photographs."""
-    sample = next((sample for sample in samples_to_copy(round_) if sample.id == sample_id), None)
-    if sample is None:
-        raise RuleBroken("请从列出的样例里选择。")
-    copy = prepare_sample(round_, texts_of(sample), by=by, at=at)
-    copy.files.extend(sample.files)
-    return copy
-
-
-def remove_sample(sample: Sample, *, by: Person) -> None:
-    """Delete a sample with all attempts. Its files are kept, since a copy of the sample may share them."""
-    refuse_outside_practice(sample.round)
-    record("sample.removed", by=by, about=sample.reference)
-    db.session.execute(delete(Sample).where(Sample.id == sample.id))
-
-
-def samples_in(round_: Round) -> Sequence[Sample]:
-    return db.session.scalars(whole_samples().where(Sample.round_id == round_.id)).all()
 
 
 def latest_attempts(judge: Judge) -> dict[int, PracticeSheet]:
@@ -143,9 +24,9 @@ def latest_attempts(judge: Judge) -> dict[int, PracticeSheet]:
 def hand_in_practice(
     sample: Sample, judge: Judge, entries: Mapping[int, MarkEntry], *, at: datetime
 ) -> dict[int, MarkRefusal]:
-    """Store an attempt if all entries are valid. Otherwise return the errors by indicator id."""
+    """Store an attempt if all entries are valid. Return the errors by indicator id, so none if it was stored."""
     refuse_outside_practice(sample.round)
-    marks, refusals = read_marks(sample, entries)
+    marks, refusals = practice_marks(sample, entries)
     if refusals:
         return refusals
     last_attempt = latest_attempts(judge).get(sample.id)
@@ -157,10 +38,13 @@ def hand_in_practice(
     return {}
 
 
-def read_marks(
+def practice_marks(
     sample: Sample, entries: Mapping[int, MarkEntry]
 ) -> tuple[dict[int, PracticeMark], dict[int, MarkRefusal]]:
-    """Return the marks of the valid entries and the errors of the others, both by indicator id."""
+    """Return unsaved marks for the entries that give points, and the errors, both by indicator id.
+
+    A deduction without its reason has both a mark and an error.
+    """
     indicators = [piece.indicator for piece in sample.evidence]
     points, refusals = check_entries(indicators, entries, unmarked="这一项还没评。", unexplained="扣分要写明原因。")
     marks = {

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from sqlalchemy import select
 
-from xiqiao.appraisal.models import Evidence, PracticeMark, PracticeSheet, Sample
+from xiqiao.appraisal.practice_models import Evidence, PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.core.db import db
@@ -25,6 +25,7 @@ class ComparedMark:
 
     @property
     def deviation(self) -> Decimal:
+        """Return the points above the reference, negative if below. Only a complete sample is compared."""
         return self.mark.points - (self.evidence.points or Decimal(0))
 
     @property

@@ -18,13 +18,17 @@ from xiqiao.core.text import numeral
 
 
 def rule_sections(rules: RoundRules, vetoes: str) -> dict[str, Sequence[str]]:
-    """Return the rules as headings with their sentences, in the order in which they are applied."""
+    """Return the rules as headings with their sentences, in the order in which they are applied.
+
+    `vetoes` has one reason for a veto (一票否决) in each line.
+    """
     sections: dict[str, Sequence[str]] = {
         "得分": list(_score_sentences(rules)),
         "加分和减分": list(_adjustment_sentences(rules)),
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
     }
+    # The office may have typed its own punctuation at the end of a line.
     veto_reasons = [reason.rstrip("；。") for reason in vetoes.splitlines() if reason.strip()]
     if veto_reasons:
         sentences = [*(f"{reason}；" for reason in veto_reasons[:-1]), f"{veto_reasons[-1]}。"]
@@ -75,17 +79,18 @@ def star_text(star: Star, rules: RoundRules) -> str:
 
 def _tie_sentences(rules: RoundRules) -> Iterator[str]:
     if rules.ties:
-        chain = "，再".join("由评审会表决" if tie.step is TieStep.VOTE else f"比{tie.label}" for tie in rules.ties)
-        yield f"得分相同的，先{chain}，分出先后为止；都相同的并列。"
-        if any(tie.numbers for tie in rules.ties):
+        steps_text = "，再".join("由评审会表决" if tie.step is TieStep.VOTE else f"比{tie.label}" for tie in rules.ties)
+        yield f"得分相同的，先{steps_text}，分出先后为止；都相同的并列。"
+        if any(tie.numbers for tie in rules.ties):  # a step compares the points of certain indicators
             yield "其中有站点不适用某一步的全部指标的，跳过这一步。"
     else:
         yield "得分相同的并列。"
     if rules.asks_quota or rules.most is not None:
-        yield from _edge_sentences(rules)
+        yield from _last_place_sentences(rules)
 
 
-def _edge_sentences(rules: RoundRules) -> Iterator[str]:
+def _last_place_sentences(rules: RoundRules) -> Iterator[str]:
+    """Yield what happens to stations that tie for the last place of a quota or of the overall limit."""
     comparison = "按上面的顺序比较；仍分不出的，由评审会议决定。"
     if rules.at_the_edge is AtTheEdge.ALL_OUT:
         yield "名额最后一名有并列的，并列的都不入围。"

@@ -12,8 +12,13 @@ from wtforms import SelectField, StringField, TextAreaField
 from wtforms.validators import Length
 
 from xiqiao.appraisal.forms import checked_by
-from xiqiao.appraisal.models import Round, Sample
-from xiqiao.appraisal.practice import (
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.practice_models import Sample
+from xiqiao.appraisal.rounds.queries import round_for
+from xiqiao.appraisal.rubrics.entry_points import points_of
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.samples import (
     EVIDENCE_FIELDS,
     MOST_SAMPLE_FILES,
     copy_sample,
@@ -25,10 +30,6 @@ from xiqiao.appraisal.practice import (
     texts_of,
     whole_samples,
 )
-from xiqiao.appraisal.rounds.queries import round_for
-from xiqiao.appraisal.rubrics.entry_points import points_of
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
-from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import choices_of
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
@@ -38,6 +39,7 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import AttachmentViews, serve_files
 
+#: Hints for the kinds of indicators whose entry is not simply the points.
 ENTRY_HINTS = {
     IndicatorKind.DEDUCT: "填扣掉的分数，不扣填 0",
     IndicatorKind.COUNT: "填次数",
@@ -57,12 +59,14 @@ def sample_form(indicators: Sequence[Indicator], stored_values: SimpleNamespace 
         fields[f"entry_{indicator.id}"] = _entry_field(indicator)
         fields[f"reason_{indicator.id}"] = StringField("为什么这样评", length_checks)
     form: EditForm = type("SampleForm", (EditForm,), fields)(obj=stored_values)
-    for name in fields.keys() - {"text"}:  # a complete sample needs them, so they are not labelled 选填
+    # A complete sample needs all fields but 总的情况. The flag only removes their label 选填; it validates nothing.
+    for name in fields.keys() - {"text"}:
         form[name].flags.required = True
     return form
 
 
-def _entry_field(indicator: Indicator) -> Any:
+def _entry_field(indicator: Indicator) -> SelectField | StringField:
+    """Return the field for the reference mark: a choice if judges get buttons for the indicator, else a text."""
     buttons = choices_of(indicator)
     if buttons:
         options = [("", "还没定"), *((choice.entry, choice.label) for choice in buttons)]
@@ -98,6 +102,7 @@ def edit(sample_id: int) -> Response:
 
 
 def _sample_page(round_: Round, sample: Sample | None) -> Response:
+    """Show and store the form of a sample, or of a new one if `sample` is None."""
     refuse_outside_practice(round_)
     indicators = indicators_for_judges(round_)
     stored_values = SimpleNamespace(version=sample.version, **texts_of(sample)) if sample else None
@@ -123,6 +128,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
 
 @samples.post("/rounds/<int:round_id>/samples/copies")
 def copy(round_id: int) -> Response:
+    """Copy the sample of another round that the field `sample` names (沿用)."""
     round_ = round_for(round_id, "keep_samples")
     sample = copy_sample(request.form.get("sample", 0, type=int), round_, by=current_user, at=now())
     say(f"已沿用样例 {sample.name}，请看一看是否还合适。")

@@ -36,7 +36,7 @@ def find_rounds(_person: Person, search_terms: Sequence[str]) -> Iterator[Hit]:
 
 @cached(Judge, Account, Round)
 def _judges() -> Catalogue[Any]:
-    """Return each judge with the round of their latest appointment."""
+    """Return everybody who was ever a judge, with the round of their latest appointment, even if they left it."""
     latest_ids = select(func.max(Judge.id)).group_by(Judge.account_id)
     query = select(Account.name, Account.name_pinyin, Round.id, Round.title).select_from(Judge)
     query = query.join(Judge.account).join(Judge.round).where(Judge.id.in_(latest_ids)).order_by(Account.name_pinyin)

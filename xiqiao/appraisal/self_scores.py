@@ -1,9 +1,8 @@
-"""自评: save, read and sum what a station fills into its application."""
+"""Content of an application (申报): its self-scores (自评) and note, and when they can be changed."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
 
 from sqlalchemy import exists, func, select
 
@@ -26,13 +25,13 @@ def self_score(station: Station, indicator: Indicator) -> SelfScore:
     return (mark.points, mark.note) if mark else (None, "")
 
 
-def self_totals(stations: Sequence[Station]) -> Mapping[int, Any]:
-    """Return the sum (`total`) and number (`filled`) of the self-scores by station id."""
+def self_totals(stations: Sequence[Station]) -> dict[int, Decimal | None]:
+    """Return the sum of the applicable self-scores by station id. A station without any is omitted."""
     is_inapplicable = exists().where(
         Inapplicable.station_id == SelfMark.station_id, Inapplicable.indicator_id == SelfMark.indicator_id
     )
     totals = (
-        select(SelfMark.station_id, func.count().label("filled"), func.sum(SelfMark.points).label("total"))
+        select(SelfMark.station_id, func.sum(SelfMark.points))
         .where(
             SelfMark.station_id.in_([station.id for station in stations]),
             SelfMark.points.is_not(None),
@@ -40,7 +39,7 @@ def self_totals(stations: Sequence[Station]) -> Mapping[int, Any]:
         )
         .group_by(SelfMark.station_id)
     )
-    return {row.station_id: row for row in db.session.execute(totals)}
+    return dict(db.session.execute(totals).all())
 
 
 @dataclass(frozen=True)
@@ -57,7 +56,7 @@ class ApplicationHeading:
 
 
 def headings_of(station: Station) -> list[ApplicationHeading]:
-    """Return the headings of the table with the self-scores of the station."""
+    """Return the headings of the rubric with the self-scores of the station."""
     points = {mark.indicator_id: mark.points for mark in station.self_marks.values() if mark.points is not None}
     groups = grouped_rows((indicator.heading, indicator) for indicator in judged_indicators(station.round))
     headings = []
@@ -111,12 +110,12 @@ def write_note(station: Station, note: str, *, drawn_from: int | None, by: Perso
 
 
 def may_fill_in(station: Station) -> bool:
-    """Return whether this person may change the application now."""
+    """Return whether the signed-in person may change the application now."""
     return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
 
 
 def refuse_settled_application(station: Station) -> None:
-    """Refuse changes of an application that was handed in, since somebody may be reviewing it."""
+    """Refuse changes unless the application is a draft or was returned, and the round still reviews applications."""
     if station.state not in OPEN:
         raise RuleBroken(f"{station.name}现在是“{station.state.label}”，申报材料不能再改。退回补正后可以改。")
     refuse(station.round.why_not("申报材料不能再改", unless=station.round.switches.screens))

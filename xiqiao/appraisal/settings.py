@@ -23,6 +23,7 @@ THRESHOLDS: Definition[list[int]] = declare(
     first=[First([70, 80, 90], "通行做法：90 分以上五星，80–89 分四星，70–79 分三星")],
     explanation="新筹备一轮评定时带入的分数线，从低到高。最后一个是五星的，前面一个是四星的，依次类推。",
 )
+#: Most stars that one round may give, by category.
 CAPS = {
     category: declare(
         f"appraisal.cap_{category.value}",
@@ -89,7 +90,7 @@ VETOES: Definition[list[str]] = declare(
     explanation="出现其中之一，当年不评星级，由评审会议认定。新筹备一轮评定时带入，可以改。",
 )
 #: Usual length of each stage in working days.
-PLANNED = {
+USUAL_STAGE_DAYS = {
     Stage.PREPARING: 10, Stage.APPLYING: 10, Stage.SCREENING: 5, Stage.SCORING: 10, Stage.DELIBERATING: 5,
     Stage.NOTICE: 5,
 }  # fmt: skip
@@ -103,8 +104,9 @@ STAGE_DAYS = {
         explanation="新筹备一轮评定时带入，可以改。"
         + ("从公示当天的下一个工作日算起。" if stage is Stage.NOTICE else "计划日期按放假安排推算。"),
     )
-    for stage, days in PLANNED.items()
+    for stage, days in USUAL_STAGE_DAYS.items()
 }
+# Earlier releases stored the length of the 公示 under this key.
 also_known_as("appraisal.notice_days", STAGE_DAYS[Stage.NOTICE])
 
 REPLY_DAYS = declare(
@@ -165,9 +167,9 @@ MOST_PHOTOGRAPHS = declare(
 LEAST_JUDGES = 3
 #: Maximum number of documents in an application.
 MOST_FILES = 10
-#: How long a unit's desk shows new stars.
+#: How long a unit's desk shows new stars, and changes of a star.
 STATION_NEWS = timedelta(days=14)
 #: Missing sheets are highlighted this long before the deadline.
 OWED_SOON = timedelta(days=3)
 #: Above this number of stations, the pages suggest dividing the panel into teams.
-MOST_STATIONS = 30
+SUGGEST_TEAMS_ABOVE = 30

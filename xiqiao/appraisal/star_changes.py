@@ -33,8 +33,9 @@ def change_star(
 ) -> StarChange:
     """Store a change of a star. A change of the level only takes effect after `confirm_change`.
 
-    `star` is the new level of a downgrade or correction, and `deadline` is the last day of a rectification.
-    `drawn_from` is the version of the star record. Raises Outdated, RuleBroken.
+    `star` is the new level of a downgrade or correction, and is ignored for other kinds. `deadline` is the last day
+    of a rectification; a constraint of the table requires it for that kind and forbids it for others. `drawn_from`
+    is the version of the star record. Raises Outdated, RuleBroken.
     """
     star_record = present_record(station)
     if drawn_from != star_record.version:
@@ -43,23 +44,24 @@ def change_star(
     _refuse_impossible_kind(star_record, kind)
     if deadline and deadline <= since:
         raise RuleBroken("整改期限要晚于登记日期。", "deadline")
-    star = _star_after(star_record, kind, star)
+    new_star = _star_after(star_record, kind, star)
     change = StarChange(
         station_id=station.id,
         kind=kind,
-        star=star,
+        star=new_star,
         since=since,
         deadline=deadline,
         reason=reason,
         minute=minute,
-        takes_two=kind in LEVEL_CHANGES or star != star_record.star,
+        # A withdrawal also needs a second person if it changes the level.
+        takes_two=kind in LEVEL_CHANGES or new_star != star_record.star,
         by_id=by.id,
         by_name=by.name,
         at=at,
     )
     db.session.add(change)
     db.session.flush()
-    _record_change(station, change, by)
+    _log_change(station, change, by)
     return change
 
 
@@ -71,13 +73,13 @@ def _refuse_impossible_kind(star_record: StarRecord, kind: ChangeKind) -> None:
     raise RuleBroken(f"这个站点的星级现在不能登记“{kind.label}”。")
 
 
-def _refuse_wrong_day(star_record: StarRecord, since: date, today: date) -> None:
+def _refuse_wrong_day(star_record: StarRecord, since: date, *, today: date) -> None:
     """Refuse a change in the future, or before the decision or the last change."""
     if since > today:
         raise RuleBroken("日期在今天以后。", "since")
     if since < star_record.decided_on:
         raise RuleBroken("日期早于定级。", "since")
-    if star_record.remaining_changes and since < star_record.remaining_changes[-1].since:
+    if star_record.unwithdrawn_changes and since < star_record.unwithdrawn_changes[-1].since:
         raise RuleBroken("日期早于上一次登记。", "since")
 
 
@@ -91,7 +93,7 @@ def confirm_change(station: Station, change_id: int, *, by: Person, at: datetime
     change.confirmed_by_id = by.id
     change.confirmed_by_name = by.name
     change.confirmed_at = at
-    _record_change(station, change, by)
+    _log_change(station, change, by)
 
 
 def present_record(station: Station) -> StarRecord:
@@ -104,7 +106,7 @@ def present_record(station: Station) -> StarRecord:
     return star_record
 
 
-def _record_change(station: Station, change: StarChange, by: Person) -> None:
+def _log_change(station: Station, change: StarChange, by: Person) -> None:
     record(
         "star.change_prepared" if change.is_waiting else "star.changed",
         by=by,
@@ -116,8 +118,9 @@ def _record_change(station: Station, change: StarChange, by: Person) -> None:
 
 
 def _star_after(star_record: StarRecord, kind: ChangeKind, chosen_star: int | None) -> int:
+    """Return the level after a change of this kind. Raises RuleBroken if a chosen level is missing or invalid."""
     if kind is ChangeKind.WITHDRAWAL:
-        return replace(star_record, changes=star_record.remaining_changes[:-1]).star
+        return replace(star_record, changes=star_record.unwithdrawn_changes[:-1]).star
     if kind is ChangeKind.REMOVAL:
         return 0
     if kind not in CHOSEN_LEVEL_CHANGES:

@@ -35,25 +35,29 @@ class PresentStar:
     #: Round or imported list that gave the star.
     source: str
     village: str
+    #: None for an imported star, whose day of decision is unknown.
     valid_until: date | None = None
     reminders: Sequence[StarReminder] = ()
 
 
 def present_stars(day: date) -> list[PresentStar]:
-    """Return each place's latest star that this person may read, if it is still valid.
+    """Return each place's latest star that the signed-in person may read, if it is still valid.
 
-    If the latest round left a place without a star, the place is omitted for everybody: an older star does not return.
-    Imported stars are history: whatever their year, they only count for places without a star from a round.
+    Where that person may not read the star of a round, the place's earlier star is listed instead. But if a round
+    left the place without a star, it is omitted for everybody. Imported stars are history: whatever their year, they
+    only count for a place that no round settles in this way.
     """
     villages = village_names()
     stars: list[PresentStar] = []
-    settled_place_ids: set[int] = set()
-    for record in star_records():
+    settled_place_ids: set[int] = set()  # places whose older stars no longer count
+    for record in star_records():  # latest first
         place_id = record.station.place_id
-        if place_id not in settled_place_ids and (_may_read(record.station) or not record.star):
-            settled_place_ids.add(place_id)
-            if record.is_held(day):
-                stars.append(_from_round(record, villages, day))
+        is_hidden = record.star and not _may_read(record.station)
+        if place_id in settled_place_ids or is_hidden:
+            continue
+        settled_place_ids.add(place_id)
+        if record.is_held(day):
+            stars.append(_from_round(record, villages, day))
     for past_star in _last_past_stars():
         if past_star.place_id not in settled_place_ids and _is_past_star_held(past_star, day):
             stars.append(_from_import(past_star, villages))
@@ -77,10 +81,10 @@ def _last_past_stars() -> Sequence[PastStar]:
     return db.session.scalars(query.options(joinedload(PastStar.place).joinedload(Place.unit))).all()
 
 
-def _is_past_star_held(star: PastStar, day: date) -> bool:
-    """Return whether an imported star is valid, assuming that it was decided on the last day of its year."""
-    is_valid = day.year <= star.year + in_force(VALID_YEARS, day)
-    return bool(star.star) and is_valid and star.place.is_in_use(day)
+def _is_past_star_held(past_star: PastStar, day: date) -> bool:
+    """Return whether a place in use still holds an imported star, taken as decided on the last day of its year."""
+    is_valid = day.year <= past_star.year + in_force(VALID_YEARS, day)
+    return bool(past_star.star) and is_valid and past_star.place.is_in_use(day)
 
 
 def _may_read(station: Station) -> bool:
@@ -106,14 +110,15 @@ def _from_round(record: StarRecord, villages: Mapping[str, str], day: date) -> P
     )
 
 
-def _from_import(star: PastStar, villages: Mapping[str, str]) -> PresentStar:
+def _from_import(past_star: PastStar, villages: Mapping[str, str]) -> PresentStar:
+    place = past_star.place
     return PresentStar(
-        unit_path=star.place.unit.path,
-        village=villages.get(first_level_of(star.place.unit.path), "其他"),
-        name=star.place.name,
-        star=star.star,
-        url=url_for("place.show", place_id=star.place_id),
-        source=f"{star.year}年评定，往年名单导入",
+        unit_path=place.unit.path,
+        village=villages.get(first_level_of(place.unit.path), "其他"),
+        name=place.name,
+        star=past_star.star,
+        url=url_for("place.show", place_id=place.id),
+        source=f"{past_star.year}年评定，往年名单导入",
     )
 
 

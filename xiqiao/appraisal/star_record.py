@@ -10,6 +10,7 @@ from xiqiao.appraisal.results.models import Decision
 from xiqiao.appraisal.rounds.rules import LEVELS, LOWEST_STAR
 from xiqiao.core.dates import later
 
+#: Texts of the two reminders that the desk of the office counts.
 TO_RECHECK = "待年度复核"
 OVERDUE = "整改已逾期"
 #: Changes of the star level. They need the minutes of a meeting and the confirmation of a second person.
@@ -19,6 +20,8 @@ RECTIFICATION_CHANGES = (ChangeKind.RECTIFY, ChangeKind.RECTIFIED, ChangeKind.DO
 
 
 class StarReminder(NamedTuple):
+    """Badge or notice beside a star."""
+
     text: str
     badge_style: str = "warn"
     deadline: date | None = None
@@ -42,7 +45,7 @@ class StarRecord:
         return len(self.changes) + 1
 
     @property
-    def remaining_changes(self) -> Sequence[StarChange]:
+    def unwithdrawn_changes(self) -> Sequence[StarChange]:
         """Return the changes that were not withdrawn. Only the last one may still wait for its confirmation."""
         changes: list[StarChange] = []
         for change in self.changes:
@@ -53,18 +56,22 @@ class StarRecord:
         return changes
 
     @property
-    def valid_changes(self) -> Sequence[StarChange]:
-        """Return the changes in force."""
-        return [change for change in self.remaining_changes if not change.is_waiting]
+    def changes_in_force(self) -> Sequence[StarChange]:
+        """Return the changes that were not withdrawn and do not wait for a confirmation."""
+        return [change for change in self.unwithdrawn_changes if not change.is_waiting]
 
     @property
     def unconfirmed_change(self) -> StarChange | None:
-        return next((change for change in self.remaining_changes if change.is_waiting), None)
+        return next((change for change in self.unwithdrawn_changes if change.is_waiting), None)
 
     @property
     def star(self) -> int:
-        """Return the present level. Checks do not set it, since a signed list may be changed after them."""
-        levels = [change.star for change in self.valid_changes if change.kind in LEVEL_CHANGES]
+        """Return the present level, 0 for no star.
+
+        Only `LEVEL_CHANGES` set it. A check merely copies the level of its day, and the star on a signed list may be
+        changed afterwards.
+        """
+        levels = [change.star for change in self.changes_in_force if change.kind in LEVEL_CHANGES]
         return levels[-1] if levels else self.decision.decided_star
 
     def is_held(self, today: date) -> bool:
@@ -74,7 +81,7 @@ class StarRecord:
     @property
     def deadline(self) -> date | None:
         """Return the deadline of the open rectification, if there is one."""
-        changes = [change for change in self.valid_changes if change.kind in RECTIFICATION_CHANGES]
+        changes = [change for change in self.changes_in_force if change.kind in RECTIFICATION_CHANGES]
         return changes[-1].deadline if changes else None
 
     @property
@@ -85,7 +92,7 @@ class StarRecord:
         is_excluded = {
             ChangeKind.RECTIFIED: not self.deadline,
             ChangeKind.DOWNGRADE: self.star == LOWEST_STAR,
-            ChangeKind.WITHDRAWAL: not self.remaining_changes,
+            ChangeKind.WITHDRAWAL: not self.unwithdrawn_changes,
         }
         kinds = ChangeKind if self.star else (ChangeKind.CORRECTION, ChangeKind.WITHDRAWAL)
         return [kind for kind in kinds if not is_excluded.get(kind)]
@@ -97,7 +104,7 @@ class StarRecord:
         return [level for level in LEVELS if level < self.star]
 
     def due_change(self, today: date) -> ChangeKind | None:
-        """Return the change that the office should register now."""
+        """Return the change that the office should register next: the end of an open rectification, or a due check."""
         if self.deadline:
             return ChangeKind.RECTIFIED
         return ChangeKind.RECHECK if self.is_recheck_due(today) else None
@@ -106,13 +113,15 @@ class StarRecord:
         """Return whether a valid star was last checked, or else decided, more than a year ago."""
         if not self.star or self.replaced_on or today > self.valid_until:
             return False
-        rechecks = [change.since for change in self.valid_changes if change.kind is ChangeKind.RECHECK]
+        rechecks = [change.since for change in self.changes_in_force if change.kind is ChangeKind.RECHECK]
         return today > last_day(max(rechecks, default=self.decided_on), years=1)
 
     def is_overdue(self, today: date) -> bool:
+        """Return whether the deadline of the open rectification has passed."""
         return self.deadline is not None and self.deadline < today
 
     def reminders(self, today: date) -> Iterator[StarReminder]:
+        """Yield the reminders of this star. A record that a later round replaced has none."""
         if self.replaced_on:
             return
         if self.unconfirmed_change:
@@ -132,4 +141,5 @@ class StarRecord:
 def last_day(since: date, *, years: int) -> date:
     """Return the last day of a period of years. A period from 29 February lasts until the end of February."""
     same_day = later(since, years=years)
+    # `later` has already stepped back one day if it turned 29 February into the 28th.
     return same_day if same_day.day < since.day else same_day - timedelta(days=1)

@@ -1,4 +1,4 @@
-"""星级管理: pages of present and past stars, and of their changes. Lists are ordered by village, not by merit."""
+"""星级管理: pages of present and past stars, and of their changes."""
 
 from types import SimpleNamespace
 from typing import Self
@@ -32,9 +32,6 @@ class YearFilter(QueryForm):
     year = IntegerField("年度", [Optional(), NumberRange(1900, 2200)], default=0)
 
 
-stars = Blueprint("star", __name__, url_prefix="/stars")
-
-
 class StarChangeForm(EditForm):
     """Form for a change of a star, with the fields that its kind needs."""
 
@@ -60,9 +57,12 @@ class StarChangeForm(EditForm):
         return form
 
 
+stars = Blueprint("star", __name__, url_prefix="/stars")
+
+
 @stars.get("")
 def index() -> Response:
-    """List the present star of each place, by village."""
+    """List the present star of each place. The order is by village, so that the list is no ranking."""
     require("list_rounds")
     return page("appraisal/stars.html", present_stars=present_stars(today()))
 
@@ -111,7 +111,7 @@ def change(station_id: int) -> Response:
     if kind is None:
         return go_to(back_url)
     form = StarChangeForm.for_kind(kind, star_record)
-    changes = star_record.remaining_changes
+    changes = star_record.unwithdrawn_changes
     last_change_text = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""
 
     def save_change() -> StarChange:
@@ -142,6 +142,7 @@ def change(station_id: int) -> Response:
 
 @stars.post("/<int:station_id>/changes/<int:change_id>/confirmation")
 def confirm(station_id: int, change_id: int) -> Response:
+    """Confirm a change of the level as the second person."""
     station = station_for(station_id, "read_star_history")
     require("confirm_results", station.round)
     confirm_change(station, change_id, by=current_user, at=now())

@@ -1,4 +1,4 @@
-"""Load the stars of places, with their later changes."""
+"""Queries of the stars of places: their records from rounds, what is due or unconfirmed in them, and imported stars."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -34,10 +34,10 @@ def star_records(place_id: int | None = None) -> list[StarRecord]:
     stations = db.session.scalars(query.order_by(Round.year.desc(), Round.stage_since.desc(), Round.id.desc())).all()
     station_ids = [station.id for station in stations]
     decisions = _last_decisions(station_ids)
-    rows = db.session.scalars(select(StarChange).where(StarChange.station_id.in_(station_ids)).order_by(StarChange.id))
-    changes = grouped_rows((change.station_id, change) for change in rows)
+    changes = select(StarChange).where(StarChange.station_id.in_(station_ids)).order_by(StarChange.id)
+    changes_by_station = grouped_rows((change.station_id, change) for change in db.session.scalars(changes))
     records: list[StarRecord] = []
-    replacement_days: dict[int, date] = {}  # by place id
+    next_decided_on: dict[int, date] = {}  # by place id: the day of its next newer record
     for station in stations:
         decision = decisions.get(station.id)
         if decision:
@@ -45,20 +45,21 @@ def star_records(place_id: int | None = None) -> list[StarRecord]:
             star_record = StarRecord(
                 station=station,
                 decision=decision,
-                changes=changes[station.id],
+                changes=changes_by_station[station.id],
                 decided_on=decided_on,
                 valid_until=last_day(decided_on, years=in_force(VALID_YEARS, decided_on)),
-                replaced_on=replacement_days.get(station.place_id),
+                replaced_on=next_decided_on.get(station.place_id),
             )
             records.append(star_record)
-            replacement_days[station.place_id] = decided_on
+            next_decided_on[station.place_id] = decided_on
     return records
 
 
 def _last_decisions(station_ids: Sequence[int]) -> dict[int, Decision]:
     """Return the last decision for each station, by station id.
 
-    A station that got no score because it had too few judges is omitted, so that its place keeps its earlier star.
+    A station without a star is omitted if it had too few judges to get a score, so that its place keeps its earlier
+    star. A veto (一票否决) needs no score, so a vetoed station is not omitted.
     """
     query = select(Decision).where(Decision.station_id.in_(station_ids)).order_by(Decision.number)
     decisions = {decision.station_id: decision for decision in db.session.scalars(query)}
@@ -95,6 +96,7 @@ def reminder_counts(today: date) -> Mapping[str, int]:
 
 def unconfirmed_changes() -> list[tuple[Station, StarChange]]:
     """Return the changes that a second person has to confirm."""
+    # Mostly nothing waits, and this check spares the desk from loading the records of all places.
     if not db.session.scalar(select(exists().where(StarChange.takes_two, StarChange.confirmed_at.is_(None)))):
         return []
     return [

@@ -49,6 +49,7 @@ class Move(NamedTuple):
 
 #: Each row has act, label, button style, old states, new state and rule.
 #: "return" occurs twice, because the village and the town need different rights for it.
+#: "return_to" reinstates a station that is out, and "again" reopens a withdrawn application.
 MOVES = (
     Move("apply", "提交申报", "primary", (DRAFT, RETURNED), APPLIED, "apply_for_unit"),
     Move("review", "通过，报镇初审", "primary", (APPLIED,), REVIEWED, "review_station"),
@@ -66,15 +67,15 @@ MOVES = (
     Move("again", "重新申报", "plain", (WITHDRAWN,), DRAFT, "apply_for_unit"),
 )
 #: Next state of an application under review when the reviewer approves it.
-PASSES = {APPLIED: REVIEWED, REVIEWED: QUALIFIED}
+NEXT_IF_APPROVED = {APPLIED: REVIEWED, REVIEWED: QUALIFIED}
 
 
 def moves_from(station: Station) -> list[Move]:
     return [move for move in MOVES if station.state in move.origins]
 
 
-def moves_now(station: Station) -> list[Move]:
-    """Return the moves that this person may make now."""
+def allowed_moves(station: Station) -> list[Move]:
+    """Return the moves that the signed-in person may make in the present state and stage."""
     return [
         move
         for move in moves_from(station)
@@ -83,9 +84,10 @@ def moves_now(station: Station) -> list[Move]:
 
 
 def is_waiting_for_me(station: Station) -> bool:
-    """Return whether the application awaits this person's review.
+    """Return whether the application awaits the review of the signed-in person.
 
     The office may review in place of a village, but is not expected to.
     """
-    is_for_village = station.state is APPLIED and may("screen_station", station)
-    return not is_for_village and any(move.to is PASSES.get(station.state) for move in moves_now(station))
+    if station.state is APPLIED and may("screen_station", station):  # the office, while it is the village's turn
+        return False
+    return any(move.to is NEXT_IF_APPROVED.get(station.state) for move in allowed_moves(station))

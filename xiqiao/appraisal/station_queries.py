@@ -7,7 +7,7 @@ from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.appraisal.models import Inapplicable, Judge, Round, Station, StationState
-from xiqiao.appraisal.station_moves import PASSES
+from xiqiao.appraisal.station_moves import NEXT_IF_APPROVED
 from xiqiao.core.authority import Person, holds_any, may, person_here
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
@@ -34,21 +34,26 @@ def visible_stations(person: Person) -> Select[Station]:
         return query
     conditions = [Unit.path.startswith(path, autoescape=True) for path in person.reach(*LOCAL)]
     if person.holds("judge"):
-        rounds = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
-        conditions.append(Station.round_id.in_(rounds) & (Station.state == StationState.QUALIFIED))
-    return query.where(or_(false(), *conditions))
+        round_ids = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
+        conditions.append(Station.round_id.in_(round_ids) & (Station.state == StationState.QUALIFIED))
+    return query.where(or_(false(), *conditions))  # without a condition, no station is visible
 
 
 def visible_stations_in(round_: Round) -> Select[Station]:
+    """Select the stations of the round that the signed-in person may see."""
     return visible_stations(person_here()).where(Station.round_id == round_.id)
 
 
 def stations_under_review(round_: Round) -> Select[Station]:
-    return visible_stations_in(round_).where(Station.state.in_(PASSES))
+    """Select those of `visible_stations_in` that await the review of the village or of the town."""
+    return visible_stations_in(round_).where(Station.state.in_(NEXT_IF_APPROVED))
 
 
 def own_stations(round_: Round) -> list[Station]:
-    """Return the stations of this person's units. The list is empty for people who may read all results."""
+    """Return the participating stations of the signed-in person's units, if they may read how the stars came about.
+
+    The list is empty for people who may read all results.
+    """
     if may("read_results", round_) or not person_here().reach(*LOCAL):
         return []
     stations = db.session.scalars(visible_stations_in(round_)).unique()

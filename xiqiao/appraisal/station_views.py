@@ -15,7 +15,7 @@ from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.self_scores import headings_of, may_fill_in
 from xiqiao.appraisal.sheets.marks import indicator_of
-from xiqiao.appraisal.station_moves import moves_from, moves_now
+from xiqiao.appraisal.station_moves import allowed_moves, moves_from
 from xiqiao.appraisal.station_queries import places_to_enter, whole_stations
 from xiqiao.appraisal.stations import LONGEST_OPINION, admit_places, enter_station, move_station
 from xiqiao.core.authority import may, person_here, require
@@ -59,34 +59,38 @@ stations = Blueprint("station", __name__)
 
 @stations.get("/rounds/<int:round_id>/stations")
 def index(round_id: int) -> Response:
-    """Redirect to the page of the round, which lists its stations."""
+    """Redirect a former address to the page of the round, which now lists its stations."""
     round_for(round_id)
     return go("round.show", round_id=round_id)
 
 
 @stations.route("/rounds/<int:round_id>/stations/new", methods=["GET", "POST"])
 def enter(round_id: int) -> Response:
-    """Enter stations into a round. The query argument `all` preselects every place."""
+    """Enter places into a round, as draft applications or at once as participants (直接参评).
+
+    The query argument `all` preselects every place.
+    """
     round_ = round_for(round_id)
     require("screen_station" if round_.admits_directly else "enter_stations")
     places = {place.id: place for place in places_to_enter(round_) if may("apply_for_unit", place.unit)}
     preselected_ids = [*places] if len(places) == 1 or "all" in request.args else []
     form = EnterForm(data={"places": preselected_ids, "is_admitted": True})
     form.places.choices = choices((place.id, f"{place.name}（{place.unit.short_name}）") for place in places.values())
+    # Only the office can choose to skip the application, and only in a stage that takes applications at all.
     if not may("screen_station") or round_.admits_directly:
         form.drop("is_admitted")
-    is_direct = round_.admits_directly or ("is_admitted" in form and form.is_admitted.data)
+    skips_application = round_.admits_directly or form.data.get("is_admitted", False)
 
     def enter_places() -> list[Station]:
         chosen_places = [places[place_id] for place_id in form.places.data]
-        if is_direct:
+        if skips_application:
             return admit_places(round_, chosen_places, by=current_user, at=now())
         return [enter_station(round_, place, by=current_user, at=now()) for place in chosen_places]
 
     if form.accepts(enter_places):
         names = first_five(station.name for station in form.action_result)
-        say(f"{names}已列入参评。" if is_direct else f"已建立{names}的申报，请填写自评。")
-        if is_direct or len(form.action_result) > 1:
+        say(f"{names}已列入参评。" if skips_application else f"已建立{names}的申报，请填写自评。")
+        if skips_application or len(form.action_result) > 1:
             return go("round.show", round_id=round_id)
         return go("station.show", station_id=form.action_result[0].id)
     return page("appraisal/enter_station.html", form.status, round_=round_, form=form, places=places)
@@ -94,13 +98,13 @@ def enter(round_id: int) -> Response:
 
 @stations.get("/stations/<int:station_id>")
 def show(station_id: int) -> Response:
-    return station_page(station_or_404(station_id), StationMoveForm(formdata=None))
+    return _station_page(station_or_404(station_id), StationMoveForm(formdata=None))
 
 
-def station_page(station: Station, form: StationMoveForm) -> Response:
+def _station_page(station: Station, form: StationMoveForm) -> Response:
     form.offer_vetoes(station)
     headings = headings_of(station)
-    moves = moves_now(station)
+    moves = allowed_moves(station)
     return page(
         "appraisal/station.html",
         form.status,
@@ -115,15 +119,16 @@ def station_page(station: Station, form: StationMoveForm) -> Response:
         moves=moves,
         may_declare_inapplicable=not why_not_change_inapplicable(station.round) and may("screen_station", station),
         has_optional=bool(optional_indicators(station)),
-        has_vetoes=bool(form.vetoes.choices) and any(move.act == "reject" for move in moves),
+        has_vetoes=bool(form.vetoes.choices) and any(move.to is StationState.REJECTED for move in moves),
     )
 
 
 @stations.post("/stations/<int:station_id>/moves")
 def move(station_id: int) -> Response:
+    """Make the move of an application whose button was pressed. Ticked vetoes only count for a rejection."""
     station = station_or_404(station_id)
     station_move = next((move for move in moves_from(station) if move.act == request.form.get("act")), None)
-    if station_move is None:
+    if station_move is None:  # the state has changed since the page was shown
         raise RuleBroken("这份申报刚刚有人办理过，请刷新页面，用现在的按钮办理。")
     require(station_move.rule, station_move.subject(station))
     form = StationMoveForm()
@@ -136,16 +141,17 @@ def move(station_id: int) -> Response:
     if form.accepts(store_move):
         say(f"{station.name}：{station_move.to.label}。")
         return go("station.show", station_id=station.id)
-    return station_page(station_or_404(station_id), form)
+    return _station_page(station_or_404(station_id), form)
 
 
 @stations.route("/stations/<int:station_id>/inapplicable", methods=["GET", "POST"])
 def inapplicable(station_id: int) -> Response:
+    """Declare an indicator 不适用 for the station."""
     station = station_or_404(station_id)
     require("screen_station", station)
     indicators = {indicator.id: indicator for indicator in optional_indicators(station)}
     form = InapplicableForm()
-    if not station.round.switches.corrects:
+    if not station.round.switches.corrects:  # a declaration needs a meeting only after scoring has closed
         form.drop("minute")
     offer_choices(form, indicator_id=indicators.values())
     return ask(
@@ -169,6 +175,7 @@ def inapplicable(station_id: int) -> Response:
 
 @stations.post("/stations/<int:station_id>/inapplicable/<int:indicator_id>/removal")
 def apply_again(station_id: int, indicator_id: int) -> Response:
+    """Withdraw a declaration of 不适用."""
     station = station_or_404(station_id)
     require("screen_station", station)
     indicator = indicator_of(indicator_id)

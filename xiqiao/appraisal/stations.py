@@ -8,7 +8,7 @@ from sqlalchemy import select
 from xiqiao.appraisal.models import Round, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.sheets.system_figures import draw_figures
-from xiqiao.appraisal.station_moves import PASSES, Move, moves_from
+from xiqiao.appraisal.station_moves import NEXT_IF_APPROVED, Move, moves_from
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
@@ -20,7 +20,7 @@ LONGEST_OPINION = 300
 
 
 def enter_station(round_: Round, place: Place, *, by: Person, at: datetime) -> Station:
-    """Enter a place in the round, with its present name and unit. Raises RuleBroken."""
+    """Enter a place in the round as a draft application, with its present name and unit. Raises RuleBroken."""
     refuse(round_.why_not("现在不接受申报", unless=round_.takes_stations))
     if db.session.scalars(select(Station.id).where(Station.round == round_, Station.place == place)).first():
         raise RuleBroken(f"{place.name}已经在这一轮里了。")
@@ -55,7 +55,10 @@ def admit_places(round_: Round, chosen_places: Sequence[Place], *, by: Person, a
 def move_station(
     station: Station, to: StationState, *, opinion: str = "", vetoes: Sequence[str] = (), by: Person, at: datetime
 ) -> None:
-    """Change the state of an application by one of the `MOVES`. Any `vetoes` are stored before the opinion."""
+    """Change the state of an application by one of the `MOVES`. Raises RuleBroken.
+
+    Any `vetoes` (一票否决) are put in front of the opinion. The caller checks the rule of the move.
+    """
     _move(station, to, opinion=opinion, vetoes=vetoes, by=by, at=at)
     if station.is_qualified:
         _prepare_admitted(station.round, by=by, at=at)
@@ -71,6 +74,7 @@ def _prepare_admitted(round_: Round, *, by: Person, at: datetime) -> None:
 def _move(
     station: Station, to: StationState, *, opinion: str, vetoes: Sequence[str] = (), by: Person, at: datetime
 ) -> Move:
+    """Store and log the move to that state, and return it. The caller runs `_prepare_admitted` afterwards."""
     opinion = "；".join(filter(None, [*vetoes, opinion.strip()]))
     refuse(too_long(opinion, LONGEST_OPINION, f"情形和意见合起来最多 {LONGEST_OPINION} 个字。"), "opinion")
     move = next((move for move in moves_from(station) if move.to is to), None)
@@ -88,14 +92,15 @@ def _move(
 
 
 def move_many(stations: Sequence[Station], *, is_pass: bool, opinion: str, by: Person, at: datetime) -> Move:
-    """Approve or return applications under review, and return the last move that was made.
+    """Approve (`is_pass`) or return applications under review in one round, and return the last move that was made.
 
-    An approval by the office counts for both the village and the town.
+    An approval by the office counts for both the village and the town. So all stations end in the same state, and
+    the last move stands for all of them.
     """
     if not stations:
         raise RuleBroken("没有勾选站点。")
     for station in stations:
-        next_state = PASSES[station.state] if is_pass else StationState.RETURNED
+        next_state = NEXT_IF_APPROVED[station.state] if is_pass else StationState.RETURNED
         move = _move(station, next_state, opinion=opinion, by=by, at=at)
         if station.state is StationState.REVIEWED and verdict("screen_station", by, station):
             move = _move(station, StationState.QUALIFIED, opinion=opinion, by=by, at=at)

@@ -1,4 +1,4 @@
-"""Chinese texts for titles, marks and reasons. Templates use them as filters."""
+"""Template filters of the appraisal: Chinese texts for titles, marks and reasons. Python code calls them too."""
 
 import re
 from decimal import Decimal
@@ -20,6 +20,7 @@ def init_appraisal(app: Flask) -> None:
 
 def short_title(title: str) -> str:
     """Shorten a title, for example 2026年经济社党群服务站星级评定 to 2026年经济社站."""
+    # 党建 is only dropped from 党建主题园区. A title of which nothing but the year would remain is kept whole.
     shortened = re.sub("党群服务|星级评定|党建(?=主题园区)", "", title)
     return shortened if shortened.strip("0123456789 年度") else title
 
@@ -37,7 +38,7 @@ def entry_text(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> s
     if not scale.answers or len(counts) != len(scale.answers):
         return entry
     answers_text = "、".join(f"{answer.label} {count}" for answer, count in zip(scale.answers, counts, strict=True))
-    if scale.people is None or scale.people == sum(map(int, counts)):
+    if scale.people is None or scale.people == sum(map(int, counts)):  # the answers add up to the people asked
         return answers_text
     return f"{answers_text}，访问 {scale.people} 人"
 
@@ -49,4 +50,5 @@ def shared_text(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = Non
 
 
 def with_minute(reason: str, minute: str) -> str:
+    """Return the reason, followed by the number of the meeting's minutes (纪要) if there is one."""
     return f"{reason}（纪要 {minute}）" if minute else reason

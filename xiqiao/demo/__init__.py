@@ -28,8 +28,9 @@ __all__ = ["CAST", "PASSWORD", "add_work", "install"]
 def install(at: datetime, *, size: int | None = None) -> None:
     """Fill a new database with the demonstration, and commit.
 
-    `size` is the option SIZE of `make run`. Without it, `add_work` adds meetings, matters and rounds later. With it
-    they are made at once, after that many townships of about 300 branches and 6,000 members each.
+    `size` is the option SIZE of `make run`. With None, meetings, matters and rounds are left to a later `add_work`.
+    With 0 they are made at once, with the records of a few weeks. A higher number first adds that many townships of
+    about 300 branches and 6,000 members each, and makes the records of years and a large round.
     """
     add_installation(demo=True, at=at)
     progress.info("单位和人员")
@@ -43,11 +44,12 @@ def install(at: datetime, *, size: int | None = None) -> None:
     make_year(people, at)
     if size is not None:
         _make_work(people, at, RecordHistory.YEARS if size else RecordHistory.FEW_WEEKS)
-        make_rounds(people, at, size)
+        make_rounds(people, at, is_large=size > 0)
     db.session.commit()
 
 
 def _make_work(people: dict[str, Account], at: datetime, history: RecordHistory) -> None:
+    """Make everything that a first start can do without, except the rounds."""
     add_pictures(people, at)
     with indexed_at_once():
         make_meetings(people, at, history)

@@ -1,4 +1,4 @@
-"""Calendar of the demonstration: the activities of one year around today."""
+"""Calendar of the demonstration: activities, series, 月度指引, pictures, lessons, a lecture and a 作品征集."""
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
@@ -37,7 +37,7 @@ from xiqiao.resources.models import Lecturer, Lesson, Place, Route
 
 
 class CalendarMaker:
-    """Maker of activities and series."""
+    """Maker of activities and series, which the office plans from the rows of the table `events`."""
 
     def __init__(self, people: dict[str, Account], at: datetime) -> None:
         self.people = people
@@ -98,6 +98,7 @@ class CalendarMaker:
         window_days: int = 0,
         is_published: bool = True,
     ) -> None:
+        """Plan a series at the time of day of `template_plan`, and make its events at once instead of in a job."""
         starts_minute = minute_of(template_plan.starts_at)
         minutes = int((template_plan.ends_at - template_plan.starts_at).total_seconds() // 60)
         series = new_series(
@@ -116,15 +117,17 @@ class CalendarMaker:
 
 
 def make_year(people: dict[str, Account], at: datetime) -> None:
+    """Make the activities, series and 月度指引 of one year around today, and a member's personal card."""
     maker = CalendarMaker(people, at)
     make_branch_events(maker)
+    issue_card(maker.member("何炳坤"), by=people["feng"], at=at)
     make_town_events(maker)
     plan_party_days(maker)
     publish_guides(maker)
 
 
 def make_town_events(maker: CalendarMaker) -> None:
-    """Publish the activities of the town, from 动员大会 to the poems of 端午."""
+    """Publish the activities of the town: three on fixed days, a walk with a waiting list, and two series."""
     town_unit = maker.unit("西樵镇")
     year = maker.today.year
     maker.publish("党史学习教育动员大会", date(year, 3, 8))
@@ -160,9 +163,9 @@ def plan_party_days(maker: CalendarMaker) -> None:
 
 
 def make_branch_events(maker: CalendarMaker) -> None:
-    """Make the next weeks of one branch: a meeting to reply to, one that was moved, and a cancelled one.
+    """Make the next weeks of the cast's branches: an event with replies, a moved one, a cancelled one, and a 支委会.
 
-    The branch also gets a series in draft, and one member a personal card.
+    Two branches also get a series in draft.
     """
     today = maker.today
     meeting = maker.publish("第四季度党员大会和党课", today + timedelta(days=6))
@@ -190,7 +193,6 @@ def make_branch_events(maker: CalendarMaker) -> None:
         is_published=False,
         until=today + timedelta(days=200),
     )
-    issue_card(maker.member("何炳坤"), by=maker.people["feng"], at=maker.at)
 
 
 def publish_guides(maker: CalendarMaker) -> None:
@@ -215,7 +217,7 @@ def add_pictures(people: dict[str, Account], at: datetime) -> None:
         until = local(at).date() - timedelta(days=int(row["days"]))
         events = select(Event).where(Event.title == title, Event.day <= until).order_by(Event.day.desc(), Event.unit_id)
         event = db.session.scalars(events.options(*WHOLE_EVENTS).limit(1)).unique().one_or_none()
-        if event is None:
+        if event is None:  # a series may not have begun yet
             continue
         received = Received(f"{title}.jpg", inspect(picture(row["picture"]), title))
         add_photographs(event, [received], by=people["zhou"], at=at)
@@ -248,6 +250,7 @@ def make_lessons(people: dict[str, Account]) -> None:
 
 
 def request_lecture(people: dict[str, Account], at: datetime) -> None:
+    """Let a branch ask for a lecturer, who has not answered yet."""
     maker = CalendarMaker(people, at)
     lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name == "何炳坤")).one()
     plan = replace(maker.plan("村里的变化我看见", maker.today + timedelta(days=16)), lecturer=lecturer)

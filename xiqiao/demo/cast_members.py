@@ -18,13 +18,18 @@ from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.terms import begin_term
 from xiqiao.organisation.units import create_unit
 
+#: Documents that the entries cite: an approval of the town for posts and terms, and the roster for enrolments.
 BASIS = "西樵委〔2026〕5号"
 ROSTER = "演示名册"
+#: Day of the last 换届. Like the other days here it is fixed, so the demonstration needs a clock after them.
 ELECTED_ON = date(2026, 3, 1)
 
 
 def make_members(accounts: dict[str, Account], at: datetime) -> None:
-    """Enter the members of the cast's branches, with their groups, posts and terms."""
+    """Enter the members of the cast's branches, with their groups, posts, terms and special cases.
+
+    The branches have duties from the start of this year. A functional branch (功能型) is added for 双报到.
+    """
     today = local(at).date()
     units = units_by_short_name()
     for unit in units.values():
@@ -42,7 +47,8 @@ def make_members(accounts: dict[str, Account], at: datetime) -> None:
     )
     members = dict[str, Member]()
     for row in rows_of("members"):
-        member = members[row["name"]] = enrol(row, units, at)
+        member = enrol(row, units, at)
+        members[row["name"]] = member
         if "login" in row:
             accounts[row["login"]].member_id = member.id
     for row in rows_of("posts"):

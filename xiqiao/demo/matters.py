@@ -1,4 +1,4 @@
-"""Matters (办事) of the demonstration: a bus stop, a science park, a car park, and open matters."""
+"""Matters (办事) of the demonstration: a bus stop, a science park, three projects, and open matters."""
 
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -45,6 +45,7 @@ def make_matters(people: dict[str, Account], at: datetime) -> None:
 
 
 def create_branches(units: dict[str, Unit], at: datetime) -> None:
+    """Create a branch with members in each of the two communities whose matters need meetings."""
     for community in ("樵乐社区", "山根社区"):
         short_name = f"{community.removesuffix('社区')}一支部"
         name = f"中共西樵镇{community}第一支部委员会"
@@ -59,43 +60,43 @@ class MatterMaker:
     """Maker of one matter. A `day_number` is the number of days since the matter began."""
 
     def __init__(self, by: Account, at: datetime, *, days_ago: int) -> None:
-        self.now = at
+        self.at = at
         self.first_day = local(at).date() - timedelta(days=days_ago)
         self.by = with_grants(by, local(at).date())
 
     def day(self, day_number: int) -> date:
         return self.first_day + timedelta(days=day_number)
 
-    def at(self, day_number: int) -> datetime:
+    def morning(self, day_number: int) -> datetime:
         """Return ten in the morning of that day, but no moment in the future."""
-        return min(self.now, at_hour(self.day(day_number), 10))
+        return min(self.at, at_hour(self.day(day_number), 10))
 
     def edit_on(self, matter: Matter, day_number: int) -> Edit:
-        return Edit(by=self.by, at=self.at(day_number), drawn_from=matter.version)
+        return Edit(by=self.by, at=self.morning(day_number), drawn_from=matter.version)
 
 
-def hold_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: str, due_day: int) -> Task:
+def hold_joint_meeting(maker: MatterMaker, unit: Unit, *, heading: str, text: str, due_day_number: int) -> Task:
     """Record a 季度联席会议 on the first day, and return the task that it gives to a participant."""
-    records = RecordMaker(maker.by, unit, maker.now)
-    (meeting,) = records.begin(
+    record_maker = RecordMaker(maker.by, unit, maker.at)
+    (meeting,) = record_maker.begin(
         "季度联席会议：居民反映的事",
         kinds="joint_meeting",
         day=maker.day(0),
         starts_minute=AFTERNOON,
         headings=[heading],
     )
-    records.attend(meeting, absence_rate=0)
-    records.write(meeting, text, decision=f"由挂钩党员干部协调{heading}。")
-    task = Task(text=f"协调{heading}", owner_name=records.speakers(meeting)[0], due_on=maker.day(due_day))
-    give_task(meeting, meeting.sitting.items[LAST_ITEM], task, by=maker.by, at=maker.at(1))
-    records.finish(meeting)
+    record_maker.attend(meeting, absence_rate=0)
+    record_maker.write(meeting, text, decision=f"由挂钩党员干部协调{heading}。")
+    task = Task(text=f"协调{heading}", owner_name=record_maker.speakers(meeting)[0], due_on=maker.day(due_day_number))
+    give_task(meeting, meeting.sitting.items[LAST_ITEM], task, by=maker.by, at=maker.morning(1))
+    record_maker.finish(meeting)
     return task
 
 
 def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
     """Make a matter that began as a task of a 季度联席会议."""
     text = "居民代表说了等车的难处，挂钩的党员干部当场认领。"
-    task = hold_joint_meeting(maker, unit, heading="桥头公交站升级改造", text=text, due_day=14)
+    task = hold_joint_meeting(maker, unit, heading="桥头公交站升级改造", text=text, due_day_number=14)
     matter = report_matter(
         unit,
         text=BUS_STOP,
@@ -104,7 +105,7 @@ def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
         account=maker.by,
         origin_id=task.id,
         by=maker.by,
-        at=maker.at(1),
+        at=maker.morning(1),
     )
     set_task_target(task, matter.reference._replace(title=matter.title), drawn_from=task.version, by=maker.by)
     title = "桥头公交站没有雨棚和凳子"
@@ -113,11 +114,11 @@ def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
     result_text = "雨棚、长凳和大字站牌都装好了，站台铺了防滑砖。"
     finish(maker, matter, day_number=7, text=result_text)
     rate(matter, Satisfaction.SATISFIED, "", edit=maker.edit_on(matter, 9))
-    close_task(task, result_text, by=maker.by, at=maker.at(9))
+    close_task(task, result_text, by=maker.by, at=maker.morning(9))
 
 
 def make_park(maker: MatterMaker, unit: Unit) -> None:
-    """Make 五八科创园, a matter of six steps with a recorded meeting of the members."""
+    """Make 五八科创园, which passes the six steps of 四议两公开 with a recorded meeting of the members."""
     decision = next(entry for entry in decision_list(maker.day(0)) if entry.code == "村4")
     matter = begin_matter(
         Track.VILLAGE,
@@ -127,7 +128,7 @@ def make_park(maker: MatterMaker, unit: Unit) -> None:
         origin=MatterOrigin.CADRES,
         decision=decision,
         by=maker.by,
-        at=maker.at(0),
+        at=maker.morning(0),
     )
     vote(maker, matter, day_number=1, text="同意把改造方案提交两委商议。", figures=Figures(5, 5, in_favour=5))
     vote(maker, matter, day_number=4, text="同意方案，租金底价参照周边成交价。", figures=Figures(9, 8, in_favour=8))
@@ -158,6 +159,7 @@ def current_step(matter: Matter) -> Step:
 
 
 def vote(maker: MatterMaker, matter: Matter, day_number: int, text: str, figures: Figures) -> None:
+    """Enter a show of hands at the next step, for a meeting that has no record in the program."""
     enter_votes(
         matter,
         current_step(matter),
@@ -170,29 +172,31 @@ def vote(maker: MatterMaker, matter: Matter, day_number: int, text: str, figures
 
 
 def hold_members_meeting(maker: MatterMaker, matter: Matter, day_number: int) -> None:
-    records = RecordMaker(maker.by, matter.unit, maker.now)
-    (meeting,) = records.begin(
+    """Record a 党员大会, and take over its vote at the next step on the day after."""
+    record_maker = RecordMaker(maker.by, matter.unit, maker.at)
+    (meeting,) = record_maker.begin(
         f"党员大会：{matter.title}",
         kinds="members_meeting",
         day=maker.day(day_number),
         starts_minute=EVENING,
         headings=[matter.title],
     )
-    records.attend(meeting, absence_rate=0)
-    records.write(meeting, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
+    record_maker.attend(meeting, absence_rate=0)
+    record_maker.write(meeting, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
     step = current_step(matter)
-    records.vote(meeting, matter.title, decision_key=step.entry)
-    records.finish(meeting)
+    record_maker.vote(meeting, matter.title, decision_key=step.entry)
+    record_maker.finish(meeting)
     take_over_vote(matter, step, recorded_votes(matter, step)[0], edit=maker.edit_on(matter, day_number + 1))
 
 
 def post_and_end_notice(maker: MatterMaker, matter: Matter, day_number: int, text: str) -> None:
+    """Post the notice of the next step, and end it without objections on the day after its last."""
     step = current_step(matter)
     boards = "社区居委会公开栏、各居民小组公开栏"
     post_notice(matter, step, text=text, place=boards, on=maker.day(day_number), edit=maker.edit_on(matter, day_number))
     last_day = step.until or maker.day(day_number)
-    day_after = (last_day - maker.first_day).days + 1
-    end_notice(matter, step, remark="无", reason="", edit=maker.edit_on(matter, day_after))
+    next_day_number = (last_day - maker.first_day).days + 1
+    end_notice(matter, step, remark="无", reason="", edit=maker.edit_on(matter, next_day_number))
 
 
 def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: Task | None = None) -> Matter:
@@ -209,11 +213,11 @@ def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: 
         theme=facts["theme"],
         origin_id=task.id if task else None,
         by=maker.by,
-        at=maker.at(1),
+        at=maker.morning(1),
     )
     finish(maker, project, day_number=10, text="群众反映集中，今年能办成。")
-    rows = (milestone.split() for milestone in facts["milestones"].split("；"))
-    milestones = [(maker.day(int(day)), name) for day, name in rows]
+    pairs = (milestone.split() for milestone in facts["milestones"].split("；"))
+    milestones = [(maker.day(int(day_number)), name) for day_number, name in pairs]
     columns = ("goal", "measures", "reach", "source", "leader", "partners")
     plan: dict[str, Any] = {key: facts[key] for key in columns if key in facts}
     plan |= {"planned": Decimal(facts["planned"]), "is_public": True}
@@ -227,7 +231,7 @@ def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: 
 
 def enter_progress(maker: MatterMaker, project: Matter, row: dict[str, str]) -> None:
     """Report progress if the row names spent money, or else finish the next step."""
-    day = int(row["day"])
+    day_number = int(row["day"])
     text = row.get("text", "")
     if "spent" in row:
         report_progress(
@@ -235,11 +239,11 @@ def enter_progress(maker: MatterMaker, project: Matter, row: dict[str, str]) -> 
             text=text,
             spent=Decimal(row["spent"]),
             problem=row.get("problem", ""),
-            on=maker.day(day),
-            edit=maker.edit_on(project, day),
+            on=maker.day(day_number),
+            edit=maker.edit_on(project, day_number),
         )
     else:
-        finish(maker, project, day_number=day, text=text)
+        finish(maker, project, day_number=day_number, text=text)
 
 
 def finish(maker: MatterMaker, matter: Matter, day_number: int, text: str = "", **step_values: Any) -> None:
@@ -250,7 +254,7 @@ def finish(maker: MatterMaker, matter: Matter, day_number: int, text: str = "", 
 def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
     """Make 穗丰市场停车场, from the 季度联席会议 that found the need to the survey of the residents."""
     text = "穗丰市场周边没有停车场，占道停车堵住消防通道。"
-    task = hold_joint_meeting(maker, units["樵乐社区"], heading="解决穗丰市场停车难", text=text, due_day=200)
+    task = hold_joint_meeting(maker, units["樵乐社区"], heading="解决穗丰市场停车难", text=text, due_day_number=200)
     project = begin_project(maker, "穗丰市场停车场", units, task=task)
     set_task_target(task, project.reference._replace(title=project.title), drawn_from=task.version, by=maker.by)
     result_text = "建成 84 个车位，消防通道已经清空。"
@@ -262,11 +266,14 @@ def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
         remark="走访 30 户，28 户满意",
         satisfaction=Satisfaction.SATISFIED,
     )
-    close_task(task, result_text, by=maker.by, at=maker.at(200))
+    close_task(task, result_text, by=maker.by, at=maker.morning(200))
 
 
 def make_open_matters(people: dict[str, Account], unit: Unit, at: datetime) -> None:
-    """Report four matters: one is new, one is handed to the branch, one is late, and one waits for its rating."""
+    """Report four matters: one is new, one is handed to the branch, one is late, and one waits for its rating.
+
+    The one at the branch is also proposed as a project.
+    """
 
     def report(text: str, place: str, days_ago: int) -> Matter:
         reported_at = at - timedelta(days=days_ago)

@@ -28,6 +28,14 @@ from xiqiao.meetings.votes.models import Assessment, Candidate, Grade, Method, V
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import branches
 
+#: Number of calendar years with records for `RecordHistory.YEARS`, this one included.
+HISTORY_YEARS = 3
+HALF_A_YEAR = timedelta(days=183)
+#: Branches of the cast that have records.
+CAST_BRANCHES = ("东一", "东二", "西一", "机关一支部")
+#: Number of further branches with records. Three years of them take about three seconds for each branch.
+OTHER_BRANCHES = 6
+
 
 def hold_election(maker: RecordMaker, day: date) -> None:
     """Record a 换届 with four candidates for three seats, at which everybody is present."""
@@ -105,7 +113,7 @@ def review_members(maker: RecordMaker, day: date) -> None:
     )
     give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=maker.day_after(day))
     maker.finish(meeting)
-    if day.year < local(maker.at).year:  # the task of this year is overdue
+    if day.year < local(maker.at).year:  # the task of this year stays open, and becomes overdue
         close_task(
             task, "走访十二户，难处已列成清单交村委。", by=maker.recorder, at=maker.day_after(day + timedelta(days=50))
         )
@@ -177,30 +185,27 @@ def make_open_records(maker: RecordMaker, today: date) -> None:
     add_item(draft, "检查党员大会决议的落实", by=maker.recorder, at=maker.at)
 
 
-YEARS = 3
-HALF_A_YEAR = timedelta(days=183)
-#: Branches of the cast that have records.
-CAST_BRANCHES = ("东一", "东二", "西一", "机关一支部")
-#: Number of further branches with three years of records. Each takes about three seconds to make.
-OTHER_BRANCHES = 6
-
-
 def hold_party_day(maker: RecordMaker, day: date) -> Meeting:
-    _, title, text = rows_of("party_days")[day.month - 1].values()
+    row = rows_of("party_days")[day.month - 1]
+    title = row["title"]
     (meeting,) = maker.begin(
         f"{day.month}月主题党日：{title}", kinds="party_day", day=day, starts_minute=AFTERNOON, headings=[title]
     )
     maker.attend(meeting)
-    maker.write(meeting, text)
+    maker.write(meeting, row["text"])
     return maker.finish(meeting, must_reload=False)
 
 
 def hold_members_meeting(
     maker: RecordMaker, day: date, *, is_rejected: bool = False, closes_task: bool = True
 ) -> Meeting:
-    """Record 党员大会 and 党课 of one evening, with a vote on one matter and a task that follows from it."""
+    """Record 党员大会 and 党课 of one evening, with a vote on one matter.
+
+    Unless the matter is rejected, a task follows from it. With `closes_task` that task is done if it is due by now.
+    """
     quarter = (day.month + 2) // 3
-    _, matter, text, points, decision = rows_of("quarterly_meetings")[quarter - 1].values()
+    row = rows_of("quarterly_meetings")[quarter - 1]
+    matter = row["matter"]
     title = f"第{'一二三四'[quarter - 1]}季度党员大会和党课"
     (meeting,) = maker.begin(
         title, kinds="members_meeting party_lecture", day=day, starts_minute=EVENING, headings=[matter, "书记讲党课"]
@@ -209,14 +214,15 @@ def hold_members_meeting(
     speakers = maker.speakers(meeting)
     maker.write(
         meeting,
-        text,
+        row["text"],
         position=FIRST_OF_TWO,
         presenter=speakers[0],
-        points=points.format(*speakers[1:4]),
-        decision="赞成的没有超过半数，下次再议。" if is_rejected else decision,
+        points=row["points"].format(*speakers[1:4]),
+        decision="赞成的没有超过半数，下次再议。" if is_rejected else row["decision"],
     )
     maker.write(meeting, "围绕“把群众的事放在心上”讲了一课，结合本村的例子。", presenter=meeting.chair_name)
     voters = counts(meeting.attendance)
+    # A motion fails if no more than half of those entitled are in favour. Else one member may be against it.
     against = max(voters.entitled_present - voters.entitled // 2, 0) if is_rejected else quarter % 2
     maker.vote(meeting, matter, item_id=meeting.sitting.items[FIRST_OF_TWO].id, against=against)
     if not is_rejected:
@@ -230,11 +236,15 @@ def hold_members_meeting(
 
 
 def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None = None) -> list[Meeting]:
-    """Record the regular meetings of a branch from that day to last week."""
+    """Record the regular meetings of a branch from `since` to last week, and a 换届 on the day `election`, if given.
+
+    These are a monthly 主题党日, a quarterly 党员大会 and a yearly 民主评议. Return the records of the first two kinds.
+    """
     progress.info("%s会议记录", maker.unit.short_name)
     today = local(maker.at).date()
     week_ago = today - timedelta(days=7)
     records = []
+    # Months are counted from the year 0, so that one range spans several years.
     for month_index in range(since.year * 12 + since.month - 1, today.year * 12 + today.month):
         year = month_index // 12
         month = month_index % 12 + 1
@@ -258,14 +268,18 @@ class RecordHistory(Enum):
 
 
 def make_meetings(people: dict[str, Account], at: datetime, history: RecordHistory = RecordHistory.HALF_A_YEAR) -> None:
-    """Make the records of 东一 and of the sampled branches, and 简录 of the cast's other branches."""
+    """Make the records of 东一, and a 简录 of 东二.
+
+    With more than a few weeks of history, the sampled branches get records too. With less than years, the cast's
+    other two branches get 简录.
+    """
     today = local(at).date()
     units = units_by_short_name()
     maker = RecordMaker(people["feng"], units["东一"], at)
     if history is RecordHistory.FEW_WEEKS:
         hold_members_meeting(maker, today - timedelta(days=20), closes_task=False)
     else:
-        since = date(today.year - YEARS + 1, 1, 1) if history is RecordHistory.YEARS else today - HALF_A_YEAR
+        since = date(today.year - HISTORY_YEARS + 1, 1, 1) if history is RecordHistory.YEARS else today - HALF_A_YEAR
         make_history(maker, since, partner=units["东二"])
         for unit in sampled_branches():
             hold_regular_meetings(RecordMaker(people["zhou"], unit, at), since)
@@ -273,10 +287,10 @@ def make_meetings(people: dict[str, Account], at: datetime, history: RecordHisto
     enter_brief(RecordMaker(people["zhou"], units["东二"], at), today - timedelta(days=20))
     if history is not RecordHistory.YEARS:
         for unit in (units["西一"], units["机关一支部"]):
-            office = RecordMaker(people["zhou"], unit, at)
-            enter_brief(office, today - timedelta(days=12), "members_meeting party_lecture")
-            for days in (15, 45, 75):
-                enter_brief(office, today - timedelta(days=days))
+            office_maker = RecordMaker(people["zhou"], unit, at)
+            enter_brief(office_maker, today - timedelta(days=12), "members_meeting party_lecture")
+            for days_ago in (15, 45, 75):
+                enter_brief(office_maker, today - timedelta(days=days_ago))
 
 
 def enter_brief(maker: RecordMaker, day: date, kinds: str = "party_day") -> None:
@@ -303,13 +317,14 @@ def make_history(maker: RecordMaker, since: date, partner: Unit) -> None:
         review_members(maker, review_day)
     if election_day < since:
         hold_election(maker, election_day)
-    correct_record(maker, hold_regular_meetings(maker, since, election=election_day)[-1])
+    records = hold_regular_meetings(maker, since, election=election_day)
+    correct_record(maker, records[-1])
     hold_joint_meeting(maker, partner, today - timedelta(days=25))
     void_duplicate(maker, today - timedelta(days=10))
 
 
 def sampled_branches() -> Sequence[Unit]:
-    """Return `OTHER_BRANCHES` cooperative branches outside the cast, spread evenly over the township."""
+    """Return up to `OTHER_BRANCHES` cooperative branches outside the cast, spread evenly over the township."""
     statement = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(CAST_BRANCHES))
     units = db.session.scalars(statement).all()
     stride = max(len(units) // OTHER_BRANCHES, 1)

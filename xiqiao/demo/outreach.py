@@ -18,10 +18,15 @@ from xiqiao.network.actions import save_brand, save_pledge
 from xiqiao.outreach.actions import arrange, begin_campaign, write_visit
 from xiqiao.outreach.settings import USUAL_ARRANGEMENT
 
+#: Login and pledge of each 三亮卡.
 PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
 
 
 def make_outreach(people: dict[str, Account], at: datetime) -> None:
+    """Give each served village a team and a 一村一品; then add a campaign, the notes of visits, and the 三亮卡.
+
+    A need that a visit found becomes a 微实事.
+    """
     today = local(at).date()
     office = people["zhou"]
     units = units_by_short_name()
@@ -38,15 +43,16 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
             "contact_phone": "",
         }
         arrange(unit, [members[name] for name in names], **facts, drawn_from=0, by=office, at=at, today=today)
-        name = f"{row['brand']}.jpg"
-        photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
+        photo = None
+        if row is villages[-1]:
+            file_name = f"{row['brand']}.jpg"
+            photo = store_file(inspect(picture("square"), file_name), file_name, by=office, at=at)
         save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
-    until = today + timedelta(days=20)
     begin_campaign(
         units["西樵镇"],
         title="反诈宣传",
         since=today,
-        until=until,
+        until=today + timedelta(days=20),
         content="上门讲三句话：不信、不点、不转账。",
         by=office,
         at=at,

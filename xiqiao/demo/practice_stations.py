@@ -7,12 +7,14 @@ in between.
 from datetime import datetime
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.practice import EVIDENCE_FIELDS, hand_in_practice, indicators_for_judges, prepare_sample
+from xiqiao.appraisal.practice import hand_in_practice
+from xiqiao.appraisal.samples import EVIDENCE_FIELDS, indicators_for_judges, prepare_sample
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.core.authority import Person
 from xiqiao.core.lists import grouped_rows
 from xiqiao.demo.material import rows_of
 
+#: Description of each sample, by its name.
 SAMPLES = {
     "祠堂边的老站点": "用了十多年，三百多户，来办事的人不少。",
     "新楼里的站点": "去年搬进新楼，布置得很漂亮。",
@@ -27,16 +29,16 @@ ATTEMPTS: tuple[dict[str, str], ...] = (
 
 
 def make_samples(round_: Round, by: Person, at: datetime) -> None:
-    """Make the samples for a round that uses the rubric `station.csv`. Its judges must be loaded."""
+    """Make the samples and attempts for a round that uses the rubric `station.csv`. Its judges must be loaded."""
     ids_by_number = {indicator.number: indicator.id for indicator in indicators_for_judges(round_)}
     evidence = grouped_rows((row["sample"], row) for row in rows_of("samples") if row["number"] in ids_by_number)
     samples = []
-    for name, text in SAMPLES.items():
-        values = {"name": name, "text": text}
+    for name, description in SAMPLES.items():
+        texts = {"name": name, "text": description}
         for row in evidence[name]:
             indicator_id = ids_by_number[row["number"]]
-            values |= {f"{field}_{indicator_id}": row[field] for field in EVIDENCE_FIELDS}
-        samples.append(prepare_sample(round_, values, by=by, at=at))
+            texts |= {f"{field}_{indicator_id}": row[field] for field in EVIDENCE_FIELDS}
+        samples.append(prepare_sample(round_, texts, by=by, at=at))
     reference = {row["number"]: row["entry"] for row in evidence[samples[0].name]}
     for judge, differences in zip(round_.judges[1:], ATTEMPTS, strict=False):
         entries = reference | {number: entry for number, entry in differences.items() if number in reference}

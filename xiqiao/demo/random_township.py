@@ -38,7 +38,10 @@ PHONE_SHARE = 0.8
 
 
 def invent_member(rng: random.Random, used_identities: set[tuple[str, str]], today: date) -> dict[str, Any]:
-    """Invent the arguments of `enrol_member`. The pair of name and month of birth is new, and joins the set."""
+    """Invent the personal arguments of `enrol_member`.
+
+    The pair of name and month of birth is not yet in `used_identities`, and is added to it.
+    """
     while True:
         sex = Sex.FEMALE if rng.random() < FEMALE_SHARE else Sex.MALE
         age = min(OLDEST_AGE, max(YOUNGEST_AGE, rng.gauss(MEAN_AGE, AGE_DEVIATION)))
@@ -48,7 +51,7 @@ def invent_member(rng: random.Random, used_identities: set[tuple[str, str]], tod
             + rng.choice(MIDDLE_CHARACTERS)
             + rng.choice(MALE_CHARACTERS if sex is Sex.MALE else FEMALE_CHARACTERS)
         )
-        identity = (name, birth.isoformat()[:7])
+        identity = (name, birth.isoformat()[:7])  # year and month
         if identity not in used_identities:
             break
     used_identities.add(identity)
@@ -56,14 +59,14 @@ def invent_member(rng: random.Random, used_identities: set[tuple[str, str]], tod
     latest = min(birth + timedelta(days=OLDEST_JOINING_DAYS), today - timedelta(days=3))
     joined = earliest + timedelta(days=int((latest - earliest).days * rng.random()))
     confirmed = joined + timedelta(days=366)
-    is_full = confirmed <= today and period_of(PartialDate.of(joined)).has_probation
+    has_confirmation = confirmed <= today and period_of(PartialDate.of(joined)).has_probation
     phone = f"138{rng.randrange(10**8):08d}" if rng.random() < PHONE_SHARE else None
     return {
         "name": name,
         "sex": sex,
         "birth": partial_date(rng, birth, month_only_rate=0.3),
         "joined": partial_date(rng, joined, month_only_rate=0.1 if joined.year < 1990 else 0),
-        "confirmed": partial_date(rng, confirmed, month_only_rate=0) if is_full else None,
+        "confirmed": partial_date(rng, confirmed, month_only_rate=0) if has_confirmation else None,
         "phone": phone,
     }
 
@@ -78,17 +81,18 @@ VILLAGE_PATTERNS = {
     UnitKind.VILLAGE: (UnitKind.COOPERATIVE_BRANCH, "总支部委员会", "社"),
     UnitKind.COMMUNITY: (UnitKind.RESIDENTIAL_BRANCH, "委员会", "小区"),
 }
-ORGANS = 12
-ENTERPRISES = 14
+#: Branches directly under the town: of its offices (机关), and of enterprises and associations (两新).
+ORGAN_BRANCHES = 12
+ENTERPRISE_BRANCHES = 14
 #: Branches of each village or community, and members of each branch.
 BRANCHES_EACH = 8
-PEOPLE_LEAST = 6
-PEOPLE_MOST = 35
+LEAST_MEMBERS = 6
+MOST_MEMBERS = 35
 #: Least number of members in a branch with 党小组.
 GROUPS_FROM = 15
 #: Least number of full members in a branch with a committee.
 COMMITTEE_FROM = 7
-ELECTED = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY_OFFICER)
+COMMITTEE_POSTS = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY_OFFICER)
 NUMERALS = "一二三四五六七八九十"
 
 
@@ -116,10 +120,10 @@ class TownshipMaker:
         for row in rows_of("villages"):
             self.make_village(town_unit, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
         for kind, label, count in (
-            (UnitKind.ORGAN_BRANCH, "机关", ORGANS),
-            (UnitKind.ENTERPRISE_BRANCH, "两新", ENTERPRISES),
+            (UnitKind.ORGAN_BRANCH, "机关", ORGAN_BRANCHES),
+            (UnitKind.ENTERPRISE_BRANCH, "两新", ENTERPRISE_BRANCHES),
         ):
-            for index in range(2, count + 2):
+            for index in range(2, count + 2):  # from 2 on, since the cast has 机关第一支部
                 short_name = f"{self.prefix}{label}第{index}支部"
                 self.make_branch(kind, short_name=short_name, name=f"中共西樵镇{short_name}委员会", parent=town_unit)
 
@@ -140,6 +144,7 @@ class TownshipMaker:
         db.session.expire_all()  # frees the memory after each village
 
     def make_branch(self, kind: UnitKind, short_name: str, name: str, parent: Unit | None) -> None:
+        """Make a branch with its groups, members, posts and term."""
         unit = create_unit(
             kind,
             name=name,
@@ -150,21 +155,20 @@ class TownshipMaker:
             enabled_on=date(self.today.year, 1, 1),
         )
         self.branches.append(unit)
-        count = self.rng.randint(PEOPLE_LEAST, PEOPLE_MOST)
+        count = self.rng.randint(LEAST_MEMBERS, MOST_MEMBERS)
         groups = self.make_groups(unit) if count >= GROUPS_FROM else [None]
         people = [
             self.enrol(invent_member(self.rng, self.used_identities, self.today), unit, self.rng.choice(groups))
             for _ in range(count)
         ]
         full_members = [member for member in people if member.party_age_from is not None]
-        for member, post in zip(
-            full_members, ELECTED if len(full_members) >= COMMITTEE_FROM else ELECTED[:1], strict=False
-        ):
+        posts = COMMITTEE_POSTS if len(full_members) >= COMMITTEE_FROM else (PostKind.SECRETARY,)
+        for member, post in zip(full_members, posts, strict=False):
             since = max(ELECTED_ON, member.party_age_from.first if member.party_age_from else self.today)
             take_post(member, unit, post, since=since, basis=ROSTER, by=None)
         began_on = ELECTED_ON if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
         begin_term(unit, began_on=began_on, due_on=None, basis=ROSTER, by=None)
-        self.add_life_events(people[len(ELECTED) :])
+        self.add_life_events(people[len(COMMITTEE_POSTS) :])  # spares the first few, who mostly hold the posts
 
     def make_groups(self, unit: Unit) -> list[Unit | None]:
         return [

@@ -23,12 +23,19 @@ from xiqiao.meetings.votes.models import Method, Vote
 from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.models import Unit
 
-#: Name of an old and ill member, who is absent from most meetings.
+#: Name of an old and ill member, who is absent unless everybody attends.
 BEDRIDDEN = "关树根"
-REASONS = ((AbsenceReason.WORK_AWAY, "在外地务工"), (AbsenceReason.ILLNESS, "看病"), (AbsenceReason.DUTY, "村里值班"))
+ABSENCE_REASONS = (
+    (AbsenceReason.WORK_AWAY, "在外地务工"),
+    (AbsenceReason.ILLNESS, "看病"),
+    (AbsenceReason.DUTY, "村里值班"),
+)
 #: Positions in an agenda. They count from its end, since it begins with the open items of earlier meetings.
 LAST_ITEM = -1
 FIRST_OF_TWO = -2
+#: Usual times of meetings, in minutes since midnight.
+EVENING = 19 * 60 + 30
+AFTERNOON = 14 * 60 + 30
 
 
 class RecordMaker:
@@ -75,20 +82,17 @@ class RecordMaker:
             meeting.chair_id = full_members[0].member_id
             meeting.chair_name = full_members[0].name
         if meeting.recorder_id is None:
-            writer = next(
-                line
-                for line in [*full_members[1:], full_members[0]]
-                if line.name != meeting.chair_name or len(full_members) == 1
-            )
+            writer = next((line for line in full_members[1:] if line.name != meeting.chair_name), full_members[0])
             meeting.recorder_id = writer.member_id
             meeting.recorder_name = writer.name
         return meeting
 
     def day_after(self, day: date) -> datetime:
+        """Return ten in the morning of the next day, but no moment in the future."""
         return min(self.at, start_of_day(day) + timedelta(days=1, hours=10))
 
     def attend(self, meeting: Meeting, *, absence_rate: float = 0.12) -> None:
-        """Mark the attendance, with each member absent at this rate."""
+        """Mark the attendance. Members are absent at this rate, but the chair and the recorder come."""
         marks = [self.attendance_mark(meeting, line, absence_rate) for line in meeting.attendance if line.is_expected]
         mark_attendance(meeting, marks, by=self.recorder, at=self.day_after(meeting.day))
 
@@ -99,10 +103,10 @@ class RecordMaker:
             )
         if line.name in (meeting.chair_name, meeting.recorder_name) or self.rng.random() >= absence_rate:
             return AttendanceMark(line.member_id, Presence.PRESENT)
-        return AttendanceMark(line.member_id, Presence.ABSENT, *self.rng.choice(REASONS))
+        return AttendanceMark(line.member_id, Presence.ABSENT, *self.rng.choice(ABSENCE_REASONS))
 
     def write(self, meeting: Meeting, text: str, *, position: int = LAST_ITEM, **other_fields: Any) -> None:
-        """Write the item at this position of the agenda."""
+        """Write the item at this position of the agenda. `other_fields` are further texts of the item."""
         item = meeting.sitting.items[position]
         write_item(
             meeting,
@@ -127,7 +131,7 @@ class RecordMaker:
         against: int = 0,
         decision_key: str = "voting.resolution",
     ) -> None:
-        """Record a show of hands in which everybody else votes in favour."""
+        """Record a show of hands in which everybody else votes in favour. `decision_key` names the rule of the vote."""
         voters = counts(meeting.attendance).entitled_present
         vote = Vote(
             decision_key=decision_key,
@@ -150,8 +154,3 @@ class RecordMaker:
         if local(self.at).date() - meeting.day > timedelta(days=365):
             archive(meeting, by=self.recorder, at=at)
         return meeting
-
-
-#: Usual times of meetings, in minutes since midnight.
-EVENING = 19 * 60 + 30
-AFTERNOON = 14 * 60 + 30

@@ -1,4 +1,4 @@
-"""Places (阵地), lecturers and six routes of the demonstration. Their stories are invented."""
+"""Places (阵地), lecturers and routes of the demonstration. Their stories are invented."""
 
 from datetime import date, timedelta
 
@@ -22,7 +22,7 @@ def make_resources(accounts: dict[str, Account], today: date) -> None:
     """Enter places, routes and lecturers as the office does. One place is under repair."""
     by = accounts["zhou"]
     units = units_by_short_name()
-    places = {row["name"]: open_place(row, units[row["unit"]], by) for row in rows_of("places")}
+    places = {row["name"]: add_place(row, units[row["unit"]], by) for row in rows_of("places")}
     under_repair = places["樵东村旧粮仓活动室"]
     close(
         under_repair,
@@ -37,13 +37,14 @@ def make_resources(accounts: dict[str, Account], today: date) -> None:
         route = routes[row.pop("route")]
         place_name = row.pop("place")
         place = places.get(place_name)
+        # The other columns are fields of `Stop`. Only those of minutes and metres have cells of digits alone.
         values = {key: int(cell) if cell.isdecimal() else cell for key, cell in row.items()}
         add_stop(route, Stop(place=place, name="" if place else place_name, **values), by=by)
     for row in rows_of("lecturers"):
-        invite_lecturer(row, units[row["unit"]], by)
+        add_lecturer(row, units[row["unit"]], by)
 
 
-def open_place(row: dict[str, str], unit: Unit, by: Account) -> Place:
+def add_place(row: dict[str, str], unit: Unit, by: Account) -> Place:
     kind = PlaceKind(row["kind"])
     values = row | {
         "kind": kind,
@@ -57,7 +58,7 @@ def open_place(row: dict[str, str], unit: Unit, by: Account) -> Place:
     return add_resource(Place(**values), by=by)
 
 
-def invite_lecturer(row: dict[str, str], unit: Unit, by: Account) -> None:
+def add_lecturer(row: dict[str, str], unit: Unit, by: Account) -> None:
     members = select(Member).where(Member.name == row["name"]).order_by(Member.id)
     lecturer = Lecturer(
         name=row["name"],
@@ -71,7 +72,7 @@ def invite_lecturer(row: dict[str, str], unit: Unit, by: Account) -> None:
     add_resource(lecturer, by=by)
 
 
-def open_stations(count: int, *, by: Account) -> None:
+def add_stations(count: int, *, by: Account) -> None:
     """Enter a 经济社党群服务站 for the first `count` cooperative branches that have none."""
     with_station = select(Place.unit_id).where(Place.kind == PlaceKind.SERVICE_STATION)
     units = select(Unit).where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.id.not_in(with_station))

@@ -29,7 +29,7 @@ from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
-from xiqiao.appraisal.settings import PLANNED
+from xiqiao.appraisal.settings import USUAL_STAGE_DAYS
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.paper_sheets import enter_paper, paper_sheet
@@ -47,6 +47,14 @@ from xiqiao.resources.models import Place
 RUBRICS_FOLDER = Path(xiqiao.appraisal.__file__).with_name("tables")
 #: Data sources by the number of a station's indicator. Judges score the other 系统数据 from paper.
 SOURCES = {"7": "meetings.three_and_one", "9": "meetings.party_day"}
+#: Number of years for which the judges have had their role.
+YEARS_AS_JUDGE = 3
+SMALL_PANEL = 5
+#: Probability that a judge finds a fault at the best station, and its increase up to the worst.
+LEAST_FAULT_RATE = 0.06
+FAULT_RATE_SPREAD = 0.74
+VETOES = "发生安全责任事故\n会议记录或评分材料弄虚作假"
+DEDUCTION_REASONS = ("门牌有一处褪色", "公开栏有一项没更新", "资料放得不齐", "值班表没有上墙")
 
 
 def make_rubric(category: Category, *, by: Account, at: datetime) -> RubricVersion:
@@ -64,17 +72,7 @@ def answered_draft(line: DraftLine, category: Category) -> DraftLine:
     """Return the line with the answers that the office would give to the questions of the import."""
     if category is Category.STATION and line.number in SOURCES:
         line = replace(line, kind=IndicatorKind.AUTO, scale=replace(line.scale, source=SOURCES[line.number]))
-    return replace(line, gathering=Gathering.COLLECTED)
-
-
-#: Number of years for which the judges have had their role.
-JUDGING_SINCE = 3
-SMALL_PANEL = 5
-#: Probability that a judge finds a fault at the best station, and its increase up to the worst.
-LEAST_FAULT_RATE = 0.06
-FAULT_RATE_SPREAD = 0.74
-VETOES = "发生安全责任事故\n会议记录或评分材料弄虚作假"
-REASONS = ("门牌有一处褪色", "公开栏有一项没更新", "资料放得不齐", "值班表没有上墙")
+    return replace(line, gathering=Gathering.COLLECTED)  # only the kinds that can be collected keep this answer
 
 
 class RoundMaker:
@@ -86,12 +84,13 @@ class RoundMaker:
         self.secretary = people["wen"]
         self.at = at
         self.today = local(at).date()
+        #: Account and background of each judge. The first one chairs the panels.
         self.judges = [
             (people["gu"], "特邀评委"),
             *(self.make_judge(**row) for row in rows_of("judges")[: panel_size - 1]),
         ]
-        last_year = date(self.today.year, 1, 1) - timedelta(days=1)
-        self.give_judge_role(people["gu"], until=last_year)  # the cast gives him the role from this year on
+        end_of_last_year = date(self.today.year, 1, 1) - timedelta(days=1)
+        self.give_judge_role(people["gu"], until=end_of_last_year)  # the cast gives him the role from this year on
         self.rubrics = {category: make_rubric(category, by=self.office, at=at) for category in Category}
 
     def make_judge(self, login: str, name: str, background: str) -> tuple[Account, str]:
@@ -101,7 +100,7 @@ class RoundMaker:
         return account, background
 
     def give_judge_role(self, account: Account, until: date | None = None) -> None:
-        since = date(self.today.year - JUDGING_SINCE, 1, 1)
+        since = date(self.today.year - YEARS_AS_JUDGE, 1, 1)
         town_unit = town()
         if town_unit is not None:
             give_grant(account, Role.JUDGE, town_unit, since=since, until=until, reason="演示授权", by=None, at=self.at)
@@ -133,7 +132,7 @@ class RoundMaker:
             rules=rules,
             rubric=self.rubrics[category],
             vetoes=VETOES,
-            days=PLANNED,
+            days=USUAL_STAGE_DAYS,
         )
         round_ = reload_round(plan_round(planned, **self.by_office(days_ago)))
         for number, (account, background) in enumerate(self.judges[:panel_size]):
@@ -151,6 +150,7 @@ class RoundMaker:
         return reload_round(round_)
 
     def move_on(self, round_: Round, to: Stage, days_ago: int) -> None:
+        """Advance the round stage by stage until it reaches `to`."""
         while ORDER.index(round_.stage) < ORDER.index(to):
             advance(round_, drawn_from=round_.version, **self.by_office(days_ago))
 
@@ -174,6 +174,7 @@ class RoundMaker:
         self,
         station: Station,
         judge: Judge,
+        *,
         rng: random.Random,
         fault_rate: float,
         days_ago: int,
@@ -199,7 +200,7 @@ class RoundMaker:
         enter_paper(paper, marks, drawn_from=paper.number, **self.by_office(days_ago))
 
     def collect(self, station: Station, days_ago: int) -> None:
-        """Enter the marks that all judges share. In a survey a fifth of the people choose the second answer."""
+        """Enter the marks that all judges share. In a survey a fifth choose the second answer; other entries are 7."""
         for indicator in judged_indicators(station.round):
             if indicator.gathering is Gathering.COLLECTED:
                 people = indicator.scale.people or 10
@@ -239,12 +240,15 @@ def stations_of(round_: Round) -> list[Station]:
 
 
 def entry_for(indicator: Indicator, strictness: int, number: int) -> MarkEntry:
-    """Return a mark, with a reason if it deducts. `strictness` is the number of faults, from 0 to 3."""
+    """Return a mark for `strictness` faults, from 0 to 3.
+
+    A deduction gets one of `DEDUCTION_REASONS`; `number` chooses which.
+    """
     kind = indicator.kind
     scale = indicator.scale
     if kind is IndicatorKind.DEDUCT:
         deduction = (scale.per or Decimal(0)) * strictness
-        return MarkEntry(f"{deduction}", REASONS[number % len(REASONS)] if deduction else "")
+        return MarkEntry(f"{deduction}", DEDUCTION_REASONS[number % len(DEDUCTION_REASONS)] if deduction else "")
     if kind is IndicatorKind.TIER:
         return MarkEntry(scale.tiers[min(strictness, 2)].label)
     if kind is IndicatorKind.COUNT:

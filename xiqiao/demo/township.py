@@ -47,18 +47,21 @@ def units_by_short_name() -> dict[str, Unit]:
 
 
 def make_cast(at: datetime) -> dict[str, Account]:
-    """Fill an empty database with units, people, their authority, and a first note to the office."""
+    """Fill an empty database with units, accounts, their roles and two notes to the office.
+
+    Return the accounts by login.
+    """
     units: dict[str, Unit] = {}
     for short_name, (kind, name, parent) in UNITS.items():
         units[short_name] = create_unit(
             kind, name=name, short_name=short_name, parent=units[parent] if parent else None
         )
     people = {character.login: open_cast_account(character, units, at) for character in CAST}
-    for login, text, days in (
+    for login, text, days_ago in (
         ("feng", "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。", 3),
         ("hebo", "字再大一点就好了。", 1),
     ):
-        make_suggestion(text, "/", by=people[login], at=at - timedelta(days=days))
+        make_suggestion(text, "/", by=people[login], at=at - timedelta(days=days_ago))
     return people
 
 

@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.changes import changed_lines, table_context, table
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.rubrics.versions import lines_to_store
-from xiqiao.appraisal.settings import MOST_STATIONS
+from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -115,7 +115,7 @@ class BeginPage:
             table=self.table,
             address=self.url,
             smallest_panel=self.form.smallest_panel.data or self.proposal.rules.smallest_panel,
-            most_stations=MOST_STATIONS,
+            most_stations=SUGGEST_TEAMS_ABOVE,
             table_check=table_context(self.form, self.lines),
             places=self.places,
             accounts=self.accounts,

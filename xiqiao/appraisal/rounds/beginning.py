@@ -16,7 +16,7 @@ from xiqiao.appraisal.rounds.teams import assign_teams
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.versions import make_rubric
-from xiqiao.appraisal.settings import MOST_STATIONS
+from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.appraisal.stations import admit_places
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -52,7 +52,7 @@ def size_of_teams(chosen_size: int, *, stations: int, judges: int) -> int | None
 
     Teams are only formed if they were chosen, there are many stations, and the panel is larger than one team.
     """
-    if chosen_size == WHOLE_PANEL or stations <= MOST_STATIONS:
+    if chosen_size == WHOLE_PANEL or stations <= SUGGEST_TEAMS_ABOVE:
         return None
     return chosen_size if judges > chosen_size else None
 

@@ -17,7 +17,7 @@ from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.queries import count_open_objections, judged_stations, own_judge, round_for
 from xiqiao.appraisal.rounds.round_acts import RoundAct, act_on
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
-from xiqiao.appraisal.settings import MOST_STATIONS
+from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import today
@@ -77,7 +77,7 @@ def _ready_step(round_: Round) -> DueStep:
             round_, "仍然结束评分", endpoint="round.move_on", version=round_.version, is_confirmed="y"
         )
         return DueStep(text, [act_on(round_, "加评委", endpoint="panel.appoint"), override_button])
-    has_many_stations = round_.next_stage is Stage.SCORING and len(judged_stations(round_)) > MOST_STATIONS
+    has_many_stations = round_.next_stage is Stage.SCORING and len(judged_stations(round_)) > SUGGEST_TEAMS_ABOVE
     if has_many_stations and round_.judges_each is None:
         return DueStep(text, [advance_button, act_on(round_, "先给评委分组", endpoint="team.show")])
     return DueStep(text, [advance_button])

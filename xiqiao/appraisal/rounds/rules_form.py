@@ -64,7 +64,7 @@ class RulesForm(Form):
 
     def length_fields(self) -> list[tuple[Stage, Field]]:
         """Return each planned stage with the field for its length in working days."""
-        return [(stage, self[f"days_{stage.value}"]) for stage in settings.PLANNED]
+        return [(stage, self[f"days_{stage.value}"]) for stage in settings.USUAL_STAGE_DAYS]
 
     def has_rule_errors(self) -> bool:
         """Return whether a field of this class, not of a subclass, has an error. A blank form names these fields."""
@@ -116,7 +116,7 @@ for _level in LEVELS:
 for _row in TIE_ROWS:
     setattr(RulesForm, f"tie_{_row}", SelectField(f"第{_row}步", choices=TIE_CHOICES, default=""))
     setattr(RulesForm, f"numbers_{_row}", text_field(f"第{_row}步的指标序号", 100))
-for _stage in settings.PLANNED:
+for _stage in settings.USUAL_STAGE_DAYS:
     setattr(RulesForm, f"days_{_stage.value}", number_field(f"{_stage.label}（工作日）", least=1, most=250))
 
 
@@ -148,4 +148,4 @@ def form_values(round_: Round) -> dict[str, Any]:
     for row, tie in zip_longest(TIE_ROWS, rules.ties):
         values[f"tie_{row}"] = tie.step.value if tie else ""
         values[f"numbers_{row}"] = "、".join(tie.numbers) if tie else ""
-    return values | {f"days_{stage.value}": round_.days.get(stage) for stage in settings.PLANNED}
+    return values | {f"days_{stage.value}": round_.days.get(stage) for stage in settings.USUAL_STAGE_DAYS}

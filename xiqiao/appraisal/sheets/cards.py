@@ -9,7 +9,8 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.appraisal.models import Inapplicable, PracticeMark
+from xiqiao.appraisal.models import Inapplicable
+from xiqiao.appraisal.practice_models import PracticeMark
 from xiqiao.appraisal.results.scoring import half_up, total_of
 from xiqiao.appraisal.rubrics.entry_points import figures_in, normal_entry, points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text

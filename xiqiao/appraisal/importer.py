@@ -34,10 +34,10 @@ class StationRegister(PlaceRegister):
         places = db.session.scalars(select(Place).options(joinedload(Place.unit)))
         super().__init__(today, (place for place in places if place.is_in_use(today)))
         self.rounds = db.session.scalars(select(Round).where(Round.stage == Stage.APPLYING)).all()
-        stations = db.session.scalars(select(Station))
+        stations = db.session.scalars(select(Station).join(Station.round).where(Round.stage == Stage.APPLYING))
         self.stations = {(station.round_id, station.place_id): station for station in stations}
 
-    def outcome_of(self, place: Place, row: Row) -> RowOutcome:
+    def outcome_for_place(self, place: Place, row: Row) -> RowOutcome:
         title = row.values.get("round")
         rounds = self._rounds_for(place, title)
         if not rounds:
@@ -78,6 +78,8 @@ def _compare_entered(row: Row, station: Station, total: Any) -> RowOutcome:
 
 
 class StationsImporter(ModelImporter):
+    """Importer of 申报名单. Each new row becomes a submitted application that awaits the review of its village."""
+
     model = Station
     other_models = (Unit, Place, Round)
     kind = "stations"
@@ -125,6 +127,7 @@ class StationsImporter(ModelImporter):
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         """Also refuse to undo an import of an earlier release that submitted existing drafts."""
+        # Only those imports have traces with old values, since this importer never changes a station.
         drafts = [f"{trace['title']}：请在申报页面退回。" for trace in traces if "old" in trace]
         return [*super().why_not_undo(traces), *drafts]
 
