@@ -28,6 +28,7 @@ meetings.duties.reckoning: DutyState; Debtor; Record; Duty; of_period(rules, per
     settle(duties, records); Finding; findings(record, settled, rules, names)
 meetings.duties.periods: Rhythm; Period; period_of(rhythm, day); periods_within(whole)
 meetings.duties.boards: DutyLine; DutyBoard; by_quarter(duties, shown)
+meetings.duties: periods_between(rhythm, since, until)
 appraisal.results.scoring: Item; Standing; Score; half_up(value, places); total_of(items, marks, inapplicable);
     mean_of(totals, rules); score_of(items, standing, rules); score_from(totals, standing, rules); clamp(points, cap)
 appraisal.results.places: Compared; Place; places_of(scores, figures, ballots, rules); figures_of(items, standing,

@@ -24,6 +24,7 @@ from xiqiao.meetings.kind_table import kind_names as kind_names
 from xiqiao.meetings.models import OPEN, SETTLED, MeetingState, Source
 from xiqiao.meetings.periods import Period as Period
 from xiqiao.meetings.periods import period_of as period_of
+from xiqiao.meetings.periods import periods_between as periods_between
 from xiqiao.meetings.periods import periods_within as periods_within
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.queries import in_force
