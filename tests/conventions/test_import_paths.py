@@ -20,7 +20,7 @@ meetings.votes.electing: Standing; Result; Election; elect(rule, figures, seats,
 members.rolls: RollStanding; RollLine; roll_line(member_id, name, facts, on, unit_ids, functional_ids, by, known_at);
     known(facts, at); Totals; totals(lines); sentence(found)
 members.party_age: Period; period_of(joined); party_age_start(joined, confirmed); party_age(start, on);
-    party_age_text(start, on); is_fifty_years_candidate(start, year); fifty_years_in(start); how_counted(joined,
+    party_age_words(start, on); is_fifty_years_candidate(start, year); fifty_years_in(start); how_counted(joined,
     confirmed); probation_ends(joined, extended_until); party_day(joined); joining_warnings(joined, confirmed)
 meetings.attendance.counting: Counts; counts(lines, minute, counts_online, electing); unmarked(lines)
 meetings.duties.rules: Debtors; DutyRule; DutyTable; kind_names(); duty_rules(on)

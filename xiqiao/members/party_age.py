@@ -120,6 +120,9 @@ def party_age_text(start: PartialDate | None, on: date) -> str:
     return f"党龄约 {years} 年" if start.is_rough else f"党龄 {years} 年"
 
 
+party_age_words = party_age_text  # the name that other programs import
+
+
 def is_fifty_years_candidate(start: PartialDate | None, year: int) -> bool:
     """Return whether fifty years are full on 1 July of that year (光荣在党50年, 中组部 2021 年起)."""
     return start is not None and start.first <= date(year - MEDAL_YEARS, 7, 1)
