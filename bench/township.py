@@ -181,7 +181,7 @@ def a_mark(visitor: Visitor, token: str) -> Ask:
     open_ones = sheets.where(Account.login == JUDGE, ScoreSheet.state == SheetState.DRAFT, Round.stage == Stage.SCORING)
     sheet, round_ = db.session.execute(open_ones.order_by(ScoreSheet.id).limit(1)).one()
     indicator = next(each for each in judged_indicators(round_) if each.kind is IndicatorKind.MANUAL)
-    last = last_mark(sheet.id, indicator.id)
+    last = last_mark(sheet_id=sheet.id, indicator_id=indicator.id)
     path, of_sheet = f"/sheets/{sheet.station_id}/marks/{indicator.id}", token_of(sheet)
     numbers = count(last.number if last else 0)
 

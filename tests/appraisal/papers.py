@@ -14,7 +14,7 @@ FULL = {"1": "0", "2": "A", "3": "30", "5": "20"}
 
 
 def paper_of(round_, station, judge) -> PaperSheet:
-    return paper_sheet(judge_of(round_, judge).id, station.id)
+    return paper_sheet(judge_id=judge_of(round_, judge).id, station_id=station.id)
 
 
 def read(round_, entries=None, reasons=None) -> dict[int, MarkEntry]:

@@ -10,7 +10,7 @@ from tests.appraisal.rounds import TIERS
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
 from xiqiao.appraisal.rubrics.indicators import Scale, SurveyAnswer
-from xiqiao.appraisal.rubrics.versions import indicator_of
+from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.cards import IndicatorCard, choices_of
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.reasons import suggested_reasons
@@ -18,7 +18,7 @@ from xiqiao.appraisal.sheets.shared_marks import survey_doubt
 
 
 def item(kind, scale, **more):
-    return indicator_of(1, DraftLine("1", "一", "二", kind, scale, **more))
+    return new_indicator(1, DraftLine("1", "一", "二", kind, scale, **more))
 
 
 @pytest.mark.parametrize(

@@ -91,7 +91,7 @@ def test_the_visits_of_today_come_first_then_begun_sheets_and_a_place_in_two_rou
     day_planned(round_, [first])
     day_planned(round_, [third], today() + timedelta(days=1))
     days_of(round_)[0].event.day = today()
-    lines = [(each.line.station.id, each.round_title) for each in day_lines(account(A).id)]
+    lines = [(each.sheet_line.station.id, each.round_title) for each in day_lines(account(A).id)]
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 

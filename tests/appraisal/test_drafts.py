@@ -10,11 +10,11 @@ from tests.appraisal.rounds import LINES, draft_received, rubric_made
 from xiqiao.appraisal.rubrics.changes import changed_lines, table_form, with_points
 from xiqiao.appraisal.rubrics.comparison import difference, measures_text
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, newest_drafts
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, guessed_category, newest_drafts
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.rubrics.versions import indicator_of, lines_to_store, table_faults, table_warnings
+from xiqiao.appraisal.rubrics.versions import lines_to_store, new_indicator, table_faults, table_warnings
 from xiqiao.config import ROOT
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -66,7 +66,7 @@ def test_criteria_without_a_name_are_called_by_their_first_clause():
     ],
 )
 def test_the_category_is_guessed_from_the_title(name, category):
-    assert category_of(RubricDraft(name=name)) is category
+    assert guessed_category(RubricDraft(name=name)) is category
 
 
 def checked(app, line, **typed):
@@ -119,13 +119,13 @@ def test_a_version_gives_its_lines_back(context):
 
 def test_lines_with_the_same_title_are_compared_each_with_its_own():
     def table(*numbers):
-        return [indicator_of(1, replace(LINES[0], number=number)) for number in numbers]
+        return [new_indicator(1, replace(LINES[0], number=number)) for number in numbers]
 
     old = table("1", "2")
     assert difference(old, table("1", "2")) == ([], [], {})
     assert difference(old, table("2")) == ([], old[:1], {})
     assert list(difference(old, table("3", "4")).changed.values()) == [[("序号", "1", "3")], [("序号", "2", "4")]]
-    weighted = indicator_of(1, replace(LINES[0], weight=Decimal(80)))
+    weighted = new_indicator(1, replace(LINES[0], weight=Decimal(80)))
     assert difference(old, [weighted]).changed[weighted] == [("权重", "20", "80")]
 
 

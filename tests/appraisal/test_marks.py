@@ -21,12 +21,13 @@ from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.sheets.cards import cards_of, points_so_far, stretch_of
+from xiqiao.appraisal.sheets.cards import cards_of, points_so_far, scaling_factor
 from xiqiao.appraisal.sheets.day_lines import day_lines
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import SheetState
-from xiqiao.appraisal.sheets.queries import current_marks, inapplicable_ids, stations_to_score
+from xiqiao.appraisal.sheets.queries import current_marks, inapplicable_ids
+from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.sheet_paper import score_sheet_paper
 from xiqiao.appraisal.sheets.submissions import (
@@ -86,8 +87,8 @@ class TestAMark:
     def test_is_refused_where_the_indicator_does_not_apply(self, round_, sheet):
         declare_inapplicable(sheet.station, indicator(round_[0], "2"), "没有台阶", **office())
         enter(round_[0], sheet, "3", "20")
-        assert (stretch_of(cards_of(sheet)), points_so_far(cards_of(sheet))) == (1.25, 25)
-        assert stretch_of(cards_of(filled(round_[0], round_[1][1], A, {}))) == 1, "at another station"
+        assert (scaling_factor(cards_of(sheet)), points_so_far(cards_of(sheet))) == (1.25, 25)
+        assert scaling_factor(cards_of(filled(round_[0], round_[1][1], A, {}))) == 1, "at another station"
         assert inapplicable_ids(round_[1][1].id) == set()
         *_, table, total, _ = score_sheet_paper(sheet).blocks
         assert [row[3:] for row in table.rows[:2]] == [("—", "没评", ""), ("—", "不适用", "没有台阶")]

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from sqlalchemy import select
 
 from tests.appraisal.rounds import scoring
-from xiqiao.appraisal.sheets.marks_file import FORMAT, read_queue
+from xiqiao.appraisal.sheets.marks_file import FORMAT, read_marks_file
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.core.db import db
@@ -130,4 +130,4 @@ JSON = st.recursive(
 def test_any_line_is_a_mark_or_refused_in_words(found):
     content = {"format": FORMAT, "account": "a", "marks": [found]}
     with suppress(RuleBroken):
-        assert len(read_queue(json.dumps(content).encode())[1]) == 1
+        assert len(read_marks_file(json.dumps(content).encode())[1]) == 1

@@ -25,7 +25,7 @@ from xiqiao.appraisal.results.second_looks import returned_sheets
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
-from xiqiao.appraisal.rubrics.versions import indicator_of
+from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.queries import submitted_sheets
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.audit.models import Entry
@@ -143,7 +143,7 @@ class TestAnObjection:
 
     def test_to_a_bonus_is_settled_by_the_meeting_and_asks_no_judge(self, context):
         round_, (first, *_) = announced()
-        bonus = indicator_of(6, DraftLine("6", "加分项", "创新做法", IndicatorKind.BONUS, Scale(Decimal(5))))
+        bonus = new_indicator(6, DraftLine("6", "加分项", "创新做法", IndicatorKind.BONUS, Scale(Decimal(5))))
         bonus.rubric_id = round_.rubric_id
         db.session.add(bonus)
         db.session.flush()

@@ -10,7 +10,8 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import Mark, PaperEntry, PaperMark
 from xiqiao.appraisal.sheets.paper_sheets import code_of, disputed_marks, enter_paper, read_code, sheets_under_way
-from xiqiao.appraisal.sheets.queries import current_marks, has_typed, is_marked
+from xiqiao.appraisal.sheets.queries import current_marks, is_marked
+from xiqiao.appraisal.sheets.seats import has_typed
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
@@ -73,7 +74,7 @@ class TestAnEntry:
         begin_sheet(stations[0], judge_of(round_, B), at=now())
         filled(round_, stations[1], A, {})
         stations[2].state = StationState.LEFT
-        assert [(paper.station, len(paper.entries)) for paper in sheets_under_way(round_)] == [(stations[0], 1)]
+        assert [(paper.station, len(paper.all_copies)) for paper in sheets_under_way(round_)] == [(stations[0], 1)]
 
     def test_is_a_mark_of_its_round_and_its_judge_alone(self, round_, station):
         copied(round_, station, A, "zhou")
@@ -119,11 +120,18 @@ class TestAnEntry:
 
 class TestTheNumber:
     def test_is_read_however_it_was_typed(self, context):
-        code = code_of(7, 12)
+        code = code_of(judge_id=7, station_id=12)
         for typed in (code, code.replace("-", " "), f" {code.replace('-', '－')}", code.replace("-", "—")):
             assert read_code(typed) == (7, 12)
 
     def test_with_a_slip_is_none(self, context):
-        judge, station, proof = code_of(7, 12).split("-")
-        slips = (f"{judge}-13-{proof}", f"{station}-{judge}-{proof}", "7-12", "", "x", code_of(10**12, 1))
+        judge, station, proof = code_of(judge_id=7, station_id=12).split("-")
+        slips = (
+            f"{judge}-13-{proof}",
+            f"{station}-{judge}-{proof}",
+            "7-12",
+            "",
+            "x",
+            code_of(judge_id=10**12, station_id=1),
+        )
         assert [read_code(slip) for slip in slips] == [None] * len(slips)

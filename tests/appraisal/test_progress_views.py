@@ -24,7 +24,8 @@ from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
-from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks, why_not_score
+from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks
+from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back, withdraw_reopening
 from xiqiao.audit.models import Entry

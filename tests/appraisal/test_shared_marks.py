@@ -164,7 +164,7 @@ def test_figures_are_counted_until_today(context, monkeypatch):
     round_, _ = scoring(until=today() + timedelta(days=9))
     days = []
     source = DataSource("test.rate", "", lambda units, since, until: days.append(until) or {})
-    monkeypatch.setattr("xiqiao.appraisal.sheets.system_figures.sources", lambda: {source.key: source})
+    monkeypatch.setattr("xiqiao.appraisal.sheets.system_figures.registered_sources", lambda: {source.key: source})
     changed_figures(round_, now())
     assert days == [today()]
 

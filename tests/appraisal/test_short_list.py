@@ -165,7 +165,7 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     for reader, address in (("judge-b", "/sheets/day"), ("judge-a", f"/sheets/{station}"), ("lin", f"{place}/table")):
         assert "门牌标识" in visitor(reader).open(address), address
     assert "缺一项扣1分" in visitor("judge-b").open("/sheets/day")
-    code = in_db(lambda: code_of(loaded(last_round().id).judges[1].id, station))
+    code = in_db(lambda: code_of(judge_id=loaded(last_round().id).judges[1].id, station_id=station))
     clerk.submit(page, f"{place}/table", status=409, title_1="牌子")
     assert "门牌标识" in clerk.open(f"/paper-sheets/{code}"), "typists read the words that are on the paper"
     assert "标识标牌" in clerk.open(f"/rubrics/{rubric}"), "the table itself is frozen"
@@ -193,7 +193,7 @@ def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked
     sheet = f"/sheets/{station}"
     judge.fill_in(sheet, f"{sheet}/beginning")
     old = judge.open(sheet)
-    paper = f"/paper-sheets/{in_db(lambda: code_of(2, station))}"
+    paper = f"/paper-sheets/{in_db(lambda: code_of(judge_id=2, station_id=station))}"
     old_paper = clerk.open(paper)
     first, second, third = in_db(lambda: [item.id for item in indicators_to_mark(station)])
     clerk.fill_in(f"{place}/table", title_1="门牌", figure_2="2")

@@ -37,7 +37,7 @@ from xiqiao.appraisal.rounds.teams import (
     make_teams,
 )
 from xiqiao.appraisal.sheets.progress import progress_of
-from xiqiao.appraisal.sheets.queries import stations_to_score, why_not_score
+from xiqiao.appraisal.sheets.seats import stations_to_score, why_not_score
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 

@@ -30,7 +30,7 @@ from xiqiao.appraisal.results.review import decide_as_computed, decisions_of
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.data_sources import sources
+from xiqiao.appraisal.rubrics.data_sources import registered_sources
 from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
@@ -64,7 +64,7 @@ def workbook() -> bytes:
 
 
 def rubric_imported() -> RubricVersion:
-    source_labels = {key: source.label for key, source in sources().items()}
+    source_labels = {key: source.label for key, source in registered_sources().items()}
     read = read_rubric(workbook(), "指标表.xlsx", source_labels)
     draft = store_draft(
         read, category=Category.STATION, name="站点指标表（导入）", source="党建办〔2026〕2号", **office()

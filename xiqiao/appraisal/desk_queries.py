@@ -13,7 +13,8 @@ from xiqiao.appraisal.rounds.queries import is_undecided_recusal
 from xiqiao.appraisal.rounds.stages import HANDLING_APPLICATIONS, MARKING, REVIEWING, UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.sheets.queries import is_handed_in, is_to_score
+from xiqiao.appraisal.sheets.queries import is_handed_in
+from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.station_moves import OPEN
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day

@@ -33,7 +33,8 @@ from xiqiao.appraisal.settings import USUAL_STAGE_DAYS
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.paper_sheets import enter_paper, paper_sheet
-from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators, stations_to_score
+from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
+from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.appraisal.stations import enter_station, move_station
@@ -187,7 +188,7 @@ class RoundMaker:
         for number, indicator in enumerate(indicators_to_mark(station.id)[:draft_marks]):
             strictness = sum(rng.random() < fault_rate for _ in range(3))
             marks[indicator.id] = entry_for(indicator, strictness=strictness, number=number)
-        save_entries(sheet, marks, by=judge.account, at=at)
+        save_entries(sheet, marks, is_form=True, by=judge.account, at=at)
         if draft_marks is None:
             submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=at)
 
@@ -196,7 +197,7 @@ class RoundMaker:
         marks = {}
         for number, indicator in enumerate(indicators_to_mark(station.id)):
             marks[indicator.id] = entry_for(indicator, strictness=number % 2, number=number)
-        paper = paper_sheet(judge.id, station.id)
+        paper = paper_sheet(judge_id=judge.id, station_id=station.id)
         enter_paper(paper, marks, drawn_from=paper.number, **self.by_office(days_ago))
 
     def collect(self, station: Station, days_ago: int) -> None:

@@ -9,7 +9,8 @@ from sqlalchemy import Select, select
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.models import Objection, ResultSet
 from xiqiao.appraisal.sheets.models import ScoreSheet, SecondLook
-from xiqiao.appraisal.sheets.queries import is_for_judges, is_to_score, shared_marks, whole_sheets
+from xiqiao.appraisal.sheets.queries import is_for_judges, shared_marks, whole_sheets
+from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db

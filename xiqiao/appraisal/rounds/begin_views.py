@@ -8,7 +8,7 @@ from xiqiao.appraisal.rounds.begin_defaults import draft_from, last_rubric_id
 from xiqiao.appraisal.rounds.begin_page import BeginPage
 from xiqiao.appraisal.rounds.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, newest_drafts, store_draft
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, guessed_category, newest_drafts, store_draft
 from xiqiao.appraisal.rubrics.models import Category, whole_rubrics
 from xiqiao.appraisal.rubrics.uploads import read_upload
 from xiqiao.core.authority import require
@@ -56,7 +56,7 @@ def choose() -> Response:
     upload = read_upload(ChooseForm)
     if draft := upload.draft:
         source = shortened(upload.name or draft.name, 200)
-        store_draft(draft, category=category_of(draft), name=draft.name, source=source, by=current_user, at=now())
+        store_draft(draft, category=guessed_category(draft), name=draft.name, source=source, by=current_user, at=now())
         return go("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:

@@ -9,7 +9,8 @@ from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.models import Objection, ObjectionState, ResultSet, SetState
 from xiqiao.appraisal.results.queries import outdated_condition
 from xiqiao.appraisal.rounds.stages import FINISHED, HANDLING_APPLICATIONS, MARKING, Stage
-from xiqiao.appraisal.sheets.queries import is_handed_in, is_to_score
+from xiqiao.appraisal.sheets.queries import is_handed_in
+from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.core.db import db
 
 

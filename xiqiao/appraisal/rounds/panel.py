@@ -15,7 +15,7 @@ from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.rounds.site_visits import invite_panel_anew
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
-from xiqiao.appraisal.sheets.queries import has_typed, refuse_typist
+from xiqiao.appraisal.sheets.seats import has_typed, refuse_typist
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local

@@ -11,7 +11,8 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.judge_relations import relation_to, relations_of
 from xiqiao.appraisal.rounds.models import Absence, Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.queries import judged_stations
-from xiqiao.appraisal.sheets.queries import effective_sheet, refuse_typist
+from xiqiao.appraisal.sheets.queries import effective_sheet
+from xiqiao.appraisal.sheets.seats import refuse_typist
 from xiqiao.appraisal.sheets.submissions import missing_on
 from xiqiao.appraisal.texts import with_minute
 from xiqiao.audit.record import actor_name, record

@@ -10,7 +10,7 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.models import SiteVisit, VisitDay
 from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.queries import is_to_score
+from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.audit.record import record
 from xiqiao.calendar.catalogue import kinds, themes
 from xiqiao.calendar.date_format import short_day

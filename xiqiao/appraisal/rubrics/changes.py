@@ -3,18 +3,18 @@
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from types import SimpleNamespace
-from typing import Any
+from decimal import Decimal
+from typing import Any, NamedTuple
 
 from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.appraisal.forms import checked_by
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, points_from, points_text
+from xiqiao.appraisal.rubrics.indicators import PER_OCCURRENCE_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
-from xiqiao.appraisal.rubrics.versions import rescaled, weight_of
-from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS
+from xiqiao.appraisal.rubrics.versions import weight_of, weighted_by_points
+from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS, WordingProposal
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
 
@@ -26,12 +26,27 @@ KIND_LABELS = {
     IndicatorKind.TIER: "分档（A、B、C、D）",
     IndicatorKind.COUNT: "按次数给分",
 }
-#: The field `figure` holds the points per occurrence for these kinds, and the step for all others.
-PER_OCCURRENCE = (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS)
+
+
+class TableCheck(NamedTuple):
+    """Lines of a table, grouped as the page shows them, and the sum of their weights."""
+
+    #: Lines about which the form asks a question.
+    unclear_lines: list[DraftLine]
+    clear_lines: list[DraftLine]
+    without_points: list[DraftLine]
+    weight: Decimal
+
+    @property
+    def has_full_weight(self) -> bool:
+        return self.weight == FULL_WEIGHT
 
 
 def with_points(lines: Sequence[DraftLine], form_data: Mapping[str, str]) -> list[DraftLine]:
-    """Fill in missing points from the form, and parse the criteria of those lines again."""
+    """Fill in missing full points from the posted form, and parse the criteria of those lines again.
+
+    Call this before `table_form`, since the fields of a line depend on whether it has points.
+    """
     return [_with_points(line, form_data.get(f"most_{line.row}", "")) if line.lacks_points else line for line in lines]
 
 
@@ -42,7 +57,11 @@ def _with_points(line: DraftLine, points: str) -> DraftLine:
 
 
 def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> Form:
-    """Build the form. Each line has fields for corrections, and a question if its criteria are unclear."""
+    """Build a form of the class `base` with fields for the lines. `options` go to its constructor.
+
+    Each line has fields for corrections, and a question if its criteria are unclear. A line without points has only
+    a field for them. The names of a line's fields end in its row number.
+    """
     fields: dict[str, Any] = {"is_scaled": BooleanField("就按这些分，折成 100 分")}
     defaults: dict[str, Any] = {}
     for line in lines:
@@ -54,6 +73,7 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> 
             labels = [(str(number), proposal.label) for number, proposal in enumerate(line.reading.proposals)]
             question = line.reading.question or "怎么给分？"
             fields[f"answer_{row}"] = RadioField(question, [Optional()], choices=choices(labels), validate_choice=False)
+        # A kind that the form does not offer is the line's only choice.
         labels_by_kind = {line.kind: line.kind.label} if line.kind and line.kind not in KIND_LABELS else KIND_LABELS
         kinds = [(kind.value, label) for kind, label in labels_by_kind.items()]
         if line.kind is None:
@@ -72,8 +92,9 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> 
 
 
 def _field_values(line: DraftLine) -> dict[str, str]:
+    """Return the values of a line's fields. `figure` holds the points per occurrence, or else the step."""
     scale = line.scale
-    figure = scale.per if line.kind in PER_OCCURRENCE else scale.step
+    figure = scale.per if line.kind in PER_OCCURRENCE_KINDS else scale.step
     return {
         "title": line.title,
         "text": line.text,
@@ -90,31 +111,45 @@ def _points_field(label: str) -> StringField:
 
 def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
     """Return the lines updated from a valid form. Weights that were scaled from the points are scaled again."""
+    # A line that lacked its points has only the field for them, which `with_points` has read.
     new_lines = [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in lines]
-    was_scaled = any(line.weight for line in lines) and rescaled(lines) == list(lines)
-    return rescaled(new_lines) if was_scaled else new_lines
+    # No flag tells scaled weights from those of the file, but scaled ones stay the same when scaled again.
+    was_scaled = any(line.weight for line in lines) and weighted_by_points(lines) == list(lines)
+    return weighted_by_points(new_lines) if was_scaled else new_lines
 
 
 def _changed_line(form: Form, line: DraftLine) -> DraftLine:
-    """Return a line updated from its fields. A changed kind replaces the question's answer; a figure amends it."""
-    names = ("title", "text", "most", "kind", "figure", "cap")
-    values = {name: form[f"{name}_{line.row}"].data or "" for name in names}
+    """Return a line updated from its fields.
+
+    The answer to the line's question counts only if no other kind was chosen. Typed figures then override its own.
+    """
+    old_values = _field_values(line)
+    values = {name: form[f"{name}_{line.row}"].data or "" for name in old_values}
     most = points_from(values["most"]) if values["most"] else line.scale.most
-    only = line.scale.only if most <= line.scale.most else ()  # else nobody could give the full points
-    scale = replace(line.scale, most=most, only=only)
-    changed_line = replace(line, title=values["title"], text=values["text"], scale=scale)
+    # If the full points rise, the list of allowed points is dropped, since it would not let judges give them.
+    only = line.scale.only if most <= line.scale.most else ()
+    new_line = replace(
+        line, title=values["title"], text=values["text"], scale=replace(line.scale, most=most, only=only)
+    )
     kind = IndicatorKind(values["kind"]) if values["kind"] else line.kind
-    answer = form[f"answer_{line.row}"].data if f"answer_{line.row}" in form else ""
-    proposals = {str(number): proposal for number, proposal in enumerate(line.reading.proposals)} if answer else {}
-    is_old_figure = values["figure"] == _field_values(line)["figure"]
-    if answer in proposals and kind is line.kind:
-        kind = proposals[answer].kind
-        changed_line = replace(changed_line, kind=kind, scale=replace(proposals[answer].scale, most=most))
-        values = {name: values[name] or proposed for name, proposed in _field_values(changed_line).items()}
-    elif kind is IndicatorKind.MANUAL and line.kind in PER_OCCURRENCE and is_old_figure:
+    proposal = _chosen_proposal(form, line)
+    becomes_free_points = kind is IndicatorKind.MANUAL and line.kind in PER_OCCURRENCE_KINDS
+    if proposal and kind is line.kind:
+        kind = proposal.kind
+        new_line = replace(new_line, kind=kind, scale=replace(proposal.scale, most=most))
+        values = {name: values[name] or proposed for name, proposed in _field_values(new_line).items()}
+    elif becomes_free_points and values["figure"] == old_values["figure"]:
         values["figure"] = ""  # the field still holds the points per occurrence, which are no step
-    scale = _changed_scale(changed_line, kind, figure=values["figure"], cap=values["cap"])
-    return replace(changed_line, kind=kind, scale=scale)
+    scale = _changed_scale(new_line, kind, figure=values["figure"], cap=values["cap"])
+    return replace(new_line, kind=kind, scale=scale)
+
+
+def _chosen_proposal(form: Form, line: DraftLine) -> WordingProposal | None:
+    """Return the answer to the line's question; None if there was no question, or no valid answer."""
+    name = f"answer_{line.row}"
+    if name not in form:
+        return None
+    return {str(number): proposal for number, proposal in enumerate(line.reading.proposals)}.get(form[name].data)
 
 
 def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, cap: str) -> Scale:
@@ -124,8 +159,9 @@ def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, 
         return replace(scale, tiers=scale.tiers or PROPOSED_TIERS)
     if kind in (IndicatorKind.MANUAL, IndicatorKind.AUTO):
         step = points_from(figure) if figure else PROPOSED_STEP
-        scale = replace(scale, step=step, only=scale.only if scale.step in (None, step) else ())
-    elif kind in PER_OCCURRENCE:
+        is_same_step = scale.step in (None, step)  # a new step replaces the list of allowed points
+        scale = replace(scale, step=step, only=scale.only if is_same_step else ())
+    elif kind in PER_OCCURRENCE_KINDS:
         scale = replace(scale, per=points_from(figure) if figure else None)
     return _with_cap(scale, cap) if kind is IndicatorKind.DEDUCT else scale
 
@@ -136,15 +172,13 @@ def _with_cap(scale: Scale, cap: str) -> Scale:
     return replace(scale, cap=most_off if most_off and most_off < scale.most else None)
 
 
-def table_context(form: Form, lines: Sequence[DraftLine]) -> SimpleNamespace:
+def table_context(form: Form, lines: Sequence[DraftLine]) -> TableCheck:
     """Return the values for `_table_check.html`, with the form's changes applied to the lines."""
     with suppress(ValueError):  # the field of an invalid figure shows its error
         lines = changed_lines(form, lines) if form.is_submitted() else lines
-    weight = weight_of(lines)
-    return SimpleNamespace(
+    return TableCheck(
         unclear_lines=[line for line in lines if f"answer_{line.row}" in form],
         clear_lines=[line for line in lines if f"answer_{line.row}" not in form and not line.lacks_points],
         without_points=[line for line in lines if line.lacks_points],
-        weight=weight,
-        has_full_weight=weight == FULL_WEIGHT,
+        weight=weight_of(lines),
     )

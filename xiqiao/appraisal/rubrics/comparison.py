@@ -1,4 +1,4 @@
-"""Compare two versions of a rubric, field by field."""
+"""Compare two versions of a rubric by the texts of their fields. The page of one version shows such texts too."""
 
 from collections.abc import Sequence
 from operator import attrgetter
@@ -51,37 +51,38 @@ def difference(old: Sequence[Indicator], new: Sequence[Indicator]) -> RubricDiff
 
 
 def _changed_fields(old: Indicator, new: Indicator) -> list[FieldChange]:
-    pairs = zip(_field_texts(old), _field_texts(new), strict=True)
+    old_texts = _field_texts(old)
     return [
-        FieldChange(label, old_text=old_text or "（空）", new_text=new_text or "（空）")
-        for (label, old_text), (_, new_text) in pairs
-        if old_text != new_text
+        FieldChange(label, old_text=old_texts[label] or "（空）", new_text=new_text or "（空）")
+        for label, new_text in _field_texts(new).items()
+        if new_text != old_texts[label]
     ]
 
 
-def _field_texts(indicator: Indicator) -> list[tuple[str, str]]:
-    """Return label and text of all fields of an indicator."""
-    return [
-        ("序号", indicator.number),
-        ("一级指标", indicator.heading),
-        ("二级指标", indicator.subheading or indicator.title),
-        ("三级指标", indicator.title if indicator.subheading else ""),
-        ("评分标准", indicator.text),
-        ("类型", indicator.kind.label),
-        ("考评方式", indicator.way),
-        ("分值", points_text(indicator.most)),
-        ("权重", points_text(indicator.weight)),
-        ("采集方式", indicator.gathering.label),
-        ("可不适用", "是" if indicator.is_optional else "否"),
-        *_measure_texts(indicator.scale),
-    ]
+def _field_texts(indicator: Indicator) -> dict[str, str]:
+    """Return the text of each field of an indicator, by label."""
+    return {
+        "序号": indicator.number,
+        "一级指标": indicator.heading,
+        "二级指标": indicator.subheading or indicator.title,
+        "三级指标": indicator.title if indicator.subheading else "",
+        "评分标准": indicator.text,
+        "类型": indicator.kind.label,
+        "考评方式": indicator.way,
+        "分值": points_text(indicator.most),
+        "权重": points_text(indicator.weight),
+        "采集方式": indicator.gathering.label,
+        "可不适用": "是" if indicator.is_optional else "否",
+        **_measure_texts(indicator.scale),
+    }
 
 
-def _measure_texts(scale: Scale) -> list[tuple[str, str]]:
-    """Return label and text of each measure; "" for measures that the scale does not have."""
+def _measure_texts(scale: Scale) -> dict[str, str]:
+    """Return the text of each measure but the full points, by label; "" for measures that the scale does not have."""
     texts = scale_texts(scale) | {"source": source_label(scale.source)}
-    return [(COLUMN_LABELS[name], str(text or "")) for name, text in texts.items() if name != "most"]
+    return {COLUMN_LABELS[name]: str(text or "") for name, text in texts.items() if name != "most"}
 
 
 def measures_text(scale: Scale) -> str:
-    return "；".join(f"{label} {text}" for label, text in _measure_texts(scale) if text)
+    """Describe the measures of a scale in one line: 每次分值 1；最多扣 4."""
+    return "；".join(f"{label} {text}" for label, text in _measure_texts(scale).items() if text)

@@ -34,7 +34,7 @@ def register_data_source(source: DataSource) -> None:
     _sources[source.key] = source
 
 
-def sources() -> dict[str, DataSource]:
+def registered_sources() -> dict[str, DataSource]:
     return dict(_sources)
 
 

@@ -1,4 +1,4 @@
-"""Line of a rubric while it can still be edited, and its conversions."""
+"""Line of a rubric while it can still be edited: its reading, its description for judges, and its conversions."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -7,7 +7,7 @@ from typing import Any
 
 from xiqiao.appraisal.rubrics.indicators import (
     ADJUSTMENT_KINDS,
-    GATHERED,
+    COLLECTABLE_KINDS,
     MEASURES,
     OPTIONAL_MEASURES,
     Gathering,
@@ -24,7 +24,7 @@ from xiqiao.appraisal.rubrics.wording import WordingReading, read_wording
 
 @dataclass(frozen=True)
 class DraftLine:
-    """Line of a draft, which becomes an `Indicator`."""
+    """Line of a draft, which becomes an `Indicator`. The fields of the same name are explained there."""
 
     number: str
     heading: str
@@ -39,11 +39,12 @@ class DraftLine:
     text: str = ""
     way: str = ""
     is_optional: bool = False
-    #: Row number in the file.
+    #: Row number in the file, or position in a stored version. Forms name the fields of a line by it.
     row: int = 0
 
     @property
     def lacks_points(self) -> bool:
+        """Return whether the full points are missing. A veto (一票否决) needs none."""
         return not self.scale.most and self.kind is not IndicatorKind.VETO
 
     @property
@@ -53,13 +54,16 @@ class DraftLine:
 
     @property
     def marking_text(self) -> str:
-        """Describe for judges how the line is marked."""
+        """Describe how the line is marked, also if that is unclear (没说清) or not the task of the judges."""
         text = "没说清" if self.kind is None or self.is_unclear else marking_text(self.kind, self.scale)
         return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
 
     @property
     def reading(self) -> WordingReading:
-        """Parse criteria, title and 考评方式, and return the first reading that raises no question."""
+        """Parse criteria, title and 考评方式, and return the first reading that raises no question.
+
+        If all raise one, return the first. The texts are parsed again on each access.
+        """
         texts = [text for text in (self.text, self.title, self.way) if text] or [""]
         most = self.scale.most
         readings = [read_wording(text, most, kind=self.kind, people=self.scale.people or 0) for text in texts]
@@ -68,17 +72,22 @@ class DraftLine:
     @property
     def as_worded(self) -> "DraftLine":
         """Return the line with its missing kind and measures parsed from its text, if that is unambiguous."""
-        if not self.is_unclear or (reading := self.reading).question:
+        if not self.is_unclear:
             return self
-        measures = {name: value for name, value in vars(self.scale).items() if value}
-        return replace(self, kind=reading.kind, scale=replace(reading.scale, **measures))
+        reading = self.reading
+        if reading.question:
+            return self
+        known_measures = {name: value for name, value in vars(self.scale).items() if value}
+        return replace(self, kind=reading.kind, scale=replace(reading.scale, **known_measures))
 
     @property
     def as_stored(self) -> "DraftLine":
-        """Return the line without the measures that its kind does not use."""
+        """Return the line without the measures that its kind does not use, and 逐人打分 if it cannot be collected."""
         names = (*MEASURES[self.kind], *OPTIONAL_MEASURES.get(self.kind, ())) if self.kind else ()
         scale = Scale(self.scale.most, **{name: getattr(self.scale, name) for name in names})
-        return replace(self, scale=scale, gathering=self.gathering if self.kind in GATHERED else Gathering.PER_JUDGE)
+        return replace(
+            self, scale=scale, gathering=self.gathering if self.kind in COLLECTABLE_KINDS else Gathering.PER_JUDGE
+        )
 
 
 def line_as_plain(line: DraftLine) -> dict[str, Any]:
@@ -92,6 +101,7 @@ def line_as_plain(line: DraftLine) -> dict[str, Any]:
 
 
 def line_from(data: Mapping[str, Any]) -> DraftLine:
+    """Read a line from the data of `line_as_plain`."""
     return DraftLine(
         **{
             **data,
@@ -125,7 +135,7 @@ def lines_of(rubric: RubricVersion) -> list[DraftLine]:
 
 
 def marking_text(kind: IndicatorKind, scale: Scale) -> str:
-    """Describe for judges how a line is marked."""
+    """Describe for judges how a kind is marked on a complete scale: 每处扣 1，最多 4."""
     most = points_text(scale.most)
     per = points_text(scale.per or Decimal(0))
     match kind:

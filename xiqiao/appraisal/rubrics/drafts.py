@@ -28,6 +28,7 @@ class RubricDraft(Model, Versioned):
 
     category: Mapped[Category]
     name: Mapped[str] = mapped_column(String(60))
+    #: 依据: the official document that the rubric was taken from.
     source: Mapped[str] = mapped_column(String(200))
     lines_json: Mapped[str] = mapped_column(Text)
     #: Remarks of the importer, one per line.
@@ -51,7 +52,10 @@ class RubricDraft(Model, Versioned):
 def store_draft(
     draft: RubricDraft, *, category: Category, name: str, source: str, by: Person, at: datetime
 ) -> RubricDraft:
-    """Store a draft that the importer returned, until somebody has checked it."""
+    """Store a draft until somebody has checked it.
+
+    `read_rubric` returns it unsaved, with only what the file tells: lines, notes and a proposed name.
+    """
     draft.category = category
     draft.name = name
     draft.source = source
@@ -67,7 +71,10 @@ def store_draft(
 def finish_draft(
     draft: RubricDraft, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
 ) -> RubricVersion:
-    """Make a version of the lines, and delete the draft. Raises Outdated, RuleBroken."""
+    """Turn the checked lines into a version, as `make_rubric` does, and delete the draft.
+
+    Raises Outdated, RuleBroken.
+    """
     draft.check_version(drawn_from)
     rubric = make_rubric(draft.category, draft.name, lines, source=draft.source, by=by, at=at)
     db.session.delete(draft)
@@ -83,7 +90,10 @@ def newest_drafts() -> Select[RubricDraft]:
     return select(RubricDraft).order_by(RubricDraft.id.desc())
 
 
-def category_of(draft: RubricDraft) -> Category:
-    """Guess the category from the last kind of place in the title: 工业园区党群服务站 is a station."""
+def guessed_category(draft: RubricDraft) -> Category:
+    """Guess the category from the last kind of place in the name: 工业园区党群服务站 is a station.
+
+    A name without any of them is taken for a station too.
+    """
     nouns = {Category.STATION: "站", Category.CENTRE: "中心", Category.PARK: "园"}
     return max(nouns, key=lambda category: draft.name.rfind(nouns[category]))

@@ -1,4 +1,4 @@
-"""Points of an entry on a score sheet.
+"""Entries on a score sheet (是, B, 1.5): normalise and check what a judge typed, and compute its points.
 
 Points have two decimal places. The points of a tier or rate are rounded half up when they are entered, so that each
 sheet can be added up by hand.
@@ -10,7 +10,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from xiqiao.appraisal.results.scoring import half_up
-from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY, IndicatorKind, Scale, points_text
+from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY, IndicatorKind, Scale, figures_text, points_text
 from xiqiao.core.characters import plain_signs
 
 
@@ -32,7 +32,9 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
             if entry not in shares:
                 raise ValueError(f"请选择{'、'.join(tier.label for tier in scale.tiers)}中的一档。")
             return half_up(Fraction(scale.most) * shares[entry] / 100)
-        case IndicatorKind.DEDUCT:  # the entry is the deduction, which may add up to more than the full points
+        case IndicatorKind.DEDUCT:
+            # The entry is the deduction. Judges count every fault, so a multiple of the points per fault may exceed
+            # the full points, and gives 0 (扣完为止). Any other figure above them is a typing error.
             deduction = decimal_of(entry)
             if scale.cap and deduction > scale.cap:
                 raise ValueError(f"最多扣 {points_text(scale.cap)} 分。")
@@ -48,7 +50,7 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
             if not scale.only:
                 refuse_off_step(points, step=scale.step, most=scale.most, points_label="得分", most_label="满分")
             elif points not in scale.allowed:
-                raise ValueError(f"得分只能是 {'、'.join(map(points_text, scale.allowed))}。")
+                raise ValueError(f"得分只能是 {figures_text(scale.allowed)}。")
             return points
         case IndicatorKind.SURVEY:
             return _points_of_survey(scale, entry.split(","))
@@ -56,6 +58,7 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
 
 
 def _points_of_survey(scale: Scale, typed_counts: Sequence[str]) -> Decimal:
+    """Return the points of a survey from the number of people who gave each answer, at most the full points."""
     if len(typed_counts) != len(scale.answers):
         raise ValueError(f"请依次填写{'、'.join(answer.label for answer in scale.answers)}的人数。")
     if unfilled := [answer.label for answer, count in zip(scale.answers, typed_counts, strict=True) if not count]:
@@ -70,14 +73,17 @@ def _points_of_survey(scale: Scale, typed_counts: Sequence[str]) -> Decimal:
 def normal_entry(text: str, kind: IndicatorKind | None = None) -> str:
     """Normalise the spelling of an entry: ３。５ becomes 3.5, 08 becomes 8, and Chinese commas become ASCII.
 
-    If the kind takes points, a trailing 分 is dropped. A deduction also loses a leading minus or 扣.
+    Pass `kind` for an entry that will be stored or scored. If the kind takes points, a trailing 分 is then dropped,
+    and a deduction also loses a leading minus or 扣.
     """
     entry = re.sub(r"\s+", "", plain_signs(text)).replace("、", ",")
     if kind in (IndicatorKind.DEDUCT, IndicatorKind.MANUAL, IndicatorKind.AUTO):
         entry = entry.removesuffix("分")
     if kind is IndicatorKind.DEDUCT:
         entry = re.sub(r"^扣?-?(?=[0-9])", "", entry)
-    return re.sub(r"(?<![0-9.])0+(?=[0-9])", "", entry) if re.fullmatch(r"[0-9.,]+", entry) else entry
+    if re.fullmatch(r"[0-9.,]+", entry):  # only figures, not the label of a tier
+        entry = re.sub(r"(?<![0-9.])0+(?=[0-9])", "", entry)  # leading zeros
+    return entry
 
 
 def figures_in(entry: str) -> list[Decimal | str]:
@@ -93,6 +99,7 @@ def decimal_of(text: str) -> Decimal:
 
 
 def integer_of(text: str) -> int:
+    """Read a whole number of at most four digits. Raises ValueError with a sentence."""
     if not re.fullmatch(r"\d{1,4}", text, re.ASCII):
         raise ValueError("请填写整数。")
     return int(text)
@@ -101,7 +108,11 @@ def integer_of(text: str) -> int:
 def refuse_off_step(
     points: Decimal, *, step: Decimal | None, most: Decimal, points_label: str, most_label: str
 ) -> None:
-    """Raise ValueError unless the points are a multiple of the step, or equal to `most`."""
+    """Raise ValueError unless the points are a multiple of the step, or equal to `most`.
+
+    A multiple above `most` passes, as does anything without a step. The sentence calls the points `points_label`
+    (扣分), and the maximum `most_label` (扣完).
+    """
     if step and points % step and points != most:
         if points > most:
             raise ValueError(f"{points_label}最多 {points_text(most)} 分。")
@@ -110,5 +121,5 @@ def refuse_off_step(
 
 
 def points_of_rate(scale: Scale, rate: Fraction) -> Decimal:
-    """Return the points of 系统数据: the rate times the points."""
+    """Return the points of 系统数据: the full points times the rate, which is limited to the range 0 to 1."""
     return half_up(Fraction(scale.most) * min(max(rate, Fraction(0)), Fraction(1)))

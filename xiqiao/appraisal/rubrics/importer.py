@@ -34,7 +34,10 @@ USUAL_KEYS = ("heading", "second", "text", "most", "third")
 BEFORE_NAME = re.compile(r"^\s*附[件表]\s*[\d一二三四五六七八九十]*\s*[:：、.]?\s*")
 #: Text after the name, such as the unit and the date.
 AFTER_NAME = re.compile(
-    r"\s*((被?考[评核]|被评|受评|检查)?(单位|站点|对象|时间|日期|人员)([（(][^（()）]*[)）])?[:：]|说明[:：]|年\s+月|[（(](总分|满分)).*"
+    r"\s*((被?考[评核]|被评|受评|检查)?(单位|站点|对象|时间|日期|人员)([（(][^（()）]*[)）])?[:：]"  # 考评单位：
+    r"|说明[:：]"  # a note
+    r"|年\s+月"  # a blank date
+    r"|[（(](总分|满分)).*"  # （总分100分）
 )
 
 
@@ -48,7 +51,10 @@ class UnknownColumns(RuleBroken):
 
 
 def read_rubric(content: bytes, file_name: str, source_labels: dict[str, str]) -> RubricDraft:
-    """Read a file as an unsaved draft. Raises RuleBroken."""
+    """Read a file as an unsaved draft. Raises RuleBroken, which may be UnknownColumns.
+
+    `source_labels` has the labels of the data sources that 系统数据 may name, by key.
+    """
     refuse_unsuitable_file(content, file_name)
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "table.xlsx"
@@ -84,7 +90,9 @@ def read_sheets(
         raise RuleBroken(f"有几张工作表都像指标表（{names}），一次只能导入一张，请删掉其他的再传。", "file")
     if len(rows) > MOST_LINES:
         raise RuleBroken(f"指标超过 {MOST_LINES} 项，请核对是不是指标表。", "file")
-    _ensure_title_column(tables, sheets)
+    if _has_titles_as_headings(tables, sheets):
+        for row in rows:
+            row.values["second"] = row.values.pop("heading", None)
     reading = TableReading(rows, source_labels)
     if reading.faults:
         raise RuleBroken("".join([*dict.fromkeys(reading.faults)][:MOST_FAULTS]), "file")
@@ -100,12 +108,20 @@ def read_sheets(
 
 
 def _tables(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:
-    """Read the sheets. Without a column of points, take the points from the text: 1.标识醒目。(2分)."""
-    columns_with_points = COLUMNS_WITH_DEDUCTIONS if has_deductions(sheets) else COLUMNS
-    tables_with_points = read_workbook(sheets, columns_with_points, answers, has_sections=True)
-    if tables_with_points.rows:
-        return tables_with_points
-    tables_without_points = None
+    """Read the sheets by the first layout that fits. If none fits, the result has headers but no rows."""
+    columns = COLUMNS_WITH_DEDUCTIONS if has_deductions(sheets) else COLUMNS
+    tables = read_workbook(sheets, columns, answers, has_sections=True)
+    if tables.rows:
+        return tables
+    return _tables_without_points_column(sheets, answers) or tables
+
+
+def _tables_without_points_column(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables | None:
+    """Read sheets whose points stand in the text: 1.标识醒目。(2分). Return None if no layout finds rows.
+
+    A layout that finds a row with points and a heading is preferred to one that merely finds rows.
+    """
+    fallback = None
     for columns in LAYOUTS_WITHOUT_POINTS:
         tables = read_workbook(sheets, columns, answers, has_sections=True)
         for row in tables.rows:
@@ -114,28 +130,33 @@ def _tables(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:
             row.values |= {"most": points_text(points) if points else "", "second": without_points(title)}
         if any(row.values["most"] and row.values.get("heading") for row in tables.rows):
             return tables
-        if tables.rows and tables_without_points is None:
-            tables_without_points = tables
-    return tables_without_points or tables_with_points
+        if tables.rows and fallback is None:
+            fallback = tables
+    return fallback
 
 
-def _ensure_title_column(tables: Tables, sheets: Sequence[RawSheet]) -> None:
-    """Use the headings as titles if the table has no other candidate column. Raises UnknownColumns if unsure."""
+def _has_titles_as_headings(tables: Tables, sheets: Sequence[RawSheet]) -> bool:
+    """Return whether the column of headings names the indicators, as 项目 does beside 分值 and 评分标准.
+
+    Raises UnknownColumns if no column names them, or an unrecognised one might.
+    """
     keys = {heading.key for heading in tables.headings.values()}
     if keys & {"second", "third"}:
-        return
-    if "heading" in keys and not any(heading.samples and not heading.key for heading in tables.headings.values()):
-        for row in tables.rows:  # with 项目, 分值 and 评分标准, the first column names the indicators
-            row.values["second"] = row.values.pop("heading", None)
-        return
-    unknown_headers = "”“".join(heading.word for heading in tables.headings.values() if not heading.key)
+        return False
+    unknown_headings = [heading for heading in tables.headings.values() if not heading.key]
+    if "heading" in keys and not any(heading.samples for heading in unknown_headings):  # empty columns name nothing
+        return True
+    unknown_headers = "”“".join(heading.word for heading in unknown_headings)
     remark = f"表头“{unknown_headers}”不认识。" if unknown_headers else ""
     sentence = f"没有找到“二级指标”这一列。{remark}请把写指标名称的那一列的表头改成“二级指标”再传。"
     raise UnknownColumns(sentence, sheets, tables)
 
 
 def _doubtful_headings(tables: Tables) -> list[ColumnHeading]:
-    """Return the headings. Mark the unknown ones as doubtful, and propose the missing columns in their usual order."""
+    """Return all column headers, with the unknown ones that have content marked as doubtful.
+
+    The missing columns are proposed for these in their usual order.
+    """
     headings = tables.headings.values()
     keys = {heading.key for heading in headings}
     unknown_headers = [heading.word for heading in headings if heading.samples and not heading.key]

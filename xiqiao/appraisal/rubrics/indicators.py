@@ -1,6 +1,7 @@
-"""指标: kinds of indicators, and their scales.
+"""指标: kinds of indicators, their scales, and the two written forms of a scale.
 
-Scales are written in the notation of the office: 档次 A=100、B=66, 答案分值 满意=0.6、基本满意=0.3.
+People read and write the notation of the office: 档次 A=100、B=66, 答案分值 满意=0.6、基本满意=0.3 (`scale_texts`,
+`scale_as_written`). The database stores plain data (`scale_as_plain`, `scale_from`).
 """
 
 import re
@@ -23,7 +24,7 @@ LONGEST_WORD = 10
 PART = re.compile(
     r"(?!.*[=:]\s*\d.*\s[^\s=:]+\s*[=:])"  # not two parts with only a space between them
     r"(.+?)\s*[=:]?\s*(?<!\d)(?<!\d\.)(?<!=-)"  # the label takes no digit or sign of the figure
-    r"(\d{1,4}(?:\.\d{1,2})?)\s*(?:%|分)?",
+    r"(\d{1,4}(?:\.\d{1,2})?)\s*(?:%|分)?",  # the figure, perhaps with its unit
     re.ASCII,
 )
 
@@ -44,7 +45,9 @@ class IndicatorKind(Labelled):
 #: Kinds outside the 100 points, which the review meeting applies after the scoring.
 ADJUSTMENT_KINDS = (IndicatorKind.BONUS, IndicatorKind.MALUS, IndicatorKind.VETO)
 #: Kinds that may be 集体采集. All others are 逐人打分.
-GATHERED = (IndicatorKind.SURVEY, IndicatorKind.COUNT)
+COLLECTABLE_KINDS = (IndicatorKind.SURVEY, IndicatorKind.COUNT)
+#: Kinds that give or take `Scale.per` points for each occurrence.
+PER_OCCURRENCE_KINDS = (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS)
 #: Fields of `Scale` that each kind requires besides `most`. The importer's columns have the same keys.
 MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.YESNO: (),
@@ -58,6 +61,7 @@ MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.MALUS: ("per",),
     IndicatorKind.VETO: (),
 }
+#: Fields of `Scale` that a kind uses if they are set.
 OPTIONAL_MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.DEDUCT: ("cap",),
     IndicatorKind.MANUAL: ("only",),
@@ -119,7 +123,7 @@ class Scale:
         return tuple(dict.fromkeys(min(points, self.most) for points in self.only))
 
     def missing_measures(self, kind: IndicatorKind | None) -> list[str]:
-        """Return the measures that this kind needs and the scale lacks. 0 counts as missing."""
+        """Return the measures that this kind needs and the scale lacks, or has as 0; ["kind"] without a kind."""
         return [name for name in MEASURES[kind] if not getattr(self, name)] if kind else ["kind"]
 
 
@@ -148,6 +152,7 @@ def scale_as_plain(scale: Scale) -> dict[str, Any]:
 
 
 def scale_from(data: Mapping[str, Any]) -> Scale:
+    """Read a scale from the data of `scale_as_plain`."""
     return Scale(
         most=Decimal(data["most"]),
         step=data["step"] and Decimal(data["step"]),
@@ -206,7 +211,7 @@ def answers_text(answers: Sequence[SurveyAnswer]) -> str:
 
 
 #: Functions that format and parse a measure. The other measures are plain text and numbers.
-AS_WRITTEN: Mapping[str, tuple[Callable[[Any], str], Callable[[str], Any]]] = {
+MEASURE_NOTATIONS: Mapping[str, tuple[Callable[[Any], str], Callable[[str], Any]]] = {
     "step": (points_text, points_from),
     "per": (points_text, points_from),
     "tiers": (tiers_text, tiers_from),
@@ -217,9 +222,9 @@ AS_WRITTEN: Mapping[str, tuple[Callable[[Any], str], Callable[[str], Any]]] = {
 
 
 def scale_texts(scale: Scale) -> dict[str, Any]:
-    """Return each measure as people write it; "" for measures that are not set."""
+    """Return each measure as people write it; "" if it is not set. `people` stays a number or None."""
     texts = {}
-    for name, (format_measure, _) in AS_WRITTEN.items():
+    for name, (format_measure, _) in MEASURE_NOTATIONS.items():
         value = getattr(scale, name)
         texts[name] = "" if value is None else format_measure(value)
     return {"most": points_text(scale.most), **texts, "people": scale.people, "source": scale.source}
@@ -227,7 +232,7 @@ def scale_texts(scale: Scale) -> dict[str, Any]:
 
 def scale_as_written(texts: Mapping[str, Any]) -> Scale:
     """Build a scale from measures as people write them. Empty ones are not set."""
-    measures = {name: parse(str(texts[name])) for name, (_, parse) in AS_WRITTEN.items() if texts.get(name)}
+    measures = {name: parse(str(texts[name])) for name, (_, parse) in MEASURE_NOTATIONS.items() if texts.get(name)}
     return Scale(points_from(str(texts["most"])), people=texts.get("people"), source=texts["source"], **measures)
 
 

@@ -66,6 +66,8 @@ PLACE_KINDS = {
 
 
 class RubricVersion(Model):
+    """指标表 as it was checked and stored. A change makes a new version."""
+
     category: Mapped[Category]
     name: Mapped[str] = mapped_column(String(60))
     digest: Mapped[str] = mapped_column(String(64), unique=True)
@@ -119,8 +121,13 @@ class Indicator(Model):
     def name(self) -> str:
         return f"{self.number} {self.title}"
 
+    @property
+    def is_collected(self) -> bool:
+        """Return whether two people collect one mark for all judges (集体采集)."""
+        return self.gathering is Gathering.COLLECTED
 
-def content_of(indicator: Indicator) -> dict[str, Any]:
+
+def _content_of(indicator: Indicator) -> dict[str, Any]:
     """Return an indicator as plain data, for the digests."""
     return {
         **{name: getattr(indicator, name) for name in (*WORDING, "number", "is_optional")},
@@ -132,11 +139,14 @@ def content_of(indicator: Indicator) -> dict[str, Any]:
     }
 
 
-def digests_of(category: Category, indicators: Iterable[Indicator]) -> tuple[str, str]:
-    """Return the digests of content and of structure."""
-    contents = [content_of(indicator) for indicator in indicators]
+def content_digest(category: Category, indicators: Iterable[Indicator]) -> str:
+    return _sha256([category.value, [_content_of(indicator) for indicator in indicators]])
+
+
+def structure_digest(category: Category, indicators: Iterable[Indicator]) -> str:
+    contents = map(_content_of, indicators)
     structures = [{name: value for name, value in content.items() if name not in WORDING} for content in contents]
-    return _sha256([category.value, contents]), _sha256([category.value, structures])
+    return _sha256([category.value, structures])
 
 
 def _sha256(content: object) -> str:
@@ -145,6 +155,7 @@ def _sha256(content: object) -> str:
 
 
 def item_of(indicator: Indicator) -> Item:
+    """Return the indicator as the scoring rules take it."""
     return Item(indicator.number, weight=Fraction(indicator.weight), most=Fraction(indicator.most))
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import takewhile
 
-from xiqiao.appraisal.rubrics.columns import KIND_WORDS
+from xiqiao.appraisal.rubrics.columns import KINDS_BY_SPELLING
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, scale_as_written
 from xiqiao.appraisal.rubrics.wording import has_criteria
@@ -18,15 +18,24 @@ LONGEST_TITLE = 60
 LONGEST_NUMBER = 10
 #: Heading of all lines in a table without headings.
 DEFAULT_HEADING = "考评内容"
-#: Names of sections: 一、硬件设施 or 服务群众（40分）.
-SECTION = re.compile(r"[(（]?[一二三四五六七八九十]{1,3}[)）]?[、.．:：\s]|.*[(（]共?\d+分[)）]$")
+#: Names of sections.
+SECTION = re.compile(
+    r"[(（]?[一二三四五六七八九十]{1,3}[)）]?[、.．:：\s]"  # 一、硬件设施
+    r"|.*[(（]共?\d+分[)）]$"  # 服务群众（40分）
+)
 #: Text of a row for signatures or dates.
-SIGNATURE = re.compile(r"签[名字章]|盖章|[人员长位组](\(.*\))?:|(日期|时间):|^\d*年\d*月\d*日?$")
+SIGNATURE = re.compile(
+    r"签[名字章]|盖章"
+    r"|[人员长位组](\(.*\))?:"  # a blank for a name: 考评人:, 组长(手写):, 单位:
+    r"|(日期|时间):"  # a blank for a date
+    r"|^\d*年\d*月\d*日?$"  # a date, perhaps without its figures
+)
 #: Text of a row with a sum.
 TOTAL = re.compile(r"[小合总共]计|[总满]分")
 
 
 def finding_text(finding: RowFinding) -> str:
+    """Word a finding of the importer, after its cell or row and the text that it is about."""
     place = finding.cell or (f"第 {finding.row} 行" if finding.row else "")
     quote = f"“{finding.cell_text}”" if finding.cell_text else ""
     return f"{place}{quote}：{finding.sentence}" if place or quote else finding.sentence
@@ -35,7 +44,8 @@ def finding_text(finding: RowFinding) -> str:
 class TableReading:
     """Lines of a table, with its faults and with notes about rows that were skipped or changed.
 
-    A CSV file has a merged heading only in its first row, so each heading also applies to the rows below it.
+    The constructor reads all rows. A CSV file has a merged heading only in its first row, so each heading also
+    applies to the rows below it.
     """
 
     def __init__(self, rows: Sequence[Row], source_labels: dict[str, str]) -> None:
@@ -44,6 +54,7 @@ class TableReading:
         self.faults: list[str] = []
         self.notes: list[str] = []
         self.has_third_level = any(row.values.get("third") for row in rows)
+        #: 一级指标 and 二级指标 that apply to the row being read.
         self.heading = ""
         self.subheading = ""
         for index, row in enumerate(rows):
@@ -53,8 +64,9 @@ class TableReading:
                 self._add_to_last(row)
             elif section := self._section(row):
                 self.heading = shortened(section, LONGEST_TITLE)
-            elif self._is_heading(row, rows_below=rows[index + 1 :]):
+            elif self._is_heading_row(row, rows_below=rows[index + 1 :]):
                 number = str(row.values.get("number") or "")
+                # The name of a section may stand in the column of numbers.
                 self._remember_headings(row, section="" if row.values.get("second") else number)
             elif line := self._read_line(row):
                 self.lines.append(line)
@@ -66,20 +78,22 @@ class TableReading:
         return str(row.values.get("third" if self.has_third_level else "second") or "")
 
     def _is_remark(self, row: Row) -> bool:
-        """Return whether the row is a total, a signature line, or a remark."""
-        if not row.values.get("most") and has_criteria(str(row.values.get("text") or "")):
+        """Return whether the row is a total or a signature line, or has nothing in the known columns."""
+        has_points = bool(row.values.get("most"))
+        if not has_points and has_criteria(str(row.values.get("text") or "")):
             return False  # criteria such as 没有签字的扣2分 mention signatures too
         first_cell = spaceless(next((str(value) for value in row.values.values() if value), ""))
-        if not first_cell or (not row.values.get("most") and SIGNATURE.search(first_cell)):
+        if not first_cell or (not has_points and SIGNATURE.search(first_cell)):
             return True
         title = spaceless(self._title(row))
+        # A title must be the word alone, since an indicator may mention 满分 or 合计.
         return bool(TOTAL.fullmatch(title) if title else TOTAL.search(first_cell))
 
     def _is_continuation(self, row: Row) -> bool:
         """Return whether the row continues the indicator above: it shares its points, or has only more criteria."""
-        return "most" in row.continued or (
-            row.values.get("most") == "" and _filled_columns(row) in ({"text"}, {"text", "way"})
-        )
+        shares_points = "most" in row.continued  # the cell is merged with the one above
+        has_only_criteria = row.values.get("most") == "" and _filled_columns(row) in ({"text"}, {"text", "way"})
+        return shares_points or has_only_criteria
 
     def _add_to_last(self, row: Row) -> None:
         """Add the text of a row to the criteria of the line above."""
@@ -97,18 +111,20 @@ class TableReading:
         is_alone = "heading" not in row.values and not row.values.get("most") and not row.values.get("text")
         return title if is_alone and SECTION.match(title) else ""
 
-    def _is_heading(self, row: Row, *, rows_below: Sequence[Row]) -> bool:
-        """Return whether the row is the name of a section, alone or with the sum of its points.
+    def _is_heading_row(self, row: Row, *, rows_below: Sequence[Row]) -> bool:
+        """Return whether the row has only headings for the rows below, alone or with the sum of their points.
 
         The sum is not imported, so it does not matter if it cannot be read.
         """
         if self._title(row) or _filled_columns(row) - {"number", "heading", "most", "second"}:
             return False
         subheading = row.values.get("second")
-        lines = takewhile(self._title, rows_below)
-        if subheading:  # its section ends at the next 二级指标
-            lines = takewhile(lambda line: line.values.get("second") in (None, "", subheading), lines)
-        points = (Decimal(str(line.values.get("most") or 0)) for line in lines if "most" not in line.continued)
+        section_rows = takewhile(self._title, rows_below)  # up to the next row without a title
+        if subheading:  # its section also ends at the next 二级指标
+            section_rows = takewhile(lambda below: below.values.get("second") in (None, "", subheading), section_rows)
+        points = (
+            Decimal(str(below.values.get("most") or 0)) for below in section_rows if "most" not in below.continued
+        )
         return not row.values.get("most") or Decimal(str(row.values["most"])) == sum(points)
 
     def _remember_headings(self, row: Row, *, section: str = "") -> None:
@@ -142,12 +158,13 @@ class TableReading:
         if kind is IndicatorKind.AUTO and not source:
             kind = IndicatorKind.MANUAL
             self.notes.append(f"第 {row.number} 行没有写系统里有的数据来源，由评委看材料打分。")
+        most = str(values.get("most") or "0").lstrip("+-")  # the sign only tells the kind
         return DraftLine(
             row=row.number,
             number=number or str(len(self.lines) + 1),
             heading=self.heading,
             title=title,
-            scale=scale_as_written({**values, "most": str(values.get("most") or "0").lstrip("+-"), "source": source}),
+            scale=scale_as_written({**values, "most": most, "source": source}),
             kind=kind,
             gathering=Gathering(str(values.get("gathering") or Gathering.PER_JUDGE.value)),
             weight=Decimal(str(values["weight"])) if values.get("weight") else None,
@@ -160,7 +177,7 @@ class TableReading:
     def _kind(self, row: Row) -> IndicatorKind | None:
         """Determine the kind from its column, the sign of the points, or a heading or title such as 加分项.
 
-        A line with 0 or a dash as its points is a veto.
+        Otherwise a line with 0 or a dash as its points is a veto. None leaves the kind to the criteria.
         """
         if text := row.values.get("kind"):
             return IndicatorKind(str(text))
@@ -180,7 +197,11 @@ class TableReading:
 
 
 def _title_and_criteria(title: str, *, criteria: str) -> tuple[str, str]:
-    """Separate title and criteria if the title's cell holds both: 环境整洁。发现一处脏乱扣1分。"""
+    """Separate title and criteria if the title's cell holds both: 环境整洁。发现一处脏乱扣1分。
+
+    A title that is too long is cut to its first clause, and kept whole in the criteria. If the cell begins with a
+    full stop, the title is empty, and the form asks for one.
+    """
     if len(title) > LONGEST_TITLE:
         first_clause = re.split(r"[,，;；。:：]", title)[0]
         return shortened(first_clause, LONGEST_TITLE), "\n".join(filter(None, [title, criteria]))
@@ -191,7 +212,7 @@ def _title_and_criteria(title: str, *, criteria: str) -> tuple[str, str]:
 
 def _adjustment_kind(name: str) -> IndicatorKind | None:
     """Return bonus, malus or veto for a name such as 六、加分项 or 一票否决; None for other names."""
-    key = KIND_WORDS.get(plain_header(re.sub(r"^[一二三四五六七八九十]+[、.．]", "", name)))
+    key = KINDS_BY_SPELLING.get(plain_header(re.sub(r"^[一二三四五六七八九十]+[、.．]", "", name)))
     kind = IndicatorKind(key) if key else None
     return kind if kind in ADJUSTMENT_KINDS else None
 

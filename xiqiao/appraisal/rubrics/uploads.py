@@ -23,6 +23,7 @@ from xiqiao.imports.headings import ColumnHeading
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rereading import refuse_duplicates
 
+#: Key of a stored file: the SHA-256 of its content. Nothing else may become part of a path.
 UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
 
@@ -30,7 +31,9 @@ UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 class RubricUpload:
     """Outcome of an upload. Without a draft, the form is shown again and asks about `headings`, if any."""
 
+    #: Typed as Any here and below, because its fields are those of the caller's form class, and a field `file`.
     form: Any
+    #: Name of the uploaded file.
     name: str = ""
     draft: RubricDraft | None = None
     headings: Sequence[ColumnHeading] = ()
@@ -56,7 +59,8 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
     except RuleBroken as error:
         if isinstance(error, UnknownColumns) and any(heading.is_doubtful for heading in error.headings):
             headings = error.headings
-            form = columns_form(form_class, _store_sheets(error, name), headings)
+            key = _store_sheets(name, error.sheets, headings)
+            form = _columns_form(form_class, key, headings)
         form.refuse(error)
     return RubricUpload(form, headings=headings)
 
@@ -71,7 +75,7 @@ def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     upload = json.loads(path.read_text("utf-8"))
     sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
     headings = [ColumnHeading(*heading) for heading in upload["headings"]]
-    form = columns_form(form_class, key, headings)
+    form = _columns_form(form_class, key, headings)
     if form.validate_on_submit():
         answers = column_answers(form, headings)
         try:
@@ -83,9 +87,9 @@ def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     return RubricUpload(form, headings=headings)
 
 
-def _store_sheets(error: UnknownColumns, name: str) -> str:
+def _store_sheets(name: str, sheets: Sequence[RawSheet], headings: Sequence[ColumnHeading]) -> str:
     """Store the parsed sheets in the imports' staging folder, whose cleanup removes them. Return their key."""
-    upload = {"name": name, "sheets": [vars(sheet) for sheet in error.sheets], "headings": error.headings}
+    upload = {"name": name, "sheets": [vars(sheet) for sheet in sheets], "headings": headings}
     content = json.dumps(upload, ensure_ascii=False)
     key = hashlib.sha256(content.encode()).hexdigest()
     folder().mkdir(exist_ok=True)
@@ -93,7 +97,7 @@ def _store_sheets(error: UnknownColumns, name: str) -> str:
     return key
 
 
-def columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
+def _columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
     """Build the form with a question for each column in place of the file."""
     fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
     return type("RubricColumnsForm", (form_class,), fields)()

@@ -1,4 +1,4 @@
-"""Check the lines of a rubric, and store them as a version."""
+"""Check the lines of a rubric, scale their weights to 100, and store them as a version."""
 
 import json
 from collections import Counter
@@ -10,18 +10,14 @@ from fractions import Fraction
 
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import (
-    ADJUSTMENT_KINDS,
-    IndicatorKind,
-    points_text,
-    scale_as_plain,
-)
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, points_text, scale_as_plain
 from xiqiao.appraisal.rubrics.models import (
     FULL_WEIGHT,
     Category,
     Indicator,
     RubricVersion,
-    digests_of,
+    content_digest,
+    structure_digest,
     whole_rubrics,
 )
 from xiqiao.audit.record import record
@@ -36,17 +32,20 @@ MOST_AUTO = Decimal(30)
 def make_rubric(
     category: Category, name: str, lines: Sequence[DraftLine], *, source: str, by: Person, at: datetime
 ) -> RubricVersion:
-    """Make a new version, or return the one with the same content. Raises RuleBroken for a faulty table."""
+    """Make a new version. Raises RuleBroken for a faulty table.
+
+    If the category has a version with the same lines, return that one, which keeps its own name and source.
+    """
     refuse("".join(table_faults(lines)))
-    indicators = [indicator_of(position, line) for position, line in enumerate(lines, 1)]
-    digest, structure = digests_of(category, indicators)
+    indicators = [new_indicator(position, line) for position, line in enumerate(lines, 1)]
+    digest = content_digest(category, indicators)
     if existing := db.session.scalars(whole_rubrics().where(RubricVersion.digest == digest)).first():
         return existing
     rubric = RubricVersion(
         category=category,
         name=name,
         digest=digest,
-        structure=structure,
+        structure=structure_digest(category, indicators),
         source=source,
         made_at=at,
         made_by_name=by.name,
@@ -58,8 +57,8 @@ def make_rubric(
     return rubric
 
 
-def indicator_of(position: int, line: DraftLine) -> Indicator:
-    """Build the indicator of a line; `position` counts from 1."""
+def new_indicator(position: int, line: DraftLine) -> Indicator:
+    """Build the unsaved indicator of a line; `position` counts from 1."""
     return Indicator(
         position=position,
         number=line.number,
@@ -100,7 +99,8 @@ def _line_fault(line: DraftLine) -> str:
         return "还没有定怎么给分"
     scale = line.as_stored.scale
     most = points_text(scale.most)
-    if (scale.per or scale.step or 0) > scale.most and line.kind not in ADJUSTMENT_KINDS:
+    smallest_amount = scale.per or scale.step or 0
+    if smallest_amount > scale.most and line.kind not in ADJUSTMENT_KINDS:
         return f"满分 {most} 分，每次不能多于 {most} 分"
     return ""
 
@@ -112,6 +112,7 @@ def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
 
 
 def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
+    """Yield warnings that do not prevent a version: so far, only too much weight on 系统数据."""
     system_weight = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
     if system_weight > MOST_AUTO:
         yield f"系统数据占 {points_text(system_weight)} 分，超过 {points_text(MOST_AUTO)} 分。评定不应主要靠系统数据。"
@@ -123,17 +124,17 @@ def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[Draft
 
 
 def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Scale the weights to 100. The points that judges give stay as they are."""
+    """Scale the present weights so that they add up to 100. The points that judges give stay as they are."""
     weight = weight_of(lines)
     if not weight or weight == FULL_WEIGHT:
         return list(lines)
-    judged = {index: weight_of([line]) for index, line in enumerate(lines) if line.kind not in ADJUSTMENT_KINDS}
-    weights = {index: half_up(Fraction(part * FULL_WEIGHT) / Fraction(weight)) for index, part in judged.items()}
-    largest = max(judged, key=lambda index: judged[index])
+    old_weights = {index: weight_of([line]) for index, line in enumerate(lines) if line.kind not in ADJUSTMENT_KINDS}
+    weights = {index: half_up(Fraction(part * FULL_WEIGHT) / Fraction(weight)) for index, part in old_weights.items()}
+    largest = max(old_weights, key=lambda index: old_weights[index])
     weights[largest] += FULL_WEIGHT - sum(weights.values())  # the rounding error
     return [replace(line, weight=weights.get(index, line.weight)) for index, line in enumerate(lines)]
 
 
-def rescaled(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Return the lines with weights that are their points, scaled to 100."""
+def weighted_by_points(lines: Sequence[DraftLine]) -> list[DraftLine]:
+    """Discard the weights, and weigh the lines by their full points, scaled to 100."""
     return scaled_to_full_weight([replace(line, weight=None) for line in lines])

@@ -82,6 +82,7 @@ def _comparison_query(rubric: RubricVersion) -> ComparisonQuery:
 
 @rubric_versions.get("/<int:rubric_id>/difference")
 def compare(rubric_id: int) -> Response:
+    """Show how this version differs from the one that `other` selects."""
     require("list_rounds")
     new = one_or_404(whole_rubrics(), rubric_id)
     old = one_or_404(whole_rubrics(), _comparison_query(new).other.data)
@@ -94,7 +95,7 @@ rubric_drafts = Blueprint("rubric_draft", __name__, url_prefix="/rubrics/drafts"
 
 @rubric_drafts.route("/new", methods=["GET", "POST"])
 def upload() -> Response:
-    """Upload a rubric file, and ask about its columns if they are unclear."""
+    """Read an uploaded rubric file into a draft. Ask about its columns first if they are unclear."""
     require("keep_rubrics")
     uploaded = read_upload(RubricUploadForm)
     form = uploaded.form
@@ -121,7 +122,7 @@ def draft_or_404(draft_id: int) -> RubricDraft:
 
 
 @rubric_drafts.route("/<int:draft_id>", methods=["GET", "POST"], endpoint="show")
-@rubric_drafts.post("/<int:draft_id>/version", endpoint="finish")
+@rubric_drafts.post("/<int:draft_id>/version", endpoint="finish")  # former address, which old pages still post to
 def check(draft_id: int) -> Response:
     """Show how the table was read, and make a version of it."""
     draft = draft_or_404(draft_id)
@@ -147,7 +148,7 @@ def check(draft_id: int) -> Response:
 
 @rubric_drafts.post("/<int:draft_id>/kinds")
 def ask_kinds(draft_id: int) -> Response:
-    """Redirect a retired form to the page of the draft."""
+    """Redirect to the draft. This is the former address of a form that pages of older releases still post."""
     return go("rubric_draft.show", draft_id=draft_or_404(draft_id).id)
 
 

@@ -19,6 +19,7 @@ from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.indicators import (
     LONGEST_WORD,
     MOST_PARTS,
+    PER_OCCURRENCE_KINDS,
     IndicatorKind,
     Scale,
     SurveyAnswer,
@@ -29,40 +30,58 @@ from xiqiao.appraisal.rubrics.indicators import (
 #: These tiers follow the scale of 文明城市测评 (docs/rules.md#scores).
 PROPOSED_TIERS = (Tier("A", 100), Tier("B", 66), Tier("C", 33), Tier("D", 0))
 PROPOSED_STEP = Decimal("0.5")
+#: Size of a survey whose criteria name none.
 PROPOSED_PEOPLE = 10
 #: Points that are computed from a rate may be any number of hundredths.
 STEP_OF_RATES = Decimal("0.01")
 
 CHINESE_NUMERALS = {"半": "0.5", "两": "2", **dict(zip("一二三四五六七八九", "123456789", strict=True))}
-#: Building blocks of the patterns: a number (but not of minutes), the dash of a range, and the end of a clause.
-#: Parsers replace text that they have consumed by "\0", which also ends a clause.
+# The patterns match `normalised` text. Parsers replace what they have consumed by "\0", which also ends a clause.
+#: A number, as one group: 5 or 0.25, or one Chinese numeral before 分. Minutes (5分钟) are left out.
 NUM = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE_NUMERALS)}](?=分))(?!分钟)"
+#: The dash of a range.
 TO = r"[-~—–至到]"
+#: The end of a clause.
 END = r"(?=[\0,;、]|$)"
 #: Limit of all deductions of a line: 最多扣4分 or 本项最多扣4分, but not 每项最多扣4分 or 每次扣分不超过4分.
 CAP = re.compile(
-    r"(?:(?<![每项类处次人户])|(?<=[本该此]项))"
-    rf"(?:(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{NUM}分|扣分?(?:不超过|上限为?|满){NUM}分)"
+    r"(?:(?<![每项类处次人户])|(?<=[本该此]项))"  # not the limit for each fault
+    rf"(?:(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{NUM}分"  # 最多扣4分
+    rf"|扣分?(?:不超过|上限为?|满){NUM}分)"  # 扣分不超过4分, 扣满4分
 )
-#: A deduction: 扣1-2分, 每缺一项扣1分, 扣该项分值的50%, 每处-1分.
+#: A deduction. Its groups are the figure, the end of a range, a percent sign, and the figure after a minus.
 DEDUCTION = re.compile(
-    rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:|不超过|上限为?|满)*{NUM}(?:分?{TO}{NUM})?(%?)分?|(?<!\d)-{NUM}分)"
+    r"(?:每[^,;、\0]{0,14}?)?"  # 每缺一项
+    r"(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:|不超过|上限为?|满)*"  # 扣, 扣除该项分值的
+    rf"{NUM}(?:分?{TO}{NUM})?(%?)分?"  # 1分, 1-2分, 50%
+    rf"|(?<!\d)-{NUM}分)"  # or a minus instead of 扣: 每处-1分
 )
-#: Loss of all points: 不得分, 扣光.
+#: Loss of all points, with the few characters before it that name the case.
 TOTAL_LOSS = re.compile(
-    r"[^,;、\0]{0,6}(?:不得分|不给分|不计分|不记分|得0分|[计记为]0分|扣完(?!为止)|扣光|扣除?全部分?|(?<![\d.])0分)"
+    r"[^,;、\0]{0,6}"
+    r"(?:不得分|不给分|不计分|不记分|得0分|[计记为]0分"
+    r"|扣完(?!为止)|扣光|扣除?全部分?"  # 扣完为止 only ends the deductions
+    r"|(?<![\d.])0分)"  # 0分, but not the end of 10分
 )
-#: Points per occurrence: 每次2分, 每开展一场得0.5分, 每户0.8, 0.2分/人, 满意1人得1.5分.
+#: Points per occurrence.
 PER_OCCURRENCE = re.compile(
-    rf"每[^,;、\0扣减]{{0,12}}?{NUM}(?:分|{END})|{NUM}分?/每?[人户次项处场件个]|(?<![\d.])[1一][人户次项处场件个][得给加计记]{NUM}分"
+    rf"每[^,;、\0扣减]{{0,12}}?{NUM}(?:分|{END})"  # 每次2分, 每开展一场得0.5分, 每户0.8
+    rf"|{NUM}分?/每?[人户次项处场件个]"  # 0.2分/人
+    rf"|(?<![\d.])[1一][人户次项处场件个][得给加计记]{NUM}分"  # 满意1人得1.5分
 )
+#: A bonus: 加2分, 奖励2分.
 BONUS = re.compile(rf"[加奖](?:分|励)?{NUM}分")
+#: Limit of what is awarded: 最多得4分, 封顶4分, and also 最多3 of 最多3次.
 AWARD_LIMIT = re.compile(rf"(?:最多|最高|至多|封顶|上限)(?:可?得|加|计|记|为|不超过)*{NUM}分?")
+#: Answer of a survey with its points: 基本满意0.3分/人.
 ANSWER = re.compile(rf"([\u4e00-\u9fff]{{0,4}}满意|不?了解|知道|知晓)(?:的|得|:)*{NUM}分?/人")
+#: Number of people in a survey: 访谈10人, 抽查20户.
 SURVEY_SIZE = re.compile(r"(?:访谈?|问|查)(\d{1,3})[名人户位]")
-#: Points at the judge's discretion: 视情况给分, 酌情打分, 综合评定.
+#: Points at the judge's discretion.
 DISCRETION = re.compile(
-    r"(?:视|按|根据|依据|结合)[^,;、\0]{0,12}?(?:(?<!不)[给打评计赋得记]分|评定)|酌情[^,;、\0]{0,4}分|综合(?:[评打]分|评定|考评|评价)"
+    r"(?:视|按|根据|依据|结合)[^,;、\0]{0,12}?(?:(?<!不)[给打评计赋得记]分|评定)"  # 视情况给分, but not 不给分
+    r"|酌情[^,;、\0]{0,4}分"  # 酌情打分
+    r"|综合(?:[评打]分|评定|考评|评价)"  # 综合评定
 )
 #: Points in proportion to a rate: 满意率×6.
 RATE = re.compile(rf"(?:率|比例|比)[^,;、\0]{{0,4}}?[×xX*]{NUM}")
@@ -73,10 +92,11 @@ GRADED = re.compile(rf"(.{{1,40}}?)(?:的|可?得|[计记给为=(])*{NUM}(?:分?
 LEADING_QUESTION = re.compile(r".*\((?=[^)]+$)")
 #: Clause with a grade that gives nothing: 没有的不得分.
 ZERO_GRADE = re.compile(r"(.{1,40}?)[的则]*不[得给计记]分")
+#: Tiers named by letters: A、B、C.
 LETTER_GRADES = re.compile(r"A[^A-Z]{0,8}B[^A-Z]{0,8}C")
 #: Points after each part of a line: (2分) or ，2分.
 PART_POINTS = re.compile(rf"\(计?{NUM}分\)|(?<=,){NUM}分(?=[,;]|$)")
-#: Text showing that the preceding figure is a total: the colon in 班子(20分): ①在岗(10分)②分工(10分).
+#: A colon or the number 1, which shows that the figure before is a total: 班子(20分): ①在岗(10分)②分工(10分).
 PARTS_FOLLOW = re.compile(r":|[,;]?\(?1\D")
 
 
@@ -107,22 +127,29 @@ class GradedPoints(NamedTuple):
     high: Decimal
 
 
-#: Kind and scale that a parser found, or None.
+#: Kind and scale that a parser found; None if the criteria are not of its sort.
 Marking = tuple[IndicatorKind, Scale] | None
 
 
 def normalised(text: str) -> str:
     """Apply NFKC, remove spaces, and turn full stops and line breaks into semicolons."""
     text = re.sub(r"(?<=\d)\s(?=\s*\d)", "\n", text)  # keeps adjacent numbers apart
+    # Characters that NFKC expands, such as ㈠, ⒈ and ⑩, are dropped, so that they are not read as figures.
     characters = (unicodedata.normalize("NFKC", character) for character in text)
     text = "".join(
         character for character in characters if character == "\n" or (len(character) == 1 and not character.isspace())
     )
-    return re.sub(r"\.(?!\d)|[。\n]", ";", re.sub(r"(?<=\d)。(?=\d)", ".", text))
+    text = re.sub(r"(?<=\d)。(?=\d)", ".", text)  # 0。5 has a decimal point
+    return re.sub(r"\.(?!\d)|[。\n]", ";", text)
 
 
 def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None, people: int = 0) -> WordingReading:
-    """Parse how a line is marked. Pass `kind` and `people` if the table has columns for them."""
+    """Parse how a line with the full points `most` is marked.
+
+    `kind` and `people` come from columns of the table, if it has them. They take precedence over guesses: only the
+    parsers of that kind are tried, and `people` sizes a survey whose criteria list no answers. Without full points
+    nothing is parsed.
+    """
     scale = Scale(most)
     criteria = normalised(text)
     if not most or kind in (IndicatorKind.YESNO, IndicatorKind.VETO):
@@ -134,25 +161,25 @@ def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None,
         return WordingReading(IndicatorKind.YESNO, scale)
     if kind is None and LETTER_GRADES.search(criteria):
         kind = IndicatorKind.TIER
-    if measures := _usual_measures(kind, most=most, people=people or people_in(criteria)):
+    if measures := _usual_measures(kind, most=most, people=people or _people_in(criteria)):
         return WordingReading(kind, replace(scale, **measures))
     question = "每处扣几分？" if kind is IndicatorKind.DEDUCT else "怎么给分？"
     return WordingReading(kind, scale, question=question, proposals=tuple(_proposals(scale, kind)))
 
 
 def _usual_measures(kind: IndicatorKind | None, *, most: Decimal, people: int) -> dict[str, Any]:
-    """Return the default measures of a kind, for criteria that name none."""
+    """Return the default measures of a kind, for criteria that name none. Empty if the kind has no defaults."""
     if kind in (IndicatorKind.MANUAL, IndicatorKind.AUTO):
         return {"step": PROPOSED_STEP}
     if kind is IndicatorKind.TIER:
         return {"tiers": PROPOSED_TIERS}
-    if kind is IndicatorKind.SURVEY and (answers := proposed_answers(most, people)):
+    if kind is IndicatorKind.SURVEY and (answers := _proposed_answers(most, people)):
         return {"people": people, "answers": answers}
     return {}
 
 
-def people_in(criteria: str) -> int:
-    """Return the number of people in a survey: 随机访20人."""
+def _people_in(criteria: str) -> int:
+    """Return the number of people in a survey (随机访20人), or `PROPOSED_PEOPLE` if the criteria name none."""
     match = SURVEY_SIZE.search(criteria)
     return int(match[1]) if match else PROPOSED_PEOPLE
 
@@ -161,7 +188,8 @@ def points_of_parts(criteria: str) -> list[Decimal]:
     """Return the points of each part of a line, leaving out a leading total."""
     matches = [*PART_POINTS.finditer(criteria)]
     figures = [figure_of(match) for match in matches]
-    if figures and figures[0] * 2 == sum(figures) and PARTS_FOLLOW.match(criteria, matches[0].end()):
+    is_first_the_sum = bool(figures) and figures[0] == sum(figures[1:])
+    if is_first_the_sum and PARTS_FOLLOW.match(criteria, matches[0].end()):
         return figures[1:]
     return figures
 
@@ -173,6 +201,7 @@ def has_criteria(text: str) -> bool:
 
 
 def figure_of(match: re.Match[str]) -> Decimal:
+    """Return the first number that a match has captured, in a pattern whose groups are all `NUM`."""
     return _decimal(next(part for part in match.groups() if part))
 
 
@@ -190,15 +219,15 @@ def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Ma
     answers = [SurveyAnswer(match[1][:LONGEST_WORD], _decimal(match[2])) for match in ANSWER.finditer(criteria)]
     if not answers or not SURVEY_SIZE.search(criteria):
         return None
-    if all(answer.points for answer in answers):
+    if all(answer.points for answer in answers):  # add an answer for the people who give no points
         answers.append(SurveyAnswer("不满意" if "满意" in answers[0].label else "其他", Decimal(0)))
-    return IndicatorKind.SURVEY, replace(scale, people=people_in(criteria), answers=tuple(answers))
+    return IndicatorKind.SURVEY, replace(scale, people=_people_in(criteria), answers=tuple(answers))
 
 
 def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
-    """Read 每缺一项扣1分，最多扣4分."""
+    """Read 每缺一项扣1分，最多扣4分. Several different deductions give their common step as the points per fault."""
     criteria = re.sub(r"扣完(?=\d)", "扣满", criteria)  # 扣完3分为止 is a limit too
-    caps = CAP.finditer(criteria)
+    caps = [figure_of(match) for match in CAP.finditer(criteria)]
     criteria = CAP.sub("\0", criteria)
     figures: list[Decimal] = []
     for match in DEDUCTION.finditer(criteria):
@@ -207,11 +236,12 @@ def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) ->
         figures.append(half_up(Fraction(scale.most * figure) / 100) if percent_sign else figure)
         if end_of_range:
             figures.append(_decimal(end_of_range))
-    if not any(figures) or max(figures) > scale.most or not (per := _common_step(figures)):
+    if not any(figures) or max(figures) > scale.most:
         return None
-    cap = next((cap for cap in map(figure_of, caps) if max(figures) <= cap < scale.most), None)
+    # A limit counts if each single deduction fits in it, and no other clause takes away all points.
+    cap = next((cap for cap in caps if max(figures) <= cap < scale.most), None)
     may_lose_all = TOTAL_LOSS.search(DEDUCTION.sub("\0", criteria))
-    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if may_lose_all else cap)
+    return kind or IndicatorKind.DEDUCT, replace(scale, per=_common_step(figures), cap=None if may_lose_all else cap)
 
 
 def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
@@ -220,11 +250,14 @@ def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Mar
     for clause in CLAUSE.findall(criteria):
         if match := ZERO_GRADE.fullmatch(clause):
             grades.append(GradedPoints(match[1], low=Decimal(0), high=Decimal(0)))
+        # A clause with 每 is a count, and one with 满分 the total.
         elif (match := GRADED.fullmatch(clause)) and not re.search("每|满分", clause):
             low, high = sorted(map(_decimal, (match[2], match[3] or match[2])))
             grades.append(GradedPoints(match[1], low=low, high=high))
     figures = [grade.high for grade in grades]
+    # Alternatives have different points, and the best one has the full points.
     are_alternatives = len(grades) > 1 and max(figures) == scale.most and len(set(figures)) == len(grades)
+    # Parts have their points in brackets (2分), or as clauses that are no alternatives.
     for parts in (points_of_parts(criteria), [] if are_alternatives else figures):
         if len(parts) > 1 and sum(parts) == scale.most and kind is not IndicatorKind.TIER:
             return IndicatorKind.MANUAL, replace(scale, step=_common_step([Decimal(1), *parts]))
@@ -238,6 +271,7 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
         for grade in grades
         if grade.low == grade.high
     }
+    # `percents` lacks the grades that are ranges, or that repeat a name.
     are_tiers = len(percents) == len(grades) and len(grades) <= MOST_PARTS
     if are_tiers and all(percent == int(percent) for percent in percents.values()):
         tiers = tuple(Tier(name, int(percent)) for name, percent in percents.items())
@@ -250,12 +284,13 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
 
 
 def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
-    """Read 每开展一场得0.5分，最多得4分."""
+    """Read 每开展一场得0.5分，最多得4分. Different awards give their common step as the points per occurrence."""
     limits = (figure_of(match) for match in AWARD_LIMIT.finditer(criteria) if match[0].endswith("分"))  # not 最多3次
     if kind is None and 0 < sum(limits) < scale.most:
         return None  # a count has no limit other than the full points, so the page must ask
     criteria = AWARD_LIMIT.sub("\0", criteria)
-    pattern = BONUS if kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria) else PER_OCCURRENCE
+    is_lump_bonus = kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria)  # 获奖的加2分
+    pattern = BONUS if is_lump_bonus else PER_OCCURRENCE
     figures = [figure_of(match) for match in pattern.finditer(criteria)]
     if not any(figures) or max(figures) > scale.most:
         return None
@@ -283,7 +318,7 @@ READERS = (
 
 def _proposals(scale: Scale, kind: IndicatorKind | None) -> Iterator[WordingProposal]:
     """Yield the answers to offer for ambiguous criteria."""
-    if kind in (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS):
+    if kind in PER_OCCURRENCE_KINDS:
         for per in (Decimal("0.5"), Decimal(1), Decimal(2)):
             if per <= scale.most:
                 yield WordingProposal(f"{points_text(per)} 分", kind, replace(scale, per=per))
@@ -294,7 +329,7 @@ def _proposals(scale: Scale, kind: IndicatorKind | None) -> Iterator[WordingProp
         yield WordingProposal(f"做到给 {most} 分，没做到 0 分", IndicatorKind.YESNO, scale)
 
 
-def proposed_answers(most: Decimal, people: int) -> tuple[SurveyAnswer, ...]:
+def _proposed_answers(most: Decimal, people: int) -> tuple[SurveyAnswer, ...]:
     """Return the default answers of a survey, or none if the points cannot be divided exactly among the people."""
     share = Fraction(most) / people if people else Fraction(0)
     points = half_up(share)

@@ -1,16 +1,13 @@
 """Blank score sheets to print."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from xiqiao.appraisal.models import Judge, Round, Station
-from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.paper_sheets import PaperSheet
-from xiqiao.appraisal.sheets.queries import (
-    items_to_mark,
-    judged_indicators,
-    stations_to_score,
-)
+from xiqiao.appraisal.sheets.queries import items_to_mark, judged_indicators
+from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -18,8 +15,12 @@ from xiqiao.core.lists import grouped_rows
 
 #: Browsers cannot reliably print more sheets at once.
 MOST_SHEETS = 150
-#: Sheet to print. Each indicator comes with the reason why judges leave it empty, or "" if they mark it.
-BlankSheet = tuple[PaperSheet, list[tuple[Indicator, str]]]
+
+
+class BlankSheet(NamedTuple):
+    paper: PaperSheet
+    #: Each indicator with the reason why judges leave it empty, or "" if they mark it.
+    lines: list[tuple[Indicator, str]]
 
 
 def judges_to_print(round_: Round) -> list[Judge]:
@@ -40,10 +41,10 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
     for judge in judges:
         for station in stations_to_score(judge):
             if station_id in (None, station.id):
-                paper = PaperSheet(station, judge, sheet=None, entries=())
+                paper = PaperSheet(station, judge, sheet=None, all_copies=())
                 reasons = [_why_blank(indicator, station, ids_to_mark[station.id]) for indicator in indicators]
-                sheets.append((paper, list(zip(indicators, reasons, strict=True))))
-    if not sheets:
+                sheets.append(BlankSheet(paper, list(zip(indicators, reasons, strict=True))))
+    if not sheets:  # worded for the usual cause, a filter by judge and station
         raise RuleBroken("这位评委在这个站点不打分（回避、未到站或由别的组评），没有评分表。")
     if len(sheets) > MOST_SHEETS:
         raise RuleBroken(f"一共 {len(sheets)} 张，一次最多打印 {MOST_SHEETS} 张。请选一位评委或者一个站点。")
@@ -57,4 +58,4 @@ def _why_blank(indicator: Indicator, station: Station, ids_to_mark: Sequence[int
     declaration = station.inapplicable.get(indicator.id)
     if declaration:
         return f"不适用：{declaration.reason}"
-    return "集体采集，不用填" if indicator.gathering is Gathering.COLLECTED else "系统数据，不用填"
+    return "集体采集，不用填" if indicator.is_collected else "系统数据，不用填"

@@ -1,4 +1,4 @@
-"""Score sheet as cards, one for each indicator, with its control and its mark."""
+"""Score sheet as cards, one for each indicator with its control and its mark, and the tally below them."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -48,21 +48,26 @@ class IndicatorCard:
     refusal: MarkRefusal | None = None
     #: Description of the sample station, on practice sheets.
     evidence: str = ""
+    #: True in the form that corrects 系统数据, whose points need not follow the steps of the scale.
     is_system_data: bool = False
+    #: True for typists of paper sheets, who get text fields for figures.
     prefers_keyboard: bool = False
 
     @property
     def control(self) -> str:
-        """Return the control that the template draws: "choices" for buttons, otherwise the type of the text field.
+        """Return the control that `_control.html` draws. A stored number that matches no button gets a text field.
 
-        A stored number that matches no button also gets a text field.
+        "choices": a button for each answer. "survey": a field for each answer. "deduct", "count" and "number": a
+        field for a deduction, a number of times, or points, with buttons that change it by one step. "figure": a
+        field for 系统数据, which have no steps.
         """
         kind = self.indicator.kind
         entry = self.mark_entry.entry
-        is_worded = kind in (IndicatorKind.YESNO, IndicatorKind.TIER)
-        has_buttons = is_worded or not (self.is_system_data or self.prefers_keyboard)
+        is_answered_in_words = kind in (IndicatorKind.YESNO, IndicatorKind.TIER)
+        has_buttons = is_answered_in_words or not (self.is_system_data or self.prefers_keyboard)
         choices = choices_of(self.indicator) if has_buttons else []
-        if choices and (is_worded or not entry or any(is_same_entry(choice.entry, entry) for choice in choices)):
+        fits_buttons = not entry or any(is_same_entry(choice.entry, entry) for choice in choices)
+        if choices and (is_answered_in_words or fits_buttons):
             return "choices"
         if kind in (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.SURVEY):
             return str(kind.value)
@@ -90,7 +95,7 @@ class IndicatorCard:
 
     @property
     def points(self) -> Decimal | None:
-        """Return the points of the mark that counts; None without a mark."""
+        """Return the points of the judge's mark, or of the shared one if the judge is not asked; None without one."""
         if self.is_asked:
             return self.mark.points if self.mark else None
         return self.shared.points if self.shared else None
@@ -104,7 +109,10 @@ class IndicatorCard:
 
 
 def choices_of(indicator: Indicator) -> list[MarkChoice]:
-    """Return the buttons of an indicator, with full points first; none if there are too many."""
+    """Return the buttons of an indicator; none if there are too many, or the kind has no fixed answers.
+
+    Counts begin with 0, tiers keep their order, and all others begin with the full points.
+    """
     scale = indicator.scale
     kind = indicator.kind
     if kind is IndicatorKind.YESNO:
@@ -141,17 +149,34 @@ def _label(indicator: Indicator, entry: str) -> str:
 
 
 def is_same_entry(entry: str, other_entry: str) -> bool:
+    """Return whether two entries differ at most in their spelling, as 1 and 1.0 do."""
     return figures_in(entry) == figures_in(other_entry)
+
+
+def blank_card(
+    indicator: Indicator, inapplicable: Mapping[int, Inapplicable], shared_by_indicator: dict[int, SharedMark]
+) -> IndicatorCard:
+    """Return a card without the judge's mark, from a station's 不适用 declarations and shared marks by indicator id."""
+    return IndicatorCard(
+        indicator,
+        MarkEntry(),
+        shared=shared_by_indicator.get(indicator.id),
+        inapplicable=inapplicable.get(indicator.id),
+        is_asked=indicator.id not in inapplicable and is_for_judges(indicator, shared_by_indicator),
+    )
 
 
 def cards_of(
     sheet: ScoreSheet, entries: Mapping[int, MarkEntry] | None = None, refusals: Mapping[int, MarkRefusal] | None = None
 ) -> list[IndicatorCard]:
-    """Return the cards of a sheet, with the entries and errors (by indicator id) of a refused form if given."""
+    """Return the cards of a sheet with its stored marks.
+
+    To show a refused form again, pass its `entries` and `refusals` by indicator id.
+    """
     entries = entries or {}
     refusals = refusals or {}
     marks = last_marks(sheet.id)
-    marks_for_all = shared_marks(sheet.station_id)
+    shared_by_indicator = shared_marks(sheet.station_id)
     query = select(Inapplicable).where(Inapplicable.station_id == sheet.station_id)
     inapplicable = {declaration.indicator_id: declaration for declaration in db.session.scalars(query)}
     cards = []
@@ -166,21 +191,13 @@ def cards_of(
         if refusal and refusal.saved_mark:
             # The page shows both marks, so saving again overwrites the stored one.
             mark_entry = replace(mark_entry, drawn_from=refusal.saved_mark.number)
-        card = IndicatorCard(
-            indicator=indicator,
-            mark_entry=mark_entry,
-            mark=mark,
-            shared=marks_for_all.get(indicator.id),
-            inapplicable=inapplicable.get(indicator.id),
-            is_asked=indicator.id not in inapplicable and is_for_judges(indicator, marks_for_all),
-            refusal=refusal,
-        )
-        cards.append(card)
+        card = blank_card(indicator, inapplicable, shared_by_indicator)
+        cards.append(replace(card, mark_entry=mark_entry, mark=mark, refusal=refusal))
     return cards
 
 
-def stretch_of(cards: Sequence[IndicatorCard]) -> Fraction:
-    """Return the factor that scales the applicable indicators' weights up to the full weight."""
+def scaling_factor(cards: Sequence[IndicatorCard]) -> Fraction:
+    """Return the factor that scales the weights up to the full weight if some indicators are 不适用, else 1."""
     total_weight = sum((Fraction(card.indicator.weight) for card in cards), Fraction(0))
     applicable_weight = sum(
         (Fraction(card.indicator.weight) for card in cards if card.inapplicable is None), Fraction(0)
@@ -189,8 +206,8 @@ def stretch_of(cards: Sequence[IndicatorCard]) -> Fraction:
 
 
 def points_so_far(cards: Sequence[IndicatorCard]) -> Decimal:
-    """Return the total so far; a missing mark counts as 0."""
-    if not any(card.inapplicable is None and card.indicator.weight for card in cards):
+    """Return the weighted total so far, scaled as by `scaling_factor`; a missing mark counts as 0."""
+    if not any(card.inapplicable is None and card.indicator.weight for card in cards):  # nothing to scale up
         return Decimal("0.00")
     items = [item_of(card.indicator) for card in cards]
     marks = {card.indicator.number: Fraction(card.points or 0) for card in cards}

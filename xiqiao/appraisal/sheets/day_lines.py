@@ -10,11 +10,10 @@ from sqlalchemy import func, select
 
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.rounds.site_visits import own_visits
-from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.cards import IndicatorCard, stretch_of
-from xiqiao.appraisal.sheets.marks import MarkEntry
+from xiqiao.appraisal.sheets.cards import IndicatorCard, blank_card, scaling_factor
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
-from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, own_judges, reopened_ids
+from xiqiao.appraisal.sheets.queries import judged_indicators, reopened_ids
+from xiqiao.appraisal.sheets.seats import own_judges
 from xiqiao.appraisal.sheets.sheet_lines import SheetLine, sheet_lines
 from xiqiao.appraisal.sheets.submissions import why_not_take_back
 from xiqiao.appraisal.sheets.tokens import token_for, token_of
@@ -36,18 +35,23 @@ def _is_to_fill_in(judge: Judge, line: SheetLine) -> bool:
 class DayLine:
     """Station on the page. Its cards are blank, because the phone fills in the marks."""
 
-    line: SheetLine
+    sheet_line: SheetLine
     judge: Judge
+    #: Address of the station, or else the name of its unit.
     place: str
     #: Empty unless the judge scores the same place in several rounds.
     round_title: str
+    #: True if the judge's visit to the station is planned for today.
     is_today: bool
     cards: Sequence[IndicatorCard]
     sheet_data: Mapping[str, Any]
 
 
 def day_lines(account_id: int) -> list[DayLine]:
-    """Return the judge's stations: unsubmitted sheets first, then today's visits first, then begun sheets first."""
+    """Return the stations on this person's page, from all rounds in which they judge.
+
+    Unsubmitted sheets come first; among them today's visits; and among those the sheets that have marks.
+    """
     judges = [judge for judge in db.session.scalars(own_judges(account_id)) if judge.is_active]
     open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
     indicators = {round_: judged_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
@@ -57,14 +61,17 @@ def day_lines(account_id: int) -> list[DayLine]:
     places_query = select(Place).join(Station).where(Station.id.in_(station_ids))
     places = {place.id: place for place in db.session.scalars(places_query)}
     rounds_per_place = Counter(line.station.place_id for _, line in open_lines)
-    marks_for_all = _shared_marks(station_ids)
+    shared_by_station = _shared_marks(station_ids)
     photographs = _photograph_counts([line.sheet.id for _, line in open_lines if line.sheet])
     lines = []
     for judge, line in open_lines:
         station = line.station
-        cards = [_blank_card(indicator, station, marks_for_all[station.id]) for indicator in indicators[judge.round]]
+        cards = [
+            blank_card(indicator, station.inapplicable, shared_by_station[station.id])
+            for indicator in indicators[judge.round]
+        ]
         day_line = DayLine(
-            line=line,
+            sheet_line=line,
             judge=judge,
             place=places[station.place_id].address or station.unit_name,
             round_title=short_title(judge.round.title) if rounds_per_place[station.place_id] > 1 else "",
@@ -73,19 +80,7 @@ def day_lines(account_id: int) -> list[DayLine]:
             sheet_data=_sheet_data(judge, line, cards, photographs=photographs[line.sheet.id] if line.sheet else []),
         )
         lines.append(day_line)
-    return sorted(
-        lines, key=lambda day_line: (day_line.line.is_submitted, not day_line.is_today, not day_line.line.done)
-    )
-
-
-def _blank_card(indicator: Indicator, station: Station, marks_for_all: dict[int, SharedMark]) -> IndicatorCard:
-    return IndicatorCard(
-        indicator,
-        MarkEntry(),
-        shared=marks_for_all.get(indicator.id),
-        inapplicable=station.inapplicable.get(indicator.id),
-        is_asked=indicator.id not in station.inapplicable and is_for_judges(indicator, marks_for_all),
-    )
+    return sorted(lines, key=lambda row: (row.sheet_line.is_submitted, not row.is_today, not row.sheet_line.done))
 
 
 def _shared_marks(station_ids: Sequence[int]) -> Mapping[int, dict[int, SharedMark]]:
@@ -107,19 +102,20 @@ def _photograph_counts(sheet_ids: Sequence[int]) -> Mapping[int, list[tuple[int,
 def _sheet_data(
     judge: Judge, line: SheetLine, cards: Sequence[IndicatorCard], photographs: Sequence[tuple[int, int]]
 ) -> dict[str, Any]:
-    """Return the data from which the page's scripts draw a sheet."""
+    """Return the data from which the page's scripts draw a sheet. Copies of the page on phones rely on these keys."""
     sheet = line.sheet
-    stretch = stretch_of(cards)
-    handed_in = sheet.submitted_at if sheet else None
+    factor = scaling_factor(cards)
     return {
         "rubric": judge.round.rubric_id,
         "token": token_of(sheet) if sheet else token_for(judge_id=judge.id, station_id=line.station.id),
-        "stretch": f"{stretch.numerator}/{stretch.denominator}",
+        # The scaling factor, as an exact fraction.
+        "stretch": f"{factor.numerator}/{factor.denominator}",
         "asked": line.asked,
         "done": line.done,
-        "submitted": handed_in_text(handed_in) if handed_in else "",
-        # The judge can still take the sheet back.
-        "mends": sheet is not None and handed_in is not None and not why_not_take_back(sheet, now()),
+        "submitted": handed_in_text(sheet.submitted_at) if sheet and sheet.submitted_at else "",
+        # Whether the judge can still take the sheet back (改一改).
+        "mends": sheet is not None and line.is_submitted and not why_not_take_back(sheet, now()),
+        # The indicators that an objection reopened; empty if all can be marked.
         "only": sorted(reopened_ids(sheet)) if sheet else [],
         "photographs": dict(photographs),
     }

@@ -14,7 +14,7 @@ from xiqiao.appraisal.settings import REASON_PHRASES
 from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.day_lines import day_lines, handed_in_text
 from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_locked
-from xiqiao.appraisal.sheets.own_sheets import is_closed_for_marks, own_sheet, refusal_response
+from xiqiao.appraisal.sheets.own_sheets import begin_own_sheet, is_closed_for_marks, own_sheet, refusal_response
 from xiqiao.appraisal.sheets.sheet_lines import marks_on_open_sheets
 from xiqiao.appraisal.sheets.submissions import has_mark_versions, submit_sheet, take_back, why_not_take_back
 from xiqiao.appraisal.sheets.tokens import refuse_other_sheet, token_of
@@ -39,7 +39,8 @@ bp = Blueprint("day", __name__, url_prefix="/sheets/day")
 def show() -> Response:
     require("list_rounds")
     lines = day_lines(current_user.id)
-    unfinished_rounds = {day_line.judge.round for day_line in lines if not day_line.line.is_submitted}
+    unfinished_rounds = {day_line.judge.round for day_line in lines if not day_line.sheet_line.is_submitted}
+    # One set of blank cards for each rubric, which the scripts copy for each station.
     rubrics = {
         day_line.judge.round.rubric_id: [IndicatorCard(card.indicator, MarkEntry()) for card in day_line.cards]
         for day_line in lines
@@ -51,7 +52,7 @@ def show() -> Response:
         placeholder_station=SimpleNamespace(id=0),  # the scripts replace its id in addresses
         deadlines=sorted(set(filter(None, map(planned_end, unfinished_rounds)))),
         phrases=in_force(REASON_PHRASES),
-        stamp=new_nonce(),
+        stamp=new_nonce(),  # by which the scripts check that the cached copy is this very response
         today=today(),
     )
 
@@ -76,10 +77,13 @@ def own_marks() -> Response:
 
 @bp.post("/<int:station_id>/submission")
 def hand_in(station_id: int) -> Response:
-    """Submit a sheet from a phone, perhaps hours later. The field `seen` has the mark versions that it showed."""
+    """Submit a sheet from a phone, perhaps hours later. The field `seen` has the mark versions that it showed.
+
+    The response has the time of submission, and in `mends` whether the judge can still take the sheet back.
+    """
     at = now()
     try:
-        sheet = own_sheet(station_id, begins=True)  # a sheet with nothing to mark was never begun
+        sheet = begin_own_sheet(station_id)  # a sheet with nothing to mark was never begun
         refuse_other_sheet(sheet, request.form.get("token", ""))
         if sheet.is_draft:
             refuse_locked(sheet)

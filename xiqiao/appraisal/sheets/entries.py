@@ -1,4 +1,7 @@
-"""Read, check and save the entries of a whole sheet, which come from a form, from paper or from a file."""
+"""Read, check and save the entries of a whole sheet, which come from a form, from paper or from a file.
+
+The office may correct the rubric while a page is open. Entries from such a page are moved to the new indicators.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -59,11 +62,12 @@ def check_entries(
 
 
 def save_entries(
-    sheet: ScoreSheet, entries: Mapping[int, MarkEntry], *, is_form: bool = True, by: Person, at: datetime
+    sheet: ScoreSheet, entries: Mapping[int, MarkEntry], *, is_form: bool, by: Person, at: datetime
 ) -> dict[int, MarkRefusal]:
-    """Save the changed marks, and return the errors by indicator id.
+    """Save the valid changed marks, and return the errors of the others by indicator id.
 
     A form (`is_form`) posts all marks of the sheet, so entries that still equal the version it showed are skipped.
+    Entries for indicators that the judge does not mark are ignored. Raises RuleBroken if the sheet is locked.
     """
     refuse_locked(sheet)
     versions = db.session.scalars(select(Mark).where(Mark.sheet_id == sheet.id).order_by(Mark.number)).all()
@@ -100,7 +104,10 @@ def _is_changed(mark_entry: MarkEntry, shown_mark: Mark | None) -> bool:
 
 
 def read_entries(form: MultiDict[str, str]) -> dict[int, MarkEntry]:
-    """Return the entries of a posted sheet by indicator id. The ids may belong to an older version of the rubric."""
+    """Return the entries of a posted sheet by indicator id. The ids may belong to an older version of the rubric.
+
+    The fields of indicator 7 are `m7-entry`, `m7-reason`, and `m7-drawn` with the version that the page showed.
+    """
     entries = {}
     for name in form:
         match = re.fullmatch(r"m([0-9]{1,9})-drawn", name)
@@ -116,7 +123,7 @@ def read_entries(form: MultiDict[str, str]) -> dict[int, MarkEntry]:
     return entries
 
 
-def map_old_indicators(
+def _map_old_indicators(
     station_id: int, indicator_ids: Collection[int]
 ) -> tuple[dict[int, int], dict[int, MarkRefusal]]:
     """Map the indicator ids of a stale page to those of the corrected rubric, by position.
@@ -136,23 +143,26 @@ def map_old_indicators(
     return {old.id: new.id for old, new in pairs}, refusals
 
 
-def with_present_ids(
+def with_current_ids(
     station_id: int, entries: Mapping[int, MarkEntry]
 ) -> tuple[dict[int, MarkEntry], dict[int, MarkRefusal]]:
     """Return the entries under the current indicator ids, and errors for filled-in ones whose scale changed."""
-    present_ids, refusals = map_old_indicators(station_id, entries)
-    present_entries = {present_ids.get(key, key): mark_entry for key, mark_entry in entries.items()}
-    filled_in = {key for key, mark_entry in present_entries.items() if mark_entry.entry or mark_entry.reason}
-    return present_entries, {key: refusal for key, refusal in refusals.items() if key in filled_in}
+    current_ids, refusals = _map_old_indicators(station_id, entries)
+    current_entries = {current_ids.get(key, key): mark_entry for key, mark_entry in entries.items()}
+    filled_in = {key for key, mark_entry in current_entries.items() if mark_entry.entry or mark_entry.reason}
+    return current_entries, {key: refusal for key, refusal in refusals.items() if key in filled_in}
 
 
-def present_indicator(sheet: ScoreSheet, indicator_id: int) -> Indicator:
-    """Return the indicator, or its successor if the office corrected the table after the page was drawn."""
+def current_indicator(sheet: ScoreSheet, indicator_id: int) -> Indicator:
+    """Return the indicator, or its successor if the office corrected the table after the page was drawn.
+
+    Raises RuleBroken if the id is unknown, or the successor has another kind or scale.
+    """
     indicator = indicator_of(indicator_id)
     if indicator.rubric_id == sheet.station.round.rubric_id:
         return indicator
-    present_ids, refusals = map_old_indicators(sheet.station_id, [indicator_id])
-    present_id = present_ids.get(indicator_id, indicator_id)
-    if present_id in refusals:
-        raise RuleBroken(refusals[present_id].sentence)
-    return indicator_of(present_id)
+    current_ids, refusals = _map_old_indicators(sheet.station_id, [indicator_id])
+    current_id = current_ids.get(indicator_id, indicator_id)
+    if current_id in refusals:
+        raise RuleBroken(refusals[current_id].sentence)
+    return indicator_of(current_id)

@@ -1,7 +1,7 @@
-"""打分: begin a sheet, and enter marks.
+"""打分: begin a sheet, check whether and how it may be marked, and enter marks.
 
-Each change of a mark is stored as a new version, and must name the version that it is based on. If two devices change
-the same version, the second is refused as outdated. A request that is sent twice is stored once.
+Each change of a mark is stored as a new version, and must name the version that it is based on. If two devices
+change the same version, the second is refused as outdated. A request that is sent twice is stored once.
 """
 
 import hashlib
@@ -16,7 +16,7 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.rubrics.entry_points import normal_entry, points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, ScoreSheet
+from xiqiao.appraisal.sheets.models import LONGEST_REASON, Mark, MarkOrigin, ScoreSheet
 from xiqiao.appraisal.sheets.queries import (
     effective_sheet,
     inapplicable_ids,
@@ -24,8 +24,8 @@ from xiqiao.appraisal.sheets.queries import (
     last_mark,
     reopened_ids,
     shared_marks,
-    why_not_score,
 )
+from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.audit.record import record_each
 from xiqiao.core.authority import Person
 from xiqiao.core.db import LARGEST_ID, db
@@ -34,7 +34,6 @@ from xiqiao.core.fields import too_long
 from xiqiao.core.ids import new_nonce
 from xiqiao.core.lookups import with_key
 
-LONGEST_REASON = 300
 INDICATOR_BY_KEY = with_key(select(Indicator))
 
 
@@ -52,6 +51,14 @@ class MarkEntry:
     overtakes: bool = False
 
 
+@dataclass(frozen=True)
+class MarkRefusal:
+    """Reason why an entry was not saved. After a conflict, `saved_mark` is the mark that was saved elsewhere."""
+
+    sentence: str
+    saved_mark: Mark | None = None
+
+
 def begin_sheet(station: Station, judge: Judge, *, at: datetime) -> ScoreSheet:
     """Return the judge's sheet for the station; a new one if there is none. Raises RuleBroken."""
     refuse(why_not_score(station, judge))
@@ -65,10 +72,10 @@ def begin_sheet(station: Station, judge: Judge, *, at: datetime) -> ScoreSheet:
     return sheet
 
 
-def why_closed(station: Station, *, corrects: bool = False) -> str | None:
-    """Return why nobody may mark now, or None. With `corrects`, corrections after scoring has closed are allowed."""
+def why_closed(station: Station, *, is_correction: bool = False) -> str | None:
+    """Return why nobody may mark now, or None. A correction is also allowed for a while after scoring."""
     switches = station.round.switches
-    return station.round.why_not("现在不能打分", unless=switches.scores or (corrects and switches.corrects))
+    return station.round.why_not("现在不能打分", unless=switches.scores or (is_correction and switches.corrects))
 
 
 def enter_mark(sheet: ScoreSheet, indicator: Indicator, mark_entry: MarkEntry, *, by: Person, at: datetime) -> Mark:
@@ -85,22 +92,25 @@ def enter_mark(sheet: ScoreSheet, indicator: Indicator, mark_entry: MarkEntry, *
 
 
 def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *, by: Person, at: datetime) -> Mark:
-    """Return the next version of a mark, or the last one if nothing changed.
+    """Build the next version of a mark and end the last one; return the last one if nothing changed.
 
-    An overtaking entry always makes a new version, so that the delayed request is outdated when it arrives. An empty
-    entry removes the mark (没评) by making a version that is not current.
+    The caller stores a new version with `add_versions`. An overtaking entry always makes one, so that the delayed
+    request is outdated when it arrives. An empty entry removes the mark (没评) by making a version that is not
+    current. Raises Outdated, RuleBroken.
     """
     entry = normal_entry(mark_entry.entry, indicator.kind)
     reason = mark_entry.reason.strip()
     number = last.number if last else 0
     is_same = last is not None and last.entry == entry and last.reason == reason
-    is_sent_again = mark_entry.drawn_from == number - 1
+    is_sent_again = mark_entry.drawn_from == number - 1  # the last version came from this very entry
     is_unchanged = mark_entry.drawn_from == number and not mark_entry.overtakes
     if last and is_same and (is_sent_again or is_unchanged):
         return last
     if mark_entry.drawn_from != number:
         raise Outdated
-    is_removal = not entry and (last is not None or mark_entry.overtakes or bool(mark_entry.attempt))
+    # A device sends only its last change, so it may remove a mark that never arrived here.
+    is_from_device = mark_entry.overtakes or bool(mark_entry.attempt)
+    is_removal = not entry and (last is not None or is_from_device)
     points = Decimal(0) if is_removal else points_for(indicator, entry, reason)
     if last:
         last.is_current = False
@@ -143,7 +153,11 @@ def add_versions(sheet: ScoreSheet, marks: Sequence[tuple[Indicator, Mark]], *, 
 def points_for(
     indicator: Indicator, entry: str, reason: str = "", *, scale: Scale | None = None, field: str = "entry"
 ) -> Decimal:
-    """Return the points of an entry, on the indicator's scale unless another is given. Raises RuleBroken."""
+    """Return the points of an entry, on the indicator's scale unless another is given.
+
+    Raises RuleBroken for a reason that is too long, and for an invalid entry, whose error belongs to the form's
+    `field`.
+    """
     refuse(too_long(reason, LONGEST_REASON, f"原因最多 {LONGEST_REASON} 个字。"), "reason")
     try:
         return points_of(indicator.kind, scale or indicator.scale, entry)
@@ -153,7 +167,7 @@ def points_for(
 
 def refuse_locked(sheet: ScoreSheet) -> None:
     """Refuse marks on a sheet that is handed in, or that this judge may not fill in now."""
-    refuse(why_closed(sheet.station, corrects=sheet.is_replacement))
+    refuse(why_closed(sheet.station, is_correction=sheet.is_replacement))
     refuse(why_not_score(sheet.station, sheet.judge))
     if not (sheet.is_effective and sheet.is_draft):
         raise RuleBroken("这张评分表已经提交，不能再改。")
@@ -168,8 +182,8 @@ def refuse_unmarkable(sheet: ScoreSheet, indicator: Indicator) -> None:
     # This runs for every saved mark, so each query is skipped unless the indicator needs it.
     if indicator.is_optional and indicator.id in inapplicable_ids(sheet.station_id):
         raise RuleBroken(f"“{indicator.title}”对{sheet.station.name}不适用，不用打分。")
-    marks_for_all = shared_marks(sheet.station_id) if indicator.kind is IndicatorKind.AUTO else {}
-    if not is_for_judges(indicator, marks_for_all):
+    shared_by_indicator = shared_marks(sheet.station_id) if indicator.kind is IndicatorKind.AUTO else {}
+    if not is_for_judges(indicator, shared_by_indicator):
         raise RuleBroken(f"“{indicator.title}”不由评委打分。")
 
 
@@ -191,17 +205,9 @@ def is_reason_missing(indicator: Indicator, points: Decimal, reason: str) -> boo
 
 
 def indicator_of(indicator_id: int) -> Indicator:
-    indicator = (
-        db.session.scalars(INDICATOR_BY_KEY, {"key": indicator_id}).first() if indicator_id <= LARGEST_ID else None
-    )
+    """Return the indicator with this id, of whichever rubric. Raises RuleBroken if there is none."""
+    is_possible_id = indicator_id <= LARGEST_ID  # the database would reject a larger one
+    indicator = db.session.scalars(INDICATOR_BY_KEY, {"key": indicator_id}).first() if is_possible_id else None
     if indicator is None:
         raise RuleBroken("这项指标不在这一轮的指标表里。")
     return indicator
-
-
-@dataclass(frozen=True)
-class MarkRefusal:
-    """Reason why an entry was not saved. After a conflict, `saved_mark` is the mark that was saved elsewhere."""
-
-    sentence: str
-    saved_mark: Mark | None = None

@@ -2,16 +2,17 @@
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
-from xiqiao.appraisal.sheets.entries import save_entries, with_present_ids
+from xiqiao.appraisal.sheets.entries import save_entries, with_current_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet, own_seat
+from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet
+from xiqiao.appraisal.sheets.seats import own_seat
 from xiqiao.appraisal.sheets.tokens import refuse_other_sheet, token_for
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.exceptions import RuleBroken
@@ -19,7 +20,7 @@ from xiqiao.core.fields import clean_text
 
 FORMAT = "xiqiao-marks/1"
 #: Upper limit of marks in a file; no judge has this many.
-MOST_LINES = 5000
+MOST_MARKS = 5000
 
 
 class QueuedMark(NamedTuple):
@@ -31,7 +32,7 @@ class QueuedMark(NamedTuple):
     mark_entry: MarkEntry
 
 
-def read_queue(file_bytes: bytes) -> tuple[str, list[QueuedMark]]:
+def read_marks_file(file_bytes: bytes) -> tuple[str, list[QueuedMark]]:
     """Return the public id of the judge, and the marks. Raises RuleBroken if it is not a file of marks."""
     try:
         content = json.loads(file_bytes.decode("utf-8-sig"))
@@ -39,15 +40,17 @@ def read_queue(file_bytes: bytes) -> tuple[str, list[QueuedMark]]:
         raise RuleBroken("这不是评分文件，或者文件已经损坏。", "file") from error
     if not isinstance(content, dict) or content.get("format") != FORMAT or not isinstance(content.get("marks"), list):
         raise RuleBroken("这不是从评分页面导出的文件。", "file")
-    if len(content["marks"]) > MOST_LINES:
-        raise RuleBroken(f"文件里的分数超过 {MOST_LINES} 项。", "file")
+    if len(content["marks"]) > MOST_MARKS:
+        raise RuleBroken(f"文件里的分数超过 {MOST_MARKS} 项。", "file")
     return str(content.get("account", "")), [_read_mark(mark) for mark in content["marks"]]
 
 
-def _read_mark(line: Any) -> QueuedMark:
-    line = line if isinstance(line, dict) else {}
-    numbers: list[Any] = [line.get(name) for name in ("station", "indicator", "drawn_from")]
-    texts: list[Any] = [line.get(name, "") for name in ("entry", "reason", "token")]
+def _read_mark(data: Any) -> QueuedMark:
+    """Read one element of the file's list of marks. Raises RuleBroken if it is malformed."""
+    data = data if isinstance(data, dict) else {}
+    numbers: list[Any] = [data.get(name) for name in ("station", "indicator", "drawn_from")]
+    texts: list[Any] = [data.get(name, "") for name in ("entry", "reason", "token")]
+    # `isinstance` would also accept true and false.
     are_numbers = all(type(number) is int and 0 <= number <= LARGEST_ID for number in numbers)
     if not (are_numbers and all(map(_is_text, texts))):
         raise RuleBroken("文件里有看不懂的分数，没有导入。请重新导出。", "file")
@@ -58,7 +61,7 @@ def _read_mark(line: Any) -> QueuedMark:
 
 
 def _is_text(value: object) -> bool:
-    """Return whether the value is a text that the database can store."""
+    """Return whether the value is a text that the database can store: without NUL or lone surrogates."""
     return isinstance(value, str) and value == value.replace("\0", "").encode("utf-8", "ignore").decode()
 
 
@@ -72,29 +75,33 @@ class ImportedMark:
 
 
 def import_marks(file_bytes: bytes, *, by: Account, at: datetime) -> list[ImportedMark]:
-    """Save the marks of the file, sheet by sheet. If a mark occurs several times, the last one counts."""
-    public_id, queue = read_queue(file_bytes)
+    """Save the marks of the file sheet by sheet, and return the outcomes. Raises RuleBroken for an unusable file.
+
+    If a mark occurs several times, the last one counts.
+    """
+    public_id, marks = read_marks_file(file_bytes)
     if public_id != by.public_id:
         raise RuleBroken("这个文件是用另一个账号导出的，没有导入。请用导出时的账号登录。", "file")
-    if not queue:
+    if not marks:
         raise RuleBroken("文件里没有分数。", "file")
     sheets = defaultdict[tuple[int, str], dict[int, MarkEntry]](dict)
-    for mark in queue:
+    for mark in marks:
         sheets[mark.station_id, mark.token][mark.indicator_id] = mark.mark_entry
-    reports = list[ImportedMark]()
+    outcomes = list[ImportedMark]()
     for (station_id, token), entries in sheets.items():
-        reports += _save_sheet(station_id, token, entries, by=by, at=at)
-    return reports
+        outcomes += _save_sheet(station_id, token, entries, by=by, at=at)
+    return outcomes
 
 
 def _save_sheet(
     station_id: int, token: str, entries: Mapping[int, MarkEntry], *, by: Account, at: datetime
-) -> Iterator[ImportedMark]:
+) -> list[ImportedMark]:
+    """Save the marks of one sheet. Return an outcome for each, or a single one if the whole sheet is refused."""
     sheet = own_effective_sheet(by.id, station_id)
     try:
         sheet = sheet or _begin_offline_sheet(station_id, token, by=by, at=at)
         refuse_other_sheet(sheet, token)
-        entries, changed_refusals = with_present_ids(station_id, entries)
+        entries, changed_refusals = with_current_ids(station_id, entries)
         valid_entries = {
             indicator_id: mark_entry
             for indicator_id, mark_entry in entries.items()
@@ -102,15 +109,16 @@ def _save_sheet(
         }
         refusals = save_entries(sheet, valid_entries, is_form=False, by=by, at=at) | changed_refusals
     except RuleBroken as error:
-        yield ImportedMark(sheet.station.name if sheet else "", refusal=error.sentence)
-        return
+        return [ImportedMark(sheet.station.name if sheet else "", refusal=error.sentence)]
     names = {indicator.id: indicator.name for indicator in indicators_to_mark(station_id)}
+    outcomes = []
     for indicator_id in entries:
         if indicator_id not in names:
             refusal = "这项指标不由您在这个站点打分，没有保存。"
         else:
             refusal = refusals[indicator_id].sentence if indicator_id in refusals else ""
-        yield ImportedMark(sheet.station.name, title=names.get(indicator_id, ""), refusal=refusal)
+        outcomes.append(ImportedMark(sheet.station.name, title=names.get(indicator_id, ""), refusal=refusal))
+    return outcomes
 
 
 def _begin_offline_sheet(station_id: int, token: str, *, by: Account, at: datetime) -> ScoreSheet:

@@ -1,7 +1,7 @@
 """评分表: a judge's sheet for a station and its marks, marks that are the same for all, and copies of paper sheets.
 
 A changed mark is a new version. Partial unique indexes ensure that a judge has one effective sheet for a station, with
-one current mark for each indicator.
+one current mark for each indicator. Marks may have photographs.
 
 A PaperEntry is one person's copy of a paper sheet. If the copies of two people are the same, they become the sheet.
 """
@@ -22,6 +22,7 @@ from xiqiao.files.models import File
 IS_EFFECTIVE = text("is_effective")
 IS_CURRENT = text("is_current")
 LONGEST_ATTEMPT = 32
+LONGEST_REASON = 300
 
 
 class SheetState(Labelled):
@@ -51,7 +52,9 @@ class ScoreSheet(Model, Versioned):
     number: Mapped[int] = mapped_column(default=1)
     state: Mapped[SheetState] = mapped_column(default=SheetState.DRAFT)
     origin: Mapped[MarkOrigin] = mapped_column(enum_type(MarkOrigin, name="origin"), default=MarkOrigin.ON_SCREEN)
+    #: False for a sheet that was replaced, or a draft that was abandoned.
     is_effective: Mapped[bool] = mapped_column(default=True)
+    #: Random part of the tokens that older releases made; see `tokens.py`.
     nonce: Mapped[str] = mapped_column(String(32))
     began_at: Mapped[datetime]
     submitted_at: Mapped[datetime | None]
@@ -74,7 +77,7 @@ class ScoreSheet(Model, Versioned):
 
     @property
     def is_replacement(self) -> bool:
-        """Return whether this sheet replaces an earlier one. Such a sheet stays editable after scoring has closed."""
+        """Return whether this sheet replaces an earlier one. As a draft it stays editable after scoring has closed."""
         return self.number > 1
 
     @property
@@ -120,7 +123,7 @@ class Mark(Model, EnteredBy):
     number: Mapped[int]
     entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY))
     points: Mapped[Decimal] = mapped_column(Points)
-    reason: Mapped[str] = mapped_column(String(300), default="")
+    reason: Mapped[str] = mapped_column(String(LONGEST_REASON), default="")
     is_current: Mapped[bool] = mapped_column(default=True)
     #: Id that the device gave this change, so that it can recognise the change if the response was lost.
     attempt: Mapped[str] = mapped_column(String(LONGEST_ATTEMPT), default="")
@@ -170,12 +173,14 @@ class SharedMark(Model, EnteredBy):
     #: JSON list of the records that system data were counted from.
     listing: Mapped[str] = mapped_column(Text, default="")
     is_current: Mapped[bool] = mapped_column(default=True)
+    #: The other of the two people who collected the mark.
     second_name: Mapped[str] = mapped_column(String(64), default="")
     #: Minute of the review meeting, for a correction after scoring has closed.
     minute: Mapped[str] = mapped_column(String(60), default="")
 
     @property
     def counted_from(self) -> list[str]:
+        """Return the titles of the records that system data were counted from."""
         return json.loads(self.listing) if self.listing else []
 
 
@@ -188,6 +193,7 @@ class PaperEntry(Model, EnteredBy):
     judge_id: Mapped[int] = mapped_column(ForeignKey("judge.id"))
     #: Number of the `ScoreSheet` that the copy is for.
     sheet_number: Mapped[int]
+    #: Counts the copies of that sheet, by all typists.
     number: Mapped[int]
     by_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
     #: Older releases let typists discard their copy, by an entry with this reason and no marks.
@@ -202,4 +208,4 @@ class PaperMark(Base):
     entry_id: Mapped[int] = mapped_column(ForeignKey("paper_entry.id"), primary_key=True)
     indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"), primary_key=True)
     entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY))
-    reason: Mapped[str] = mapped_column(String(300), default="")
+    reason: Mapped[str] = mapped_column(String(LONGEST_REASON), default="")

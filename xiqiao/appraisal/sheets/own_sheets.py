@@ -1,11 +1,12 @@
-"""Access of the signed-in judge to their sheets, for the pages that fill them in."""
+"""Access of the signed-in judge to their sheets, and the refusals that the scripts of those pages receive."""
 
 from flask import Response, abort, jsonify, make_response
 
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.sheets.marks import begin_sheet, refuse_locked, why_closed
 from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.sheets.queries import own_effective_sheet, own_judges, own_seat, why_not_score
+from xiqiao.appraisal.sheets.queries import own_effective_sheet
+from xiqiao.appraisal.sheets.seats import own_judges, own_seat, why_not_score
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -21,20 +22,28 @@ def judge_or_404(round_id: int) -> Judge:
 
 
 def judge_at(station_id: int) -> tuple[Judge, Station]:
-    """Return this person's seat as a judge of the station's round, and the station."""
+    """Return this person's seat as a judge of the station's round, and the station. Raises NotFound for others."""
     judge, station = own_seat(person_here().id, station_id) or abort(404)
     require("score_as", judge)
     return judge, station
 
 
-def own_sheet(station_id: int, *, begins: bool = False) -> ScoreSheet:
-    """Return the judge's effective sheet for the station. A missing one is begun if `begins`, else refused."""
+def own_sheet(station_id: int) -> ScoreSheet:
+    """Return the judge's effective sheet for the station. Raises RuleBroken if it was not begun."""
+    sheet = own_effective_sheet(person_here().id, station_id)
+    if sheet is None:
+        _, station = judge_at(station_id)
+        raise RuleBroken(f"您还没有开始给{station.name}评分。")
+    require("score_as", sheet.judge)
+    return sheet
+
+
+def begin_own_sheet(station_id: int) -> ScoreSheet:
+    """Return the judge's effective sheet for the station, and begin one if there is none. Raises RuleBroken."""
     sheet = own_effective_sheet(person_here().id, station_id)
     if sheet is None:
         judge, station = judge_at(station_id)
-        if begins:
-            return begin_sheet(station, judge, at=now())
-        raise RuleBroken(f"您还没有开始给{station.name}评分。")
+        return begin_sheet(station, judge, at=now())
     require("score_as", sheet.judge)
     return sheet
 

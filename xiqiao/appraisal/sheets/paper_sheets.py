@@ -3,6 +3,8 @@
 When two copies agree, the sheet is submitted. Until then the typists check their copies against the paper and correct
 them, or a third person types the sheet too. Marks that the judge entered on screen are never overwritten.
 
+A copy is a `PaperEntry`; `entries` are the single marks as typed (`MarkEntry`).
+
 The code printed on a sheet consists of the judge's id, the station's id and four check digits. It grants no rights.
 """
 
@@ -21,14 +23,8 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.entries import check_entries, save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, begin_sheet, log_digest, why_closed
 from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, PaperEntry, PaperMark, ScoreSheet, SheetState
-from xiqiao.appraisal.sheets.queries import (
-    current_marks,
-    effective_sheet,
-    indicators_to_mark,
-    last_marks,
-    stations_with_panel,
-    why_not_score,
-)
+from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark, last_marks
+from xiqiao.appraisal.sheets.seats import stations_with_panel, why_not_score
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -39,11 +35,12 @@ from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.statements import Rows, built_once
 
+#: Distinguishes the codes of paper sheets from other signed codes (core/ids.py).
 PURPOSE = "paper-sheet"
 LONGEST_CODE = 60
 
 
-def code_of(judge_id: int, station_id: int) -> str:
+def code_of(*, judge_id: int, station_id: int) -> str:
     """Return the code that is printed on a sheet, such as 7-12-4831."""
     proof = code_for(PURPOSE, judge_id, str(station_id))
     return f"{judge_id}-{station_id}-{int(proof[-8:], 16) % 10_000:04}"
@@ -56,7 +53,9 @@ def read_code(text: str) -> tuple[int, int] | None:
         return None
     judge_id = int(parts[0])
     station_id = int(parts[1])
-    is_valid = max(judge_id, station_id) <= LARGEST_ID and code_of(judge_id, station_id) == "-".join(parts)
+    if max(judge_id, station_id) > LARGEST_ID:
+        return None
+    is_valid = code_of(judge_id=judge_id, station_id=station_id) == "-".join(parts)
     return (judge_id, station_id) if is_valid else None
 
 
@@ -67,7 +66,7 @@ MarkPair = tuple[PaperMark | None, PaperMark | None]
 def disputed_marks(
     indicators: Sequence[Indicator], own_copy: PaperEntry, other_copy: PaperEntry
 ) -> dict[int, MarkPair]:
-    """Return the marks that differ between two copies, by indicator id."""
+    """Return the marks whose entries differ between two copies, by indicator id. Reasons are not compared."""
     own_marks = {mark.indicator_id: mark for mark in own_copy.marks}
     other_marks = {mark.indicator_id: mark for mark in other_copy.marks}
     disputed = {}
@@ -81,12 +80,13 @@ def disputed_marks(
 
 @dataclass(frozen=True)
 class PaperSheet:
-    """A judge's paper sheet for a station, with the stored sheet (if begun) and all typed entries, oldest first."""
+    """A judge's paper sheet for a station, with the stored sheet (if begun) and its typed copies."""
 
     station: Station
     judge: Judge
     sheet: ScoreSheet | None
-    entries: Sequence[PaperEntry]
+    #: Everything that was typed, oldest first, including copies that were corrected since.
+    all_copies: Sequence[PaperEntry]
 
     @property
     def code(self) -> str:
@@ -104,8 +104,8 @@ class PaperSheet:
     @property
     def copies(self) -> list[PaperEntry]:
         """Return the last copy of each typist."""
-        last = {entry.by_id: entry for entry in self.entries}
-        return [entry for entry in last.values() if entry.why_discarded is None]
+        last = {copy.by_id: copy for copy in self.all_copies}
+        return [copy for copy in last.values() if copy.why_discarded is None]
 
     @property
     def is_disputed(self) -> bool:
@@ -116,27 +116,27 @@ class PaperSheet:
         return next((copy for copy in self.copies if copy.by_id == account_id), None)
 
 
-def paper_sheet(judge_id: int, station_id: int) -> PaperSheet:
-    """Return the paper sheet of a judge for a station of the same round, with all copies."""
+def paper_sheet(*, judge_id: int, station_id: int) -> PaperSheet:
+    """Return the paper sheet of a judge for a station, with all copies. Raises NotFound unless they share a round."""
     station = one_or_404(stations_with_panel(), station_id)
     judge = find_or_404(station.round.judges, judge_id)
     sheet = effective_sheet(station, judge)
-    entries = select(PaperEntry).where(
+    query = select(PaperEntry).where(
         PaperEntry.station_id == station_id,
         PaperEntry.judge_id == judge_id,
         PaperEntry.sheet_number == (sheet.number if sheet else 1),
     )
-    entries = entries.options(selectinload(PaperEntry.marks)).order_by(PaperEntry.number)
-    return PaperSheet(station=station, judge=judge, sheet=sheet, entries=db.session.scalars(entries).all())
+    query = query.options(selectinload(PaperEntry.marks)).order_by(PaperEntry.number)
+    return PaperSheet(station, judge, sheet, all_copies=db.session.scalars(query).all())
 
 
 def sheets_under_way(round_: Round) -> list[PaperSheet]:
     """Return the typed sheets that are not handed in yet, without those that the judge marks on screen."""
     rows = db.session.execute(_copies_under_way(), {"round": round_.id})
-    copies = grouped_rows(((station, judge, sheet), entry) for station, judge, sheet, entry in rows)
+    copies_by_sheet = grouped_rows(((station, judge, sheet), copy) for station, judge, sheet, copy in rows)
     return [
-        PaperSheet(station=station, judge=judge, sheet=sheet, entries=entries)
-        for (station, judge, sheet), entries in copies.items()
+        PaperSheet(station, judge, sheet, all_copies=copies)
+        for (station, judge, sheet), copies in copies_by_sheet.items()
     ]
 
 
@@ -167,7 +167,7 @@ def refuse_entering(paper: PaperSheet, by: Person) -> None:
     """Refuse a paper sheet that this person cannot type in now. Only a disputed copy may be typed again."""
     judge = paper.judge
     station = paper.station
-    refuse(why_closed(station, corrects=paper.sheet is not None and paper.sheet.is_replacement))
+    refuse(why_closed(station, is_correction=paper.sheet is not None and paper.sheet.is_replacement))
     refuse(why_not_score(station, judge, judge_name=judge.name))
     if paper.is_submitted:
         raise RuleBroken(f"{judge.name}在{station.name}的评分表已经提交。要改，请评审组组长退回。")
@@ -188,7 +188,8 @@ def enter_paper(
     """
     refuse_entering(paper, by)
     indicators = indicators_to_mark(paper.station.id)
-    if drawn_from != paper.number or not new_entries.keys() <= {indicator.id for indicator in indicators}:
+    unasked_ids = new_entries.keys() - {indicator.id for indicator in indicators}
+    if drawn_from != paper.number or unasked_ids:
         raise RuleBroken("这张评分表在您打开页面之后变了，没有保存。请刷新页面，对照纸质表再录。")
     entries = {**entries_of_copy(paper, by), **new_entries}
     _, refusals = check_entries(
@@ -209,6 +210,7 @@ def enter_paper(
 def _store_copy(
     paper: PaperSheet, indicators: Sequence[Indicator], entries: Mapping[int, MarkEntry], *, by: Person, at: datetime
 ) -> PaperEntry:
+    """Store the entries as this person's latest copy, and log its digest."""
     marks = [
         PaperMark(
             indicator_id=indicator.id,
@@ -221,7 +223,7 @@ def _store_copy(
         station_id=paper.station.id,
         judge_id=paper.judge.id,
         sheet_number=paper.number,
-        number=len(paper.entries) + 1,
+        number=len(paper.all_copies) + 1,
         by_id=by.id,
         by_name=by.name,
         at=at,
@@ -249,14 +251,15 @@ def entries_of_copy(paper: PaperSheet, by: Person) -> dict[int, MarkEntry]:
 def _hand_in(
     paper: PaperSheet, indicators: Sequence[Indicator], entries: Mapping[int, MarkEntry], *, by: Person, at: datetime
 ) -> None:
-    """Enter the marks in the judge's sheet, and submit it."""
+    """Enter the marks in the judge's sheet, with the reasons of the last typist, and submit it."""
     sheet = begin_sheet(paper.station, paper.judge, at=at)
     versions = {indicator_id: mark.number for indicator_id, mark in last_marks(sheet.id).items()}
     new_entries = {
         indicator.id: replace(entries[indicator.id], drawn_from=versions.get(indicator.id, 0))
         for indicator in indicators
     }
-    # The entries are checked already. After an objection, this refuses all but the reopened indicator, as it should.
+    # The refusals can be ignored, since the entries are checked already. Only after an objection are there any: the
+    # indicators that were not reopened are refused, and so keep their marks.
     save_entries(sheet, new_entries, is_form=False, by=by, at=at)
     sheet.origin = MarkOrigin.PAPER
     submit_sheet(sheet, drawn_from=sheet.version, by=by, at=at)

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.sheets.blank_sheets import blank_sheets, judges_to_print
 from xiqiao.appraisal.sheets.cards import IndicatorCard
-from xiqiao.appraisal.sheets.entries import read_entries, with_present_ids
+from xiqiao.appraisal.sheets.entries import read_entries, with_current_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.appraisal.sheets.paper_sheets import (
     PaperSheet,
@@ -35,9 +35,9 @@ def index(round_id: int) -> Response:
     """Show which sheets can be printed and typed. A valid `code` in the query string redirects to its sheet."""
     round_ = round_for(round_id, "print_paper_sheets")
     code = request.args.get("code", "").strip()
-    judge_and_station_ids = read_code(code)
-    if judge_and_station_ids:
-        return go("paper_entry.show", sheet_code=code_of(*judge_and_station_ids))
+    if ids := read_code(code):
+        judge_id, station_id = ids
+        return go("paper_entry.show", sheet_code=code_of(judge_id=judge_id, station_id=station_id))
     may_read_progress = bool(may("read_progress", round_))
     return page(
         "appraisal/paper_sheets.html",
@@ -66,7 +66,8 @@ paper_entries = Blueprint("paper_entry", __name__, url_prefix="/paper-sheets/<sh
 
 def paper_or_404(sheet_code: str) -> PaperSheet:
     person_here()  # signing in comes before a 404
-    return paper_sheet(*(read_code(sheet_code) or abort(404)))
+    judge_id, station_id = read_code(sheet_code) or abort(404)
+    return paper_sheet(judge_id=judge_id, station_id=station_id)
 
 
 def paper_to_enter(sheet_code: str) -> PaperSheet:
@@ -89,19 +90,18 @@ def show(sheet_code: str) -> Response:
 def typing_page(
     paper: PaperSheet, entries: Mapping[int, MarkEntry] | None = None, refusals: Mapping[int, MarkRefusal] | None = None
 ) -> Response:
-    """Show an empty form, or the disputed marks if this person typed one of several copies.
+    """Show an empty form. A typist of a disputed sheet sees the marks that differ from the latest other copy.
 
-    After a refusal, the form shows the posted entries with their errors.
+    After a refusal, pass the posted entries with their errors.
     """
     entries = entries or {}
     refusals = refusals or {}
     indicators = indicators_to_mark(paper.station.id)
     disputed = {}
     other_copy = None
-    if paper.is_disputed and may("compare_paper_copies", paper.copies):
-        copies = sorted(paper.copies, key=lambda copy: (copy.by_id != current_user.id, copy.number))
-        own_copy = copies[0]
-        other_copy = copies[-1]
+    own_copy = paper.copy_by(current_user.id)
+    if own_copy and paper.is_disputed and may("compare_paper_copies", paper.copies):
+        other_copy = max((copy for copy in paper.copies if copy is not own_copy), key=lambda copy: copy.number)
         entries = {**entries_of_copy(paper, current_user), **entries}
         disputed = disputed_marks(indicators, own_copy=own_copy, other_copy=other_copy)
         indicators = [indicator for indicator in indicators if indicator.id in disputed]
@@ -130,7 +130,7 @@ def enter(sheet_code: str) -> Response:
     """Store a whole copy, or corrections to one's own."""
     paper = paper_to_enter(sheet_code)
     sheet_number = request.form.get("number", type=int)
-    entries, changed_refusals = with_present_ids(paper.station.id, read_entries(request.form))
+    entries, changed_refusals = with_current_ids(paper.station.id, read_entries(request.form))
     refusals = changed_refusals or enter_paper(paper, entries, drawn_from=sheet_number, by=current_user, at=now())
     if refusals:
         return typing_page(paper, entries, refusals)
@@ -146,5 +146,5 @@ def enter(sheet_code: str) -> Response:
 
 @paper_entries.post("/discarding")
 def enter_anew(sheet_code: str) -> Response:
-    """Redirect a retired form, which discarded a copy, to the sheet."""
+    """Redirect to the sheet. This is the former address of a form that discarded a copy; old pages still post it."""
     return go("paper_entry.show", sheet_code=paper_to_enter(sheet_code).code)

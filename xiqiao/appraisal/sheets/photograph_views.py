@@ -7,14 +7,13 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import MOST_PHOTOGRAPHS
 from xiqiao.appraisal.sheets.marks import indicator_of, refuse_unmarkable
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
-from xiqiao.appraisal.sheets.own_sheets import is_closed_for_marks, own_sheet, refusal_response
+from xiqiao.appraisal.sheets.own_sheets import begin_own_sheet, is_closed_for_marks, own_sheet, refusal_response
 from xiqiao.appraisal.sheets.photographs import KEY_LENGTH, add_photograph, remove_photograph
 from xiqiao.appraisal.sheets.queries import photographs_on
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.files.store import digest_of
-from xiqiao.files.store import send as send_file
+from xiqiao.files.store import digest_of, send
 from xiqiao.files.uploads import Received, inspect_uploads
 from xiqiao.rulebook.queries import in_force
 
@@ -42,12 +41,12 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
     )
 
 
-def inspect_photographs(station_id: int, *, begins: bool = False) -> list[Received]:
-    """Check that the judge has a sheet, then inspect the uploaded photographs.
+def inspect_photographs() -> list[Received]:
+    """Inspect the uploaded photographs.
 
-    The inspection lets other requests write meanwhile, so the caller must load the sheet again afterwards.
+    This is slow, and lets other requests write meanwhile. Callers therefore load the sheet twice: before, so that
+    only its judge can cause this work, and afterwards, since it may have changed.
     """
-    own_sheet(station_id, begins=begins)
     return inspect_uploads(
         request.files.getlist("photograph"),
         limit=in_force(MOST_PHOTOGRAPHS),
@@ -63,25 +62,25 @@ def index(station_id: int, indicator_id: int) -> Response:
 
 @photographs.post("")
 def add(station_id: int, indicator_id: int) -> Response:
-    """Add photographs from the form. If one is damaged, the others are still added."""
-    received_files = inspect_photographs(station_id)
+    """Add photographs from the form. If one is damaged, the others are still added.
+
+    The message counts the files that were accepted; those with the same content are stored once.
+    """
+    own_sheet(station_id)
+    received_files = inspect_photographs()
     sheet = own_sheet(station_id)
     indicator = indicator_of(indicator_id)
     if not received_files:
         return photographs_page(sheet, indicator, faults=["请先选照片。"], status=422)
     faults = []
     for received_file in received_files:
+        image = received_file.inspected
+        if image is None:
+            faults.append(f"{received_file.name}：{received_file.fault}")
+            continue
+        key = digest_of(image.content)[:KEY_LENGTH]
         try:
-            if received_file.inspected is None:
-                raise RuleBroken(received_file.fault)
-            add_photograph(
-                sheet,
-                indicator,
-                image=received_file.inspected,
-                key=digest_of(received_file.inspected.content)[:KEY_LENGTH],
-                by=current_user,
-                at=now(),
-            )
+            add_photograph(sheet, indicator, image=image, key=key, by=current_user, at=now())
         except RuleBroken as error:
             faults.append(f"{received_file.name}：{error.sentence}")
     if len(faults) == len(received_files):
@@ -92,12 +91,13 @@ def add(station_id: int, indicator_id: int) -> Response:
     return go("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
 
 
-@photographs.post("/<photograph_key>")
-def send(station_id: int, indicator_id: int, photograph_key: str) -> Response:
+@photographs.post("/<photograph_key>", endpoint="send")
+def add_from_device(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     """Add one photograph that a script sends, and respond with the number of photographs on the mark."""
     try:
-        received_files = inspect_photographs(station_id, begins=True)
-        sheet = own_sheet(station_id, begins=True)
+        begin_own_sheet(station_id)
+        received_files = inspect_photographs()
+        sheet = begin_own_sheet(station_id)
         indicator = indicator_of(indicator_id)
         if not received_files or received_files[0].inspected is None:
             return refusal_response(received_files[0].fault if received_files else "没有收到照片，请重新选。")
@@ -118,7 +118,7 @@ def photograph_or_404(sheet: ScoreSheet, indicator_id: int, key: str) -> Photogr
 def read(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     """Send a photograph, or its thumbnail if the query string has `small`."""
     photograph = photograph_or_404(own_sheet(station_id), indicator_id, photograph_key)
-    return send_file(photograph.file, thumbnail="small" in request.args)
+    return send(photograph.file, thumbnail="small" in request.args)
 
 
 @photographs.post("/<photograph_key>/removal")

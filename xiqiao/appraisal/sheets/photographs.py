@@ -24,7 +24,10 @@ KEY_LENGTH = 32
 def add_photograph(
     sheet: ScoreSheet, indicator: Indicator, image: Inspected, key: str, *, by: Person, at: datetime
 ) -> Photograph:
-    """Add a photograph to a mark. Repeating a request with the same key returns the stored photograph."""
+    """Add a photograph to a mark. Raises RuleBroken.
+
+    Repeating a request with the same key returns the stored photograph, even if the sheet has been handed in since.
+    """
     photographs = photographs_on(sheet.id)[indicator.id]
     for photograph in photographs:
         if photograph.key == key:

@@ -1,4 +1,4 @@
-"""评分进度: which sheets and shared marks are still missing. It never reveals points."""
+"""评分进度: which sheets and marks are still missing, as lists and as a grid. It never reveals points."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -10,35 +10,27 @@ from sqlalchemy import select
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
-from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.paper_sheets import sheets_under_way
-from xiqiao.appraisal.sheets.queries import (
-    has_mark_of,
-    is_counted,
-    is_handed_in,
-    is_to_score,
-    items_to_mark,
-)
+from xiqiao.appraisal.sheets.queries import has_mark_of, is_counted, is_handed_in, items_to_mark
+from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.sheets.shared_marks import shared_indicators, shared_lines
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
-
-#: Judges who owe sheets, each with the stations.
-Owed = list[tuple[Judge, list[Station]]]
 
 
 @dataclass(frozen=True)
 class Progress:
     """Sheets and shared marks that are still missing in a round."""
 
-    owed: Owed
+    #: Judges who owe sheets, each with the stations.
+    owed: list[tuple[Judge, list[Station]]]
     #: Number of missing collected marks, by station.
     uncollected: Mapping[Station, int]
     #: True if the rubric has any indicator that is collected.
     has_collected: bool
-    #: Number of missing marks from system data.
+    #: Number of marks from 系统数据 that are still to be drawn (提取).
     undrawn: int
 
     @property
@@ -48,15 +40,16 @@ class Progress:
 
 
 def progress_of(round_: Round) -> Progress:
+    """Return what the active judges and the collectors of a round still owe."""
     seats = select(Judge, Station).join(Judge.round).join(Station, Station.round_id == Round.id)
     owed = seats.where(Judge.round_id == round_.id, Judge.left_at.is_(None), is_to_score(), ~is_handed_in())
     lacking = [(line.station, indicator) for line in shared_lines(round_) for indicator in line.lacking]
-    uncollected = Counter(station for station, indicator in lacking if indicator.gathering is Gathering.COLLECTED)
+    uncollected = Counter(station for station, indicator in lacking if indicator.is_collected)
     stations_by_judge = grouped_rows(db.session.execute(owed.order_by(Judge.id, Station.unit_path, Station.id)))
     return Progress(
         owed=list(stations_by_judge.items()),
         uncollected=uncollected,
-        has_collected=any(indicator.gathering is Gathering.COLLECTED for indicator in shared_indicators(round_)),
+        has_collected=any(indicator.is_collected for indicator in shared_indicators(round_)),
         undrawn=len(lacking) - uncollected.total(),
     )
 
@@ -103,7 +96,8 @@ class ScoreGrid:
 
     judges: Sequence[Judge]
     rows: Sequence[GridRow]
-    owed: Sequence[int]
+    #: In the order of `judges`.
+    owed_counts: Sequence[int]
 
 
 def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
@@ -116,9 +110,11 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
 
     def cell(judge: Judge, station: Station) -> GridCell:
         if (judge.id, station.id) in owed:
+            # 第二遍: the sheet is on paper, and waits for a second copy that agrees.
             return GridCell("第二遍" if (judge.id, station.id) in papers else "没交", is_owed=True)
         if reason := reasons[station.id].get(judge.id):
             return GridCell(ASIDE[reason])
+        # Nothing is owed, so the sheet is handed in, unless another team scores the station.
         return GridCell(is_handed_in=teams is None or judge.id in teams[station.id])
 
     rows = [
@@ -127,4 +123,4 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
     ]
     rows.sort(key=lambda row: not row.uncollected and not any(cell.is_owed for cell in row.cells))
     owed_by_judge = Counter(judge_id for judge_id, _ in owed)
-    return ScoreGrid(judges, rows, owed=[owed_by_judge[judge.id] for judge in judges])
+    return ScoreGrid(judges, rows, owed_counts=[owed_by_judge[judge.id] for judge in judges])

@@ -1,4 +1,4 @@
-"""Pages to collect and correct the marks that are the same for all judges."""
+"""Pages of the marks that are the same for all judges: collect them (集体采集), draw 系统数据, and correct both."""
 
 from collections.abc import Mapping
 from types import SimpleNamespace
@@ -12,7 +12,7 @@ from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.marks import MarkEntry, indicator_of
 from xiqiao.appraisal.sheets.models import SharedMark
-from xiqiao.appraisal.sheets.queries import stations_with_panel
+from xiqiao.appraisal.sheets.seats import stations_with_panel
 from xiqiao.appraisal.sheets.shared_marks import (
     SharedItem,
     collect_mark,
@@ -54,8 +54,7 @@ collecting = Blueprint("shared_mark", __name__)
 def index(round_id: int) -> Response:
     """Show all stations of a round with their missing shared marks."""
     round_ = round_for(round_id, "collect_marks")
-    changed_data = changed_figures(round_, now())
-    station_names = list(dict.fromkeys(figure.station.name for figure in changed_data))
+    station_names = list(dict.fromkeys(figure.station.name for figure in changed_figures(round_, now())))
     return page(
         "appraisal/collecting_stations.html", round_=round_, lines=shared_lines(round_), changed_stations=station_names
     )
@@ -63,7 +62,7 @@ def index(round_id: int) -> Response:
 
 @collecting.post("/rounds/<int:round_id>/collecting/figures")
 def draw(round_id: int) -> Response:
-    """Draw the system data again, as they are today."""
+    """Draw (提取) the system data again, as they are today."""
     round_ = round_for(round_id, "collect_marks")
     require("keep_rounds")
     changed_count = draw_anew(round_, by=person_here(), at=now())
@@ -88,7 +87,11 @@ def show(station_id: int) -> Response:
 
 
 def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], status: int = 200) -> Response:
-    """Show the shared marks of a station, with the errors of refused forms (by indicator id)."""
+    """Show the shared marks of a station, with the errors of refused forms (by indicator id).
+
+    The template gets each indicator's `SharedItem`, the form to collect its mark, and the card that draws the
+    control.
+    """
     lines = []
     for item in shared_items(station):
         indicator_id = item.indicator.id
@@ -105,7 +108,9 @@ def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], 
 
 
 def card_of(item: SharedItem, form: CollectForm | MarkCorrectionForm) -> IndicatorCard:
-    return IndicatorCard(item.indicator, MarkEntry(form.entry.data or ""), is_system_data=not item.is_collected)
+    return IndicatorCard(
+        item.indicator, MarkEntry(form.entry.data or ""), is_system_data=not item.indicator.is_collected
+    )
 
 
 @collecting.post("/stations/<int:station_id>/collecting/<int:indicator_id>")
@@ -152,7 +157,7 @@ def correct(station_id: int, indicator_id: int) -> Response:
     effect = "所有评委的评分表上都是这个数。" if is_open else "重新计算以后才计入结果。"
     if is_open:
         form.drop("minute")
-    if not item.is_collected:
+    if not item.indicator.is_collected:
         form.drop("second_name")
 
     def store_correction() -> SharedMark:

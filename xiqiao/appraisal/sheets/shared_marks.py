@@ -1,7 +1,7 @@
-"""Marks that are the same for all judges: list, collect and correct them. `system_figures.py` draws system data.
+"""Marks that are the same for all judges: list them, collect them (集体采集) and correct them (更正).
 
-A correction is a new version with a reason. Collected marks are also corrected by two people. A correction after
-scoring has closed takes effect in the next computation.
+A collected mark needs two people each time. A correction is a new version with a reason; after scoring has closed
+it takes effect in the next computation. `system_figures.py` computes the shared marks that are 系统数据.
 """
 
 from collections.abc import Sequence
@@ -18,7 +18,7 @@ from xiqiao.appraisal.rounds.models import Recusal, RecusalState
 from xiqiao.appraisal.rounds.queries import participating_stations, role_holders
 from xiqiao.appraisal.rubrics.data_sources import source_label
 from xiqiao.appraisal.rubrics.entry_points import normal_entry
-from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import points_for, why_closed
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
@@ -44,10 +44,6 @@ class SharedItem:
         return self.versions[0] if self.versions else None
 
     @property
-    def is_collected(self) -> bool:
-        return self.indicator.gathering is Gathering.COLLECTED
-
-    @property
     def source(self) -> str:
         """Return the label of the data source."""
         return source_label(self.indicator.scale.source)
@@ -58,7 +54,7 @@ def shared_indicators(round_: Round) -> list[Indicator]:
     return [
         indicator
         for indicator in judged_indicators(round_)
-        if indicator.gathering is Gathering.COLLECTED or indicator.kind is IndicatorKind.AUTO
+        if indicator.is_collected or indicator.kind is IndicatorKind.AUTO
     ]
 
 
@@ -112,7 +108,7 @@ def refuse_recused(station: Station, by: Person) -> None:
 
 
 def other_collectors(station: Station, by: Person, on: date) -> list[str]:
-    """Return the names of people who may be the second collector."""
+    """Return the names of people who may be the second collector: judges and the office, unless recused."""
     judges = select(Judge.account_id).where(Judge.round_id == station.round_id, Judge.left_at.is_(None))
     query = select(Account.name).where(
         or_(Account.id.in_(judges), Account.id.in_(role_holders(OFFICE, on))),
@@ -132,10 +128,10 @@ def refuse_lone_collector(second_name: str, station: Station, *, by: Person, at:
 def collect_mark(
     station: Station, indicator: Indicator, entry: str, *, second_name: str, note: str = "", by: Person, at: datetime
 ) -> SharedMark:
-    """Enter a mark for all judges that this person collected together with `second_name`."""
+    """Enter a mark for all judges that this person collected together with `second_name`. Raises RuleBroken."""
     refuse(why_closed(station))
     refuse_recused(station, by)
-    if indicator.gathering is not Gathering.COLLECTED or indicator.rubric_id != station.round.rubric_id:
+    if not indicator.is_collected or indicator.rubric_id != station.round.rubric_id:
         raise RuleBroken(f"“{indicator.title}”不是集体采集的指标。")
     refuse_lone_collector(second_name, station, by=by, at=at)
     stored_mark = shared_marks(station.id).get(indicator.id)
@@ -151,7 +147,7 @@ def collect_mark(
         second_name=second_name,
         at=at,
     )
-    store_version(mark, station, indicator)
+    store_version(mark, station, indicator, replaced=None)
     record(
         "shared_mark.collected", by=by, about=station, indicator=indicator.name, second=second_name, number=mark.number
     )
@@ -170,19 +166,22 @@ def correct_mark(
     by: Person,
     at: datetime,
 ) -> SharedMark:
-    """Store a corrected version of a shared mark. A collected mark needs the name of a second collector."""
-    refuse(why_closed(station, corrects=True))
+    """Store a corrected version of a shared mark. Raises Outdated, RuleBroken.
+
+    A collected mark is refused without `second_name`; for 系统数据 it is ignored. `minute` names the review meeting's
+    minute (会议纪要), for which the form asks once scoring has closed.
+    """
+    refuse(why_closed(station, is_correction=True))
     refuse_recused(station, by)
     current = shared_marks(station.id).get(indicator.id)
     if current is None or drawn_from != current.number:
         raise Outdated
     if current.points is None:
         raise RuleBroken("这个站点没有系统数据，由评委按纸质资料评分，不用更正。")
-    is_collected = indicator.gathering is Gathering.COLLECTED
-    if is_collected:
+    if indicator.is_collected:
         refuse_lone_collector(second_name, station, by=by, at=at)
     # System data and their corrections need not follow the steps of the scale: 8/9 of 8 points are 7.11.
-    scale = indicator.scale if is_collected else replace(indicator.scale, step=None)
+    scale = indicator.scale if indicator.is_collected else replace(indicator.scale, step=None)
     mark = SharedMark(
         origin=SharedOrigin.CORRECTED,
         entry=normal_entry(entry, indicator.kind),
@@ -190,7 +189,7 @@ def correct_mark(
         note=reason,
         minute=minute,
         by_name=by.name,
-        second_name=second_name if is_collected else "",
+        second_name=second_name if indicator.is_collected else "",
         at=at,
     )
     store_version(mark, station, indicator, replaced=current)
@@ -204,17 +203,14 @@ def correct_mark(
     return mark
 
 
-def store_version(
-    mark: SharedMark, station: Station, indicator: Indicator, *, replaced: SharedMark | None = None
-) -> None:
-    """Store a mark as the current version, in place of `replaced` if given."""
+def store_version(mark: SharedMark, station: Station, indicator: Indicator, *, replaced: SharedMark | None) -> None:
+    """Store a mark as the current version, in place of `replaced` if there is one."""
     if replaced:
         replaced.is_current = False
-        db.session.flush()
+        db.session.flush()  # the unique index allows only one current version
     mark.station_id = station.id
     mark.indicator_id = indicator.id
     mark.number = replaced.number + 1 if replaced else 1
-    mark.is_current = True
     db.session.add(mark)
     db.session.flush()
 
@@ -228,8 +224,6 @@ def survey_doubt(indicator: Indicator, entry: str) -> str:
     if scale.people is None or all(answer.points for answer in scale.answers):
         return ""
     answer_count = sum(map(int, normal_entry(entry).split(",")))
-    return (
-        f"一共访问 {scale.people} 人，填写的只有 {answer_count} 人，填错了的请更正。"
-        if answer_count < scale.people
-        else ""
-    )
+    if answer_count >= scale.people:
+        return ""
+    return f"一共访问 {scale.people} 人，填写的只有 {answer_count} 人，填错了的请更正。"

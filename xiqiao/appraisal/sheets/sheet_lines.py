@@ -1,4 +1,4 @@
-"""Overview of a judge's sheets: progress, points and marks."""
+"""Overview of a judge's own sheets: how far each has got, its points by heading, and its marks for the phone."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -13,13 +13,8 @@ from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
-from xiqiao.appraisal.sheets.queries import (
-    current_marks,
-    has_mark_of,
-    items_to_mark,
-    judged_indicators,
-    stations_to_score,
-)
+from xiqiao.appraisal.sheets.queries import current_marks, has_mark_of, items_to_mark, judged_indicators
+from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 
@@ -59,8 +54,12 @@ def sheet_lines(judge: Judge) -> list[SheetLine]:
     ]
 
 
-def points_by_heading(judge: Judge) -> tuple[list[str], list[tuple[SheetLine, list[str]]]]:
-    """Return the rubric's headings and, for each station, the judge's own points under each heading."""
+#: Station with the judge's own points under each heading, as text.
+PointsRow = tuple[SheetLine, list[str]]
+
+
+def points_by_heading(judge: Judge) -> tuple[list[str], list[PointsRow]]:
+    """Return the headings (一级指标) under which the judge has marked anything, then 合计; and a row per station."""
     sheets = [(line, _applicable_marks(line)) for line in sheet_lines(judge)]
     marked_ids = {indicator_id for _, marks in sheets for indicator_id in marks}
     indicators = [indicator for indicator in judged_indicators(judge.round) if indicator.id in marked_ids]
@@ -95,7 +94,10 @@ def may_have_open_sheets(judge: Judge) -> bool:
 
 
 def marks_on_open_sheets(account_id: int) -> list[tuple[ScoreSheet, Mark]]:
-    """Return the last version of each of this judge's marks with its sheet, including removed marks (没评)."""
+    """Return the last version of each mark with its sheet, in the rounds that this person can still score.
+
+    Submitted sheets and removed marks (没评) are included.
+    """
     own_sheets = select(ScoreSheet).join(Judge).where(Judge.account_id == account_id, ScoreSheet.is_effective)
     sheets = db.session.scalars(own_sheets.options(joinedload(ScoreSheet.judge).joinedload(Judge.round))).all()
     open_sheets = {sheet.id: sheet for sheet in sheets if may_have_open_sheets(sheet.judge)}

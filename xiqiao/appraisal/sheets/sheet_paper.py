@@ -1,7 +1,7 @@
 """评分表: one judge's filled-in score sheet as a paper for signing."""
 
 from xiqiao.appraisal.rubrics.indicators import points_text
-from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, stretch_of
+from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, scaling_factor
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.texts import entry_text, shared_text
 from xiqiao.core.paper import Note, Paper, Signatures, Table
@@ -12,7 +12,7 @@ SCORE_SHEET_HEADS = ("序号", "指标", "满分", "评分", "得分", "原因�
 
 def score_sheet_paper(sheet: ScoreSheet) -> Paper:
     cards = cards_of(sheet)
-    scaling_note = "（不适用的项目已折算）" if stretch_of(cards) != 1 else ""
+    scaling_note = "（不适用的项目已折算）" if scaling_factor(cards) != 1 else ""
     submission_note = f"　　{moment(sheet.submitted_at)}提交" if sheet.submitted_at else ""
     return Paper(
         "评分表",

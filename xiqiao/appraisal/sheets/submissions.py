@@ -1,11 +1,12 @@
-"""提交: submit a sheet, take it back on the same day, or return it to its judge.
+"""提交: submit a sheet, take it back (撤回) on the same day, or return it (退回) to its judge.
 
-A sheet that is taken back or returned is kept unchanged, and a new draft with the same marks replaces it. If the chair
-withdraws the return, the former sheet counts again.
+A sheet that is taken back or returned is kept unchanged, and a new draft with the same marks replaces it. If the
+chair withdraws that step, the former sheet counts again.
 """
 
 import json
 from datetime import datetime
+from typing import NamedTuple
 
 from sqlalchemy import Select, select
 
@@ -13,15 +14,8 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import is_reason_missing, refuse_locked, why_closed
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SecondLook, SheetState
-from xiqiao.appraisal.sheets.queries import (
-    current_marks,
-    indicators_to_mark,
-    last_marks,
-    photographs_on,
-    refuse_typist,
-    whole_sheets,
-    why_not_score,
-)
+from xiqiao.appraisal.sheets.queries import current_marks, indicators_to_mark, last_marks, photographs_on, whole_sheets
+from xiqiao.appraisal.sheets.seats import refuse_typist, why_not_score
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -31,24 +25,41 @@ from xiqiao.core.ids import new_nonce
 from xiqiao.core.text import first_five
 
 
-def missing_on(sheet: ScoreSheet) -> tuple[list[Indicator], list[Indicator]]:
-    """Return the indicators that have no mark, and those whose mark lacks a required reason."""
+class SheetGaps(NamedTuple):
+    """Indicators that keep a sheet from being submitted."""
+
+    unmarked: list[Indicator]
+    #: Indicators whose mark lacks a required reason.
+    unexplained: list[Indicator]
+
+
+def missing_on(sheet: ScoreSheet) -> SheetGaps:
     marks = current_marks(sheet.id)
-    marked_indicators = [(indicator, marks.get(indicator.id)) for indicator in indicators_to_mark(sheet.station_id)]
-    unexplained = [
-        indicator
-        for indicator, mark in marked_indicators
-        if mark and is_reason_missing(indicator, mark.points, mark.reason)
-    ]
-    return [indicator for indicator, mark in marked_indicators if not mark], unexplained
+    gaps = SheetGaps(unmarked=[], unexplained=[])
+    for indicator in indicators_to_mark(sheet.station_id):
+        mark = marks.get(indicator.id)
+        if mark is None:
+            gaps.unmarked.append(indicator)
+        elif is_reason_missing(indicator, mark.points, mark.reason):
+            gaps.unexplained.append(indicator)
+    return gaps
+
+
+def has_mark_versions(sheet: ScoreSheet, versions_json: str) -> bool:
+    """Return whether the sheet's marks have exactly these version numbers, given as JSON by indicator id."""
+    versions = {str(indicator_id): mark.number for indicator_id, mark in last_marks(sheet.id).items()}
+    try:
+        return bool(json.loads(versions_json) == versions)
+    except (ValueError, RecursionError):
+        return False
 
 
 def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: datetime) -> None:
-    """Hand the sheet in. Raises RuleBroken if a mark is missing, or was changed since the page was drawn.
+    """Hand the sheet in. Raises RuleBroken if a mark or reason is missing, or the page is outdated.
 
     A sheet that is already handed in stays as it is. Collected marks may still be missing.
     """
-    if sheet.state is SheetState.SUBMITTED and sheet.is_effective:
+    if sheet.is_effective and not sheet.is_draft:
         return
     refuse_locked(sheet)
     unmarked, unexplained = missing_on(sheet)
@@ -90,7 +101,7 @@ def reopen_sheet(
     sheet: ScoreSheet, reason: str, *, only: Indicator | None = None, by: Person, at: datetime
 ) -> ScoreSheet:
     """Return a sheet to its judge as a new draft with all its marks. With `only`, just that indicator is editable."""
-    refuse(why_closed(sheet.station, corrects=True))
+    refuse(why_closed(sheet.station, is_correction=True))
     if sheet.submitted_at is None or not sheet.is_effective:
         raise RuleBroken("只能退回已经提交的评分表。")
     if why_not_score(sheet.station, sheet.judge):
@@ -105,10 +116,11 @@ def reopen_sheet(
 
 def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> ScoreSheet:
     """Make the former sheet effective again. The abandoned draft is kept for comparison."""
-    refuse(why_closed(sheet.station, corrects=True))
+    refuse(why_closed(sheet.station, is_correction=True))
     if not (sheet.is_effective and sheet.is_draft and sheet.is_replacement):
         raise RuleBroken("只能撤销退回以后还没有再提交的评分表。")
-    if not sheet.is_returned and sheet.judge.is_active and local(sheet.began_at).date() == local(at).date():
+    is_taken_back_today = sheet.is_taken_back and local(sheet.began_at).date() == local(at).date()
+    if is_taken_back_today and sheet.judge.is_active:
         raise RuleBroken("这张评分表是评委本人今天撤回的，由本人再提交。过了今天还没有提交的，可以恢复原来的一张。")
     later_results = select(ResultSet.id).where(
         ResultSet.round_id == sheet.station.round_id, ResultSet.made_at > sheet.began_at
@@ -117,7 +129,7 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
         raise RuleBroken("退回以后已经计算过结果，这张评分表没有计入，不能再撤销退回。")
     _refuse_involved_person(sheet, by)
     former_sheet = db.session.scalars(_latest_sheet_query(sheet).where(ScoreSheet.state == SheetState.SUBMITTED)).one()
-    unmarked, _ = missing_on(former_sheet)
+    unmarked = missing_on(former_sheet).unmarked
     if unmarked:  # an indicator was 不适用 when that sheet was handed in
         titles = "、".join(f"“{indicator.title}”" for indicator in unmarked)
         raise RuleBroken(f"原来提交的一张没有评{titles}，不能恢复。请本人补评以后提交；不能再评的，请其退出评审组。")
@@ -149,7 +161,7 @@ def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> Sco
     sheet.is_effective = False
     sheet.bump()
     db.session.flush()
-    last = db.session.scalars(_latest_sheet_query(sheet)).one()
+    last = db.session.scalars(_latest_sheet_query(sheet)).one()  # may be a later draft that was abandoned
     replacement = ScoreSheet(
         station=sheet.station,
         judge=sheet.judge,
@@ -182,12 +194,3 @@ def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> Sco
             db.session.add(copied_photograph)
     db.session.flush()
     return replacement
-
-
-def has_mark_versions(sheet: ScoreSheet, versions_json: str) -> bool:
-    """Return whether the sheet's marks have exactly these version numbers, given as JSON by indicator id."""
-    versions = {str(indicator_id): mark.number for indicator_id, mark in last_marks(sheet.id).items()}
-    try:
-        return bool(json.loads(versions_json) == versions)
-    except (ValueError, RecursionError):
-        return False

@@ -10,15 +10,13 @@ from sqlalchemy import select
 
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.rounds.queries import judged_stations
-from xiqiao.appraisal.rubrics.data_sources import sources
+from xiqiao.appraisal.rubrics.data_sources import registered_sources
 from xiqiao.appraisal.rubrics.entry_points import points_of_rate
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import judged_indicators
-from xiqiao.appraisal.sheets.shared_marks import (
-    store_version,
-)
+from xiqiao.appraisal.sheets.shared_marks import store_version
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -54,7 +52,7 @@ def draw_figures(round_: Round, *, by: Person, at: datetime) -> None:
 
 
 def _store_figures(round_: Round, figures: Sequence[SystemFigure], by: Person) -> None:
-    """Store these figures as current marks, with one entry in the log."""
+    """Store these figures as current marks. If there are any, log how many of them have data."""
     for figure in figures:
         figure.new_mark.by_name = by.name
         store_version(figure.new_mark, figure.station, figure.indicator, replaced=figure.stored_mark)
@@ -64,13 +62,13 @@ def _store_figures(round_: Round, figures: Sequence[SystemFigure], by: Person) -
 
 
 def _compute_figures(round_: Round, at: datetime) -> Iterator[SystemFigure]:
-    """Compute the system data for each station and each indicator of that kind."""
+    """Compute the system data for each station and each indicator of that kind. Nothing is stored."""
     stations = judged_stations(round_)
     until = min(round_.until, local(at).date())  # duties that are not due yet must not count as missed
     for indicator in judged_indicators(round_):
         if indicator.kind is not IndicatorKind.AUTO:
             continue
-        source = sources()[indicator.scale.source]
+        source = registered_sources()[indicator.scale.source]
         figures = source.count([station.unit for station in stations], round_.since, until)
         query = select(SharedMark).where(SharedMark.indicator_id == indicator.id, SharedMark.is_current)
         stored_marks = {mark.station_id: mark for mark in db.session.scalars(query)}

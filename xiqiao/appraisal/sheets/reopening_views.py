@@ -1,4 +1,4 @@
-"""Pages to return sheets, restore them, and compare a sheet with the one that replaced it."""
+"""交过的评分表: pages to list, return (退回) and restore sheets, and to read their versions and photographs."""
 
 from itertools import chain
 
@@ -19,7 +19,12 @@ from xiqiao.core.paging import first_rows
 from xiqiao.core.text import moment
 from xiqiao.files.store import send
 
+# The endpoints keep the name of the address /progress.
 progress = Blueprint("progress", __name__, url_prefix="/rounds/<int:round_id>")
+
+
+def back_to(round_id: int) -> tuple[str, str]:
+    return url_for("progress.show", round_id=round_id), "交过的评分表"
 
 
 @progress.get("/progress")
@@ -57,7 +62,7 @@ def reopen(round_id: int, sheet_id: int) -> Response:
 
 @progress.route("/sheets/<int:sheet_id>/reopening/withdrawal", methods=["GET", "POST"])
 def withdraw(round_id: int, sheet_id: int) -> Response:
-    """Undo the return of a sheet, so that the sheet submitted before counts again."""
+    """Make the sheet that was submitted before count again, after it was returned or its judge took it back."""
     sheet = one_or_404(sheets_of(round_for(round_id, "lead_panel")), sheet_id)
     judge_at_station = f"{sheet.judge.name}在{sheet.station.name}"
     label = "撤销退回" if sheet.is_returned else "恢复提交"
@@ -73,10 +78,6 @@ def withdraw(round_id: int, sheet_id: int) -> Response:
         intro=f"{judge_at_station}的评分表，重评的原因：{sheet.why_again.rstrip('。')}。本人不能再改的，在这里办理，原来提交的一张重新有效；"
         "以后改过的分数不计入，只留作对照。",
     )
-
-
-def back_to(round_id: int) -> tuple[str, str]:
-    return url_for("progress.show", round_id=round_id), "交过的评分表"
 
 
 @progress.get("/sheets/<int:sheet_id>/versions")
