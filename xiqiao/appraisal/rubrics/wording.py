@@ -236,7 +236,7 @@ def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) ->
         figures.append(half_up(Fraction(scale.most * figure) / 100) if percent_sign else figure)
         if end_of_range:
             figures.append(_decimal(end_of_range))
-    if not any(figures) or max(figures) > scale.most:
+    if not _common_step(figures) or max(figures) > scale.most:
         return None
     # A limit counts if each single deduction fits in it, and no other clause takes away all points.
     cap = next((cap for cap in caps if max(figures) <= cap < scale.most), None)
@@ -292,7 +292,7 @@ def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Mar
     is_lump_bonus = kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria)  # 获奖的加2分
     pattern = BONUS if is_lump_bonus else PER_OCCURRENCE
     figures = [figure_of(match) for match in pattern.finditer(criteria)]
-    if not any(figures) or max(figures) > scale.most:
+    if not _common_step(figures) or max(figures) > scale.most:
         return None
     return kind or IndicatorKind.COUNT, replace(scale, per=_common_step(figures))
 
