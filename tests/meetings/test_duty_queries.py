@@ -6,7 +6,7 @@ import pytest
 
 from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
-from xiqiao.appraisal.rubrics.data_sources import sources
+from xiqiao.appraisal.rubrics.data_sources import registered_sources
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.duty_queries import (
@@ -157,7 +157,7 @@ def test_held_of_owed_counts_whole_periods_with_a_line_for_each_and_a_village_su
     sit_on_committee("东一")
     figures = {
         key: source.count([branch], WHOLE.since, date(YEAR, 3, 31))[branch.id][:2]
-        for key, source in sources().items()
+        for key, source in registered_sources().items()
         if key.startswith("meetings.")
     }
     assert figures == {"meetings.party_day": (1, 3), "meetings.three_and_one": (0, 11)}, "as the appraisal reads them"
