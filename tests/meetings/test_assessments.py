@@ -5,7 +5,7 @@ import pytest
 from tests.meetings.conftest import committed, kinds_of
 from tests.meetings.votes import line_of, logged, mark, refusal, voters
 from xiqiao.core.clock import now, today
-from xiqiao.meetings.readiness import publication_errors
+from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment
 from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.votes.settings import EXCELLENT_SHARE
@@ -49,4 +49,4 @@ def test_there_are_no_more_sheets_than_members_who_came_and_only_full_members_ge
     assert (
         "何炳坤、李丽华的测评票有 10 张，多于到会的 8 人。请更正到会情况或者民主测评。",
         "assessments",
-    ) in publication_errors(mark(meeting, present=6))
+    ) in finalising_errors(mark(meeting, present=6))

@@ -26,7 +26,7 @@ from xiqiao.meetings.event_records import link_event
 from xiqiao.meetings.fact_proposals import stored_outline
 from xiqiao.meetings.models import FOLLOW_UP, MINUTES, MeetingState, Task
 from xiqiao.meetings.queries import sibling_records
-from xiqiao.meetings.roll_names import on_roll
+from xiqiao.meetings.roll_names import member_id_on_roll
 from xiqiao.organisation.models import Ending
 
 
@@ -37,7 +37,7 @@ def correct(meeting, outline):
 def test_two_of_one_name_are_told_apart_by_their_birth_and_one_stays_the_chair_when_the_place_is_entered(context):
     chair, other = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07-01"))
     meeting = started("东一")
-    twins = [(line.name, on_roll(meeting, line.name)) for line in meeting.attendance if "生）" in line.name]
+    twins = [(line.name, member_id_on_roll(meeting, line.name)) for line in meeting.attendance if "生）" in line.name]
     assert twins == [("陈伟强（1950-02生）", chair.id), ("陈伟强（1990-07生）", other.id)]
     assert meeting.attendance == sorted(meeting.attendance, key=attrgetter("position"))
     meeting.chair_id, meeting.chair_name = chair.id, chair.name

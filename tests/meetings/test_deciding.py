@@ -7,17 +7,11 @@ import pytest
 from tests.meetings.conftest import at, committed, kinds_of
 from tests.meetings.votes import line_of, logged, mark, polled, refusal
 from xiqiao.core.clock import now
-from xiqiao.meetings.readiness import publication_errors
-from xiqiao.meetings.votes.deciding import (
-    correct_vote,
-    has_derived_ballots,
-    take_vote,
-    vote_doubts,
-    why_not_at_minute,
-    withdraw_vote,
-)
+from xiqiao.meetings.readiness import finalising_errors
+from xiqiao.meetings.votes.deciding import correct_vote, take_vote, withdraw_vote
 from xiqiao.meetings.votes.display import ShownVote, shown_votes
 from xiqiao.meetings.votes.models import Method, Outcome, Vote, names_elected
+from xiqiao.meetings.votes.results import has_derived_ballots, vote_doubts, why_not_at_minute
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS
 from xiqiao.meetings.votes.voting import CandidateResult
@@ -76,10 +70,13 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     line_of(meeting, "冯月好").left_minute = None
     meeting = mark(meeting, present=7)
     correct_vote(meeting, vote, **polled(in_favour=8), recounts=False, drawn_from=1, by=None)
-    assert [(shown.is_changed, shown.vote.present) for shown in shown_votes(meeting)] == [(True, 8)] * 2
+    assert [(shown.has_attendance_changed, shown.vote.present) for shown in shown_votes(meeting)] == [(True, 8)] * 2
     correct_vote(meeting, vote, **polled(in_favour=7), recounts=True, drawn_from=2, by=None)
-    assert [(shown.is_changed, shown.vote.position) for shown in shown_votes(meeting)] == [(False, 1), (True, 2)]
-    assert [section for _, section in publication_errors(meeting) if "vote" in section] == ["vote-2"]
+    assert [(shown.has_attendance_changed, shown.vote.position) for shown in shown_votes(meeting)] == [
+        (False, 1),
+        (True, 2),
+    ]
+    assert [section for _, section in finalising_errors(meeting) if "vote" in section] == ["vote-2"]
     meeting.sitting.kinds = kinds_of("talk")
     assert "谈心谈话不能决定。请核对会议类别。" in "".join(vote_doubts(vote, meeting))
 

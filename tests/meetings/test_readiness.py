@@ -12,12 +12,12 @@ from xiqiao.core.text import moment
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.readiness import hints, late_entry_text, publication_errors
-from xiqiao.meetings.rolls import outdated_roll
+from xiqiao.meetings.readiness import finalising_errors, hints, late_entry_text
+from xiqiao.meetings.rolls import pending_roll_changes
 
 
 def missing(meeting):
-    return " ".join(f"{section}:{sentence}" for sentence, section in publication_errors(meeting))
+    return " ".join(f"{section}:{sentence}" for sentence, section in finalising_errors(meeting))
 
 
 def test_each_missing_part_is_named_with_its_section(start):
@@ -35,7 +35,7 @@ def test_of_records_that_are_kept_elsewhere_only_a_简录_needs_its_figures():
     for figure in ("expected", "present"):
         assert missing(Meeting(source=Source.BRIEF, **{figure: 2})) == "entry:还没有填写应到、实到人数。"
     for elsewhere in (Meeting(source=Source.BRIEF, expected=2, present=0), Meeting(source=Source.PLATFORM)):
-        assert (missing(elsewhere), outdated_roll(elsewhere)) == ("", [])
+        assert (missing(elsewhere), pending_roll_changes(elsewhere)) == ("", [])
 
 
 def test_expected_people_need_a_mark_and_the_absent_a_reason_or_a_note(context):
@@ -55,7 +55,7 @@ def test_expected_people_need_a_mark_and_the_absent_a_reason_or_a_note(context):
 def test_a_vote_in_the_text_must_be_entered_or_refused_and_a_task_need_not(context):
     meeting = ready("东一")
     meeting.sitting.items[0].text = "讨论修路，赞成8票。由罗耀祥负责。"
-    ((sentence, section),) = publication_errors(meeting)
+    ((sentence, section),) = finalising_errors(meeting)
     assert (sentence[:21], section[:9]) == ("文字里写了表决“赞成8票”，还没有记入。票", "proposal-")
     Proposals(meeting, with_criticism=True).refuse(section[9:])
     assert missing(meeting) == ""

@@ -15,8 +15,13 @@ from xiqiao.core.db import db
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import AttendanceMark, mark_attendance, mark_of
 from xiqiao.meetings.creation import outline_of
-from xiqiao.meetings.roll_names import among_members, beside_roll, on_roll, on_roll_or_beside
-from xiqiao.meetings.rolls import call_roll, expected_by_roll, groups_that_meet, outdated_roll, refresh_roll
+from xiqiao.meetings.roll_names import (
+    among_members,
+    member_id_on_or_beside_roll,
+    member_id_on_roll,
+    members_beside_roll,
+)
+from xiqiao.meetings.rolls import call_roll, expected_by_roll, groups_that_meet, pending_roll_changes, refresh_roll
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.rolls import RollStanding
@@ -72,9 +77,9 @@ def test_each_changed_right_of_that_day_is_said_and_put_right_but_a_talk_is_not_
         setattr(line, right, not getattr(line, right))
     line_of(meeting, "麦小苗").standing = RollStanding.FULL
     changes = ["加入麦小禾", "应到或表决资格有变化的：冯月好、关树根、何炳坤、李丽华"]
-    assert outdated_roll(meeting) == changes
+    assert pending_roll_changes(meeting) == changes
     meeting.sitting.kinds = kinds_of("talk")
-    assert outdated_roll(meeting) == []
+    assert pending_roll_changes(meeting) == []
     assert [refresh_roll(meeting, by=None) for _ in range(2)] == [changes, []]
     assert line_of(meeting, "麦小苗").standing is RollStanding.PROBATIONARY
     assert not line_of(meeting, "麦小禾").is_entitled, "转正 was approved only after the meeting"
@@ -109,12 +114,12 @@ def test_a_name_is_found_only_if_one_person_has_it(start):
     twin = enrol("李丽华", short="东一")
     enrol("郭美玲", short="东一")
     whole = start("东一")
-    assert (on_roll(whole, "李丽华（1980-05生）"), beside_roll(whole)) == (twin.id, [])
-    assert on_roll_or_beside(whole, "李丽华") is None
+    assert (member_id_on_roll(whole, "李丽华（1980-05生）"), members_beside_roll(whole)) == (twin.id, [])
+    assert member_id_on_or_beside_roll(whole, "李丽华") is None
     committee, wen, he = start("东一", kinds=("committee_meeting",)), member("温家兴").id, member("何炳坤").id
     names = ("温 家兴同志", "何炳坤", "郭美玲", "苏雪梅")
-    assert [on_roll(committee, name) for name in names] == [wen, None, None, None]
-    assert [on_roll_or_beside(committee, name) for name in names] == [wen, he, None, None]
+    assert [member_id_on_roll(committee, name) for name in names] == [wen, None, None, None]
+    assert [member_id_on_or_beside_roll(committee, name) for name in names] == [wen, he, None, None]
     assert among_members(committee.unit, names) == [wen, he, None, None]
-    assert on_roll_or_beside(committee, "李丽华") not in (None, twin.id), "the one in the committee"
-    assert wen not in dict(beside_roll(committee))
+    assert member_id_on_or_beside_roll(committee, "李丽华") not in (None, twin.id), "the one in the committee"
+    assert wen not in dict(members_beside_roll(committee))

@@ -21,7 +21,7 @@ from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
 from xiqiao.meetings.numbering import first_kind_id, numbers_of
 from xiqiao.meetings.phone_uploads import open_upload
-from xiqiao.meetings.readiness import publication_errors
+from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.records import Record, record_of
 from xiqiao.meetings.snapshot import FIGURE_LABELS, content_in, content_of, is_unchanged
 from xiqiao.meetings.tasks import close_task_unchecked, correct_task, reopen_task, withdraw_task
@@ -59,7 +59,7 @@ def test_a_note_in_their_own_words_is_reason_enough(context):
     meeting = ready("东一")
     absent = next(line for line in meeting.attendance if line.presence is Presence.ABSENT)
     absent.absence, absent.note = None, "孙女摆酒"
-    assert list(publication_errors(meeting)) == []
+    assert list(finalising_errors(meeting)) == []
 
 
 def test_finalising_counts_the_people_and_freezes_what_is_written(context):
@@ -241,7 +241,7 @@ def test_a_record_whose_vote_counted_others_than_are_marked_now_is_not_finalised
     assert content_of(meeting)["votes"][0]["at"] == "20:05"
     voters(meeting)[0].presence, voters(meeting)[0].absence = Presence.ABSENT, AbsenceReason.ILLNESS
     db.session.commit()
-    ((sentence, part),) = publication_errors(loaded(meeting.id))
+    ((sentence, part),) = finalising_errors(loaded(meeting.id))
     assert ("以后到会情况改过" in sentence, part) == (True, f"vote-{vote.id}")
     with pytest.raises(RuleBroken, match="到会情况改过"):
         confirm(loaded(meeting.id))

@@ -11,7 +11,7 @@ from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.corrections import move_to_unit
 from xiqiao.meetings.models import MINUTES, Task
 from xiqiao.meetings.queries import sibling_records
-from xiqiao.meetings.roll_names import on_roll
+from xiqiao.meetings.roll_names import member_id_on_roll
 
 
 def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visitor, in_db):
@@ -37,7 +37,10 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert (meeting.unit.short_name, meeting.chair_name) == ("东一", "温家兴")
         assert ("苏雪梅" in names, "冯月好" in names) == (False, True), "苏雪梅 belongs to 东二"
         assert {line.presence for line in meeting.attendance} == {Presence.PRESENT}
-        assert (meeting.chair_id, meeting.recorder_id) == (on_roll(meeting, "温家兴"), on_roll(meeting, "冯月好"))
+        assert (meeting.chair_id, meeting.recorder_id) == (
+            member_id_on_roll(meeting, "温家兴"),
+            member_id_on_roll(meeting, "冯月好"),
+        )
         assert [(item.position, item.text) for item in meeting.sitting.items] == [(1, ""), (2, "学习公报。")]
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
         assert [task.text for task in meeting.sitting.items[0].followed] == ["把路量好"]
@@ -68,4 +71,4 @@ def test_what_was_ticked_and_typed_is_there_again_when_a_mistaken_change_is_take
     move_to_unit(there, unit_named("东一"), by=None, at=now())
     back = committed(there)
     assert {line.name: line.note for line in back.attendance} == before
-    assert (back.chair_name, back.chair_id) == ("温家兴", on_roll(back, "温家兴"))
+    assert (back.chair_name, back.chair_id) == ("温家兴", member_id_on_roll(back, "温家兴"))

@@ -5,7 +5,7 @@ from tests.meetings.ready import a_vote
 from tests.meetings.votes import mark
 from xiqiao.meetings.minutes_text import Mention
 from xiqiao.meetings.models import MINUTES
-from xiqiao.meetings.vote_proposals import figures_text, fill_in_and_check, is_about, unsaved_vote
+from xiqiao.meetings.vote_proposals import figures_text, fill_in_and_check, is_same_vote, unsaved_vote
 from xiqiao.meetings.votes.models import Candidate, Method, Vote
 from xiqiao.meetings.votes.rules import decisions_at
 
@@ -80,6 +80,6 @@ def test_a_vote_is_known_again_by_its_person_its_subject_or_its_figures():
         ({"subject": "", "candidates": candidates}, True),
         ({"subject": "", "candidates": [Candidate(name="甲", in_favour=5)]}, False),
     ):
-        assert is_about(Vote(**stored, person_name="甲", candidates=candidates), Vote(**stored | changes)) is is_same, (
-            changes
-        )
+        assert (
+            is_same_vote(Vote(**stored, person_name="甲", candidates=candidates), Vote(**stored | changes)) is is_same
+        ), changes

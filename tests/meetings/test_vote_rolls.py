@@ -8,9 +8,9 @@ from tests.meetings.test_voting import RULES
 from tests.meetings.votes import refusal
 from tests.members.test_rolls import DAY, FULL, HERE, OTHER, confirmed, fact, here, joined, left_out
 from xiqiao.meetings.attendance import Attendance, Presence
-from xiqiao.meetings.votes.deciding import is_changed
 from xiqiao.meetings.votes.models import Vote
-from xiqiao.meetings.votes.rolls import VotingRoll, draw_roll, timed_roll
+from xiqiao.meetings.votes.results import has_attendance_changed
+from xiqiao.meetings.votes.rolls import VotingRoll, voting_roll, voting_roll_requiring_time
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutScope
@@ -57,19 +57,19 @@ RIGHTS = [
 @pytest.mark.parametrize(("who", "facts", "voters", "electors", "source"), RIGHTS)
 def test_rights_of_the_day_make_the_base_of_a_vote(who, facts, voters, electors, source):
     lines = [line(1, facts, Presence.ABSENT)]
-    assert len(draw_roll(lines, RULES["resolution"], None).entitled) == voters, source
-    assert len(draw_roll(lines, RULES["election"], None).entitled) == electors, source
+    assert len(voting_roll(lines, RULES["resolution"], None).entitled) == voters, source
+    assert len(voting_roll(lines, RULES["election"], None).entitled) == electors, source
 
 
 def test_the_rule_and_the_minute_say_who_is_counted():
     lines = [line(1, arrived_minute=1215), line(2, left_minute=1215), line(3, presence=Presence.ONLINE)]
     lines += line(4, PROBATIONARY), line(5, HOSTED), line(6, HOSTED, None)
     people = first, second, third = (1, "党员1"), (2, "党员2"), (3, "党员3")
-    assert draw_roll(lines, RULES["village_members"], 1214) == VotingRoll(4, 3, people, (second, third))
-    assert draw_roll(lines, RULES["election"], 1215) == VotingRoll(4, 2, people, (first,))
+    assert voting_roll(lines, RULES["village_members"], 1214) == VotingRoll(4, 3, people, (second, third))
+    assert voting_roll(lines, RULES["election"], 1215) == VotingRoll(4, 2, people, (first,))
     lines[0].is_left_out_of_admissions = True
     decisions = ("resolution", "admission", "dismissal", "villagers")
-    assert [len(draw_roll(lines, RULES[key], None).entitled) for key in decisions] == [3, 2, 2, 0]
+    assert [len(voting_roll(lines, RULES[key], None).entitled) for key in decisions] == [3, 2, 2, 0]
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_the_rule_and_the_minute_say_who_is_counted():
     ],
 )
 def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_time(who, decision, words):
-    refused = refusal(timed_roll, [line(2), who], RULES[decision], None)
+    refused = refusal(voting_roll_requiring_time, [line(2), who], RULES[decision], None)
     assert words in refused if words else not refused
 
 
@@ -106,6 +106,6 @@ def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_
 )
 def test_a_change_of_what_the_rule_looks_at_is_noticed_and_no_other(lines, decision, has_changed):
     rule = RULES[decision]
-    roll = draw_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
+    roll = voting_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
     vote = Vote(rule=DecisionRule("", "", rule.lines, DAY, "").as_json(), roll=roll.as_json(), minute=1200)
-    assert is_changed(vote, SimpleNamespace(attendance=lines)) is has_changed
+    assert has_attendance_changed(vote, SimpleNamespace(attendance=lines)) is has_changed

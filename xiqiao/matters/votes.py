@@ -30,7 +30,7 @@ from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import MatterEvent, is_vote
 from xiqiao.matters.vote_records import copy_of, record_of, taken_elsewhere
 from xiqiao.meetings.creation import Outline, start_record
-from xiqiao.meetings.minutes import add_item, refuse_fixed
+from xiqiao.meetings.minutes import add_item, refuse_settled_sitting
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingState
 from xiqiao.meetings.queries import load_meeting, records_like
 from xiqiao.meetings.votes import voting
@@ -158,6 +158,6 @@ def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person
 def _with_item(meeting: Meeting, title: str, by: Person, at: datetime) -> Meeting:
     """Add the matter to the agenda, unless it stands there, or the record is final or a single text without items."""
     titles = {item.title for item in meeting.sitting.items}
-    if titles.isdisjoint({title, MINUTES}) and not refusal_of(refuse_fixed, meeting):
+    if titles.isdisjoint({title, MINUTES}) and not refusal_of(refuse_settled_sitting, meeting):
         add_item(meeting, title, by=by, at=at)
     return meeting

@@ -9,13 +9,16 @@ from xiqiao.meetings.attendance import ATTENDED, AbsenceReason, Attendance, Pres
 from xiqiao.meetings.attendance_actions import (
     AttendanceMark,
     mark_of,
+    person_field,
     presence_of_fingerprint,
     read_fingerprints,
-    refuse_unknown_people,
 )
 from xiqiao.meetings.attendance_forms import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.self_saving import FormAnswer
+
+#: HTML id of the short form.
+ABSENCES_FORM_ID = "absences"
 
 
 class Tick(NamedTuple):
@@ -35,9 +38,8 @@ def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
         is_ticked = _is_ticked(meeting, line, line.presence)
         absence = line.absence
         note = line.note
-        person_field = f"m{line.member_id}"
-        if person_field in form:
-            fields = form[person_field].form
+        if person_field(line.member_id) in form:
+            fields = form[person_field(line.member_id)].form
             is_ticked = line.member_id in ticked_members
             absence = fields.absence.data
             note = fields.note.data
@@ -50,23 +52,25 @@ def _means_present(meeting: Meeting, line: Attendance) -> bool:
 
 
 def _is_ticked(meeting: Meeting, line: Attendance, presence: Presence | None) -> bool:
+    """Return whether this presence is shown as a ticked box."""
     return presence in ATTENDED if _means_present(meeting, line) else presence is Presence.ABSENT
 
 
-def absences_answer(meeting: Meeting, saved_at: datetime | None = None) -> FormAnswer:
+def absences_answer(meeting: Meeting, *, saved_at: datetime | None = None) -> FormAnswer:
+    """Make the answer that shows the stored marks. Its form has no people: `roll_ticks` reads them from the roll."""
     marks = map(mark_of, meeting.attendance)
-    return attendance_answer(meeting, "absences", sheet_for((), meeting.version), marks=marks, saved_at=saved_at)
+    return attendance_answer(meeting, ABSENCES_FORM_ID, sheet_for((), meeting.version), marks=marks, saved_at=saved_at)
 
 
 def ticked_sheet(meeting: Meeting) -> SheetForm:
-    """Return the posted form for the people who are or were ticked."""
+    """Return the posted form for the people who are ticked now, or were when the page was drawn."""
     ticked_members = ticked_ids("ticked")
-    drawn_hashes = read_fingerprints(drawn_fingerprints())
+    drawn_by_member = read_fingerprints(drawn_fingerprints())
     lines = [
         line
         for line in meeting.attendance
         if line.member_id in ticked_members
-        or _is_ticked(meeting, line, presence_of_fingerprint(drawn_hashes.get(line.member_id, "")))
+        or _is_ticked(meeting, line, presence_of_fingerprint(drawn_by_member.get(line.member_id, "")))
     ]
     return sheet_for(lines, meeting.version)
 
@@ -74,22 +78,21 @@ def ticked_sheet(meeting: Meeting) -> SheetForm:
 def ticked_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
     """Return the posted marks of the people in a `ticked_sheet`."""
     ticked_members = ticked_ids("ticked")
-    refuse_unknown_people(meeting, ticked_members)
-    lines = [line for line in meeting.attendance if f"m{line.member_id}" in form]
+    lines = [line for line in meeting.attendance if person_field(line.member_id) in form]
     return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
 
 
 def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_ticked: bool) -> AttendanceMark:
     """Return the mark of one person.
 
-    Removing the tick of an absent person means 到会 if everybody else is marked. Otherwise the person is unmarked
-    again.
+    Removing the tick of an absent person means 到会 if all other expected people are marked. Otherwise the person is
+    unmarked again.
     """
     stored_mark = mark_of(line)
-    fields = form[f"m{line.member_id}"].form
+    fields = form[person_field(line.member_id)].form
     if _means_present(meeting, line):
         if is_ticked and line.was_there:
-            return stored_mark
+            return stored_mark  # keeps 线上, 迟到 and 早退, which this form does not show
         return AttendanceMark(line.member_id, presence=Presence.PRESENT if is_ticked else None)
     if is_ticked:
         return AttendanceMark(

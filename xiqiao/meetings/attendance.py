@@ -132,7 +132,8 @@ def counts(
 ) -> Counts:
     """Count the people of a record: 应到, 实到 and those with a vote.
 
-    If the `minute` of a vote is given, people who came later or had already left do not count as present.
+    If the `minute` of a vote is given, people who came later or had already left do not count as present; without
+    `counts_online`, neither do those online. With `electing`, the vote is the right to elect (选举权).
     """
     everybody = list(lines)
     expected = [line for line in everybody if line.is_expected]
@@ -147,5 +148,5 @@ def counts(
 
 
 def unmarked(lines: Iterable[Attendance]) -> int:
-    """Count expected people who are not marked yet."""
+    """Return the number of expected people who are not marked yet."""
     return sum(line.is_expected and line.presence is None for line in lines)

@@ -1,4 +1,4 @@
-"""Marking of 到会. Two recorders may mark different people at the same time."""
+"""Marking of 到会, and the fingerprints of marks, which let two recorders mark different people at the same time."""
 
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
@@ -46,8 +46,15 @@ class AttendanceMark:
 
 
 class MarkConflict(NamedTuple):
+    """Marks of a person whom this recorder and somebody else have both changed."""
+
     typed: AttendanceMark
     stored: AttendanceMark
+
+
+def person_field(member_id: int) -> str:
+    """Return the name under which forms and refusals group the fields of one person."""
+    return f"m{member_id}"
 
 
 def mark_of(line: Attendance) -> AttendanceMark:
@@ -63,7 +70,7 @@ def mark_of(line: Attendance) -> AttendanceMark:
     )
 
 
-def mark_others_present(lines: Iterable[Attendance], marks: Sequence[AttendanceMark]) -> list[AttendanceMark]:
+def with_others_present(lines: Iterable[Attendance], marks: Sequence[AttendanceMark]) -> list[AttendanceMark]:
     """Return the marks, and 到会 for each expected person without one."""
     mark_by_member = {mark.member_id: mark for mark in marks}
     for line in lines:
@@ -78,18 +85,25 @@ def fingerprints(marks: Iterable[AttendanceMark], old_fingerprints: str) -> str:
 
     A form carries this text, so that a save can tell which marks somebody else has changed in the meantime.
     """
-    hash_by_member = read_fingerprints(old_fingerprints) | {mark.member_id: fingerprint_of(mark) for mark in marks}
-    return " ".join(f"{member_id}.{value}" for member_id, value in hash_by_member.items() if value)
+    fingerprint_by_member = read_fingerprints(old_fingerprints) | {
+        mark.member_id: fingerprint_of(mark) for mark in marks
+    }
+    return " ".join(
+        f"{member_id}.{fingerprint}" for member_id, fingerprint in fingerprint_by_member.items() if fingerprint
+    )
 
 
 def read_fingerprints(text: str) -> dict[int, str]:
-    """Map members to the hashes of their marks; skip entries without an id."""
+    """Parse the text of `fingerprints` into a fingerprint for each member id; skip entries without an id."""
     pairs = [entry.partition(".") for entry in text.split()]
-    return {int(member_id): value for member_id, _, value in pairs if id_of(member_id) is not None}
+    return {int(member_id): fingerprint for member_id, _, fingerprint in pairs if id_of(member_id) is not None}
 
 
 def fingerprint_of(mark: AttendanceMark) -> str:
-    """Return the presence and a hash of the marks; "" for a person without any."""
+    """Return the fingerprint of one person's marks: "absent-9f3a21c0"; "" for a person without any.
+
+    The presence stays readable, so that the short form can tell whose box was ticked when it was drawn.
+    """
     if mark == AttendanceMark(mark.member_id):
         return ""
     presence = mark.presence.value if mark.presence else ""
@@ -101,18 +115,21 @@ def presence_of_fingerprint(fingerprint: str) -> Presence | None:
 
 
 def changed_marks(
-    meeting: Meeting, marks: Sequence[AttendanceMark], drawn_hashes: Mapping[int, str]
+    meeting: Meeting, marks: Sequence[AttendanceMark], drawn_by_member: Mapping[int, str]
 ) -> tuple[list[AttendanceMark], list[MarkConflict]]:
-    """Return the marks that the recorder changed in the form, and those of them that somebody else changed too."""
+    """Return the marks that the recorder changed in the form, and those of them that somebody else changed too.
+
+    `drawn_by_member` holds the fingerprint of each person's marks when the form was drawn.
+    """
     stored_marks = {line.member_id: mark_of(line) for line in meeting.attendance}
     changes = []
     conflicts = []
     for mark in marks:
         stored_mark = stored_marks[mark.member_id]
-        drawn_hash = drawn_hashes.get(mark.member_id, "")
-        if mark != stored_mark and fingerprint_of(mark) != drawn_hash:
+        drawn_fingerprint = drawn_by_member.get(mark.member_id, "")
+        if mark != stored_mark and fingerprint_of(mark) != drawn_fingerprint:
             changes.append(mark)
-            if fingerprint_of(stored_mark) != drawn_hash:
+            if fingerprint_of(stored_mark) != drawn_fingerprint:
                 conflicts.append(MarkConflict(typed=mark, stored=stored_mark))
     return changes, conflicts
 
@@ -124,7 +141,7 @@ def refuse_unknown_people(meeting: Meeting, member_ids: Iterable[int | None]) ->
 
 
 def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Person | None, at: datetime) -> None:
-    """Store the marks that differ. Raises RuleBroken with the field `m<member_id>.<name>`."""
+    """Store the marks that differ. Raises RuleBroken if the record is settled, or as `refuse_mark` does."""
     refuse_settled(meeting)
     lines = {line.member_id: line for line in meeting.attendance}
     changed_count = 0
@@ -146,21 +163,28 @@ def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Pe
 
 
 def refuse_mark(mark: AttendanceMark, *, name: str, meeting_day: date, today: date) -> None:
-    """Raise RuleBroken if the marks of this person contradict each other."""
+    """Raise RuleBroken, with the field `m<member_id>.<name>`, for contradictory marks of this person.
+
+    补课 may be on any day from that of the meeting up to and including today.
+    """
     was_there = mark.presence in ATTENDED
     was_absent = mark.presence is Presence.ABSENT
     arrived_at = mark.arrived_minute
     left_at = mark.left_minute
-    made_up = mark.made_up_on
-    has_left_first = arrived_at is not None and left_at is not None and left_at <= arrived_at
+    made_up_on = mark.made_up_on
+    has_left_before_arriving = arrived_at is not None and left_at is not None and left_at <= arrived_at
     for is_wrong, field, sentence in (
         (mark.absence and not was_absent, "absence", f"{name}没有记为缺席，请去掉缺席原因。"),
         (arrived_at is not None and not was_there, "arrived_minute", f"{name}没有记为到会，请去掉到场时间。"),
         (left_at is not None and not was_there, "left_minute", f"{name}没有记为到会，请去掉离开时间。"),
-        (has_left_first, "left_minute", f"{name}离开的时间要在到场以后。"),
-        (mark.made_up_how and not made_up, "made_up_on", f"请填写{name}补课的日期。"),
-        (made_up and not was_absent, "made_up_on", f"{name}没有记为缺席，不用补课。"),
-        (made_up and not meeting_day <= made_up <= today, "made_up_on", f"{name}补课的日期应在会议以后、今天以前。"),
+        (has_left_before_arriving, "left_minute", f"{name}离开的时间要在到场以后。"),
+        (mark.made_up_how and not made_up_on, "made_up_on", f"请填写{name}补课的日期。"),
+        (made_up_on and not was_absent, "made_up_on", f"{name}没有记为缺席，不用补课。"),
+        (
+            made_up_on and not meeting_day <= made_up_on <= today,
+            "made_up_on",
+            f"{name}补课的日期应在会议以后、今天以前。",
+        ),
     ):
         if is_wrong:
-            raise RuleBroken(sentence, f"m{mark.member_id}.{field}")
+            raise RuleBroken(sentence, f"{person_field(mark.member_id)}.{field}")

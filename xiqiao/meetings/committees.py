@@ -1,4 +1,4 @@
-"""Days on which a branch had a 支委会 (docs/rules.md#committees).
+"""Days on which a branch had a 支委会, and its size on a day (docs/rules.md#committees).
 
 By 《支部工作条例》第六章, a branch with 7 or more full members (`COMMITTEE_FROM`) has a committee of at least 3
 people. A smaller branch has none, even if posts were entered, and owes no 支委会会议.
@@ -55,7 +55,7 @@ def _days_with_enough_members(member_spans: Sequence[Span], minimum_by_month: di
 
 
 def overlapping(table: Any, days: Days) -> tuple[ColumnElement[bool], ...]:
-    """SQL: the span of a row overlaps these days."""
+    """SQL: the span of a row overlaps these days. `table` is a model or alias with `since` and `until`."""
     first_day, last_day = days
     return table.since <= last_day, or_(table.until.is_(None), table.until >= first_day)
 
@@ -73,17 +73,11 @@ def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, lis
         _AFFILIATION.superseded_at.is_(None),
     )
     without_vote = (_LOSS.kind.in_((*ENDED, FactKind.DISCIPLINARY_PROBATION)), _LOSS.superseded_at.is_(None))
+    # 留党察看 during a post interrupts it without an end; before the post it counts only while it lasts.
     is_dismissed = and_(_LOSS.kind == FactKind.DISCIPLINARY_PROBATION, Post.since <= _decided_on(_LOSS))
     loss_until = case((is_dismissed, null()), else_=_LOSS.until)
     statement = (
-        select(
-            Post.unit_id,
-            Post.member_id,
-            Post.since,
-            Post.until,
-            _AFFILIATION.since,
-            _AFFILIATION.until,
-        )
+        select(Post.unit_id, Post.member_id, Post.since, Post.until, _AFFILIATION.since, _AFFILIATION.until)
         .join(_AFFILIATION, and_(*same_affiliation))
         .outerjoin(_LOSS, and_(_LOSS.member_id == Post.member_id, *without_vote))
         .where(Post.unit_id.in_(unit_ids), Post.kind.in_(COMMITTEE), *overlapping(Post, days))
@@ -118,13 +112,18 @@ def seated_on(unit_days: Collection[tuple[int, date]]) -> dict[tuple[int, date],
 def committee_spans(terms: Iterable[tuple[int, Span]]) -> list[Span]:
     """Return the days on which enough different members had a seat, given the spans of their posts."""
     spans_by_member = grouped_rows(terms).values()
-    return crowded([part for spans in spans_by_member for part in crowded(spans, 1)], COMMITTEE_LEAST)
+    merged_spans = [part for spans in spans_by_member for part in crowded(spans, 1)]  # two posts are one seat
+    return crowded(merged_spans, COMMITTEE_LEAST)
 
 
 def _with_interruptions(statement: Rows, loss_until: Any) -> dict[tuple[Any, ...], list[Span]]:
-    """Map each row of a statement that joins `_LOSS` to the spans of its losses, which end on `loss_until`."""
+    """Run a statement that joins `_LOSS`, and map each of its rows to the spans of its losses.
+
+    A loss lasts from the day of its decision to the SQL expression `loss_until`; both columns are added here.
+    """
     rows = db.session.execute(statement.add_columns(_decided_on(_LOSS), loss_until))
     spans_by_row = grouped_rows((tuple(row), (since, until)) for *row, since, until in rows)
+    # For a row without a loss, the outer join gives a span without a first day.
     return {row: [span for span in spans if span[0]] for row, spans in spans_by_row.items()}
 
 
@@ -145,7 +144,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
     membership_ended = _LOSS.member_id == Fact.member_id, _LOSS.kind.in_(ENDED), _LOSS.superseded_at.is_(None)
     statement = (
         select(
-            Fact.id,
+            Fact.id,  # keeps the rows of members with equal days apart
             Fact.unit_id,
             Fact.since,
             Fact.until,
@@ -165,6 +164,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
     spans: dict[int, list[Span]] = defaultdict(list)
     for row, interruptions in _with_interruptions(statement, _LOSS.until).items():
         _, unit_id, since, until, party_age_from, approved_on = row
+        # A member counts as full from the start of 党龄, but not before the 转正 was approved.
         since = max(since, party_age_from.first, approved_on or since)
         if until is None or since <= until:
             spans[unit_id] += without((since, until), interruptions)

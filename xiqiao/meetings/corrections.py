@@ -11,12 +11,12 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.agenda import renew_follow_up
 from xiqiao.meetings.creation import Outline, refuse_outline, refuse_second_record, usual_chair, write_shared_facts
-from xiqiao.meetings.minutes import refuse_fixed
+from xiqiao.meetings.minutes import refuse_settled_sitting
 from xiqiao.meetings.models import Meeting, Sitting, refuse_settled
 from xiqiao.meetings.numbering import first_kind_id, renumber
 from xiqiao.meetings.policy import is_for_criticism, units_to_record_for
 from xiqiao.meetings.queries import sibling_records, with_relations
-from xiqiao.meetings.roll_names import on_roll
+from xiqiao.meetings.roll_names import member_id_on_roll
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.version_differences import differences
@@ -36,7 +36,7 @@ def change_facts(
     sitting = meeting.sitting
     is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
     if is_other_kind or _shared_facts(outline) != _shared_facts(sitting):
-        refuse_fixed(meeting)  # also if another unit has finalised its record
+        refuse_settled_sitting(meeting)  # also if another unit has finalised its record
     refuse_settled(meeting)
     sitting.check_version(drawn_from)
     refuse_outline(outline, at)
@@ -55,8 +55,8 @@ def change_facts(
         for unit_record in (meeting, *sibling_records(meeting)):
             renumber(unit_record, old_series=old_series, new_series=new_series)
     roll_changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
-    meeting.chair_id = meeting.chair_id or on_roll(meeting, outline.chair_name)
-    meeting.recorder_id = meeting.recorder_id or on_roll(meeting, outline.recorder_name)
+    meeting.chair_id = meeting.chair_id or member_id_on_roll(meeting, outline.chair_name)
+    meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, outline.recorder_name)
     return roll_changes
 
 
@@ -113,7 +113,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     The chair becomes the usual one of that unit. The unit may already have another record of the same day and kind:
     unlike `creation.refuse_doubles`, this does not ask.
     """
-    refuse_fixed(meeting)
+    refuse_settled_sitting(meeting)
     if meeting.versions:
         raise RuleBroken("定过稿的记录不能换单位。确实记错了的，请作废，在那个单位重新记录。")
     siblings = sibling_records(meeting)
@@ -133,7 +133,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     chair = usual_chair(unit, outline)
     meeting.chair_name = chair.member.name if chair else ""
     meeting.chair_id = chair.member_id if chair else None
-    meeting.recorder_id = on_roll(meeting, meeting.recorder_name)
+    meeting.recorder_id = member_id_on_roll(meeting, meeting.recorder_name)
     record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
     return roll_changes
 

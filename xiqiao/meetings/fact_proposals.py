@@ -7,7 +7,7 @@ from xiqiao.core.clock import at_minute, local
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.reading.facts import MeetingFacts
-from xiqiao.meetings.roll_names import on_roll_or_beside
+from xiqiao.meetings.roll_names import member_id_on_or_beside_roll
 
 #: A separator outside brackets: 王明（镇党委委员、副镇长） is one guest.
 BETWEEN_GUESTS = re.compile("[、，；;,](?![^（(]*[）)])")
@@ -31,17 +31,25 @@ def stored_outline(meeting: Meeting) -> Outline:
 
 
 def with_people_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
-    """Return the stored facts with the people that the text names. Unknown and ambiguous names are ignored."""
+    """Return the stored facts with the chair, recorder and guests (列席) that the text names.
+
+    A chair or recorder whose name is unknown or ambiguous is ignored. Guests are taken only if none are stored.
+    """
     return replace(
         stored_outline(meeting),
-        chair_name=reading.chair if on_roll_or_beside(meeting, reading.chair) else meeting.chair_name,
-        recorder_name=reading.recorder if on_roll_or_beside(meeting, reading.recorder) else meeting.recorder_name,
+        chair_name=reading.chair if member_id_on_or_beside_roll(meeting, reading.chair) else meeting.chair_name,
+        recorder_name=reading.recorder
+        if member_id_on_or_beside_roll(meeting, reading.recorder)
+        else meeting.recorder_name,
         observers=meeting.sitting.observers or BETWEEN_GUESTS.sub("\n", reading.observers),
     )
 
 
 def with_facts_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
-    """Return the facts of a record with the people, times and place that its text names."""
+    """Return the facts of a record with the people, times and place that its text names.
+
+    The place of a meeting that is held online is left as it is.
+    """
     sitting = meeting.sitting
     # "活动室" in the text does not replace the fuller "村委会二楼活动室".
     has_other_place = bool(reading.place) and reading.place not in sitting.place and not sitting.online
@@ -61,6 +69,7 @@ def new_facts_text(meeting: Meeting, reading: MeetingFacts) -> str:
 
 
 def _phrases(outline: Outline) -> list[str]:
+    """Describe each fact by a phrase, so that equal facts have equal phrases; "" for a missing end or place."""
     return [
         f"{local(outline.starts_at):%H:%M} 开始",
         f"{local(outline.ends_at):%H:%M} 结束" if outline.ends_at else "",

@@ -1,4 +1,4 @@
-"""Actions on the items of an agenda, which the records of a joint sitting share."""
+"""Actions on the items of an agenda, and their conditions. The records of a joint sitting share the items."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -22,33 +22,33 @@ from xiqiao.meetings.votes.models import Vote
 MOST_ITEMS = 60
 
 
-def why_shared_fixed(siblings: Sequence[Meeting]) -> str:
-    """Return a refusal if another unit has finalised its record of the same sitting, and "" otherwise."""
+def why_sitting_settled(siblings: Sequence[Meeting]) -> str:
+    """Return a refusal if one of these other records of the sitting is settled, and "" otherwise."""
     for sibling in siblings:
         if sibling.is_settled:
             return f"{sibling.unit.short_name}的记录{sibling.state.label}，共用的内容不能再改。"
     return ""
 
 
-def refuse_fixed(meeting: Meeting) -> None:
+def refuse_settled_sitting(meeting: Meeting) -> None:
     """Raise RuleBroken unless this record and all others of its sitting are open."""
     refuse_settled(meeting)
-    refuse(why_shared_fixed(sibling_records(meeting)))
+    refuse(why_sitting_settled(sibling_records(meeting)))
 
 
 def only_item(meeting: Meeting) -> AgendaItem | None:
-    """Return the only item of the agenda, besides the one that follows up earlier tasks; None if there are several."""
+    """Return the only item of the agenda besides the one that follows up earlier tasks; None for none or several."""
     items = [item for item in meeting.sitting.items if not item.followed]
     return items[0] if len(items) == 1 else None
 
 
 def may_add_items(meeting: Meeting) -> bool:
-    """Return whether the current person may add items, which requires the right to read them afterwards."""
+    """Return whether the current person may add items. At a meeting for criticism that needs the right to read it."""
     return bool(may("read_criticism", meeting)) or not is_for_criticism(meeting.sitting.kinds)
 
 
 def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -> AgendaItem:
-    refuse_fixed(meeting)
+    refuse_settled_sitting(meeting)
     items = meeting.sitting.items
     if len(items) >= MOST_ITEMS:
         raise RuleBroken(f"一次会议最多 {MOST_ITEMS} 项议题。", "title")
@@ -63,6 +63,7 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
 def mentions_criticism(item: AgendaItem) -> bool:
     """Return whether the text of an item looks like criticism."""
     text = "\n".join((item.title, item.text, item.points, item.decision))
+    # 通报批评 and 批评教育 are disciplinary measures, not 批评和自我批评.
     return item.is_written and re.search("(?<!通报)批评(?!教育)|互评|互提意见", text) is not None
 
 
@@ -75,16 +76,17 @@ def write_item(
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Store new values for some columns of an item. Raises Outdated.
+    """Store `values`, which maps names of columns of the item to their new values. Raises Outdated, RuleBroken.
 
     When the text first looks like criticism, 含批评意见 is ticked, unless that would hide the item from its writer. A
-    run of autosaves by one person is logged once.
+    spell of autosaves by one person is logged once.
     """
-    refuse_fixed(meeting)
+    refuse_settled_sitting(meeting)
     if all(getattr(item, name) == value for name, value in values.items()):
         return
     item.check_version(drawn_from)
     by_name = actor_name(by)
+    # An item in version 1 was only added, so this is its first text.
     is_new_session = item.changed_by_name != by_name or at - item.changed_at > SAVE_LOG_INTERVAL or item.version == 1
     mentioned_before = mentions_criticism(item)
     for name, value in values.items():
@@ -99,13 +101,14 @@ def write_item(
 
 
 def move_item(meeting: Meeting, item: AgendaItem, step: int) -> None:
-    refuse_fixed(meeting)
+    """Move an item up (`step` -1) or down (1)."""
+    refuse_settled_sitting(meeting)
     move_row(meeting.sitting.items, item, step)
 
 
 def remove_item(meeting: Meeting, item: AgendaItem, *, by: Person | None) -> None:
     """Remove an empty item. Raises RuleBroken if it has text, tasks or votes."""
-    refuse_fixed(meeting)
+    refuse_settled_sitting(meeting)
     if item.is_written:
         raise RuleBroken("这项议题已有内容。确实不要的，请先清空内容再删除。")
     if db.session.scalar(select(exists().where(Task.item_id == item.id) | exists().where(Vote.item_id == item.id))):

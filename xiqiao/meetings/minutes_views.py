@@ -1,7 +1,8 @@
 """The page on which a record is written, with autosaving forms for facts, absences and each item of the agenda.
 
-Each item is saved separately, so that two recorders can write at the same time. The forms for votes and tasks are sent
-to `votes/views.py` and `task_views.py`.
+Its buttons add, move and remove items, and answer the proposals from the text. Each item is saved separately, so
+that two recorders can write at the same time. The forms for votes and tasks are sent to `votes/views.py` and
+`task_views.py`.
 """
 
 from dataclasses import replace
@@ -20,10 +21,11 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, ReadBy, ReadByFew, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.idempotency import set_hidden_value
+from xiqiao.core.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
 from xiqiao.core.text import moment
-from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_marks, ticked_sheet
+from xiqiao.meetings.absence_ticks import ABSENCES_FORM_ID, absences_answer, roll_ticks, ticked_marks, ticked_sheet
 from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_forms import attendance_answer, save_marks
@@ -36,7 +38,7 @@ from xiqiao.meetings.minutes import (
     move_item,
     only_item,
     remove_item,
-    why_shared_fixed,
+    why_sitting_settled,
     write_item,
 )
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
@@ -55,8 +57,8 @@ from xiqiao.meetings.reading.facts import MeetingFacts
 from xiqiao.meetings.self_saving import (
     FormAnswer,
     has_resolved_conflict,
+    is_autosave_request,
     save_response,
-    saves_itself,
     version_to_replace,
     with_updated_parts,
 )
@@ -67,6 +69,8 @@ TEXT_LENGTH = [Length(max=100_000, message="最多 100000 个字。请把内容�
 
 
 class FactsForm(EditForm):
+    """Form for the facts of a record: title, kinds, time, place and people."""
+
     title = text_field("名称", 60, "请填写名称。")
     kinds = kinds_field(with_former=True)
     day = DayField("日期", [not_blank("请填写日期。")], is_past=True)
@@ -79,6 +83,7 @@ class FactsForm(EditForm):
     observers = text_field("列席", 2000, hint="每行一人：姓名、单位、职务", rows=3)
 
     def outline(self, meeting: Meeting) -> Outline:
+        """Return the typed facts."""
         return replace(
             full_outline_from(self, [meeting.unit]),
             observers=self.observers.data,
@@ -101,6 +106,7 @@ class ItemForm(EditForm):
     is_criticism = BooleanField("含批评意见，只给本支部和党建办看", description="里面的表决和任务要自己登记")
 
     def column_values(self) -> dict[str, object]:
+        """Return the typed values by the names of their columns in `AgendaItem`."""
         return {
             "title": self.title.data,
             "text": self.text.data,
@@ -144,6 +150,7 @@ class TaskForm(EditForm):
 
 
 def facts_values(meeting: Meeting) -> dict[str, Any]:
+    """Return the stored values of a `FactsForm`."""
     sitting = meeting.sitting
     return form_values(sitting) | {
         "version": sitting.version,
@@ -188,7 +195,7 @@ def minutes_page(
     *,
     facts: FormAnswer | None = None,
     absences: FormAnswer | None = None,
-    changed_item: FormAnswer | None = None,
+    refused_item: FormAnswer | None = None,
     new_item: NewItemForm | None = None,
 ) -> Response:
     """Show the page on which the record is written. A form that is passed in was refused and keeps its values."""
@@ -198,10 +205,10 @@ def minutes_page(
     items_with_forms = []
     for item in meeting.sitting.items:
         if not item.is_criticism or may("read_criticism", meeting):
-            is_changed = changed_item is not None and changed_item.id == f"item{item.id}"
-            items_with_forms.append((item, changed_item if is_changed else stored_item_answer(item)))
+            is_refused = refused_item is not None and refused_item.id == f"item{item.id}"
+            items_with_forms.append((item, refused_item if is_refused else stored_item_answer(item)))
     siblings = sibling_records(meeting)
-    forms = [facts.form, absences.form, new_item, *([changed_item.form] if changed_item else [])]
+    forms = [facts.form, absences.form, new_item, *([refused_item.form] if refused_item else [])]
     return page(
         "meetings/minutes.html",
         max(form.status for form in forms),
@@ -212,7 +219,7 @@ def minutes_page(
         minutes_title=MINUTES,
         items_with_forms=items_with_forms,
         may_add_items=may_add_items(meeting),
-        why_fixed=why_shared_fixed(siblings),
+        why_fixed=why_sitting_settled(siblings),
         guide_lines=guide_lines(meeting.sitting),
         siblings=siblings,
         task_form=TaskForm.with_hints(meeting, only_item(meeting), formdata=None),
@@ -229,14 +236,14 @@ def mark_absent(meeting_id: int) -> Response:
     """Mark people as absent, with the reason; `act=rest` says that all others came."""
     meeting = kept_meeting(meeting_id)
     form = ticked_sheet(meeting)
-    if not save_marks(meeting, form, lambda: ticked_marks(meeting, form)):
-        meeting = kept_meeting(meeting_id)
-        answer = attendance_answer(meeting, "absences", form)
+    if not save_marks(meeting, form, member_ids=ticked_ids("ticked"), read_marks=lambda: ticked_marks(meeting, form)):
+        meeting = kept_meeting(meeting_id)  # a refusal has rolled back
+        answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=())
         return save_response(answer, lambda: minutes_page(meeting, absences=answer))
     redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
-    if saves_itself():
-        answer = attendance_answer(meeting, "absences", form, marks=ticked_marks(meeting, form), saved_at=now())
-        return save_response(answer, lambda: redirect, meeting)
+    if is_autosave_request():
+        answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=ticked_marks(meeting, form), saved_at=now())
+        return save_response(answer, lambda: redirect, saved_meeting=meeting)
     context = absences_context(meeting, absences_answer(meeting, saved_at=now()))
     attendance_part = part("meetings/_absences.html", redirect, meeting=meeting, **context)
     return swap_into(with_updated_parts(attendance_part, meeting), "#attendance")
@@ -258,8 +265,8 @@ def restore_day_and_kinds(form: FactsForm, sitting: Sitting) -> str:
     return f"{'、'.join(unsaved_labels)}还没有保存：改了要重新核对名册，请按“保存”。" if unsaved_labels else ""
 
 
-@bp.get("/facts")
-def facts(meeting_id: int) -> Response:
+@bp.get("/facts", endpoint="facts")
+def former_facts_page(meeting_id: int) -> Response:
     """Redirect from the address that the facts had in older releases."""
     return go("minutes.edit", meeting_id=kept_meeting(meeting_id).id, _anchor="facts")
 
@@ -271,8 +278,8 @@ def save_facts(meeting_id: int) -> Response:
     stored_values = facts_values(meeting)
     form = FactsForm(data=stored_values)
     # Like an autosave, the button that resolves a conflict sends no `act`.
-    is_autosave = saves_itself() and wants_part() and not has_resolved_conflict(form)
-    drawn_from = form.version.data
+    is_autosave = is_autosave_request() and wants_part() and not has_resolved_conflict(form)
+    drawn_from = form.version.data  # a refused form keeps this version, so that no autosave overwrites a conflict
     unsaved_text = ""
     if is_autosave:
         unsaved_text = restore_day_and_kinds(form, meeting.sitting)
@@ -284,14 +291,14 @@ def save_facts(meeting_id: int) -> Response:
         ),
         SimpleNamespace(**stored_values),  # no single row has all values of the form
     ):
-        meeting = kept_meeting(meeting_id)
+        meeting = kept_meeting(meeting_id)  # a refusal has rolled back
         answer = replace(facts_answer(meeting, form), drawn_from=drawn_from)
         return save_response(answer, lambda: minutes_page(meeting, facts=answer))
     set_hidden_value(form.version.name, meeting.sitting.version)
     answer = replace(facts_answer(meeting, form), saved_at=now(), unsaved_text=unsaved_text)
     redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="facts")
     if is_autosave:
-        return save_response(answer, lambda: redirect, meeting)
+        return save_response(answer, lambda: redirect, saved_meeting=meeting)
     draft_saved(answer.draft)
     say("已保存。" + "".join(form.action_result))
     return redirect
@@ -326,14 +333,14 @@ def add(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     form = NewItemForm()
     if not may_add_items(meeting):
-        require("read_criticism", meeting)
+        require("read_criticism", meeting)  # aborts with the reason
     if not form.accepts(lambda: add_item(meeting, title=form.title.data, by=current_user, at=now())):
         return minutes_page(kept_meeting(meeting_id), new_item=form)
     return item_response(meeting, form.action_result, "meetings/_added.html", target="#items", swap="beforeend")
 
 
-def item_response(meeting: Meeting, item: AgendaItem, template: str, target: str, swap: str) -> Response:
-    """Show the stored form of one item."""
+def item_response(meeting: Meeting, item: AgendaItem, template: str, *, target: str, swap: str) -> Response:
+    """Show the stored form of one item. `target` and `swap` tell htmx where to put it."""
     answer = stored_item_answer(item)
     redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
     response = part(
@@ -356,7 +363,8 @@ def save(meeting_id: int, item_id: int) -> Response:
         load_relations(meeting)
         return item_response(meeting, item, "meetings/_item.html", target=f"#item{item.id}", swap="outerHTML")
     form = ItemForm(obj=item, prefix=item_prefix(item))
-    drawn_from = form.version.data
+    drawn_from = form.version.data  # a refused form keeps this version, so that no autosave overwrites a conflict
+    # The hints are kept only during a run of autosaves in which the facts in the text stay the same.
     old_readings = text_readings(meeting) if has_just_saved(item, form) else None
     if not form.accepts(
         lambda: write_item(
@@ -364,9 +372,10 @@ def save(meeting_id: int, item_id: int) -> Response:
         ),
         item,
     ):
-        meeting = kept_meeting(meeting_id)
+        meeting = kept_meeting(meeting_id)  # a refusal has rolled back
         refused = replace(item_answer(readable_item(meeting, item_id), form), drawn_from=drawn_from)
-        return save_response(refused, lambda: minutes_page(meeting, changed_item=refused))
+        return save_response(refused, lambda: minutes_page(meeting, refused_item=refused))
+    # `write_item` may have ticked 含批评意见 by itself.
     has_new_criticism = item.is_criticism and not form.is_criticism.data
     form.is_criticism.data = item.is_criticism
     answer = replace(item_answer(item, form), saved_at=now(), has_new_criticism=has_new_criticism)
@@ -374,7 +383,7 @@ def save(meeting_id: int, item_id: int) -> Response:
     if needs_new_hints:
         load_relations(meeting)
     redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
-    return save_response(answer, lambda: redirect, meeting if needs_new_hints else None)
+    return save_response(answer, lambda: redirect, saved_meeting=meeting if needs_new_hints else None)
 
 
 def has_just_saved(item: AgendaItem, form: ItemForm) -> bool:
@@ -410,11 +419,11 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
         proposals.refuse(key)
     elif act == "undo":  # sent by pages of older releases
         raise RuleBroken("已经记入的，请在表决、任务、到会情况里更正或者撤回。")
-    else:
+    else:  # the button 记入
         proposals.take(key, by=current_user, at=now())
     mention = proposals.mentions.get(key)
     redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="proposals")
-    meeting = load_meeting(meeting.id)
+    meeting = load_meeting(meeting.id)  # with the vote or task that was just entered
     response = part(
         "meetings/_proposal_answered.html",
         redirect,

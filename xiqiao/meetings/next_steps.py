@@ -19,7 +19,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.text import day, first_five
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
-from xiqiao.meetings.roll_names import on_roll
+from xiqiao.meetings.roll_names import member_id_on_roll
 from xiqiao.meetings.votes.models import Outcome, Vote, names_elected
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, OFFICERS, ON_PERSONS
 from xiqiao.members.fact_queries import facts_of
@@ -170,7 +170,7 @@ def _post_elected(subject: str) -> PostKind | None:
 
 def _post_step(meeting: Meeting, name: str, kind: PostKind | None) -> RecordStep:
     """Make the step that registers an elected person's post. It is open again once that post has ended."""
-    member_id = on_roll(meeting, name)
+    member_id = member_id_on_roll(meeting, name)
     new_posts = [
         post.kind
         for post in posts_held(meeting.unit_id, today())

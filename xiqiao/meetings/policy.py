@@ -16,6 +16,7 @@ from xiqiao.calendar.policy import may_keep_event
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule, verdict
 from xiqiao.core.db import db
 from xiqiao.meetings.models import AgendaItem, Meeting, Task
+from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units, is_inside, merged_into, successors_of
 
@@ -121,6 +122,12 @@ def has_criticism(meeting: Meeting) -> bool:
 def is_criticism_at(meeting: Meeting, item: AgendaItem | None) -> bool:
     """Return whether a task given at this item, or at the meeting as a whole, comes from criticism."""
     return item.is_criticism if item else is_for_criticism(meeting.sitting.kinds)
+
+
+def is_vote_on_criticism(vote: Vote, meeting: Meeting) -> bool:
+    """Return whether the vote is about criticism. Its item decides; without an item the kind of meeting does."""
+    item = next((item for item in meeting.sitting.items if item.id == vote.item_id), None)
+    return is_criticism_at(meeting, item)
 
 
 def is_from_criticism(task: Task) -> bool:

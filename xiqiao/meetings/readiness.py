@@ -1,4 +1,4 @@
-"""Checks of a record before 定稿 (docs/rules.md#records): missing parts of the official form, and hints."""
+"""Checks of a record before 定稿 (docs/rules.md#records): errors that prevent it, hints, and lateness (补录)."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -20,7 +20,7 @@ from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.rolls import groups_that_meet, invited_circle
 from xiqiao.meetings.settings import FINAL_WITHIN
 from xiqiao.meetings.votes.assessments import review_doubts, tally_contradiction
-from xiqiao.meetings.votes.deciding import is_changed, vote_doubts
+from xiqiao.meetings.votes.results import has_attendance_changed, vote_doubts
 from xiqiao.organisation.models import BRANCH_FORMS, UnitForm
 from xiqiao.rulebook.queries import in_force
 
@@ -33,10 +33,11 @@ def text_readings(meeting: Meeting) -> list[Any]:
     return [*items, *mentions_in(meeting, with_criticism=bool(may("read_criticism", meeting)))]
 
 
-def publication_errors(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tuple[str, str]]:
-    """Yield a sentence for each missing part of the record, with the section of the page where it belongs.
+def finalising_errors(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tuple[str, str]]:
+    """Yield a sentence for each gap or contradiction that prevents 定稿, with its section of the page.
 
-    A page that has already read the proposals passes them in to save time.
+    A page passes in the `proposals` that it has already read, to save time. The result is the same, since votes are
+    never read from items of criticism.
     """
     if not meeting.is_kept_here:
         if meeting.source is Source.BRIEF and (meeting.expected is None or meeting.present is None):
@@ -55,12 +56,12 @@ def publication_errors(meeting: Meeting, proposals: Proposals | None = None) -> 
     if not any(item.is_written for item in sitting.items):
         yield "议题还没有内容：至少有一项要写明内容、发言或者决议。", "agenda"
     for vote in meeting.votes:
-        if is_changed(vote, meeting):
+        if has_attendance_changed(vote, meeting):
             yield f"表决“{vote.subject}”以后到会情况改过，人数对不上。请更正这次表决，重新计算。", f"vote-{vote.id}"
     if reason := tally_contradiction(meeting):
         yield reason, "assessments"
     for proposal in (proposals or Proposals(meeting, with_criticism=True)).open:
-        if proposal.decision_key:
+        if proposal.decision_key:  # a vote; other proposals may stay unanswered
             quote = shortened(proposal.passage, 30)
             yield (
                 f"文字里写了表决“{quote}”，还没有记入。票数写错的，改文字；不是这次会上表决的，按“不要”。",
@@ -70,6 +71,7 @@ def publication_errors(meeting: Meeting, proposals: Proposals | None = None) -> 
 
 def _missing_attendance(meeting: Meeting) -> Iterator[tuple[str, str]]:
     expected = [line for line in meeting.attendance if line.is_expected]
+    # At a talk only those who came are marked.
     unmarked = [] if meeting.sitting.is_for_some else [line for line in expected if line.presence is None]
     if unmarked:
         yield f"还有 {_people_text(unmarked)}没有写明到会情况。", "attendance"
@@ -113,8 +115,8 @@ def late_entry_text(meeting: Meeting) -> str:
     begun_on = local(meeting.created_at).date()
     if not is_late(meeting.day, begun_on):
         return ""
-    days = (begun_on - meeting.day).days
-    return f"补录：会后 {days} 天，{moment(meeting.created_at)} 由{meeting.created_by_name}开始录入。"
+    days_after = (begun_on - meeting.day).days
+    return f"补录：会后 {days_after} 天，{moment(meeting.created_at)} 由{meeting.created_by_name}开始录入。"
 
 
 def is_late(meeting_day: date, on: date) -> bool:

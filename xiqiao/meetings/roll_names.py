@@ -23,13 +23,13 @@ def _only_match(people: Iterable[Sequence[Any]], name: str) -> int | None:
     return member_ids[0] if len(member_ids) == 1 else None
 
 
-def on_roll(meeting: Meeting, name: str) -> int | None:
+def member_id_on_roll(meeting: Meeting, name: str) -> int | None:
     """Return the id of the only member of this name on the roll, or None. A title such as 同志 is ignored."""
     return _only_match([(line.member_id, line.name) for line in meeting.attendance], name)
 
 
-def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
-    """Return id and name of the branch members outside the committee, who may get tasks at a 支委会."""
+def members_beside_roll(meeting: Meeting) -> list[Row[int, str]]:
+    """Return id and name of the branch members outside a 支委会, who may get tasks there; [] at other meetings."""
     if invited_circle(meeting.sitting.kinds) is not Whose.COMMITTEE:
         return []
     committee_ids = {line.member_id for line in meeting.attendance}
@@ -37,17 +37,24 @@ def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
     return [member for member in db.session.execute(people) if member.id not in committee_ids]
 
 
-def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
-    """Look up a name on the roll, then among the members of `beside_roll`, whose namesakes are not told apart."""
-    member_id = on_roll(meeting, name)
+def member_id_on_or_beside_roll(meeting: Meeting, name: str) -> int | None:
+    """Return the id of the only member of this name on the roll, else in `members_beside_roll`, else None.
+
+    Namesakes beside the roll cannot be told apart, so neither of them is found.
+    """
+    member_id = member_id_on_roll(meeting, name)
     if member_id is not None:
         return member_id
+    # Without the notes that tell namesakes apart, so that a name which the roll has too stays ambiguous.
     roll = [(line.member_id, bare_name(line.name)) for line in meeting.attendance]
-    return _only_match([*roll, *beside_roll(meeting)], name)
+    return _only_match([*roll, *members_beside_roll(meeting)], name)
 
 
 def among_members(unit: Unit, names: Iterable[str]) -> list[int | None]:
-    """Look up each name among today's members of the unit. Namesakes need their month of birth, as on a roll."""
+    """Return for each name the id of the only member of the unit today who has it, or None.
+
+    Namesakes need their month of birth, as on a roll.
+    """
     members = db.session.scalars(eligible_members(unit))
     people = {(member.id, name) for member in members for name in (member.name, member.display_name)}
     return [_only_match(people, name) for name in names]

@@ -1,6 +1,7 @@
-"""The roll of a record: the people who were invited, taken from the register for the day of the meeting.
+"""The roll of a record: the circle that its kinds invite, and those people by the register on the day of the meeting.
 
-Attendance is prefilled from 签到 and 请假 at the event. Refreshing the roll keeps the recorder's marks.
+A line is a `RollLine` of the register; a row is its stored copy, an `Attendance`. Rows are prefilled from 签到 and 请假
+at the event. Refreshing the roll keeps the recorder's marks.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -98,30 +99,34 @@ class RollChanges(NamedTuple):
 
 def roll_changes(meeting: Meeting, new_roll: Sequence[RollLine]) -> RollChanges:
     """Compare the roll of a record with a new one."""
-    old_lines = {line.member_id: line for line in meeting.attendance}
+    old_rows = {row.member_id: row for row in meeting.attendance}
     new_lines = {line.member_id: line for line in new_roll}
-    added = "、".join(line.name for member_id, line in new_lines.items() if member_id not in old_lines)
-    removed = "、".join(line.name for member_id, line in old_lines.items() if member_id not in new_lines)
+    added = "、".join(line.name for member_id, line in new_lines.items() if member_id not in old_rows)
+    removed = "、".join(row.name for member_id, row in old_rows.items() if member_id not in new_lines)
     changed = "、".join(
         line.name
         for member_id, line in new_lines.items()
-        if member_id in old_lines and _rights(line) != _rights(old_lines[member_id])
+        if member_id in old_rows and _rights(line) != _rights(old_rows[member_id])
     )
     names_by_label = {"加入": added, "去掉": removed, "应到或表决资格有变化的：": changed}
     return RollChanges(added, removed, [f"{label}{names}" for label, names in names_by_label.items() if names])
 
 
 def _rights(line: RollLine | Attendance) -> tuple[bool, ...]:
+    """Return whether the person is expected and may vote, to compare two rolls."""
     return line.is_expected, line.is_entitled, line.is_entitled_to_elect, line.is_left_out_of_admissions
 
 
-def outdated_roll(meeting: Meeting) -> list[str]:
-    """Describe the changes that 重新核对名册 would make. Meetings for a few invited people are not checked."""
+def pending_roll_changes(meeting: Meeting) -> list[str]:
+    """Return a phrase for each kind of change that 重新核对名册 would make to the roll.
+
+    Records that are kept elsewhere, and meetings for a few invited people, are not checked.
+    """
     if not meeting.is_kept_here or meeting.sitting.is_for_some:
         return []
     try:
         return roll_changes(meeting, call_roll(meeting.unit, meeting.sitting.kinds, meeting.day)).phrases
-    except RuleBroken:  # the unit has no members any more
+    except RuleBroken:  # the roll would be empty or too long, so 重新核对名册 would change nothing
         return []
 
 
@@ -137,15 +142,15 @@ def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
     meeting.attendance = attendance_lines(new_roll, {row.member_id: row for row in meeting.attendance})
     for row in meeting.attendance:
         row.restore_marks(marks.pop(row.member_id, {}))
-    meeting.marks_before = list(marks.items()) or None
+    meeting.marks_before = list(marks.items()) or None  # the marks of those who are not on the new roll
     meeting.bump()
     record("meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无")
     return changes.phrases + mark_from_event(meeting)
 
 
-def attendance_lines(new_roll: Sequence[RollLine], old_lines: Mapping[int, Attendance]) -> list[Attendance]:
-    """Return an attendance row for each line of the roll. Rows in `old_lines` are reused with their marks."""
-    rows = [old_lines.get(line.member_id) or Attendance(member_id=line.member_id) for line in new_roll]
+def attendance_lines(new_roll: Sequence[RollLine], old_rows: Mapping[int, Attendance]) -> list[Attendance]:
+    """Return an attendance row for each line of the roll. Rows in `old_rows` are reused with their marks."""
+    rows = [old_rows.get(line.member_id) or Attendance(member_id=line.member_id) for line in new_roll]
     for position, (row, line) in enumerate(zip(rows, new_roll, strict=True), 1):
         row.position = position
         row.reasons = "\n".join(line.reasons)
@@ -170,8 +175,8 @@ def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
 def mark_from_event(meeting: Meeting) -> list[str]:
     """Mark the unmarked people from 签到 and 请假 at the event. Return a phrase for the page if there were any."""
     answers = _event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
-    answered_lines = [line for line in meeting.attendance if line.presence is None and line.member_id in answers]
-    for line in answered_lines:
-        line.presence, note = answers[line.member_id]
-        line.note = line.note or note
-    return [f"按活动的签到和请假登记 {len(answered_lines)} 人"] if answered_lines else []
+    answered_rows = [row for row in meeting.attendance if row.presence is None and row.member_id in answers]
+    for row in answered_rows:
+        row.presence, note = answers[row.member_id]
+        row.note = row.note or note
+    return [f"按活动的签到和请假登记 {len(answered_rows)} 人"] if answered_rows else []

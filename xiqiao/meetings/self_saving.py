@@ -18,7 +18,7 @@ from xiqiao.meetings.models import Meeting
 
 @dataclass(frozen=True)
 class FormAnswer:
-    """Result of saving an autosaving form."""
+    """State of an autosaving form, as it is first drawn or after a save."""
 
     #: HTML id of the form.
     id: str
@@ -34,8 +34,8 @@ class FormAnswer:
     unsaved_text: str = ""
     #: 含批评意见 was ticked automatically, because the typed text looks like criticism.
     has_new_criticism: bool = False
-    #: Hashes of the attendance marks in the form (`attendance_actions.fingerprints`).
-    mark_hashes: str = ""
+    #: Fingerprints of the attendance marks in the form (`attendance_actions.fingerprints`).
+    mark_fingerprints: str = ""
 
 
 def _decision_field(form: EditForm) -> str:
@@ -54,22 +54,27 @@ def has_resolved_conflict(form: EditForm) -> bool:
     return _decision_field(form) in request.form
 
 
-def saves_itself() -> bool:
-    """Return whether the request came from autosaving. Buttons post a field `act`, and autosaving does not."""
+def is_autosave_request() -> bool:
+    """Return whether the request lacks the field `act`, which the save buttons post and autosaving does not.
+
+    The button that resolves a conflict lacks it too; see `has_resolved_conflict`.
+    """
     return "act" not in request.form
 
 
-def save_response(answer: FormAnswer, without_htmx: Callable[[], Response], meeting: Meeting | None = None) -> Response:
+def save_response(
+    answer: FormAnswer, without_htmx: Callable[[], Response], *, saved_meeting: Meeting | None = None
+) -> Response:
     """Render the result for htmx to swap into the form; without htmx return `without_htmx()`.
 
-    Pass the saved `meeting` to update the other parts of its page too.
+    Pass `saved_meeting` to update the other parts of its page too.
     """
     if not wants_part():
         return without_htmx()
-    # The attendance page uses this function too, but has only its counts to update.
-    is_minutes_page = meeting is not None and current_page_path().endswith("/minutes")
+    # The 点名册 saves itself too, but has only its counts to update. The address in the browser tells them apart.
+    is_minutes_page = saved_meeting is not None and current_page_path().endswith("/minutes")
     html = render_template(
-        "meetings/_save_response.html", answer=answer, meeting=meeting, is_minutes_page=is_minutes_page
+        "meetings/_save_response.html", answer=answer, meeting=saved_meeting, is_minutes_page=is_minutes_page
     )
     return swap_into(make_response(html, answer.form.status), f"#{answer.id}-answer", "innerHTML")
 

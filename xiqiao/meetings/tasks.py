@@ -21,7 +21,7 @@ from xiqiao.core.text import day, shortened
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
-from xiqiao.meetings.roll_names import among_members, on_roll_or_beside
+from xiqiao.meetings.roll_names import among_members, member_id_on_or_beside_roll
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
@@ -160,12 +160,12 @@ def names_in(owner_name: str) -> list[str]:
 
 
 def unknown_names(task: Task) -> list[str]:
-    """Return the owners' names for which `on_roll_or_beside` finds no single member."""
-    return [name for name in names_in(task.owner_name) if on_roll_or_beside(task.meeting, name) is None]
+    """Return the owners' names for which `member_id_on_or_beside_roll` finds no single member."""
+    return [name for name in names_in(task.owner_name) if member_id_on_or_beside_roll(task.meeting, name) is None]
 
 
 def _owners(meeting: Meeting, owner_name: str, old_owners: Sequence[TaskOwner] = ()) -> list[TaskOwner]:
-    return _owner_rows([on_roll_or_beside(meeting, name) for name in names_in(owner_name)], old_owners)
+    return _owner_rows([member_id_on_or_beside_roll(meeting, name) for name in names_in(owner_name)], old_owners)
 
 
 def _owner_rows(member_ids: Sequence[int | None], old_owners: Sequence[TaskOwner]) -> list[TaskOwner]:

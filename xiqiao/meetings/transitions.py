@@ -35,7 +35,7 @@ from xiqiao.meetings.models import (
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.phone_uploads import close_uploads
 from xiqiao.meetings.policy import is_chair_of
-from xiqiao.meetings.readiness import publication_errors
+from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks import close_task_unchecked, reopen_task
@@ -273,7 +273,7 @@ def _refuse_kept_elsewhere(meeting: Meeting) -> None:
 
 def _refuse_unready(meeting: Meeting, at: datetime) -> None:
     refuse_settled(meeting)
-    refuse_all(RuleBroken(sentence, section) for sentence, section in publication_errors(meeting))
+    refuse_all(RuleBroken(sentence, section) for sentence, section in finalising_errors(meeting))
     if (ends_at := meeting.sitting.ends_at) is not None and ends_at > at:
         raise RuleBroken(f"会议到 {local(ends_at):%H:%M} 才结束。提前散会的，请先改结束时间。", "facts")
 

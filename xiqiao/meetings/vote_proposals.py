@@ -1,4 +1,4 @@
-"""Turn a vote that was read from the text of a record into an unsaved `Vote`, and check it against the rule."""
+"""Votes that were read from the text of a record: made into an unsaved `Vote`, checked, compared with stored ones."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -8,9 +8,10 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.minutes_text import Mention
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.reading.votes import VoteReading
-from xiqiao.meetings.roll_names import on_roll
-from xiqiao.meetings.votes.deciding import fill_in_result, refuse_early
+from xiqiao.meetings.roll_names import member_id_on_roll
+from xiqiao.meetings.votes.deciding import refuse_early
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
+from xiqiao.meetings.votes.results import fill_in_result
 from xiqiao.meetings.votes.rules import (
     ADMISSION,
     COMMITTEE,
@@ -43,18 +44,19 @@ def unsaved_vote(
     meeting: Meeting, mention: Mention, reading: VoteReading, *, rules: Mapping[str, DecisionRule]
 ) -> Vote:
     """Return an unsaved vote with the figures in the text."""
-    decision = decision_of(reading, rules)
-    rule = rules[decision].rule if decision else None
+    decision_key = decision_key_of(reading, rules)
+    rule = rules[decision_key].rule if decision_key else None
     counts_written = rule is not None and rule.counts_written
     # A 支委会 that discusses an admission takes an ordinary decision, which names no person.
-    person = reading.person if decision == NAMED_DECISIONS.get(reading.decision, "") else ""
+    person = reading.person if decision_key == NAMED_DECISIONS.get(reading.decision, "") else ""
     return Vote(
-        decision_key=decision,
+        decision_key=decision_key,
         subject=_subject_of(mention, reading),
         person_name=person,
-        member_id=on_roll(meeting, person) if decision in ON_PROBATION else None,
+        member_id=member_id_on_roll(meeting, person) if decision_key in ON_PROBATION else None,
         item_id=mention.item.id if mention.item else None,
         method=_method_of(meeting, reading, rule.methods if rule else ()),
+        # None says that the text has no figures; an election has them in its candidates.
         in_favour=0 if reading.candidates else reading.in_favour,
         seats=reading.seats,
         candidates=[Candidate(**vars(candidate)) for candidate in reading.candidates],
@@ -79,7 +81,7 @@ def _subject_of(mention: Mention, reading: VoteReading) -> str:
     return subject_on(NAMED_DECISIONS.get(reading.decision, ""), reading.person) or item_title
 
 
-def decision_of(reading: VoteReading, rules: Mapping[str, DecisionRule]) -> str:
+def decision_key_of(reading: VoteReading, rules: Mapping[str, DecisionRule]) -> str:
     """Return the key of the rule for a vote in the text; "" if this kind of meeting cannot take such a vote."""
     named_key = NAMED_DECISIONS.get(reading.decision, "")
     if named_key in rules:
@@ -90,7 +92,10 @@ def decision_of(reading: VoteReading, rules: Mapping[str, DecisionRule]) -> str:
 
 
 def _method_of(meeting: Meeting, reading: VoteReading, allowed: Sequence[Method]) -> Method | None:
-    """Return the method in the text, else the only one allowed, else that of the last vote."""
+    """Return the method in the text if it is allowed, else the only one allowed.
+
+    Otherwise return that of the last vote with an allowed method, or None.
+    """
     if reading.method in allowed:
         return reading.method
     if len(allowed) == 1:
@@ -111,13 +116,18 @@ def figures_text(vote: Vote) -> str:
 
 class VoteCheck(NamedTuple):
     #: Reason why the vote cannot be entered without opening its form; "" if it can.
+    """Result of checking a vote in the text."""
+
     why_not: str
     #: Label of the outcome by the rule.
     result: str = ""
 
 
 def fill_in_and_check(meeting: Meeting, vote: Vote, reading: VoteReading) -> VoteCheck:
-    """Fill in the result of a vote, and check whether it can be entered without opening its form."""
+    """Check whether a vote can be entered without opening its form.
+
+    If the text is complete enough, this also writes the result into `vote`, as `fill_in_result` does.
+    """
     if vote.in_favour is None:
         return VoteCheck("会上的票数没有写")
     if reading.doubt:
@@ -149,11 +159,12 @@ def _contradiction(vote: Vote, reading: VoteReading, verdict: Verdict) -> str:
     return f"文字写着{'通过' if has_passed_in_text else '没有通过'}，按规则要 {verdict.needed} 票"
 
 
-def is_about(stored_vote: Vote, new_vote: Vote) -> bool:
+def is_same_vote(stored_vote: Vote, new_vote: Vote) -> bool:
     """Return whether a vote in the text is this stored vote.
 
-    Recorders often type a shorter or longer subject than the text has. But two votes may have similar subjects too,
-    so a subject that contains the other counts only if the figures do not differ.
+    A vote on a person is known by person and decision, one without a subject by its figures, others by their
+    subject. Recorders often type a shorter or longer subject than the text has. But two votes may have similar
+    subjects too, so a subject that contains the other counts only if the figures do not differ.
     """
     if new_vote.person_name:
         return stored_vote.person_name == new_vote.person_name and stored_vote.decision_key == new_vote.decision_key

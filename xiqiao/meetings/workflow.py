@@ -7,8 +7,8 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.next_steps import next_steps
 from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.readiness import hints, late_entry_text, publication_errors
-from xiqiao.meetings.rolls import outdated_roll
+from xiqiao.meetings.readiness import finalising_errors, hints, late_entry_text
+from xiqiao.meetings.rolls import pending_roll_changes
 
 
 class Workflow:
@@ -30,8 +30,8 @@ class Workflow:
         self.hints: list[str] = []
         self._meeting = meeting
         if self.shows_checks:
-            self.roll_changes = "；".join(outdated_roll(meeting))
-            self.missing = list(publication_errors(meeting, self.proposals))
+            self.roll_changes = "；".join(pending_roll_changes(meeting))
+            self.missing = list(finalising_errors(meeting, self.proposals))
             late_hints = [self.late_entry_text] if self.late_entry_text else []
             self.hints = [*late_hints, *self.proposals.conflicts_with_votes(), *hints(meeting)]
         self.next_steps = list(next_steps(meeting)) if may_keep and meeting.is_settled and meeting.is_kept_here else []

@@ -31,6 +31,7 @@ class AssessmentForm(Form):
 
     #: Fingerprint of the stored rows when the form was drawn.
     seen = HiddenField()
+    #: Give 合格 to everybody for whom no grade was chosen.
     others = BooleanField("没有选等次的，都评定为合格")
 
     @classmethod
@@ -40,7 +41,8 @@ class AssessmentForm(Form):
         fields: dict[str, Any] = {}
         for line, row in tallies_by_member(meeting):
             for name, label, count in zip(TALLIES, TALLY_WORDS, row.counts, strict=True):
-                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {label}", default=count if row.id else None)
+                default = count if row.id else None  # a member without a stored row gets empty fields, not zeros
+                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {label}", default=default)
             grade = row.grade.value if row.grade else ""
             fields[f"grade_{line.member_id}"] = SelectField(f"{line.name} 评定等次", choices=grades, default=grade)
         form_class: type[AssessmentForm] = type("AssessmentOfMeetingForm", (cls,), fields)
@@ -58,7 +60,7 @@ class AssessmentForm(Form):
         return rows
 
     def show_conflict(self, error: Outdated, record: Meeting) -> None:
-        """List the people whose rows were changed meanwhile. The form keeps the typed values."""
+        """List the people whose typed rows differ from the stored ones. Sending the form again overwrites them."""
         self.refuse(error)
         self.conflicts = [
             Conflict(

@@ -55,24 +55,21 @@ def refuse_tally(row: Assessment, rater_count: int) -> None:
         )
 
 
-def share_warning(full_members: int, excellent: int, share: Fraction) -> str | None:
-    """Warn if more members are 优秀 than the share allows. The rule says 一般 (usually), so this never refuses."""
-    allowed = int(share * full_members)
-    if excellent <= allowed:
-        return None
-    usual_share = f"正式党员 {full_members} 人的 {share}（{allowed} 人）"
-    return f"评定为优秀的 {excellent} 人，多于{usual_share}；一般不超过这个比例，请核对。"
-
-
 def is_review(meeting: Meeting) -> bool:
     """Return whether the meeting is a 民主评议, or has assessments although its kind was changed."""
     return bool(meeting.assessments) or any(kind.key == REVIEW_KIND for kind in meeting.sitting.kinds)
 
 
-def excellent_warning(meeting: Meeting) -> str | None:
+def excellent_warning(meeting: Meeting) -> str:
+    """Warn if more are 优秀 than the share allows; else "". The rule says 一般 (usually), so this is no error."""
     excellent = sum(row.grade is Grade.EXCELLENT for row in meeting.assessments)
     share = Fraction(in_force(EXCELLENT_SHARE, meeting.day))
-    return share_warning(full_members=len(members_to_grade(meeting.attendance)), excellent=excellent, share=share)
+    full_members = len(members_to_grade(meeting.attendance))
+    allowed = int(share * full_members)
+    if excellent <= allowed:
+        return ""
+    usual_share = f"正式党员 {full_members} 人的 {share}（{allowed} 人）"
+    return f"评定为优秀的 {excellent} 人，多于{usual_share}；一般不超过这个比例，请核对。"
 
 
 def tally_contradiction(meeting: Meeting) -> str:
@@ -106,9 +103,10 @@ def fingerprint(rows: Iterable[Assessment]) -> str:
 
 
 def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, seen: str, by: Person | None) -> None:
-    """Replace all tallies of the meeting. Empty rows are not stored.
+    """Replace all tallies and grades of the meeting. Empty rows are not stored.
 
-    Raises Outdated if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for impossible tallies.
+    Raises Outdated if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for the first impossible
+    row.
     """
     refuse_settled(meeting)
     if seen != fingerprint(meeting.assessments):

@@ -4,11 +4,11 @@ from xiqiao.core.authority import may
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.policy import is_for_criticism
-from xiqiao.meetings.votes.deciding import is_changed, remarks_on
+from xiqiao.meetings.policy import is_vote_on_criticism
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
-from xiqiao.meetings.votes.rolls import VotingRoll, timed_roll
+from xiqiao.meetings.votes.results import has_attendance_changed, remarks_on
+from xiqiao.meetings.votes.rolls import VotingRoll, voting_roll_requiring_time
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.voting import Figures, find_quorum, result_label, written_opinions_text
 
@@ -30,29 +30,30 @@ class ShownVote:
             *(f"{candidate.name}：{candidate.sentence}" for candidate in vote.candidates),
         ]
         self.result_label = result_label(vote.outcome, (candidate.outcome for candidate in vote.candidates))
-        self.is_changed = is_changed(vote, meeting)
+        self.has_attendance_changed = has_attendance_changed(vote, meeting)
         #: The current person may not read 不同意见.
-        self.is_withheld = is_of_criticism(vote, meeting) and not may("read_criticism", meeting)
+        self.is_withheld = is_vote_on_criticism(vote, meeting) and not may("read_criticism", meeting)
 
 
 def shown_votes(meeting: Meeting) -> list[ShownVote]:
     return [ShownVote(vote, meeting) for vote in meeting.votes]
 
 
-def is_of_criticism(vote: Vote, meeting: Meeting) -> bool:
-    """Return whether the vote is about criticism. Its item decides; without an item the kind of meeting does."""
-    item = next((item for item in meeting.sitting.items if item.id == vote.item_id), None)
-    return item.is_criticism if item else is_for_criticism(meeting.sitting.kinds)
-
-
 def attendance_sentence(
     meeting: Meeting, rule: VotingRule, stored_vote: Vote | None, *, minute: int | None
 ) -> str | None:
-    """Describe the attendance at a stored vote, or else at this minute. Return None if it cannot be counted yet."""
+    """Describe the attendance at a stored vote, or else at this minute. Return None if it cannot be counted yet.
+
+    If the voters are not in the register, the sentence asks for their numbers instead.
+    """
     if rule.body is Body.OTHERS:
         return "应到和实到不在本系统的名册上，请在下面填写。"
     try:
-        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else timed_roll(meeting.attendance, rule, minute)
+        roll = (
+            VotingRoll.from_json(stored_vote.roll)
+            if stored_vote
+            else voting_roll_requiring_time(meeting.attendance, rule, minute)
+        )
     except RuleBroken:
         return None
     figures = Figures(len(roll.entitled), len(roll.present), members=roll.members, members_present=roll.members_present)

@@ -13,11 +13,13 @@ from xiqiao.meetings.votes.voting import CandidateResult
 
 FIGURE_LIMITS = NumberRange(0, 999_999, "请填写不小于 0 的整数。")
 MOST_CANDIDATES = 30
+#: Longer lines are refused unread, because `CANDIDATE` backtracks.
 LONGEST_LINE = 80
 LONGEST_SUBJECT = 100
 SEPARATORS = "[ ,，、:：;；]*"
-#: A name has at most 40 characters, and no word or numeral of a tally. Digits are allowed only in the note that tells
-#: namesakes apart: 李强（2组）.
+#: Name of a candidate. The lookahead refuses more than 40 characters, and remains of a tally that was not understood:
+#: a minus sign, 票, 反对 and the like, a final 不 (of 不同意), or a Chinese numeral after a space (罗耀祥 十八).
+#: Digits are allowed only in the note that tells namesakes apart: 李强（2组）.
 NAME = re.compile(
     r"(?!.{41}|.*(?:[-票]|反对|弃权|赞成|同意|不$| [零一二两三四五六七八九十]+$))[^\d(（]+(?:[(（].{1,20}[)）])?"
 )
@@ -28,7 +30,8 @@ def _votes_pattern(label: str) -> str:
     return rf"{SEPARATORS}(?:{label})?票?数?{SEPARATORS}(?<!\d)(\d{{1,6}}) ?(?:票(?:{label})?|(?:{label})(?! ?\d))?"
 
 
-#: 得 before the votes: 罗耀祥得35票. In 王小得 35 and 李得35票 it belongs to the name.
+#: 得 before the votes: after a space (罗耀祥 得35票) or after two or more characters (罗耀祥得35票). It belongs to the
+#: name after a single character (李得35票), and before a separator and a figure without 票 (王小得 35).
 RECEIVED = r"(?<= )得|(?<=..)得(?![ ,，、:：]+\d++(?! ?票))"
 #: 罗耀祥 35 4 1; 罗耀祥：赞成35票，反对4票，弃权1票.
 CANDIDATE = re.compile(

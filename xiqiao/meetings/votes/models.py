@@ -94,7 +94,7 @@ class Vote(Model, Versioned):
         super().__init__(**defaults | values)
 
     def against_and_abstained(self, candidate: "Candidate") -> tuple[int | str, int | str]:
-        """Return 反对 and 弃权 of a candidate; “—” if only 赞成 was written down.
+        """Return 反对 and 弃权 of a candidate as table cells: two numbers, or two dashes if only 赞成 was written down.
 
         Missing figures are stored as 0. Two zeros are real only if every valid ballot was for the candidate.
         """
@@ -120,7 +120,7 @@ class Candidate(Model):
 
 
 def names_elected(votes: Iterable[Vote]) -> list[str]:
-    """Return the name of everybody who was elected in one of these votes."""
+    """Return the name of everybody who was elected in one of these votes, once, without title or note."""
     names = [
         bare_name(candidate.name)
         for vote in votes
@@ -160,6 +160,7 @@ class Assessment(Model):
 
     @property
     def counts(self) -> tuple[int, ...]:
+        """Return the tallies in the order of `TALLIES`; 0 where an unsaved row has none."""
         return tuple(getattr(self, name) or 0 for name in TALLIES)
 
     @property

@@ -8,6 +8,8 @@
 
 ≥ may be typed as >= or 至少, and > as 超过. If there are several 通过 lines, a vote must satisfy all of them. The lines
 are always stored in the order above.
+
+`VotingRuleKind` and `ShareKind` let the rulebook hold such a rule, and a single share such as 1/3.
 """
 
 import re
@@ -27,7 +29,9 @@ from xiqiao.rulebook.definitions import Lines, Wording
 NO_QUORUM = "不作要求"
 WRITTEN_OPINIONS = {True: "计入", False: "不计"}
 ONLINE_VOTING = {True: "可以表决", False: "不可以表决"}
+#: Counted word, sign, numerator, denominator and base: 赞成 > 1/2 应到.
 COMPARISON = re.compile(r"(\w+?)\s*(≥|>=|>|至少|超过)\s*([0-9]{1,3})\s*/\s*([0-9]{1,3})\s*(\w+)")
+#: End of the refusal of a line. Each ； stands for a new line of the rule.
 HOW_TO_WRITE = (
     "请照这样写：到会：实到会有表决权 ≥ 1/2 应到会有表决权；通过：赞成 > 1/2 应到会有表决权；"
     f"书面意见：不计；线上：可以表决；方法：{'、'.join(method.label for method in Method)}。"
@@ -89,6 +93,8 @@ class Threshold:
 
 @dataclass(frozen=True)
 class Quorum:
+    """Required share of the expected people who are present."""
+
     threshold: Threshold
     body: Body
 
@@ -113,12 +119,14 @@ class Majority:
 
 @dataclass(frozen=True)
 class VotingRule:
+    """Parsed rule: who must be present, how many must agree, and how they may vote."""
+
     quorum: Quorum | None
     majorities: tuple[Majority, ...]
     counts_written: bool
     counts_online: bool
     methods: tuple[Method, ...]
-    #: The vote is on the membership of a person (接收, 转正). Set by `DecisionRule` from its key.
+    #: The vote is on the membership of a person (接收, 转正, 延长, 取消). Set by `DecisionRule` from its key.
     is_admission: bool = False
     #: A committee elects its 书记 and 副书记. Set by `DecisionRule` from its key.
     is_of_officers: bool = False
@@ -154,12 +162,13 @@ BODY_BY_EXPECTED = {body.expected: body for body in Body}
 
 
 def _parse_comparison(content: str) -> tuple[str, Threshold, str]:
-    """Split 赞成 > 1/2 应到 into the left word, the threshold and the right word."""
+    """Split 赞成 > 1/2 应到 into the left word, the threshold and the right word. Raises ValueError."""
     match = COMPARISON.fullmatch(content)
     if match is None:
         raise ValueError
     counted_word, sign, numerator, denominator, base_word = match.groups()
     threshold = Threshold(Fraction(int(numerator), int(denominator)), is_strict=sign in (">", "超过"))
+    # Nobody can reach more than the whole.
     if not 0 < threshold.part <= 1 or (threshold.is_strict and threshold.part == 1):
         raise ValueError
     return counted_word, threshold, base_word
@@ -227,10 +236,12 @@ def parse_rule(text: str) -> VotingRule:
 
 
 def _refuse_contradictions(rule: VotingRule) -> None:
+    """Raise ValueError with a sentence for lines that are each valid but do not fit together."""
     if len({majority.body for majority in rule.majorities}) > 1:
         raise ValueError("几行“通过：”要以同一种人为准。")
     if rule.body is Body.MEMBERS:
         raise ValueError("预备党员没有表决权，“通过：”要以有表决权的人为准。")
+    # At a 党员大会 the quorum may count all members, although only some of them vote.
     possible_bodies = {rule.body, Body.MEMBERS} if rule.body in (Body.VOTERS, Body.ELECTORS) else {rule.body}
     if rule.quorum is not None and rule.quorum.body not in possible_bodies:
         raise ValueError("“到会：”和“通过：”说的不是同一次会上的人。")

@@ -37,8 +37,11 @@ class VotingRoll:
         return cls(**values | people)
 
 
-def draw_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
-    """Return the people who are counted at that minute. Raises RuleBroken if one of them is not marked yet."""
+def voting_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
+    """Return the people who are counted at that minute. Raises RuleBroken if one of them is not marked yet.
+
+    Without a minute, 迟到 and 早退 are ignored.
+    """
     if rule.body is Body.OTHERS:
         return VotingRoll()
     # Treating unmarked people as absent could wrongly fail the quorum.
@@ -61,12 +64,13 @@ def may_vote(line: Attendance, rule: VotingRule) -> bool:
 
 
 def is_counted(line: Attendance, rule: VotingRule) -> bool:
+    """Return whether the presence of this person matters, for the vote or for its quorum."""
     return may_vote(line, rule) or (line.is_expected and _is_quorum_of_members(rule))
 
 
-def timed_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
-    """Return the roll at that minute. Raises RuleBroken if attendance is unmarked or a needed time is missing."""
-    roll = draw_roll(lines, rule, minute)
+def voting_roll_requiring_time(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
+    """Return the `voting_roll`, but refuse a missing minute if somebody came late or left early."""
+    roll = voting_roll(lines, rule, minute)
     refuse_untimed(lines, rule, minute)
     return roll
 
@@ -98,4 +102,5 @@ def counted_people(roll: VotingRoll, rule: VotingRule) -> tuple[object, ...]:
 
 
 def _is_quorum_of_members(rule: VotingRule) -> bool:
+    """Return whether the quorum counts all members, including those without a vote."""
     return rule.quorum is not None and rule.quorum.body is Body.MEMBERS

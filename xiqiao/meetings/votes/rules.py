@@ -31,6 +31,7 @@ ShareKind = notation.ShareKind
 Threshold = notation.Threshold
 VotingRuleKind = notation.VotingRuleKind
 
+#: Keys of the kinds of decision that the code refers to; `settings` declares more.
 RESOLUTION = "voting.resolution"
 ADMISSION = "voting.admission"
 CONFIRMATION = "voting.confirmation"
@@ -59,6 +60,7 @@ class DecisionRule:
 
     @property
     def rule(self) -> VotingRule:
+        """Return the parsed lines."""
         return replace(
             parse_rule("\n".join(self.lines)),
             is_admission=self.key in ON_PERSONS,
@@ -79,7 +81,7 @@ class DecisionRule:
 
 def decision_rule_on(key: str, on: date) -> DecisionRule:
     """Return the rule of a decision on that day. Raises RuleBroken for an unknown one."""
-    definition = next((decision for decision in DECISIONS if decision.key == key), None)
+    definition = next((definition for definition in DECISIONS if definition.key == key), None)
     if definition is None:
         raise RuleBroken("请选择表决事项的种类。", "decision")
     row = setting_in_force(definition, on)
@@ -89,10 +91,11 @@ def decision_rule_on(key: str, on: date) -> DecisionRule:
 
 
 def close_share(on: date) -> Fraction:
+    """Return the share of the votes by which both sides may differ in a close vote (人数接近)."""
     return Fraction(in_force(CLOSE_SHARE, on))
 
 
-def subject_on(decision: str, name: str) -> str:
+def subject_on(decision_key: str, name: str) -> str:
     """Return the official subject of a decision on a person; "" for other decisions or without a name."""
     subjects = {
         ADMISSION: f"接收{name}为预备党员",
@@ -100,15 +103,15 @@ def subject_on(decision: str, name: str) -> str:
         EXTENSION: f"延长{name}的预备期",
         DISMISSAL: f"取消{name}的预备党员资格",
     }
-    return subjects.get(decision, "") if name else ""
+    return subjects.get(decision_key, "") if name else ""
 
 
-def early_text(member_id: int | None, on: date, decision: str) -> str:
+def early_text(member_id: int | None, on: date, decision_key: str) -> str:
     """Return a warning if the member's 预备期 was not over on that day, else "".
 
     A member may be dismissed (取消预备党员资格) at any time, so that decision never gets the warning.
     """
-    if decision == DISMISSAL:
+    if decision_key == DISMISSAL:
         return ""
     member = db.session.get(Member, member_id) if member_id else None
     end = end_of_probation(member) if member else None
@@ -137,10 +140,11 @@ def why_not_here(meeting: Meeting, decision_rule: DecisionRule) -> str:
     """Return why this meeting cannot take such a decision (党章第五条、第七条); "" if it can."""
     body = decision_rule.rule.body
     participants = invited_circle(meeting.sitting.kinds)
-    if body is Body.OTHERS:
+    if body is Body.OTHERS:  # the votes of villagers and the like may be recorded at any meeting
         return ""
     if body is Body.COMMITTEE:
         return "" if participants is Whose.COMMITTEE else f"“{decision_rule.label}”由支委会表决，这次会议不是支委会。"
+    # The other decisions belong to the 党员大会. But a 党小组会, or an open meeting that is no talk, may pass a 决议.
     is_resolution = decision_rule.key == RESOLUTION
     if participants in (Whose.COMMITTEE, Whose.ANYBODY):
         meeting_name = default_title(meeting.sitting.kinds)
@@ -152,8 +156,10 @@ def why_not_here(meeting: Meeting, decision_rule: DecisionRule) -> str:
 
 
 def _is_of_group(meeting: Meeting) -> bool:
+    """Return whether this is a 党小组会, by its unit or by its kinds."""
     return meeting.unit.kind is UnitKind.PARTY_GROUP or invited_circle(meeting.sitting.kinds) is Whose.GROUP
 
 
 def usual_decisions(meeting: Meeting) -> list[DecisionRule]:
+    """Return the decisions of this meeting that have a button on the page of its record."""
     return [decision_rule for decision_rule in decisions_at(meeting) if decision_rule.key in USUAL]

@@ -1,4 +1,4 @@
-"""表决: record, correct and withdraw a vote; show its result while figures are typed."""
+"""表决: the form of a vote or election, and the pages that record, correct and withdraw it and preview its result."""
 
 import re
 from types import SimpleNamespace
@@ -18,23 +18,17 @@ from xiqiao.core.names import bare_name
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.meetings.minutes import only_item
 from xiqiao.meetings.models import Meeting, refuse_settled
+from xiqiao.meetings.policy import is_vote_on_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import kept_meeting, load_meeting
 from xiqiao.meetings.self_saving import with_updated_parts
 from xiqiao.meetings.votes.assessments import probationary_members
-from xiqiao.meetings.votes.deciding import (
-    candidate_results,
-    correct_vote,
-    fill_in_result,
-    has_derived_ballots,
-    is_changed,
-    take_vote,
-    withdraw_vote,
-)
-from xiqiao.meetings.votes.display import attendance_sentence, is_of_criticism, shown_votes
+from xiqiao.meetings.votes.deciding import correct_vote, take_vote, withdraw_vote
+from xiqiao.meetings.votes.display import attendance_sentence, shown_votes
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, CandidatesField, figure
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
+from xiqiao.meetings.votes.results import candidate_results, fill_in_result, has_attendance_changed, has_derived_ballots
 from xiqiao.meetings.votes.rolls import refuse_untimed
 from xiqiao.meetings.votes.rules import (
     ADMISSION,
@@ -60,17 +54,19 @@ SEVERAL_NAMES = re.compile(r"[、，,;；/]|[^\W\dA-Za-z]{2}\s+[^\W\dA-Za-z]{2}"
 SUBJECT_FIELDS = ("subject", "person_name", "member_id", "is_early")
 #: Label of the field for the person on probation.
 PERSON_LABELS = {CONFIRMATION: "谁转正", EXTENSION: "延长谁的预备期", DISMISSAL: "取消谁的预备党员资格"}
+#: Value of the choice 其他人.
+OTHER_PERSON = 0
+#: Value of the choice 不对应议题.
+NO_ITEM = 0
 #: Style of the notice for each outcome.
 MESSAGE_KINDS = {Outcome.PASSED: "good", Outcome.FAILED: "warn", Outcome.DEFERRED: "info"}
-#: Values of the choices 其他人 and 不对应议题.
-OTHER_PERSON = 0
-NO_ITEM = 0
 
 
 class Preview(NamedTuple):
     """Notice below the figures of the form."""
 
     sentence: str
+    #: Style of the notice: a value of `MESSAGE_KINDS`, or "bad" for a refusal.
     kind: str
     remarks: tuple[str, ...] = ()
 
@@ -81,6 +77,7 @@ class VoteForm(EditForm):
     #: The person being voted on is typed for 接收, and chosen among the 预备党员 on the roll for 转正.
     person_name = text_field("接收谁", 40, "请填写姓名。")
     member_id = RadioField("谁转正", [not_blank("请选择是谁。")], coerce=int)
+    #: Confirms a vote before the end of the 预备期.
     is_early = BooleanField("会上确实表决了")
     introducers = text_field("入党介绍人", 40, list="people")
     subject = StringField("表决事项", [not_blank("请写明表决的是什么。"), SUBJECT_LENGTH])
@@ -139,16 +136,16 @@ class VoteForm(EditForm):
         if not any(method in BALLOTS for method in rule.methods):
             self.drop("issued", "returned", "invalid", "scrutineer", "teller")
 
-    def _offer_people(self, meeting: Meeting, decision: str) -> None:
+    def _offer_people(self, meeting: Meeting, decision_key: str) -> None:
         """Offer the people who may be voted on. The subject is then optional, as it follows from the name."""
-        people = probationary_members(meeting.attendance) if decision in ON_PROBATION else []
+        people = probationary_members(meeting.attendance) if decision_key in ON_PROBATION else []
         is_new = not self.is_submitted() and self.version.data is None
-        if decision != ADMISSION:
+        if decision_key != ADMISSION:
             self.drop("person_name")
-        if decision not in ON_PERSONS:
+        if decision_key not in ON_PERSONS:
             self.drop("introducers")
         if people:
-            self.member_id.label.text = PERSON_LABELS[decision]
+            self.member_id.label.text = PERSON_LABELS[decision_key]
             self.member_id.choices = choices(
                 [*((line.member_id, line.name) for line in people), (OTHER_PERSON, "其他人")]
             )
@@ -156,7 +153,7 @@ class VoteForm(EditForm):
                 self.member_id.data = people[0].member_id
         else:
             self.drop("member_id", "is_early")
-        if decision == ADMISSION or people:
+        if decision_key == ADMISSION or people:
             self.subject.validators = [SUBJECT_LENGTH]
             self.subject.flags.required = False
             self.subject.description = "不填的，按姓名写"
@@ -174,7 +171,7 @@ class VoteForm(EditForm):
 
     @property
     def person(self) -> str:
-        """Return the name of the person whom the vote is about, if there is one."""
+        """Return the name of the person whom the vote is about; "" if there is none, or for 其他人."""
         if "member_id" not in self:
             return self.data.get("person_name") or ""
         names = {choice.value: str(choice.label) for choice in self.member_id.choices if choice.value != OTHER_PERSON}
@@ -197,12 +194,12 @@ class VoteForm(EditForm):
             return "请选择表决方法。"
         return "".join(map(str, errors))
 
-    def entered_vote(self, decision: str) -> Vote:
+    def entered_vote(self, decision_key: str) -> Vote:
         """Build an unsaved vote. An empty count of votes becomes 0; an empty count of ballots stays None."""
         typed = self.data  # without the fields that `offer` removed
         return Vote(
-            decision_key=decision,
-            subject=self.subject.data or subject_on(decision, self.person),
+            decision_key=decision_key,
+            subject=self.subject.data or subject_on(decision_key, self.person),
             person_name=self.person,
             member_id=self.chosen_member_id,
             introducers=typed.get("introducers", ""),
@@ -252,7 +249,7 @@ for _filter in (shown_votes, usual_decisions, only_item):
 def vote_of(meeting: Meeting, vote_id: int) -> Vote:
     """Return a vote of the meeting. Its form shows 不同意见, so a vote on criticism needs the right to read that."""
     vote = find_or_404(meeting.votes, vote_id)
-    if is_of_criticism(vote, meeting):
+    if is_vote_on_criticism(vote, meeting):
         require("read_criticism", meeting)
     return vote
 
@@ -273,7 +270,7 @@ def take(meeting_id: int) -> Response:
         usual_rules = usual_decisions(meeting)
         other_rules = [decision_rule for decision_rule in decisions_at(meeting) if decision_rule not in usual_rules]
         return page("meetings/choose_decision.html", meeting=meeting, usual=usual_rules, others=other_rules)
-    return _edit_vote(meeting, requested_rule(meeting))
+    return _edit_vote(meeting, requested_rule(meeting), vote=None)
 
 
 @bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
@@ -283,8 +280,8 @@ def correct(meeting_id: int, vote_id: int) -> Response:
     return _edit_vote(meeting, DecisionRule.from_json(vote.rule), vote)
 
 
-def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None = None) -> Response:
-    """Show the form of a vote, and save it when it is sent."""
+def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None) -> Response:
+    """Show the form of a vote, and save it when it is sent. `vote` is the one to correct, or None for a new one."""
     if request.method != "POST":
         refuse_settled(meeting)
     meeting_id = meeting.id  # a refusal rolls back, so meeting and vote are then read again by id
@@ -316,11 +313,14 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
 
 
 def _vote_form(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None) -> VoteForm:
-    values = form_values(vote) | {"recounts": is_changed(vote, meeting)} if vote else _initial_values(meeting)
+    values = (
+        form_values(vote) | {"recounts": has_attendance_changed(vote, meeting)} if vote else _initial_values(meeting)
+    )
     form = VoteForm(data=values)
     form.offer(meeting, decision_rule)
     if vote is None:
         form.drop("recounts")
+        # If somebody came late or left early, a missing time is named together with the other missing answers.
         if refusal := refusal_of(lambda: refuse_untimed(meeting.attendance, decision_rule.rule, minute=None)):
             form.needs(minute=refusal)
     return form
@@ -344,6 +344,7 @@ def _initial_values(meeting: Meeting) -> dict[str, Any]:
 
 def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, *, vote: Vote | None) -> Response:
     """Show the form on its own page, or on the page of the record."""
+    # A recount shows the attendance of now instead of the stored roll.
     stored_vote = None if form.data.get("recounts") else vote
     context = {
         "form": form,
@@ -351,7 +352,7 @@ def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, *,
         "decision_rule": decision_rule,
         "vote": vote,
         "attendance_text": attendance_sentence(meeting, decision_rule.rule, stored_vote, minute=form.minute.data),
-        "is_changed": vote is not None and is_changed(vote, meeting),
+        "has_attendance_changed": vote is not None and has_attendance_changed(vote, meeting),
         "early_text": early_text(form.chosen_member_id, meeting.day, decision_rule.key),
         # A refused form already shows its refusal.
         "preview": None if form.errors else _preview(form, meeting, decision_key=decision_rule.key, vote=vote),
@@ -369,7 +370,7 @@ def votes_response(meeting_id: int) -> Response:
     fallback = go("minutes.edit", meeting_id=meeting_id, _anchor="votes")
     if not is_target("new-vote"):
         return fallback
-    meeting = load_meeting(kept_meeting(meeting_id).id)
+    meeting = load_meeting(kept_meeting(meeting_id).id)  # read again, with the changed votes
     votes = part("meetings/_votes.html", fallback, meeting=meeting, is_minutes_page=True)
     return swap_into(with_updated_parts(votes, meeting), "#votes")
 
@@ -398,7 +399,10 @@ def sentence(meeting_id: int, vote_id: int | None) -> Response:
 
 
 def _preview(form: VoteForm, meeting: Meeting, *, decision_key: str, vote: Vote | None) -> Preview:
-    """Return the result of the typed figures, or the reason why there is none yet."""
+    """Return the result of the typed figures, or the reason why there is none yet.
+
+    The form of a stored vote opens with the stored result, unless it is to be recounted.
+    """
     if vote is not None and not (form.is_submitted() or form.recounts.data):
         return Preview(vote.sentence, MESSAGE_KINDS[vote.outcome])
     if form.lacking_text:
