@@ -99,7 +99,7 @@ def test_a_channel_that_keeps_silent_is_not_asked_twice(group, monkeypatch):
 
 @pytest.mark.parametrize("address", ADDRESSES)
 def test_it_knows_the_channels_of_the_manual(context, address):
-    (plugin,) = sending._service(address)
+    (plugin,) = sending._apprise_for(address)
     assert plugin.socket_read_timeout == plugin.socket_connect_timeout == sending.ANSWER_SECONDS
 
 

@@ -163,7 +163,7 @@ def test_an_upload_that_does_not_fit_leaves_nothing(context, settings, monkeypat
 
     monkeypatch.setattr(store.os, "fsync", disk_full)
     with pytest.raises(OSError, match="No space"):
-        store.put(b"a photograph")
+        store.store_content(b"a photograph")
     assert not [path for path in settings.files_folder.rglob("*") if path.is_file()]
 
 

@@ -151,13 +151,13 @@ def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, in_db, mon
     def full() -> None:
         raise OperationalError("", {}, sqlite3.OperationalError("database or disk is full"))
 
-    for part in ("migrate", "rebuild"):
+    for part in ("migrate", "index_all_meetings"):
         with monkeypatch.context() as patch:
             patch.setattr(cli, part, full)
             code, output = run("upgrade")
         assert (code, "升级没有完成" in output, "disk is full" in output) == (1, True, True), part
     steps = []
-    monkeypatch.setattr(cli, "rebuild", lambda: steps.append("search"))
+    monkeypatch.setattr(cli, "index_all_meetings", lambda: steps.append("search"))
     code, output = run("upgrade")
     assert (code, steps, "数据库已是最新" in output) == (0, ["search"], True)
 
