@@ -115,9 +115,9 @@ def figures_text(vote: Vote) -> str:
 
 
 class VoteCheck(NamedTuple):
-    #: Reason why the vote cannot be entered without opening its form; "" if it can.
     """Result of checking a vote in the text."""
 
+    #: Reason why the vote cannot be entered without opening its form; "" if it can.
     why_not: str
     #: Label of the outcome by the rule.
     result: str = ""
