@@ -232,7 +232,6 @@ def test_a_view_that_asked_nobody_does_not_answer_and_saves_nothing(app, visitor
         return "done"
 
     app.testing, app.debug = False, False
-    app.logger.disabled = True
     answer = visitor("feng").post("/careless/1")
     app.testing = True
     assert answer.status == 500

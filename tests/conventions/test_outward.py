@@ -147,7 +147,7 @@ def test_the_error_pages_there_say_nothing_of_the_house(outside):
 
 
 def test_a_fault_there_is_said_without_details(outside, card, monkeypatch):
-    outside.testing, outside.logger.disabled = False, True
+    outside.testing = False
     monkeypatch.setattr("xiqiao.calendar.card_schedule.lines", lambda *_: 1 / 0)
     answer = outside.test_client().get(card[0])
     text = answer.get_data(as_text=True)

@@ -53,7 +53,7 @@ def test_what_a_verb_or_the_database_raises_has_its_status(app, visitor):
         (OperationalError("", {}, Exception("secret")), 500),
         (ZeroDivisionError("secret"), 500),
     ]
-    app.testing, app.logger.disabled = False, True
+    app.testing = False
 
     @app.get("/fails/<int:place>")
     @public

@@ -84,7 +84,6 @@ class Sender:
 def test_no_workbook_upsets_the_server_or_changes_the_register(app, engine, amount, capsys):
     chance = random.Random(f"workbooks for {engine} in turn {turn()}")
     app.testing = False  # a fault answers 500, as it would in the office
-    app.logger.disabled = True
     sender, begun = Sender(app), time.monotonic()
     with app.app_context():
         before = register()

@@ -45,7 +45,6 @@ def requests(app, chance: random.Random, count: int):
 def test_nothing_that_is_sent_upsets_the_server(app, amount, login):
     chance = random.Random(f"{login}")
     app.testing = False  # a fault answers 500, as it would in the office
-    app.logger.disabled = True
     person = Visitor(app)
     if login:
         person.sign_in_as(login)
