@@ -38,8 +38,9 @@ def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
         is_ticked = _is_ticked(meeting, line, line.presence)
         absence = line.absence
         note = line.note
-        if person_field(line.member_id) in form:
-            fields = form[person_field(line.member_id)].form
+        subform_name = person_field(line.member_id)
+        if subform_name in form:
+            fields = form[subform_name].form
             is_ticked = line.member_id in ticked_members
             absence = fields.absence.data
             note = fields.note.data

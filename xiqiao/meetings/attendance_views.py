@@ -51,7 +51,7 @@ def sheet(meeting_id: int) -> Response:
     return go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
 
 
-@bp.post("/arrivals")  # former address of a button that took over 签到; pages of older releases still post to it
+@bp.post("/arrivals")  # former address, to which open pages of older releases still post
 @bp.post("/roll")
 def refresh(meeting_id: int) -> Response:
     """Read the roll again after the register was corrected, with new 签到 and 请假 (重新核对名册)."""

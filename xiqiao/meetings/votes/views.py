@@ -228,10 +228,9 @@ class VoteForm(EditForm):
 
 def form_values(vote: Vote) -> dict[str, Any]:
     """Return the values of a vote for its form. A subject or ballot count that was derived is left empty."""
-    subject = "" if vote.subject == subject_on(vote.decision_key, vote.person_name) else vote.subject
     return {
         **{column.name: getattr(vote, column.name) for column in Vote.__table__.columns},
-        "subject": subject,
+        "subject": "" if vote.subject == subject_on(vote.decision_key, vote.person_name) else vote.subject,
         **(dict.fromkeys(("issued", "returned")) if has_derived_ballots(vote) else {}),
         "member_id": vote.member_id or OTHER_PERSON,
         "is_early": vote.member_id is not None,  # an early vote cannot have been stored without this tick
