@@ -59,7 +59,7 @@ SHARES = {
     "tests/imports/test_killed.py": 2,
     "tests/imports/test_members_importer_as_saved.py": 4,
     "tests/jobs/test_worker_processes.py": 2,
-    "tests/journeys/": 3,
+    "tests/journeys/": 4,
     "tests/meetings/test_bad_input.py": 4,
     "tests/meetings/test_papers.py": 3,
     "tests/meetings/test_papers_printed.py": 2,
