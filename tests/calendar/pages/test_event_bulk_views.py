@@ -100,6 +100,18 @@ def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor
     assert told_of(loaded(events[1]))[-1].endswith("。雨停了")
 
 
+def test_a_tapped_reason_wins_over_an_abandoned_text(visitor, publish):
+    key = publish().id
+    visitor("feng").fill_in(f"/calendar/acts/new/cancel?chosen={key}", why="暴雨", reason="堵车")
+    assert loaded(key).reason == "暴雨"
+
+
+def test_an_older_form_that_sends_only_the_typed_reason_keeps_it(visitor, publish):
+    key = publish().id
+    visitor("feng").post(f"/calendar/acts/new/cancel?chosen={key}", reason="堵车")
+    assert loaded(key).reason == "堵车"
+
+
 def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publish):
     feng, events = visitor("feng"), two(publish)
     for path, typed in (
