@@ -270,6 +270,14 @@ def test_a_row_takes_the_nearer_event_even_if_that_has_another_kind():
     assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
 
 
+def test_a_revised_row_changes_the_kind_that_it_names_by_an_alias_but_not_one_that_is_guessed():
+    table = "标题,日期,主题\n学习,2027-3-5,{}"
+    confirmed(plan(table.format("党课")))
+    assert actions(plan(table.format(""))) == actions(plan(table.format("别的"))) == [Action.SAME]
+    (row,) = staged_rows(plan(table.format("支部大会")))
+    assert (row.action, row.changed) == (Action.UPDATE, {"类别": ["党课", "支部党员大会"]})
+
+
 def test_the_heading_of_a_list_tells_the_kind_if_it_names_one_and_the_title_none():
     for heading, kind in (("支部委员会2027年党课", "党课"), ("2027年党课和主题党日", "群众性活动")):
         batch = plan(f"{heading}计划\n标题,日期,类别\n学习,3月5日,\n学习,3月5日,支委会\n主题党日,3月6日,")

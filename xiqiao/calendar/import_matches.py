@@ -1,6 +1,7 @@
 """Matching of the rows of an imported plan with events that exist already, as when a revised plan is imported.
 
-The values of a row are a dict, since `RowOutcome.plan` stores them as JSON. `values_of_event` lists the keys.
+The values of a row are a dict, since `RowOutcome.plan` stores them as JSON. `values_of_event` lists the keys. A row
+also has `is_named`, which says for `theme_id` and `kind_id` whether the column 主题 named the value or it was guessed.
 """
 
 from collections import Counter
@@ -138,8 +139,8 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
         _, new_time = outcome.changes[TIME]
         changes = {TIME: (event_time_text(event), new_time)} | changes
     for key, label, old_name in (("theme_id", "主题", event.theme.name), ("kind_id", "类别", event.kinds[0].name)):
-        _, new_name = outcome.changes[label]
-        if new_name != old_name and new_name in str(outcome.row.values.get("theme")):  # 主题 names kinds too
+        if values["is_named"][key] and values[key] != old_values[key]:
+            _, new_name = outcome.changes[label]
             changes[label] = (old_name, new_name)
         else:
             values[key] = old_values[key]
