@@ -1,6 +1,6 @@
 """Apply the user's answers while an uploaded list is read, among them the year of a yearly list.
 
-The functions change `answers` and `day` of a detached batch, and `staging.stage` stores both. `Batch.answers_about`
+The functions change `answers` and `day` of a detached batch, and `staging.stage` stores both. `AnswerSubject`
 explains the keys of `answers`.
 """
 

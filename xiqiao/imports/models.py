@@ -1,7 +1,7 @@
 """Tables of imports: a batch for each uploaded list, and its rows with the result of comparing them."""
 
 from datetime import date, datetime
-from typing import Any
+from typing import Any, Literal
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String
 from sqlalchemy.orm import Mapped, mapped_column
@@ -10,6 +10,16 @@ from xiqiao.core.db import JsonText, Labelled, Model, Reference
 from xiqiao.imports.headings import ColumnHeading
 from xiqiao.imports.importers import Action
 from xiqiao.imports.rows import FindingLevel, RowFinding
+
+#: Keys of `Batch.answers`; they are stored, so they keep their names. "titles" and "known" are no answers of the user,
+#: but input that confirming needs again.
+AnswerSubject = Literal[
+    "columns",  # header → key of the column that it means; "" for one that is not read
+    "rows",  # `row_key` of an invalid row that is included anyway → `ANSWER_READ`
+    "units",  # unclear name → unit, and also every other question → its answer; "" asks again
+    "titles",  # name of a sheet → its title
+    "known",  # unclear name → unit that was chosen for it in an earlier list
+]
 
 
 class BatchState(Labelled):
@@ -47,7 +57,7 @@ class Batch(Model):
     headings: Mapped[list[Any]] = mapped_column(JsonText, default=list)
     #: Open questions, and the unit names among them; written by `staging.stage`.
     unclear: Mapped[dict[str, Any]] = mapped_column(JsonText, default=dict)
-    #: Answers of the user, by subject; see `answers_about`.
+    #: Answers of the user, by subject; see `AnswerSubject`.
     answers: Mapped[dict[str, dict[str, str]]] = mapped_column(JsonText, default=dict)
     by_id: Mapped[int]
     by_name: Mapped[str] = mapped_column(String(64))
@@ -63,18 +73,8 @@ class Batch(Model):
     def columns_read(self) -> list[ColumnHeading]:
         return [ColumnHeading(*heading) for heading in self.headings]
 
-    def answers_about(self, subject: str) -> dict[str, str]:
-        """Return the stored answers on one subject.
-
-        - "columns" has the key for each header.
-        - "rows" has the invalid rows that are included anyway.
-        - "units" has the unit for each unclear name, and the answers to all other questions.
-        - "titles" has the title of each sheet.
-        - "known" has the units that were chosen in earlier lists.
-
-        The last two are no answers of the user, but input that confirming needs again. Batches store these keys, so
-        they keep their names.
-        """
+    def answers_about(self, subject: AnswerSubject) -> dict[str, str]:
+        """Return the stored answers on one subject; empty if there are none."""
         return self.answers.get(subject, {})
 
     @property

@@ -58,8 +58,9 @@ class LoneCell(NamedTuple):
     text: str
     #: Whether the cell had such additions, for example a number in front.
     is_decorated: bool
-    #: Whether the cell is merged across columns, or otherwise cannot be a row of the list.
-    spans_table: bool
+    #: True for a cell that is merged across columns. In a list of people with several columns, also true for an
+    #: unmerged cell that is no person's name.
+    cannot_be_row: bool
 
 
 def section_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> dict[int, tuple[Column, str]]:
@@ -87,25 +88,40 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
     keys_in_table = {column.key for column in header.columns.values()}
     last_data_row = max((number for number, _, cells in sheet.rows if len(_filled_indexes(cells)) != 1), default=0)
     current_unit = ""
-    for number, text, is_decorated, spans_table in _lone_cells(sheet, headers, header):
+    for number, text, is_decorated, cannot_be_row in _lone_cells(sheet, headers, header):
         matching = [
             column for column in section_columns if re.search(column.heading_pattern, text) and column.can_read(text)
         ]
-        may_be_unit = number > header.last and unit_column.key not in keys_in_table and not NO_UNIT.search(text)
-        is_part_of_unit = WITHIN_UNIT.fullmatch(text) or (TIME_OR_END.search(text) and not headers.is_of_people)
-        if headers.is_of_people and (spans_table or is_decorated) and NO_MEMBERS.search(text):
+        looks_like_heading = cannot_be_row or is_decorated
+        if headers.is_of_people and looks_like_heading and NO_MEMBERS.search(text):
             yield number, (Column(ROW_STATE, "情况", read=str), text)  # 三、已转出党员
-        elif matching and (spans_table or headers.is_of_people or matching[0].key not in keys_in_table):
-            yield number, (matching[0], text)  # 东一党支部
-            if matching[0] is unit_column:
-                current_unit = text
-        elif not spans_table or not unit_column.can_read(f"{current_unit} {text}"):
+            continue
+
+        if matching:
+            column = matching[0]
+            # In a list of units, a lone 东一党支部 may be a row whose other cells are empty.
+            may_be_row = not cannot_be_row and not headers.is_of_people and column.key in keys_in_table
+            if not may_be_row:
+                yield number, (column, text)  # 东一党支部
+                if column is unit_column:
+                    current_unit = text
+            continue
+
+        appended_name = f"{current_unit} {text}"
+        if not cannot_be_row or not unit_column.can_read(appended_name):
             continue  # a row, or a remark that is too long for a name
-        elif may_be_unit:
+
+        is_below_header = number > header.last
+        has_unit_column = unit_column.key in keys_in_table
+        may_name_unit = is_below_header and not has_unit_column and not NO_UNIT.search(text)
+        has_rows_below = number < last_data_row
+        is_time_heading = not headers.is_of_people and TIME_OR_END.search(text)  # 第二季度 in a plan
+        continues_unit = WITHIN_UNIT.fullmatch(text) or is_time_heading
+        if may_name_unit:
             yield number, (unit_column, text)  # 东一
             current_unit = text
-        elif current_unit and number < last_data_row and not is_part_of_unit:
-            yield number, (unit_column, f"{current_unit} {text}")  # 东一党支部 其他人员
+        elif current_unit and has_rows_below and not continues_unit:
+            yield number, (unit_column, appended_name)  # 东一党支部 其他人员
 
 
 def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iterator[LoneCell]:
@@ -126,7 +142,8 @@ def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iter
         )
         # In a list of people with several columns, a lone text that is no name cannot be a row.
         is_no_person = headers.is_of_people and len(header.columns) > 1 and not is_name
-        yield LoneCell(number, text, is_decorated, spans_table=(number, index) in wide_cells or is_no_person)
+        is_merged = (number, index) in wide_cells
+        yield LoneCell(number, text, is_decorated, cannot_be_row=is_merged or is_no_person)
 
 
 def _filled_indexes(cells: Sequence[Any]) -> list[int]:
