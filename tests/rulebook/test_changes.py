@@ -13,7 +13,8 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.definitions import Definition, First, Number
+from xiqiao.rulebook.definitions import Definition, First
+from xiqiao.rulebook.kinds import Number
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import history, in_force, last_row_id
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.rulebook.definitions import YES_NO, Choice, Lines, Number, RuleTable, Steps, Wording
+from xiqiao.rulebook.kinds import YES_NO, Choice, Lines, Number, RuleTable, Steps, Wording
 
 DAYS = Number("天", 1, 30)
 KINDS = {

@@ -3,7 +3,8 @@
 Sources: GB/T 22239-2019 8.1.4 (等保), OWASP ASVS 5.0.
 """
 
-from xiqiao.rulebook.definitions import SYSTEM, YES_NO, Choice, First, Number, declare
+from xiqiao.rulebook.definitions import SYSTEM, First, declare
+from xiqiao.rulebook.kinds import YES_NO, Choice, Number
 
 GROUP = "登录与安全"
 ASVS = "OWASP ASVS 5.0.0"

@@ -5,7 +5,8 @@ from datetime import timedelta
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.rulebook.definitions import Definition, First, Lines, Number, Steps, Wording, also_known_as, declare
+from xiqiao.rulebook.definitions import Definition, First, also_known_as, declare
+from xiqiao.rulebook.kinds import Lines, Number, Steps, Wording
 
 #: Heading of these settings on the page 规则.
 GROUP = "评定"

@@ -23,7 +23,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.lists import grouped_rows
 from xiqiao.jobs.queue import ensure_job
-from xiqiao.rulebook.definitions import OFFICE, YEARS, Definition, First, RuleKind, Yearly, declare_yearly
+from xiqiao.rulebook.definitions import OFFICE, YEARS, Definition, First, Yearly, declare_yearly
+from xiqiao.rulebook.kinds import RuleKind
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import changed_rows, in_force
 

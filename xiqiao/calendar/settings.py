@@ -6,7 +6,8 @@ from xiqiao.calendar.models import NoticeKind
 from xiqiao.calendar.year_day import YearDay
 from xiqiao.jobs.settings import GROUP as CHANNEL_GROUP
 from xiqiao.jobs.settings import HABIT, HOUR
-from xiqiao.rulebook.definitions import YES_NO, First, RuleTable, Wording, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import YES_NO, RuleTable, Wording
 
 DIGEST_HOUR = declare(
     "calendar.digest_hour",

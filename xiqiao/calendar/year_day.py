@@ -7,7 +7,7 @@ from datetime import date
 
 from xiqiao.calendar.lunar_days import TERMS, day_of_lunar, day_of_term
 from xiqiao.core.characters import plain_signs
-from xiqiao.rulebook.definitions import Wording
+from xiqiao.rulebook.kinds import Wording
 
 LUNAR = "农历"
 

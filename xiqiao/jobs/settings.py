@@ -1,6 +1,7 @@
 """Quiet hours of the channels, which the office sets, and the number of attempts."""
 
-from xiqiao.rulebook.definitions import First, Number, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import Number
 
 GROUP = "活动通知渠道"
 HOUR = Number("点", 0, 23)

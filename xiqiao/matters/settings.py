@@ -21,7 +21,8 @@ from xiqiao.matters.models import (
     Track,
 )
 from xiqiao.meetings.votes.settings import DECISIONS, UNCHECKED, VILLAGE_LAW
-from xiqiao.rulebook.definitions import YES_NO, Choice, Definition, First, Lines, Number, RuleTable, Wording, declare
+from xiqiao.rulebook.definitions import Definition, First, declare
+from xiqiao.rulebook.kinds import YES_NO, Choice, Lines, Number, RuleTable, Wording
 
 GROUP = "办事"
 OFFICE_HABIT = "办公惯例，由党建办定"

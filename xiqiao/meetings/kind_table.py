@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from xiqiao.calendar.models import Kind as MeetingKind
 from xiqiao.core.db import Labelled, db
-from xiqiao.rulebook.definitions import Choice, Number, RuleKind, Wording
+from xiqiao.rulebook.kinds import Choice, Number, RuleKind, Wording
 
 #: A stored line is the key of the kind, followed by the value of each column.
 KindLine = list[Any]

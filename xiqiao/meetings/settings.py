@@ -4,7 +4,8 @@ from datetime import timedelta
 
 from xiqiao.meetings.kind_table import DutyTable, KindLine, KindTable, Rhythm, kind_names
 from xiqiao.meetings.votes.notation import ShareKind
-from xiqiao.rulebook.definitions import YES_NO, Choice, Definition, First, Number, Wording, declare
+from xiqiao.rulebook.definitions import Definition, First, declare
+from xiqiao.rulebook.kinds import YES_NO, Choice, Number, Wording
 
 GROUP = "会议档案"
 PARTY_LIFE = "组织生活"

@@ -2,7 +2,8 @@
 
 from datetime import timedelta
 
-from xiqiao.rulebook.definitions import First, Number, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import Number
 
 GROUP = "党员名单"
 

@@ -1,6 +1,7 @@
 """The office's settings for statistics (基本情况): the bands of age and Party age."""
 
-from xiqiao.rulebook.definitions import First, Steps, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import Steps
 
 AGE_BANDS = declare(
     "figures.age_bands",

@@ -1,7 +1,8 @@
 """The office's rules about units: how large a branch is, how long a term lasts, when 换届 is announced."""
 
 from xiqiao.organisation.models import UnitKind
-from xiqiao.rulebook.definitions import First, Number, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import Number
 
 GROUP = "组织设置"
 REGULATION = "《中国共产党支部工作条例（试行）》"

@@ -2,7 +2,8 @@
 
 from datetime import timedelta
 
-from xiqiao.rulebook.definitions import Definition, First, Lines, declare
+from xiqiao.rulebook.definitions import Definition, First, declare
+from xiqiao.rulebook.kinds import Lines
 
 GROUP = "阵地、线路和讲师"
 

@@ -1,6 +1,7 @@
 """Rules of the whole office, which belong to no single feature: wording, order of names."""
 
-from xiqiao.rulebook.definitions import Choice, First, Wording, declare
+from xiqiao.rulebook.definitions import First, declare
+from xiqiao.rulebook.kinds import Choice, Wording
 
 HABITS = "办公习惯和用语"
 #: Words for campaigns that a township must not run: 《创建示范活动管理办法（试行）》, in force since 20 April 2022.

@@ -24,7 +24,7 @@ from typing import Any
 from xiqiao.core.db import Labelled
 from xiqiao.core.text import numeral
 from xiqiao.meetings.votes.models import Method
-from xiqiao.rulebook.definitions import Lines, Wording
+from xiqiao.rulebook.kinds import Lines, Wording
 
 NO_QUORUM = "不作要求"
 WRITTEN_OPINIONS = {True: "计入", False: "不计"}
