@@ -190,6 +190,33 @@ def test_of_two_who_answer_the_second_sees_what_the_first_wrote_and_keeps_the_ow
     assert "对答复满意吗" in late
 
 
+def test_what_was_typed_for_a_finished_step_is_shown_and_not_put_into_the_next_form(visitor, in_db):
+    key, wen, liang = in_db(lambda: begun().id), visitor("wen"), visitor("liang")
+    action, old_page = step_url(in_db, key), liang.open(f"/matters/{key}")
+    figures = {"entitled": "5", "present": "5", "in_favour": "5"}
+    enter(wen, key, **figures, text="公开招标")
+    next_action = step_url(in_db, key)
+    fresh = liang.open(f"/matters/{key}").form(next_action)["fields"]
+    for in_favour, status in (("4", 409), ("四五个", 422)):
+        late = liang.submit(old_page, action, status=status, **figures | {"in_favour": in_favour, "text": "直接发包"})
+        assert late.form(next_action)["fields"] | {"form_key": "", "csrf_token": ""} == fresh | {
+            "form_key": "",
+            "csrf_token": "",
+        }
+        for words in ("这次没有办", "您写的议定的内容：直接发包", f"您写的赞成：{in_favour}"):
+            assert words in late
+
+
+def test_a_notice_that_a_colleague_posted_first_stays_and_the_own_text_is_shown(visitor, in_db):
+    key, wen = in_db(lambda: hanging().id), visitor("wen")
+    action, version = step_url(in_db, key), in_db(lambda: load(key).version)
+    for drawn_from in (version - 1, version):
+        late = wen.post(action, version=drawn_from, text="拟修祠堂", where="微信群", remark="还没有意见")
+        assert "您写的公开的内容：拟修祠堂" in late
+        assert not late.form(action)["fields"]["remark"]
+    assert in_db(lambda: load(key).steps[3].text) == "拟修文化楼"
+
+
 def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alone(visitor, in_db):
     hebo = visitor("hebo")
     sent = hebo.fill_in("/matters/new", text="祠堂边的水沟堵了")

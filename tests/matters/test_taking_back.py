@@ -31,7 +31,7 @@ from xiqiao.matters.notices import post_notice
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_acts import add_note, skip_step
 from xiqiao.matters.step_days import ordering_day, proposed_day
-from xiqiao.matters.step_defaults import form_for
+from xiqiao.matters.step_defaults import fresh_step_form
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.taking_back import rewritable_steps, rewrite, steps_to_take_back, take_back
 from xiqiao.matters.votes import recorded_votes, take_over_vote
@@ -46,7 +46,7 @@ def person(login):
 
 def defaults(matter):
     with current_app.test_request_context():
-        return form_for(matter, next_step(matter.steps)).data
+        return fresh_step_form(matter, next_step(matter.steps)).data
 
 
 def offered(matter, by="wen"):

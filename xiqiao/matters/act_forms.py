@@ -40,8 +40,8 @@ class TakingBackForm(MatterReasonForm):
     asks_first = "step"
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         form.step.choices = choices((step.id, _step_label(step)) for step in steps_to_take_back(matter, current_user))
         return form
 
@@ -54,8 +54,8 @@ class RewritingForm(StepForm):
     asks_first = "step"
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         form.step.choices = choices(
             (step.id, f"{_step_label(step)}：{shortened(without_phones(step.text), 30)}")
             for step in rewritable_steps(matter, current_user)
@@ -82,8 +82,8 @@ class NamingForm(StepForm):
         return {"title": matter.title, "text": matter.text}
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         is_voted = any(is_vote(step) and step.is_carried_out for step in matter.steps)
         # A text that was voted on is final. For a project, the note with the old text would be visible to its
         # responsible unit, which may not read the original request.
@@ -104,8 +104,8 @@ class JoiningForm(StepForm):
     )
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         if not form.is_submitted():
             form.other.data = request.args.get("into", type=int)
         reports = joinable_to(matter, current_user)

@@ -113,8 +113,8 @@ class PlanForm(StepForm):
         }
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         form.responsible.choices = choices((unit.id, unit.short_name) for unit in units_to_make_responsible(matter))
         form.theme.choices = themes_for(matter)
         if matter.responsible:  # a changed plan is valid from today

@@ -1,7 +1,9 @@
 """Choose the form of a step, and fill it with defaults."""
 
+from collections.abc import Container
 from typing import Any
 
+from flask import request
 from sqlalchemy import select
 
 from xiqiao.core.clock import today
@@ -35,23 +37,33 @@ FORMS: dict[str, type[StepForm]] = {
 }
 
 
-def form_class(matter: Matter, step: Step) -> type[StepForm]:
+def form_class(matter: Matter, step: Step, posted_fields: Container[str]) -> type[StepForm]:
+    """Choose the form of a step. Notices and votes have two, of which the posted one is recognised by its fields."""
     if step.entry == NOTICE:
-        return NoticeForm if step.until is None else NoticeEndForm
+        return NoticeForm if step.until is None or "where" in posted_fields else NoticeEndForm
     if is_vote(step):
-        return CountForm if is_counted_on_paper(matter, step) else RecordForm
+        return CountForm if is_counted_on_paper(matter, step, posted_fields) else RecordForm
     return MilestoneForm if is_milestone(step) else FORMS.get(step.entry, TextForm)
 
 
-def form_for(matter: Matter, step: Step) -> StepForm:
-    """Return the form of a step, with the posted data or else with defaults."""
-    form = form_class(matter, step).for_step(matter, step)
+def posted_step_form(matter: Matter, step: Step) -> StepForm:
+    """Return the form of a step with the data of the request."""
+    return _step_form(matter, step, formdata=request.form)
+
+
+def fresh_step_form(matter: Matter, step: Step) -> StepForm:
+    """Return the form of a step with its defaults, whatever the request has posted."""
+    form = _step_form(matter, step, formdata=None)
+    fill_defaults(form, matter, step)
+    return form
+
+
+def _step_form(matter: Matter, step: Step, formdata: Container[str] | None) -> StepForm:
+    form = form_class(matter, step, formdata or ()).for_step(matter, step, formdata=formdata)
     if step.entry == RATING:
         call_count = sum(bool(report.phone) and report.account_id is None for report in readable_reports(matter))
         if call_count > 1:
             form.satisfaction.description = f"有{call_count}位反映人要打电话，都打过再登记；有一位不满意就选“不满意”"
-    if not form.is_submitted():
-        fill_defaults(form, matter, step)
     return form
 
 

@@ -8,6 +8,7 @@ from wtforms import BooleanField, SelectField
 
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.core.phones import without_phones
@@ -68,12 +69,13 @@ class StepForm(EditForm):
         return SimpleNamespace(version=matter.version, **values)
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        return cls(version=matter.version, **cls.stored_values(matter))
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        """Return the form. `options` go to WTForms: with `formdata=None` it ignores posted data."""
+        return cls(version=matter.version, **cls.stored_values(matter), **options)
 
     @classmethod
-    def for_step(cls, matter: Matter, step: Step) -> Self:
-        return cls.for_matter(matter)
+    def for_step(cls, matter: Matter, step: Step, **options: Any) -> Self:
+        return cls.for_matter(matter, **options)
 
     def enter(self, matter: Matter, step: Step) -> str | None:
         """Do the step with the form's values. Return a message for the user, or None for the default message."""
@@ -88,8 +90,8 @@ class HandForm(StepForm):
     text = text_field("说明", 300)
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         form.to.choices = choices((unit.id, unit.short_name) for unit in units_to_hand_to(matter))
         return form
 
@@ -145,15 +147,17 @@ class NoticeForm(StepForm):
     remark = text_field("收到的意见和处理", 2000, hint="公开已经期满的填，没有人提意见的不用填", rows=2)
 
     @classmethod
-    def for_step(cls, matter: Matter, step: Step) -> Self:
+    def for_step(cls, matter: Matter, step: Step, **options: Any) -> Self:
         """Prefill the first notice with the plan and its last vote. The second, about the result, starts empty."""
         if any(notice.entry == NOTICE and notice.done_on for notice in last_round(matter.steps)):
-            form = cls(version=matter.version)
+            form = cls(version=matter.version, **options)
             form.text.description = ReadBy("贴出来谁都看得到；写办成了什么、花了多少钱")
             return form
-        return cls(version=matter.version, text=notice_text(matter))
+        return cls(version=matter.version, text=notice_text(matter), **options)
 
     def enter(self, matter: Matter, step: Step) -> str | None:
+        if step.until is not None:  # somebody else has posted it meanwhile
+            raise Outdated
         post_notice(
             matter,
             step,
@@ -173,8 +177,8 @@ class NoticeEndForm(StepForm):
     reason = text_field("提前结束的原因", 200)
 
     @classmethod
-    def for_step(cls, matter: Matter, step: Step) -> Self:
-        form = super().for_step(matter, step)
+    def for_step(cls, matter: Matter, step: Step, **options: Any) -> Self:
+        form = super().for_step(matter, step, **options)
         if step.until is not None and today() < step.until:
             # `end_notice` needs the reason too; asking here names it together with a missing remark.
             form.needs(reason=f"公开到{day(step.until)}才满，提前结束的请写明原因。")
@@ -198,8 +202,8 @@ class ReportTitleForm(StepForm):
         return {"title": title, "theme": matter.theme, "shows_files": bool(matter.report and matter.report.shows_files)}
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         if matter.is_direct:
             form.title.description = ReadBy("镇领导看得到，村（社区）看不到；不写姓名和家事")
         if not matter.files:
@@ -216,8 +220,8 @@ class AcceptForm(HandForm, ReportTitleForm):
     text = None  # removes the field that `HandForm` has
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
+    def for_matter(cls, matter: Matter, **options: Any) -> Self:
+        form = super().for_matter(matter, **options)
         form.to.choices = [*choices([(OWN_UNIT, f"{matter.holder.short_name}自己办")]), *form.to.choices]
         form.theme.choices = themes_for(matter)
         return form

@@ -7,6 +7,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.forms import Form, display_text
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import AttachmentViews, serve_files
@@ -23,8 +24,8 @@ from xiqiao.matters.report_titles import display_title
 from xiqiao.matters.reports import readable_reports
 from xiqiao.matters.similar_reports import similar_reports
 from xiqiao.matters.step_days import proposed_day, raised_on
-from xiqiao.matters.step_defaults import form_for
-from xiqiao.matters.step_forms import StepForm
+from xiqiao.matters.step_defaults import fresh_step_form, posted_step_form
+from xiqiao.matters.step_forms import NoticeForm, StepForm
 from xiqiao.matters.steps import (
     MatterEvent,
     done_in_entry_order,
@@ -86,30 +87,27 @@ def show(matter_id: int) -> Response:
     return matter_page(visible_matter(matter_id), step_id=request.args.get("step", type=int))
 
 
-def matter_page(
-    matter: Matter,
-    step_id: int | None,
-    *,
-    refused_form: StepForm | None = None,
-    start_form: StartRecordForm | None = None,
-) -> Response:
-    """Show the matter with the form of this step, or else of the next one. A form that is passed shows its errors."""
+def matter_page(matter: Matter, step_id: int | None, *, refused_form: Form | None = None) -> Response:
+    """Show the matter with the form of this step, or else of the next one.
+
+    `refused_form` was posted for this step, and is shown again with its errors. If somebody else has done the step or
+    ended the matter meanwhile, its values are only quoted, so that they cannot be saved for another step.
+    """
     possible_steps = steps_to_do(matter.steps) if matter.is_open else []
     proposed_step = next_step(matter.steps) if matter.is_open else None
     step = next((possible for possible in possible_steps if possible.id == step_id), proposed_step)
     may_handle = bool(may("handle_matter", matter))
-    form = refused_form
-    # A refused form stays, unless somebody else has done its step meanwhile.
-    keeps_refused_form = refused_form and step and step.id == step_id
-    if step is not None and may_handle and not keeps_refused_form:
-        form = _new_form(matter, step, refused_form)
+    is_same_step = step is not None and step.id == step_id and _fits_step(refused_form, step)
+    kept_form, outdated_form = (refused_form, None) if is_same_step else (None, refused_form)
+    form = None
+    if step is not None and may_handle:
+        form = kept_form if isinstance(kept_form, StepForm) else fresh_step_form(matter, step)
     countdown = countdown_today()
     snapshot = project_snapshot(matter, on=today(), today=today()) if matter.track is Track.PROJECT else None
     has_joins = any(event.entry == MatterEvent.JOINED.value for event in matter.steps)
-    status = max((shown_form.status for shown_form in (form, start_form) if shown_form), default=200)
     return page(
         "matters/show.html",
-        status,
+        refused_form.status if refused_form else 200,
         matter=matter,
         raised_on=raised_on(matter),
         acting_unit=acting_unit(matter.holder),
@@ -120,10 +118,12 @@ def matter_page(
         step=step if may_handle else None,
         forwarding_text=forwarding_text(matter) if may_handle and may("read_reporter", matter) else "",
         form=form,
+        outdated_errors=(outdated_form.form_errors or [Outdated().sentence]) if outdated_form else [],
+        unsaved_values=_typed_values(outdated_form) if outdated_form else [],
         deadline=deadline_of(matter.steps, matter.since, countdown.calendar),
         acts=acts_for(matter),
         similar_reports=similar_reports(matter, current_user) if may_handle else [],
-        start_form=start_form or _start_form(matter, step),
+        start_form=kept_form if isinstance(kept_form, StartRecordForm) else _start_form(matter, step),
         invalid_votes=list(invalid_votes(matter.steps)),
         omissions=omitted_step_names(matter.track, matter.steps) if matter.is_decision and matter.ended_on else [],
         snapshot=snapshot,
@@ -133,15 +133,18 @@ def matter_page(
     )
 
 
-def _new_form(matter: Matter, step: Step, refused_form: StepForm | None) -> StepForm:
-    """Return a fresh form for the step. If somebody else has done the step of `refused_form`, show its errors here."""
-    form = form_for(matter, step)
-    form.version.data = matter.version  # replaces the stale version in the request
-    form.version.raw_data = None
-    if refused_form is not None:
-        form.form_errors = refused_form.form_errors or [Outdated().sentence]
-        form.conflicts = refused_form.conflicts
-    return form
+def _fits_step(form: Form | None, step: Step) -> bool:
+    """Return whether the form still fits its open step. That for posting a notice does not once the notice hangs."""
+    return not isinstance(form, NoticeForm) or step.until is None
+
+
+def _typed_values(form: Form) -> list[tuple[str, str]]:
+    """Return label and text of each field that was filled in. A value that could not be read is given as typed."""
+    return [
+        (field.label.text, display_text(field.data, field) or field.raw_data[0])
+        for field in form
+        if field.name != "version" and any(field.raw_data or ())
+    ]
 
 
 def _start_form(matter: Matter, step: Step | None) -> StartRecordForm | None:
@@ -157,7 +160,7 @@ def do_step(matter_id: int, step_id: int) -> Response:
     matter = visible_matter(matter_id)
     step = find_or_404(matter.steps, step_id)
     require_handling(matter)
-    form = form_for(matter, step)
+    form = posted_step_form(matter, step)
     if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
         has_moved_on = step.done_on or step.since  # a posted notice has `since`; a failed vote has neither
         say(form.action_result or f"“{step.name}”已登记。", "done" if has_moved_on else "warning")
@@ -179,7 +182,7 @@ def start_record(matter_id: int, step_id: int) -> Response:
             return go("matter_step.show", matter_id=matter_id)
         say(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
         return go("meeting.show", meeting_id=form.action_result.id)
-    return matter_page(visible_matter(matter_id), step_id, start_form=form)
+    return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 
 
 @bp.post("/reporter")

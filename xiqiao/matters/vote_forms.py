@@ -1,6 +1,7 @@
 """Forms of votes: figures to enter, or a vote to choose from the records of meetings."""
 
-from typing import Self
+from collections.abc import Container
+from typing import Any, Self
 
 from flask import request
 from wtforms import SelectField
@@ -31,15 +32,15 @@ class StartRecordForm(Form):
     on = DayField("开会日期", [not_blank("请填写开会日期。")], is_past=True, default=today, id="record-on")
 
 
-def is_counted_on_paper(matter: Matter, step: Step) -> bool:
-    """Return whether the form of this request asks for figures rather than for a vote from a meeting record.
+def is_counted_on_paper(matter: Matter, step: Step, posted_fields: Container[str]) -> bool:
+    """Return whether the form of the step asks for figures rather than for a vote from a meeting record.
 
     A members' vote is chosen from the records if there are any, unless the query argument `on_paper` asks for
     figures. A posted form is recognised by its fields.
     """
-    if "vote" in request.form:
+    if "vote" in posted_fields:
         return False
-    if not is_members_vote(step, today()) or "in_favour" in request.form or "on_paper" in request.args:
+    if not is_members_vote(step, today()) or "in_favour" in posted_fields or "on_paper" in request.args:
         return True
     return step.meeting is None and not recorded_votes(matter, step)
 
@@ -60,8 +61,8 @@ class CountForm(StepForm):
     remark = text_field("不同意见", 2000, hint="谁说了什么，如实记录", rows=2)
 
     @classmethod
-    def for_step(cls, matter: Matter, step: Step) -> Self:
-        form = cls.for_matter(matter)
+    def for_step(cls, matter: Matter, step: Step, **options: Any) -> Self:
+        form = cls.for_matter(matter, **options)
         if is_members_vote(step, today()):
             form.entitled.description = "只数有表决权的党员"
         methods = decision_rule_on(step.entry, today()).rule.methods
@@ -110,13 +111,13 @@ class RecordForm(StepForm):
     vote = SelectField("哪次会议的表决", [NumberRange(min=1, message="请选择是哪次表决。")], coerce=int)
 
     @classmethod
-    def for_step(cls, matter: Matter, step: Step) -> Self:
+    def for_step(cls, matter: Matter, step: Step, **options: Any) -> Self:
         """Return the form, with the vote preselected whose subject is the title of the matter."""
-        form = cls.for_matter(matter)
+        form = cls.for_matter(matter, **options)
         votes = recorded_votes(matter, step)
         vote_choices = [(vote.id, _vote_text(vote)) for vote in votes]
         form.vote.choices = choices([(NO_VOTE, "请选择"), *vote_choices]) if vote_choices else []
-        if "vote" not in request.form:
+        if not form.vote.raw_data:
             matching_ids = [vote.id for vote in votes if comparable_name(vote.subject) == comparable_name(matter.title)]
             form.vote.data = matching_ids[0] if matching_ids else NO_VOTE
         return form
