@@ -25,6 +25,10 @@ read_bulletin              o    o   o    o  .   .   .     o  .     .   .   .    
 handle_matter@project      .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 handle_matter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 handle_matter@to-town      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+drop_matter@project        .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+drop_matter@of-branch      .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
+rename_matter@project      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+rename_matter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 read_reporter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 read_reporter@to-town      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_matter_files@of-branch .   o   o    .  .   .   .     .  o     o   .   .    .  .    .

@@ -72,6 +72,8 @@ def test_from_a_need_to_the_list_and_a_milestone_in_two_taps(visitor, in_db, can
     enter(wen, key)  # nothing to fill in
     assert "验收" in wen.open("/projects")
     assert ("/closing" in (page := wen.open(candidate)), "/naming" in page) == (False, False), "for the office alone"
+    for act in ("closing", "naming"):
+        assert "由党建办" in wen.open(f"{candidate}/{act}", status=403)
     address = f"{candidate}/progress"
     assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=day(1))
     wen.fill_in(address, spent="1,000元", text="付了设计费。", problem="要补图纸。")

@@ -183,6 +183,7 @@ def test_who_reads_that_nothing_will_be_done_can_object_once_and_the_office_deci
     assert "老人晚上摔过跤" in page
     assert "不再办理的，由党建办定" in page
     assert address not in page.html
+    assert "由党建办定" in wen.post(address, status=403, text="不办了")
     assert "老人晚上摔过跤" not in visitor("chen").open(f"/matters/{matter}"), "their words are for the holder"
     lin.fill_in(address, text="归供电所管，已经转告")
     told = villager.open(receipt)

@@ -9,8 +9,7 @@ from typing import Any
 
 from flask_login import current_user
 
-from xiqiao.accounts.roles import OFFICE
-from xiqiao.core.authority import holds_any, may
+from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.matters import act_forms, closing, joining, step_acts, taking_back
 from xiqiao.matters import project_changes as changes
@@ -33,7 +32,7 @@ class MatterAct:
     do: Callable[[Matter, Any], object]
     #: Tells whether to offer the act and open its form. The action may still refuse it.
     is_possible: Callable[[Matter], bool]
-    #: Permission that is required in addition to `handle_matter`.
+    #: Rule that is asked about the matter in addition to `handle_matter`.
     rule: str = ""
     #: If true, the author of a step may use the act even after the matter has moved to another unit.
     is_for_authors: bool = False
@@ -64,24 +63,6 @@ def _can_skip(matter: Matter) -> bool:
 def _is_planned(matter: Matter) -> bool:
     """Return whether this is an open project whose plan (定责) is made."""
     return matter.is_open and matter.responsible is not None
-
-
-def _can_be_dropped(matter: Matter) -> bool:
-    """Return whether this person may drop the matter.
-
-    Only the office may drop a planned project, or a report whose reporter has objected to its dropping.
-    """
-    is_for_office = matter.responsible is not None or matter.is_objected_to
-    return matter.is_open and (not is_for_office or holds_any(current_user, OFFICE))
-
-
-def _can_be_renamed(matter: Matter) -> bool:
-    """Return whether this person may rename the matter.
-
-    Only the office may rename a project. Reports have an act of their own, `wording`.
-    """
-    is_for_office = matter.track is Track.PROJECT
-    return matter.is_open and not matter.is_reported and (not is_for_office or holds_any(current_user, OFFICE))
 
 
 def _can_be_proposed(matter: Matter) -> bool:
@@ -174,7 +155,8 @@ ACTS = {
         intro="写错了的在这里改，原来写的留在步骤里。已经表决的内容不变。",
         form=act_forms.NamingForm,
         do=lambda matter, form: reword(matter, title=form.title.data, text=form.data.get("text", ""), edit=form.edit),
-        is_possible=_can_be_renamed,
+        is_possible=lambda matter: matter.is_open and not matter.is_reported,  # reports have `wording`
+        rule="rename_matter",
     ),
     "rewriting": MatterAct(
         label="改写过的话",
@@ -211,7 +193,8 @@ ACTS = {
         intro="不属于受理范围、表决没有通过，或者不用办了。反映人会看到原因。",
         form=act_forms.MatterReasonForm,
         do=lambda matter, form: closing.drop(matter, text=form.text.data, edit=form.edit),
-        is_possible=_can_be_dropped,
+        is_possible=lambda matter: matter.is_open,
+        rule="drop_matter",
     ),
 }
 
@@ -222,5 +205,5 @@ def acts_for(matter: Matter) -> list[tuple[str, str]]:
     return [
         (key, act.label)
         for key, act in ACTS.items()
-        if (may_handle or act.is_for_authors) and act.is_possible(matter) and (not act.rule or may(act.rule))
+        if (may_handle or act.is_for_authors) and act.is_possible(matter) and (not act.rule or may(act.rule, matter))
     ]

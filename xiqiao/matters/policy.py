@@ -6,7 +6,7 @@ The docstrings of the rules are in Chinese, because users read them.
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.matters.holders import acting_unit
-from xiqiao.matters.models import Matter
+from xiqiao.matters.models import Matter, Track
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import present_unit
 
@@ -57,6 +57,24 @@ def may_handle_matter(person: Person, matter: Matter) -> Verdict:
     """办理事项（受理、交办、答复、表决、公开、延期、退回、办结）：党建办；承办单位（已合并的，并入的单位）或其上级的书记、文书、审核人。"""
     holder = present_unit(matter.holder)
     return serves(person, holder) or No(f"现在由{holder.short_name}承办。")
+
+
+@rule
+def may_drop_matter(person: Person, matter: Matter) -> Verdict:
+    """不再办理：能办理这件事的人；已经定责的重点项目，反映人对不再办理提过意见的事，只有党建办。"""
+    if matter.responsible is not None:
+        return holds_any(person, OFFICE) or No("已经定责的重点项目不再办理的，由党建办定。")
+    if matter.is_objected_to:
+        return holds_any(person, OFFICE) or No("反映人提过不同意见，不再办理的，由党建办定。")
+    return may_handle_matter(person, matter)
+
+
+@rule
+def may_rename_matter(person: Person, matter: Matter) -> Verdict:
+    """改事项的名称和内容：能办理这件事的人；重点项目只有党建办。"""
+    if matter.track is Track.PROJECT:
+        return holds_any(person, OFFICE) or No("重点项目的名称由党建办修改。")
+    return may_handle_matter(person, matter)
 
 
 by_roles(

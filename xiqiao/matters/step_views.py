@@ -72,7 +72,7 @@ def do_act(matter_id: int, act: str) -> Response:
     matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # `record` is its former address
     matter = visible_matter(matter_id) if matter_act.is_for_authors else handled_matter(matter_id)
     if matter_act.rule:
-        require(matter_act.rule)
+        require(matter_act.rule, matter)
     if not matter_act.is_possible(matter):
         raise RuleBroken(f"现在不能{matter_act.label}。")
     form = matter_act.form.for_matter(matter)
