@@ -30,13 +30,21 @@ def test_a_list_copied_from_a_group_chat_names_its_people(context):
         assert [person.name for person in members_named(text, "names")] == [MAI, FENG], text
 
 
+def test_a_space_divides_names_with_rare_characters(context):
+    person = member("何炳坤")
+    for person.name in ("刘䶮", "刘𬎆"):
+        assert members_named(f"{person.name} {MAI} {person.name}。", "names") == [person, member(MAI)]
+
+
 def test_whoever_is_not_known_is_named_without_the_number(context):
     with pytest.raises(RuleBroken, match="没有认出来：查无此人（名册里没有）。"):
         members_named("1. 麦小苗\n2. 查无此人", "names")
     former_member = member("何炳坤")
     former_member.standing, former_member.name = Standing.MOVED_OUT, f"{FENG}（大）"
     db.session.flush()
-    assert members_named(former_member.name, "names") == [member(FENG)]
+    with pytest.raises(RuleBroken, match=f"没有认出来：{FENG}（大）"):
+        members_named(former_member.name, "names")
+    assert members_named(f"{FENG}（组织委员）", "names") == [member(FENG)], "nobody's note is a remark"
     former_member.name = FENG
     assert names_of([member(MAI), *members_named(FENG, "names")]) == f"{MAI}\n{FENG}", "who left is no namesake"
     former_member.name = "何炳坤"

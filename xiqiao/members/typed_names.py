@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, or_, select
 
-from xiqiao.core.characters import unspaced
+from xiqiao.core.characters import HAN, unspaced
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -18,13 +18,12 @@ from xiqiao.core.names import plain_name
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.members.name_conditions import comparable, has_name
 
-HAN = "[\u4e00-\u9fff]"
 #: Separators of names.
 BETWEEN_NAMES = re.compile(
     r"[、，,；;@\n]"  # 陈立民、何秀英, @陈立民, or one name a line
-    rf"|(?<={HAN})[。.](?=\s|$)"  # a full stop after a name, but not the dot in 古丽.买买提 or 1980.5
+    rf"|(?<=[{HAN}])[。.](?=\s|$)"  # a full stop after a name, but not the dot in 古丽.买买提 or 1980.5
     # Spaces after a name or a month of birth. Both sides need two characters, because 李 明 is one name.
-    rf"|(?<={HAN}{HAN}|\d\d|生）)[^\S\n]+(?={HAN}{HAN})"
+    rf"|(?<=[{HAN}][{HAN}]|\d\d|生）)[^\S\n]+(?=[{HAN}][{HAN}])"
 )
 #: Heading of a 接龙 from a group chat, up to its first numbered line, such as 1. 麦小苗. The date 1.5 is no such line.
 HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、](?!\d))", re.DOTALL)
@@ -70,7 +69,7 @@ def _pattern_of(name_with_note: str) -> re.Pattern[str]:
     """Return the pattern of a whole name, which may have spaces or 同志 in it and a month of birth after it."""
     characters = "".join(name_with_note.translate(WIDE_BRACKETS).split())
     spaced_name = r"(?:\s|同志)*".join(map(re.escape, characters))
-    return re.compile(f"(?<!{HAN}){spaced_name}(?:{BIRTH})?")
+    return re.compile(f"(?<![{HAN}]){spaced_name}(?:{BIRTH})?")
 
 
 def members_named(
@@ -83,7 +82,8 @@ def members_named(
     """
     is_candidate = _is_candidate(already_chosen, condition)
     has_note = or_(Member.name.contains("（"), Member.name.contains("("))
-    names_with_note = db.session.scalars(select(Member.name).where(is_candidate, has_note))
+    # Everybody's note counts: read as a remark, that of a person who is no candidate would select a namesake.
+    names_with_note = db.session.scalars(select(Member.name).where(has_note))
     members = []
     errors = []
     for typed_name in typed_names_in(text, names_with_note):
