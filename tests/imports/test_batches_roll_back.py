@@ -14,7 +14,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import KEYS_AT_ONCE, Confirmed, importers
 from xiqiao.imports.models import BatchState, StagedRow
 from xiqiao.imports.roll_backs import roll_back_obstacles, traces_of
-from xiqiao.members.affiliations import edit_member
+from xiqiao.members.enrolment import edit_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, PostKind

@@ -11,7 +11,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.members.affiliations import enrol_member
+from xiqiao.members.enrolment import enrol_member
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Sex

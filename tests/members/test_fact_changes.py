@@ -10,7 +10,8 @@ from tests.members.people import enrol, enter, partial, refused
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.members.affiliations import assign_group, edit_member, transfer_member
+from xiqiao.members.affiliations import assign_group, transfer_member
+from xiqiao.members.enrolment import edit_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K

@@ -11,7 +11,8 @@ from tests.members.people import enrol, enter
 from tests.network.counting import AGES, D, count, figures
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.members.affiliations import enrol_member, transfer_member
+from xiqiao.members.affiliations import transfer_member
+from xiqiao.members.enrolment import enrol_member
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Sex
 from xiqiao.members.roll_queries import roll

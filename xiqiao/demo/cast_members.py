@@ -8,7 +8,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate
 from xiqiao.demo.material import rows_of
 from xiqiao.demo.township import units_by_short_name
-from xiqiao.members.affiliations import enrol_member
+from xiqiao.members.enrolment import enrol_member
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Member, PostKind, Sex

@@ -11,7 +11,8 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo.cast_members import ELECTED_ON, ROSTER
 from xiqiao.demo.material import progress, rows_of
-from xiqiao.members.affiliations import enrol_member, transfer_member
+from xiqiao.members.affiliations import transfer_member
+from xiqiao.members.enrolment import enrol_member
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, PostKind, Sex

@@ -24,7 +24,7 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.names import plain_name
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
-from xiqiao.members.affiliations import edit_member, enrol_member
+from xiqiao.members.enrolment import edit_member, enrol_member
 from xiqiao.members.fact_queries import facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.forms import DecisionQuery, FormAboutPeople, NameSearch
