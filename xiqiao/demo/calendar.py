@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import select
+from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.cards import issue_card
 from xiqiao.accounts.models import Account
@@ -53,7 +54,8 @@ class CalendarMaker:
 
     def member(self, name: str) -> Member:
         """Return a member of the cast. They were stored first; a township may have others of the same name."""
-        return db.session.scalars(select(Member).where(Member.name == name).order_by(Member.id).limit(1)).one()
+        namesakes = select(Member).where(Member.name == name).options(joinedload(Member.branch))
+        return db.session.scalars(namesakes.order_by(Member.id).limit(1)).one()
 
     def plan(self, title: str, day: date) -> Plan:
         """Return the plan for an activity of the table `events`, on that day."""
