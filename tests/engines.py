@@ -57,9 +57,9 @@ def scratch() -> Path:
     return Path(os.environ[SHARED])
 
 
-#: Wait until the run closes the input, then stop PostgreSQL and remove the folder.
+#: Wait until the run closes the input, then stop PostgreSQL and remove the folder. During initdb its id is negative.
 CLEAR = """cat
-if read -r server < "$0/server/postmaster.pid"; then kill -QUIT "$server"; sleep 1; fi
+if read -r server < "$0/server/postmaster.pid"; then kill -QUIT "${server#-}"; sleep 1; fi
 rm -rf "$0"
 """
 

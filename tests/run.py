@@ -1,4 +1,4 @@
-"""`make test`: everything, on all cores, with the browser; what is missing on this machine is said loudly.
+"""`make test`: one turn of the tests, on all cores, with the browser; what is missing on this machine is said loudly.
 
 It hands on any options of pytest: `make soak` is the same with `--soak --postgresql` and `TURN=all`.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import shutil
+import signal
 import subprocess
 import sys
 
@@ -31,6 +32,8 @@ def run_pytest(selection: str) -> int:
 
 
 def main() -> int:
+    # An exception makes `subprocess.run` kill pytest, whose end clears PostgreSQL and the files (`engines.py`).
+    signal.signal(signal.SIGTERM, lambda number, _frame: sys.exit(128 + number))
     needed = {
         "没有 Chromium，浏览器旅程没有运行。安装：apt-get install chromium 然后再执行 make test": chromium(),
         postgresql.MISSING: postgresql.programs() or os.environ.get("TEST_DATABASE_URL"),
