@@ -69,10 +69,11 @@ SHARES = {
     "tests/operations/test_doctor.py": 4,
     "tests/operations/test_upgrade.py": 4,
     "tests/soak/": 2,
-    "tests/test_approved_pages.py": 2,
     "tests/test_demo.py": 2,
     "tests/test_launch.py": 3,
 }
+#: Test of such a file that runs in every turn, since a migration that harms released data must not land.
+IN_EVERY_TURN = "test_what_was_entered_in_earlier_releases_holds_after_the_upgrade"
 
 
 def waiting(items: Sequence[pytest.Item]) -> set[pytest.Item]:
@@ -85,6 +86,6 @@ def waiting(items: Sequence[pytest.Item]) -> set[pytest.Item]:
     if (here := turn()) is None:
         return found
     for first, (path, shares) in enumerate(SHARES.items()):
-        kind = [item for item in items if item.nodeid.startswith(path)]
+        kind = [item for item in items if item.nodeid.startswith(path) and IN_EVERY_TURN not in item.name]
         found |= {item for place, item in enumerate(kind, first) if place % shares != here // shares % shares}
     return found
