@@ -134,6 +134,9 @@ class Answer:
     def __contains__(self, text: str) -> bool:
         return text in self.html
 
+    def __repr__(self) -> str:
+        return f"<{self.status} {self.location or (self.words or self.html)[:1500]}>"
+
     def form(self, action: str) -> dict[str, Any]:
         """Return the form with this action; if a filter has the same one, the form that is posted."""
         for form in sorted(self.document.forms, key=lambda form: form["method"] != "post"):
@@ -179,7 +182,7 @@ class Visitor:
 
     def open(self, path: str, status: int = 200, htmx: bool = False) -> Answer:
         answer = Answer(self.client.get(path, headers=self.headers(htmx)))
-        assert answer.status == status, f"{path}: {answer.status} {answer.html[:1500]}"
+        assert answer.status == status, f"{path}: {answer}"
         return answer
 
     def headers(self, htmx: bool) -> dict[str, str]:
@@ -194,7 +197,7 @@ class Visitor:
         fields = {name: value for name, value in fields.items() if value is not None}
         answer = Answer(self.client.post(action, data=fields, headers=self.headers(htmx)))
         if status is not None:
-            assert answer.status == status, f"{action}: {answer.status} {answer.html[:1500]}"
+            assert answer.status == status, f"{action}: {answer}"
         return answer
 
     def fill_in(
@@ -211,7 +214,7 @@ class Visitor:
         fields = {"csrf_token": self.token(), "drawn_for": self.public_id, **values}
         answer = Answer(self.client.post(path, data=fields, headers=self.headers(htmx)))
         if status is not None:
-            assert answer.status == status, f"{path}: {answer.status} {answer.html[:1500]}"
+            assert answer.status == status, f"{path}: {answer}"
         return answer
 
     def token(self) -> str:
