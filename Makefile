@@ -13,7 +13,7 @@ install: setup ## as root: a service of this machine that colleagues reach
 upgrade: setup ## back up, check the copy, then migrate
 	@$(BIN)/xiqiao upgrade
 
-test: setup-dev ## everything: rules, pages, both engines, real browser
+test: setup-dev ## rules, pages, both engines, real browser; long tests by turns
 	@$(BIN)/python -m tests.run
 
 check: setup-dev ## the fast part: lint, types, templates, conventions
