@@ -1,4 +1,4 @@
-"""Of many changes, people hear those that still matter."""
+"""Merging of announced changes: outdated ones are left out."""
 
 from datetime import date
 

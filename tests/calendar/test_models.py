@@ -1,4 +1,4 @@
-"""What an event says of itself."""
+"""Properties of an event."""
 
 from datetime import date
 

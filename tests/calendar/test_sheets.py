@@ -92,7 +92,7 @@ def test_the_letters_of_a_month_become_smaller_where_much_is_planned():
 
 
 def rows_of(*found):
-    """Each row in words: title, facts, and after | each cell, with a ~ for each further month that it spans."""
+    """Return each row in words: title, facts, and after | each cell, with a ~ for each further month that it spans."""
     return [
         " ".join((row.title, *row.facts))
         + "".join(

@@ -1,4 +1,4 @@
-"""Which sources the desk asks."""
+"""Selection of the desk's sources."""
 
 from sqlalchemy import literal, select
 

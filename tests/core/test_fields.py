@@ -1,4 +1,4 @@
-"""What each kind of field makes of typed text, and how it shows a stored value."""
+"""Parsing of typed text and display of stored values, for each kind of field."""
 
 from datetime import date
 

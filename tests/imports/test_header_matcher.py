@@ -1,4 +1,4 @@
-"""Which header means which column."""
+"""Matching of headers with columns."""
 
 from xiqiao.calendar.importer import EventsImporter
 from xiqiao.imports.header_matcher import HeaderMatcher

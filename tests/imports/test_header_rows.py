@@ -1,4 +1,4 @@
-"""Where the header of a sheet begins and ends."""
+"""First and last row of a sheet's header."""
 
 from tests.imports.books import raw_sheet
 from xiqiao.imports.header_matcher import HeaderMatcher

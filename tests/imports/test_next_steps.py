@@ -1,4 +1,4 @@
-"""What follows an import."""
+"""Next steps after an import."""
 
 from functools import partial
 

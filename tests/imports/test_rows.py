@@ -1,4 +1,4 @@
-"""What a row says of itself."""
+"""Properties of an imported row."""
 
 from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row, RowFinding
 

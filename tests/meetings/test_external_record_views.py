@@ -138,7 +138,7 @@ def opened(meeting):
 
 
 def test_a_line_of_a_register_gets_its_first_version_when_it_is_opened_again(person):
-    """As do the briefs that were entered before briefs were frozen."""
+    """This also holds for 简录 that were entered before 简录 were frozen."""
     entered = final("东一", ON, source=Source.PLATFORM, title="平台上的会")
     finalised_at = entered.finalised_at
     meeting = opened(entered)

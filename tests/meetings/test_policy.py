@@ -1,4 +1,4 @@
-"""Who keeps, reads and confirms records, and who has to do with tasks and duties: each cell by hand.
+"""Rights to keep, read and confirm records, tasks and duties. Each cell is written by hand.
 
 wen is secretary and liang reviewer of 樵东村, feng recorder of 东一 in it, jie secretary of 樵西村. hebo and mai stand on
 the roll of 东一; the task is hebo's.
