@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TypeVar
 
 from sqlalchemy import bindparam, select
@@ -17,9 +18,15 @@ T = TypeVar("T")
 UNIT = select(Unit).where(Unit.short_name == bindparam("name"))
 
 
+def only(rows: Iterable[T], wanted: str) -> T:
+    found = list(rows)
+    assert len(found) == 1, f"{len(found)} rows for {wanted}; the cast is in xiqiao/demo"
+    return found[0]
+
+
 def one(model: type[T], **values: object) -> T:
     """Return the only row with these values: `one(Theme, name="主题党日")`."""
-    return db.session.scalars(select(model).filter_by(**values)).one()
+    return only(db.session.scalars(select(model).filter_by(**values)), f"{model.__name__} {values}")
 
 
 def account(login: str) -> Account:
@@ -27,9 +34,10 @@ def account(login: str) -> Account:
 
 
 def unit(short_name: str) -> Unit:
-    return db.session.scalars(UNIT, {"name": short_name}).one()
+    return only(db.session.scalars(UNIT, {"name": short_name}), f"unit {short_name}")
 
 
 def member(name: str) -> Member:
     """Return a member of the cast with the branch, which rules need."""
-    return db.session.scalars(select(Member).where(Member.name == name).options(joinedload(Member.branch))).one()
+    named = select(Member).where(Member.name == name).options(joinedload(Member.branch))
+    return only(db.session.scalars(named), f"member {name}")

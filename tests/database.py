@@ -1,13 +1,15 @@
 """Access of tests to the database, beside the pages."""
 
+import hashlib
 from collections.abc import Callable
 from typing import TypeVar
 
 from flask.ctx import AppContext
-from sqlalchemy import select
+from sqlalchemy import inspect, select
 
+from xiqiao.audit.models import Entry
 from xiqiao.core.app import Intranet
-from xiqiao.core.db import db
+from xiqiao.core.db import Base, db
 from xiqiao.core.taking_back import COUNTERS, NOT_RESTORED
 
 T = TypeVar("T")
@@ -46,3 +48,22 @@ def stored_rows() -> dict[str, list[str]]:
             columns = [column for column in table.columns if column.name not in COUNTERS]
             rows[name] = sorted(map(repr, db.session.connection().execute(select(*columns))))
     return rows
+
+
+#: The full-text table of SQLite and the tables it keeps for itself: no model can declare what only one engine has.
+SEARCH_TABLES = {"search_text", *(f"search_text_{part}" for part in ("data", "idx", "docsize", "config"))}
+
+
+def digests(app):
+    """Each table's content as one digest; last-seen is left out, and entries of access are counted apart."""
+    found = {}
+    with app.app_context(), db.engine.connect() as connection:
+        for table in Base.metadata.sorted_tables:
+            columns = [column for column in table.columns if column.name != "seen_at"]
+            query = select(*columns).order_by(*table.primary_key.columns)
+            if table is Entry.__table__:
+                query = query.where(~Entry.act.startswith("access."))
+            rows = repr(connection.execute(query).all())
+            found[table.name] = hashlib.sha256(rows.encode()).hexdigest()
+        assert set(found) >= set(inspect(connection).get_table_names()) - {"alembic_version"} - SEARCH_TABLES
+    return found

@@ -1,9 +1,10 @@
-"""Another process of the program that these tests have read: one that is started anew reads everything for seconds."""
+"""Child processes that are copies of the test process. A new one would need seconds to import the program."""
 
 from __future__ import annotations
 
 import os
 import sys
+import time
 from collections.abc import Callable
 from multiprocessing import get_context
 from multiprocessing.process import BaseProcess
@@ -35,3 +36,15 @@ def forked(act: Callable[[], object], said: Path = Path(os.devnull)) -> BaseProc
     with catch_warnings(action="ignore", category=DeprecationWarning):  # of threads, such as pytest-xdist has
         process.start()
     return process
+
+
+#: Seconds. On a busy machine the first start alone takes a minute.
+PATIENCE = 180
+
+
+def until(is_so: Callable[[], object], seconds: float = PATIENCE) -> None:
+    """Wait until another process or thread has made the condition true."""
+    deadline = time.monotonic() + seconds
+    while not is_so():
+        assert time.monotonic() < deadline, "it did not happen"
+        time.sleep(0.05)

@@ -51,14 +51,17 @@ def counted(content: bytes) -> Workbook:
     return load_workbook(io.BytesIO(converted({"book.xlsx": content}, "xlsx")["book.xlsx"]), data_only=True)
 
 
-def text_of(pdf: bytes) -> str:
+def text_of(pdf: bytes, mode: str = "-layout") -> str:
     if shutil.which("pdftotext") is None:
         pytest.skip("没有 pdftotext（poppler-utils），文件内容没有核对")
-    return subprocess.run(
-        ["pdftotext", "-layout", "-", "-"], input=pdf, check=True, capture_output=True
-    ).stdout.decode()
+    return subprocess.run(["pdftotext", mode, "-", "-"], input=pdf, check=True, capture_output=True).stdout.decode()
 
 
 def pages_of(files: Mapping[str, bytes]) -> dict[str, str]:
     """Return the text of documents as they are printed."""
     return {name: text_of(pdf) for name, pdf in converted(files, "pdf").items()}
+
+
+def sheets_of(pdf: bytes) -> list[str]:
+    """Return the text of each sheet, without blanks."""
+    return ["".join(sheet.split()) for sheet in text_of(pdf, "-raw").split("\f")[:-1]]

@@ -10,8 +10,7 @@ from sqlalchemy.exc import DataError
 
 from tests import engines
 from tests.appraisal.rounds import scoring
-from tests.forked import forked
-from tests.jobs.test_worker import until
+from tests.forked import forked, until
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 from xiqiao.organisation.models import Unit

@@ -1,6 +1,5 @@
 """`make run`: what it prepares, what it refuses, and that a second start changes nothing."""
 
-import http.client
 import os
 import re
 import shutil
@@ -20,7 +19,8 @@ from sqlalchemy import text
 
 from tests import engines
 from tests.accounts.test_account_admin import activate
-from tests.forked import forked
+from tests.forked import PATIENCE, forked, until
+from tests.ports import free_port, is_listening, status_of
 from tests.visitor import Visitor
 from xiqiao import create_app, launch, processes, serving
 from xiqiao.config import ROOT, BadSettings
@@ -32,8 +32,6 @@ from xiqiao.operations.installation import is_other_key, key_changed_at
 from xiqiao.operations.schema import migrate
 
 CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
-#: Seconds. On a busy machine the first start alone takes a minute.
-PATIENCE = 180
 
 
 @pytest.mark.parametrize(
@@ -148,12 +146,6 @@ def test_a_taken_port_is_said_so(monkeypatch):
             launch.refuse_taken_port()
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return str(probe.getsockname()[1])
-
-
 def launched(folder, port, **more):
     """`make run` on this folder, as a process of its own."""
     environment = {
@@ -198,7 +190,7 @@ def test_granian_and_the_worker_beside_it_are_stopped_too(new_instance, launched
 
 
 def stop_both(launcher, port, folder, exit_code):
-    until(lambda: answers(port) and worker_of(folder))
+    until(lambda: is_listening(port) and worker_of(folder))
     family = psutil.Process(launcher).children(recursive=True)
     assert worker_of(folder) in [child.pid for child in family]
     for _ in range(3):  # Ctrl-C reaches every process of the terminal, and people press it again
@@ -239,7 +231,9 @@ def test_what_is_killed_comes_back_or_goes_with_the_launcher_and_stalled_uploads
     started, port, _ = launched_here(DEMO="0")
     stalled = []
     try:
-        until(lambda: answers(port) and worker_of(new_instance) and len(psutil.Process(started.pid).children()) == 3)
+        until(
+            lambda: is_listening(port) and worker_of(new_instance) and len(psutil.Process(started.pid).children()) == 3
+        )
         servers = {child for child in psutil.Process(started.pid).children() if child.pid != worker_of(new_instance)}
         servers.pop().kill()
         until(lambda: len(psutil.Process(started.pid).children()) == 3)
@@ -248,7 +242,7 @@ def test_what_is_killed_comes_back_or_goes_with_the_launcher_and_stalled_uploads
             stalled.append(socket.create_connection(("127.0.0.1", int(port))))
             stalled[-1].sendall(b"POST /sign-in HTTP/1.1\r\nHost: x\r\nContent-Length: 900000\r\n\r\nlogin=a")
         time.sleep(1)
-        assert {got(port, "/healthz") for _ in range(12)} == {200}
+        assert {status_of(port, "/healthz") for _ in range(12)} == {200}
 
         family = psutil.Process(started.pid).children(recursive=True)
         started.kill()
@@ -266,7 +260,7 @@ def test_in_development_a_changed_python_file_begins_everything_anew(
     monkeypatch.setattr(processes, "PACKAGE", tmp_path)
     monkeypatch.setattr(os, "execv", lambda program, _: print(f"begins anew: {program}", flush=True))
     started, port, said = launched_here(DEMO="0", XIQIAO_DEVELOPMENT="1")
-    until(lambda: answers(port) and worker_of(new_instance))
+    until(lambda: is_listening(port) and worker_of(new_instance))
     os.utime(module, (1, 2**31))
     started.join(60)
     assert f"begins anew: {sys.executable}" in said.read_text("utf-8")
@@ -320,22 +314,14 @@ def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkey
 # -- the process that faces the open net
 
 
-def got(port: str, path: str) -> int:
-    with closing(http.client.HTTPConnection("127.0.0.1", int(port), timeout=30)) as connection:
-        connection.request("GET", path)
-        answer = connection.getresponse()
-        answer.read()
-        return answer.status
-
-
 def test_outward_the_server_alone_is_started_and_answers_nothing_else(new_instance, launched_here):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     before = rows(new_instance)
     started, port, said = launched_here(PUBLIC="1")
-    until(lambda: answers(port))
+    until(lambda: is_listening(port))
     until(lambda: len(psutil.Process(started.pid).children(recursive=True)) >= 2)
     paths = ("/healthz", "/", "/sign-in", "/accounts", "/c/1-x")
-    assert [got(port, path) for path in paths] == [200, 404, 404, 404, 404]
+    assert [status_of(port, path) for path in paths] == [200, 404, 404, 404, 404]
     until(lambda: len(psutil.Process(started.pid).children(recursive=True)) == 2)  # no worker; the preparation ends
     started.terminate()
     started.join(30)
@@ -378,15 +364,3 @@ def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monke
     monkeypatch.setattr(os, "umask", lambda _: 0)
     with pytest.raises(SystemExit, match="只能是 1 或 0"):
         launch.main()
-
-
-def answers(port: str) -> bool:
-    with socket.socket() as client:
-        return client.connect_ex(("127.0.0.1", int(port))) == 0
-
-
-def until(is_so, seconds: int = PATIENCE) -> None:
-    deadline = time.monotonic() + seconds
-    while not is_so():
-        assert time.monotonic() < deadline, "it did not come to pass"
-        time.sleep(0.1)

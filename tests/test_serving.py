@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.forked import forked
-from tests.test_launch import answers, free_port, got, until
+from tests.forked import forked, until
+from tests.ports import free_port, is_listening, status_of
 from xiqiao import serving
 
 
@@ -38,7 +38,7 @@ def served(folder: Path) -> Iterator[tuple[str, BaseProcess]]:
 
     started = forked(serve, said)
     try:
-        until(lambda: answers(port))
+        until(lambda: is_listening(port))
         yield port, started
         started.terminate()
         started.join(30)
@@ -71,7 +71,7 @@ def test_forty_who_begin_a_form_and_never_finish_keep_nobody_waiting_nor_does_a_
         for _ in range(10):
             photograph.sendall(b"x" * 10_000)
             begun = time.monotonic()
-            assert got(port, "/") == 200
+            assert status_of(port, "/") == 200
             assert time.monotonic() - begun < 1
         answer = http.client.HTTPResponse(photograph)
         answer.begin()

@@ -2,7 +2,7 @@
 
 import ast
 
-from tests.conventions.test_layers import MODULES, nodes
+from tests.conventions.sources import MODULES, nodes
 from xiqiao.audit.catalogue import CATALOGUE
 
 

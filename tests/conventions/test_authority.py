@@ -12,12 +12,12 @@ from tests.appraisal.rounds import account, application_given, draft_received, l
 from tests.calendar.conftest import act_begun
 from tests.calendar.conftest import loaded as loaded_event
 from tests.conventions.routes import LOGINS, filled, rows
+from tests.database import digests
 from tests.home.test_handovers import handover_sent
 from tests.matters.telling import begun, reported
 from tests.meetings.conftest import task_given, unit_named
 from tests.meetings.templates import template_added
 from tests.outreach.telling import arranged, heard
-from tests.soak.test_reads_write_nothing import digests
 from tests.turns import TURNS, by_turns
 from tests.visitor import Visitor
 from xiqiao.audit import record

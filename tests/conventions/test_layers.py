@@ -3,9 +3,9 @@
 import ast
 import re
 from collections import Counter
-from functools import cache
 from pathlib import Path
 
+from tests.conventions.sources import MODULES, imports, name_of, nodes, parsed
 from xiqiao.config import ROOT
 
 ORDER = [
@@ -18,36 +18,6 @@ BESIDE = [{"meetings", "appraisal"}, {"appraisal", "matters"}]
 WORDS = "xiqiao.accounts.roles"
 #: These stand above all and may import everything.
 ABOVE = {"xiqiao", "xiqiao.cli", "xiqiao.launch", "xiqiao.processes", "xiqiao.serving", "xiqiao.migrations.env"}
-PACKAGE = ROOT / "xiqiao"
-MODULES = sorted(path for path in PACKAGE.rglob("*.py") if "versions" not in path.parts)
-
-
-def name_of(path: Path) -> str:
-    parts = path.relative_to(ROOT).with_suffix("").parts
-    return ".".join(parts[:-1] if parts[-1] == "__init__" else parts)
-
-
-@cache
-def parsed(path: Path) -> ast.Module:
-    return ast.parse(path.read_text("utf-8"))
-
-
-@cache
-def nodes(path: Path) -> list[ast.AST]:
-    """Return all nodes of a file. Kept, since walking all files takes a second."""
-    return list(ast.walk(parsed(path)))
-
-
-@cache
-def imports(path: Path) -> set[str]:
-    found = set()
-    for node in nodes(path):
-        if isinstance(node, ast.Import):
-            found |= {alias.name for alias in node.names}
-        elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, f"{path}: relative import"
-            found |= {node.module or ""} | {f"{node.module}.{alias.name}" for alias in node.names}
-    return found
 
 
 def feature(module: str) -> str | None:

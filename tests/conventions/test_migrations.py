@@ -5,6 +5,7 @@ from flask_migrate import check
 from sqlalchemy import ForeignKeyConstraint, inspect, text
 
 from tests import engines
+from tests.database import SEARCH_TABLES
 from xiqiao.core.db import Base, db
 from xiqiao.operations.schema import MIGRATIONS
 
@@ -42,9 +43,6 @@ TRIGGERS = {
         *APPRAISAL_TRIGGERS,
     },
 }  # fmt: skip
-
-#: The full-text table of SQLite and the tables it keeps for itself: no model can declare what only one engine has.
-SEARCH_TABLES = {"search_text", *(f"search_text_{part}" for part in ("data", "idx", "docsize", "config"))}
 
 
 def schema(bind) -> dict:

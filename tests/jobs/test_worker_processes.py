@@ -9,9 +9,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.forked import forked
+from tests.forked import forked, until
 from tests.jobs.conftest import KIND
-from tests.jobs.test_worker import ask, entries, hold_lock_row, state_of, until
+from tests.jobs.test_worker import ask, entries, hold_lock_row, state_of
 from xiqiao import processes
 from xiqiao.audit.record import record
 from xiqiao.jobs.models import JobState

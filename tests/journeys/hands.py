@@ -5,8 +5,10 @@ The browser itself types at once; what is counted is what a person has to press,
 
 from __future__ import annotations
 
+import io
 import re
 
+from PIL import Image
 from playwright.sync_api import Locator, Page, expect
 
 #: Seconds: a key of an average typist; pointing and clicking with the way there and back; a pause to think.
@@ -126,3 +128,10 @@ def type_chinese(page: Page, *words: tuple[str, str], pause: float = 0) -> None:
         page.wait_for_timeout(1000 * pause)
         method.send("Input.insertText", {"text": characters})
     method.detach()
+
+
+def photograph(number, size):
+    """Return a picture of noise, different for each number."""
+    target = io.BytesIO()
+    Image.effect_noise(size, 60 + number).save(target, "JPEG")
+    return {"name": f"IMG_000{number}.jpg", "mimeType": "image/jpeg", "buffer": target.getvalue()}

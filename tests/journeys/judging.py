@@ -4,10 +4,19 @@ import re
 from dataclasses import replace
 from decimal import Decimal as D
 
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 from sqlalchemy import func, select
 
-from tests.appraisal.rounds import account, at_hand, entered, judge_of, moved_to, planned, recusals_settled, rubric_made
+from tests.appraisal.rounds import (
+    account,
+    at_hand,
+    entered,
+    judge_of,
+    moved_to,
+    planned,
+    recusals_settled,
+    rubric_made,
+)
 from tests.calendar.conftest import unit_named
 from tests.once import told_once
 from xiqiao.accounts.grants import give_grant
@@ -145,3 +154,22 @@ def calm(person):
 
 def line(person, text):
     expect(person.page.locator("[data-queue-line]:visible").first).to_contain_text(text)
+
+
+#: 扣分, 分档, 是否 and a typed figure; each comes to a mark by one tap or a digit.
+SHORT = (
+    deduct("1", "场所面积与安全", 30, 10, "容纳 20 人以上开会；消防用电有隐患每处扣 10"),
+    tiers("2", "无障碍与适老", 30, "扶手、坡道、座椅，A 好 B 较好 C 一般 D 无"),
+    DraftLine("3", "作用发挥", "值班在岗", IndicatorKind.YESNO, Scale(D(20)), text="检查时有人在岗"),
+    deduct("4", "站点标识", 20, "0.25", "门牌规范醒目；不规范每处扣 0.25"),
+)
+
+
+def rate(page: Page, titles: tuple[str, ...] = ("场所面积与安全", "无障碍与适老", "值班在岗", "站点标识")) -> None:
+    answers = {"场所面积与安全": "不扣", "无障碍与适老": "A", "值班在岗": "是"}
+    for title in titles:
+        card = page.locator("fieldset.score-card:visible").filter(has=page.locator("legend", has_text=title))
+        if title in answers:
+            card.locator("label", has_text=answers[title]).first.click()
+        else:
+            card.get_by_role("button", name="不扣").click()

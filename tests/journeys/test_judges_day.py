@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from decimal import Decimal as D
 
 from playwright.sync_api import BrowserContext, Page, expect
 from sqlalchemy import select
@@ -14,24 +13,14 @@ from tests.appraisal.test_station_star import upheld
 from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, let_in
 from tests.journeys.conftest import ARGUMENTS
-from tests.journeys.judging import calm, deduct, line, marks_of, prepare, tap, tiers
-from tests.journeys.test_phone_upload import photograph
+from tests.journeys.hands import photograph
+from tests.journeys.judging import SHORT, calm, line, marks_of, prepare, rate, tap
 from xiqiao.accounts.authentication import set_password
 from xiqiao.appraisal.models import Station
-from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo import PASSWORD
-
-#: 扣分, 分档, 是否 and a typed figure; each comes to a mark by one tap or a digit.
-SHORT = (
-    deduct("1", "场所面积与安全", 30, 10, "容纳 20 人以上开会；消防用电有隐患每处扣 10"),
-    tiers("2", "无障碍与适老", 30, "扶手、坡道、座椅，A 好 B 较好 C 一般 D 无"),
-    DraftLine("3", "作用发挥", "值班在岗", IndicatorKind.YESNO, Scale(D(20)), text="检查时有人在岗"),
-    deduct("4", "站点标识", 20, "0.25", "门牌规范醒目；不规范每处扣 0.25"),
-)
 
 
 @contextmanager
@@ -58,16 +47,6 @@ def phone(browser, house, profile, offline: bool = False) -> Iterator[Page]:
     yield page
     context.close()
     assert not faults
-
-
-def rate(page: Page, titles: tuple[str, ...] = ("场所面积与安全", "无障碍与适老", "值班在岗", "站点标识")) -> None:
-    answers = {"场所面积与安全": "不扣", "无障碍与适老": "A", "值班在岗": "是"}
-    for title in titles:
-        card = page.locator("fieldset.score-card:visible").filter(has=page.locator("legend", has_text=title))
-        if title in answers:
-            card.locator("label", has_text=answers[title]).first.click()
-        else:
-            card.get_by_role("button", name="不扣").click()
 
 
 def test_on_plain_http(browser, house, by_name, tmp_path):

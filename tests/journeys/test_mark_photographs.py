@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
+from tests.journeys.hands import photograph
 from tests.journeys.judging import begin, calm, card, deduct, line, marks_of, prepare, tap
-from tests.journeys.test_phone_upload import photograph
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import Photograph
 from xiqiao.core.db import db

@@ -1,21 +1,13 @@
 """Photographs from a phone appear on the recorder's screen and are put in order there."""
 
-import io
 import re
 
-from PIL import Image
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
+from tests.journeys.hands import photograph
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import ready
-
-
-def photograph(number, size):
-    """Return a picture of noise, different for each number."""
-    target = io.BytesIO()
-    Image.effect_noise(size, 60 + number).save(target, "JPEG")
-    return {"name": f"IMG_000{number}.jpg", "mimeType": "image/jpeg", "buffer": target.getvalue()}
 
 
 def test_pages_photographed_with_a_phone_appear_on_the_desk(walker, house):

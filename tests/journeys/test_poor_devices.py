@@ -3,8 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.judging import begun, calm, line, marks_of, prepare, tap
-from tests.journeys.test_judges_day import SHORT, rate
+from tests.journeys.judging import SHORT, begun, calm, line, marks_of, prepare, rate, tap
 
 
 def test_marks_are_saved_without_a_store_on_the_device(walker, house):

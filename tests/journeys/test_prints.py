@@ -1,9 +1,6 @@
 """Printed pages: number of sheets, content, and nothing of the navigation."""
 
-import shutil
 import subprocess
-
-import pytest
 
 from tests.appraisal.rounds import at_hand, judge_of
 from tests.journeys.browser_user import PHOTOGRAPHS, photograph_of
@@ -12,6 +9,7 @@ from tests.matters import telling
 from tests.matters.test_decisions import consulted, meeting_held
 from tests.meetings.conftest import unit_named
 from tests.meetings.ready import a_vote, finalised, ready
+from tests.office_suite import sheets_of
 from tests.turns import by_turns
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -29,16 +27,6 @@ def print_to_pdf(person, name):
             ["pdftoppm", "-r", "50", "-png", "-", photograph_of(person.story, name)], input=content, check=True
         )
     return sheets_of(content)
-
-
-def sheets_of(content):
-    """Return the text of each sheet of a PDF, without blanks."""
-    if not shutil.which("pdftotext"):
-        pytest.skip("没有 pdftotext（poppler-utils），打印内容没有核对")
-    text = subprocess.run(
-        ["pdftotext", "-raw", "-", "-"], input=content, check=True, capture_output=True
-    ).stdout.decode()
-    return ["".join(sheet.split()) for sheet in text.split("\f")[:-1]]
 
 
 def slips():

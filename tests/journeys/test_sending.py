@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.test_phone_upload import photograph
+from tests.journeys.hands import photograph
 from tests.matters import telling
 from tests.matters.test_public import code_of, switch
 from xiqiao.accounts.models import Account

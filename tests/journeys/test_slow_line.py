@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.test_phone_upload import photograph
+from tests.journeys.hands import photograph
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import ready
 from xiqiao.meetings.models import TaskNote

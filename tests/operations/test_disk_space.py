@@ -14,8 +14,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy.exc import OperationalError
 
-from tests.forked import forked
-from tests.jobs.test_worker import until
+from tests.forked import forked, until
 from xiqiao.core.clock import now
 from xiqiao.files import store
 from xiqiao.operations import backup, databases

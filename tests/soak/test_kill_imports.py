@@ -11,8 +11,7 @@ from sqlalchemy import delete, func, select, update
 
 from bench.importing import workbook
 from tests.cast import account
-from tests.forked import forked
-from tests.jobs.test_worker import until
+from tests.forked import forked, until
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate

@@ -5,32 +5,13 @@ The database refuses the rest. That every page keeps to it is seen by those who 
 
 from __future__ import annotations
 
-import hashlib
-
 import pytest
-from sqlalchemy import inspect, select, text
+from sqlalchemy import select, text
 from sqlalchemy.exc import DBAPIError
 
-from tests.conventions.test_migrations import SEARCH_TABLES
-from xiqiao.audit.models import Entry
-from xiqiao.core.db import Base, db
+from xiqiao.core.db import db
 from xiqiao.core.transactions import own_transaction, reading
 from xiqiao.home.suggestions import Suggestion
-
-
-def digests(app):
-    """Each table's content as one digest; last-seen is left out, and entries of access are counted apart."""
-    found = {}
-    with app.app_context(), db.engine.connect() as connection:
-        for table in Base.metadata.sorted_tables:
-            columns = [column for column in table.columns if column.name != "seen_at"]
-            query = select(*columns).order_by(*table.primary_key.columns)
-            if table is Entry.__table__:
-                query = query.where(~Entry.act.startswith("access."))
-            rows = repr(connection.execute(query).all())
-            found[table.name] = hashlib.sha256(rows.encode()).hexdigest()
-        assert set(found) >= set(inspect(connection).get_table_names()) - {"alembic_version"} - SEARCH_TABLES
-    return found
 
 
 @pytest.fixture
