@@ -6,7 +6,7 @@ from sqlalchemy import select
 from sqlalchemy.orm.attributes import instance_state
 
 from tests.actions import give_task, start_record
-from tests.calendar.conftest import at, minutes, unit_named
+from tests.calendar.conftest import at, unit_named
 from tests.once import told_once
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Kind
@@ -15,8 +15,6 @@ from xiqiao.core.db import db
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.meetings.queries import TASK_ORIGIN, WHOLE, load_meeting
-
-__all__ = ["at", "minutes", "unit_named"]
 
 
 def ago(days: int) -> date:
@@ -90,11 +88,6 @@ def as_recorder(app, person):
 
 
 @pytest.fixture
-def outline(context):
-    return outlined
-
-
-@pytest.fixture
 def start(context):
     return started
 
@@ -109,11 +102,3 @@ def hold(in_db):
 def begin(in_db):
     """Return a function that begins a record and returns its id: `begin("东一", kinds=(…))`."""
     return lambda *units, **more: in_db(lambda: started(*units, **more).id)
-
-
-@pytest.fixture
-def record(in_db):
-    """Return the ids of a record of 东一 and of its two items."""
-    with in_db:
-        meeting = started("东一", headings=["学习", "修路"])
-        return meeting.id, *(item.id for item in meeting.sitting.items)

@@ -1,16 +1,21 @@
 """Complete records, for tests of their states and documents."""
 
+import zlib
 from datetime import date, timedelta
 from io import BytesIO
 
 from PIL import Image
 
 from tests.actions import ask_confirmation, confirm
+from tests.cast import account
 from tests.cast import member as member_named
 from tests.meetings.conftest import committed, loaded, started
+from tests.members.people import enter
 from tests.once import told_once
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.files.uploads import Received, inspect
+from xiqiao.meetings.attachments import add_files
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import AgendaItem, Confirmation, Meeting, MeetingVersion
 from xiqiao.meetings.votes.models import Method, Outcome, Vote
@@ -32,6 +37,17 @@ def photograph(colour: str = "white", size: tuple[int, int] = (300, 400)) -> byt
     target = BytesIO()
     Image.new("RGB", size, colour).save(target, "JPEG")
     return target.getvalue()
+
+
+def page_called(name: str) -> Received:
+    """Return an uploaded picture. Each name has a picture of its own."""
+    return Received(name, inspect(photograph(size=(100 + zlib.crc32(name.encode()) % 1000, 100)), name))
+
+
+def with_pages(meeting: Meeting, *names: str) -> Meeting:
+    """Attach pictures of these names as 冯月好."""
+    add_files(meeting, [page_called(name) for name in names], by=account("feng"), at=now())
+    return committed(meeting)
 
 
 def made_ready(meeting: Meeting, chair: str = "温家兴", absent: int = 1) -> Meeting:
@@ -112,3 +128,8 @@ def a_vote(**more) -> Vote:
             **more,
         }
     )
+
+
+def leaves(name, kind):
+    """Register that a member died or left the Party today."""
+    enter(member_named(name), kind, str(today()))

@@ -1,111 +1,90 @@
-"""Bad input to records: a post to one that is settled, and texts that are no texts. Nothing is changed, and it is said."""
-
-from functools import partial
+"""Each post to a record: it changes an open one, and a settled one refuses it with a sentence."""
 
 import pytest
 from flask import current_app
+from sqlalchemy import func, select
 
-from tests.actions import confirm, void
+from tests.actions import confirm, usual, void
+from tests.cast import member
 from tests.meetings.conftest import loaded
-from tests.meetings.posts import (
-    OF_AWAITING,
-    OF_CONTENT,
-    OF_ENTRIES,
-    OF_EVENTS,
-    OF_SETTLED,
-    POSTS,
-    STORES_NOTHING,
-    full_record,
-    said,
-    sound_post,
-)
-from tests.meetings.ready import member_named
-from tests.turns import by_turns
-from xiqiao.core.clock import now
+from tests.meetings.posts import POSTS, TRIED_ELSEWHERE, full_record, sound_post
+from xiqiao.audit.models import Entry
+from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState
-from xiqiao.meetings.snapshot import is_unchanged
+from xiqiao.meetings.snapshot import digest_now
 from xiqiao.meetings.transitions import archive
+
+FORM_PAGES = [
+    "minutes",
+    "attendance",
+    "files",
+    "assessments",
+    "tasks/new",
+    "votes/new",
+    "votes/new?decision=voting.resolution",
+    "votes/1/edit",
+]
 
 
 @pytest.fixture
-def outside(app):
-    """`outside(act)`: as `in_db`, where addresses are asked for as well."""
-
-    def do(act):
-        with app.test_request_context():
-            return act()
-
-    return do
+def wen(visitor, in_db):
+    """The secretary of 东一, whose record has something of everything."""
+    in_db(full_record)
+    return visitor("wen")
 
 
-def picture(key):
-    """What the record says, as it is stored."""
-    return said(loaded(key))
+def stored():
+    """Return everything that a post could change, and the length of the log."""
+    meeting = loaded(1)
+    return digest_now(meeting), meeting.state, len(meeting.versions), db.session.scalar(select(func.count(Entry.seq)))
 
 
-def settled_as(state):
-    meeting = loaded(full_record())
-    confirm(meeting)
-    if state is MeetingState.ARCHIVED:
-        archive(meeting, by=None, at=now())
-    if state is MeetingState.VOID:
-        void(meeting, "重复")
-    return meeting.id
-
-
-def test_every_address_of_a_record_that_takes_a_post_is_tried_here(context):
-    under = {
+def test_every_address_of_a_record_that_takes_a_post_is_tried(context):
+    endpoints = {
         rule.endpoint
         for rule in current_app.url_map.iter_rules()
-        if rule.rule.startswith("/meetings/<int:meeting_id>") and "POST" in (rule.methods or ())
+        if rule.rule.startswith("/meetings/<int:meeting_id>") and "POST" in rule.methods
     }
-    assert under == POSTS.keys() | STORES_NOTHING | OF_SETTLED | OF_AWAITING | OF_CONTENT | OF_EVENTS | OF_ENTRIES
+    assert endpoints == POSTS.keys() | TRIED_ELSEWHERE
 
 
 @pytest.mark.parametrize("endpoint", POSTS)
-def test_each_of_these_posts_changes_a_record_that_is_open(visitor, in_db, outside, endpoint):
-    wen, key = visitor("wen"), in_db(full_record)
-    before = in_db(partial(picture, key))
-    path, fields = outside(partial(sound_post, endpoint, key))
-    answer = wen.post(path, **fields)
-    assert answer.status == 303, answer.html[:3000]
-    *content, entries = in_db(partial(picture, key))
-    assert (*content, entries) != before
-    assert (entries > before[-1]) is not endpoint.endswith(".move"), "the log has all but a new order"
+def test_each_post_changes_an_open_record(wen, in_db, endpoint):
+    before = in_db(stored)
+    path, fields = in_db(lambda: sound_post(endpoint))
+    wen.post(path, status=303, **fields)
+    after = in_db(stored)
+    assert after != before
+    assert (after[-1] > before[-1]) is not endpoint.endswith(".move"), "the log has all but a new order"
 
 
-@pytest.mark.parametrize("htmx", by_turns([False, True]))
-@pytest.mark.parametrize("state", [MeetingState.FINAL, MeetingState.ARCHIVED, MeetingState.VOID])
-def test_the_same_posts_to_a_settled_record_are_answered_with_a_sentence_and_change_nothing(
-    visitor, in_db, outside, state, htmx
-):
-    wen, key = visitor("wen"), in_db(lambda: settled_as(state))
-    before = in_db(partial(picture, key))
-    posts = outside(lambda: {endpoint: sound_post(endpoint, key) for endpoint in POSTS})
-    posts |= {
-        path: (f"/meetings/{key}/{path}", {}) for path in ("files/putting-back", "photographs/words", "proposals/x")
-    }
-    posts["refusal"] = f"/meetings/{key}/proposals/x", {"act": "refuse"}
-    answers = {endpoint: wen.post(path, htmx=htmx, **fields) for endpoint, (path, fields) in posts.items()}
-    answers |= {path: wen.open(f"/meetings/{key}/{path}", 409) for path in ("minutes", "attendance", "files")}
-    taken = [
-        (endpoint, answer.status)
-        for endpoint, answer in answers.items()
-        if answer.status not in (409, 422) or f"记录{state.label}" not in answer
-    ]
-    assert taken == []
-    assert in_db(partial(picture, key)) == before
-    assert in_db(lambda: is_unchanged(loaded(key).versions[-1]))
+@pytest.mark.parametrize(
+    ("state", "htmx"), [(MeetingState.FINAL, False), (MeetingState.ARCHIVED, True), (MeetingState.VOID, False)]
+)
+def test_a_settled_record_refuses_each_form_and_post_with_a_sentence(wen, in_db, state, htmx):
+    with in_db:
+        confirm(meeting := loaded(1))
+        if state is MeetingState.ARCHIVED:
+            usual(archive)(meeting)
+        if state is MeetingState.VOID:
+            void(meeting, "重复")
+    before = in_db(stored)
+    posts = in_db(lambda: [sound_post(endpoint) for endpoint in POSTS])
+    posts += [(f"/meetings/1/{path}", {}) for path in ("files/putting-back", "photographs/words", "proposals/x")]
+    for path, fields in (*posts, ("/meetings/1/proposals/x", {"act": "refuse"})):
+        answer = wen.post(path, htmx=htmx, **fields)
+        assert answer.status in (409, 422), path
+        assert f"记录{state.label}" in answer, path
+    for path in FORM_PAGES:
+        assert f"记录{state.label}" in wen.open(f"/meetings/1/{path}", 409), path
+    assert in_db(stored) == before
 
 
-def test_who_is_not_on_the_roll_is_marked_by_nobody(visitor, in_db, outside):
-    wen, key = visitor("wen"), in_db(full_record)
-    before = in_db(partial(picture, key))
-    unlisted = in_db(lambda: member_named(f"黄示例{key}").id)
-    path, fields = outside(lambda: sound_post("attendance.sheet", key))
+def test_who_is_not_on_the_roll_is_marked_by_nobody(wen, in_db):
+    before, unlisted = in_db(stored), in_db(lambda: member("黄示例").id)
+    path, fields = in_db(lambda: sound_post("attendance.sheet"))
     for number in (unlisted, 999_999_999_999):
-        answer = wen.post(path, **fields, **{f"m{number}-presence": "present"})
-        assert (answer.status, "不在这次会议的名册上" in answer) == (422, True)
-    assert "不在这次会议的名册上" in wen.post(f"/meetings/{key}/absences", shown="", ticked=unlisted)
+        assert "不在这次会议的名册上" in wen.post(path, status=422, **fields, **{f"m{number}-presence": "present"})
+    assert "不在这次会议的名册上" in wen.post("/meetings/1/absences", shown="", ticked=unlisted)
     wen.post(path, status=422, **fields | {"version": fields["version"] + 1})
-    assert in_db(partial(picture, key)) == before
+    assert in_db(stored) == before

@@ -5,8 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from tests.meetings.conftest import at, committed, kinds_of
-from tests.meetings.votes import line_of, logged, mark, polled, refusal
-from xiqiao.core.clock import now
+from tests.meetings.votes import line_of, logged, mark, polled, refusal, set_rule
 from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.votes.deciding import correct_vote, take_vote, withdraw_vote
 from xiqiao.meetings.votes.display import ShownVote, shown_votes
@@ -15,8 +14,6 @@ from xiqiao.meetings.votes.results import has_derived_ballots, vote_doubts, why_
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS
 from xiqiao.meetings.votes.voting import CandidateResult
-from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import last_row_id
 
 RESOLUTION = DECISIONS[0]
 
@@ -31,29 +28,17 @@ def taken(meeting, *decision, **figures):
     return take_vote(meeting, **polled(*decision, **figures), by=None)
 
 
-def test_a_vote_keeps_the_rule_of_its_day_until_it_is_counted_anew(meeting, person):
-    def change(definition, value, on):
-        change_rule(
-            definition,
-            value,
-            on,
-            source="办公室",
-            reason="试",
-            drawn_from=last_row_id(definition),
-            by=person("lin"),
-            at=now(),
-        )
-
+def test_a_vote_keeps_the_rule_of_its_day_until_it_is_counted_anew(meeting):
     (first,) = RESOLUTION.first
     stricter = [line.replace("≥ 1/2", "≥ 1/1") for line in first.value]
-    change(RESOLUTION, stricter, meeting.day + timedelta(days=1))
-    change(CLOSE_SHARE, "1/2", meeting.day + timedelta(days=1))
+    set_rule(RESOLUTION, stricter, meeting.day + timedelta(days=1))
+    set_rule(CLOSE_SHARE, "1/2", meeting.day + timedelta(days=1))
     vote = taken(meeting, in_favour=5, against=3)
     kept = DecisionRule("voting.resolution", "党员大会决议", tuple(first.value), date(2000, 1, 1), first.source)
     assert (DecisionRule.from_json(vote.rule), list(vote_doubts(vote, meeting))) == (kept, [])
-    change(CLOSE_SHARE, "1/4", meeting.day)
+    set_rule(CLOSE_SHARE, "1/4", meeting.day)
     assert "双方人数接近" in "".join(vote_doubts(vote, meeting))
-    change(RESOLUTION, stricter, meeting.day)
+    set_rule(RESOLUTION, stricter, meeting.day)
     for minute, recounts, outcome in ((None, False, "通过"), (None, True, "未通过"), (1200, False, "未通过")):
         vote.rule = kept.as_json()
         correct_vote(

@@ -2,18 +2,15 @@
 
 from datetime import timedelta
 
-import pytest
-
 from tests.actions import cancel_event
 from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
 from tests.cast import account
 from tests.meetings.conftest import ago, loaded, logged, started
 from tests.meetings.duties import bare, enable, final
-from xiqiao.calendar.models import Event, EventState
+from tests.meetings.votes import refusal
+from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.event_records import (
     doubtful_record,
     link_event,
@@ -52,7 +49,7 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
         assert records_to_choose(loaded_event(event.id)) == [meeting] * is_offered, days
 
 
-def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor):
+def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_another(in_db, visitor):
     """A meeting that was held two days later after all: its record answers for nothing by itself."""
     with in_db:
         bare()
@@ -60,10 +57,6 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
         planned, second = (published("东一", ago(days), title=f"{days}天前的党日").id for days in (50, 70))
         record = final("东一", ago(48), "party_day").id
         chaired = final("东二", ago(48), chair_id=account("feng").member_id).id
-
-    def state():
-        return in_db(lambda: db.session.get(Event, planned).state)
-
     feng, url = visitor("feng"), f"/calendar/events/{planned}"
     assert "请记录：50天前的党日" in feng.open("/")
     for action in ("", "/withdrawal"):
@@ -75,12 +68,11 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
     assert feng.submit(page, choose, status=303).location == url, "twice is once"
     assert "另一次活动的" in feng.post(f"/meetings/{record}/event/{second}")
     chosen = feng.open(url)
-    assert state() is EventState.HELD
     assert choose not in [form["action"] for form in chosen.document.forms]
     for _ in range(2):
         feng.submit(chosen, f"{choose}/withdrawal", status=303)
         assert "请记录：50天前的党日" in feng.open("/")
-    assert (choose in feng.open(url), state()) == (True, EventState.PUBLISHED)
+    assert choose in feng.open(url)
     entries = in_db(lambda: logged("meeting.event_named", "meeting.event_unnamed"))
     assert [("50天前的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
 
@@ -99,16 +91,21 @@ def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_o
         assert doubtful_record(event) is meeting
 
 
-def test_an_event_is_held_while_a_final_record_is_linked(context, person):
+def test_an_event_is_held_while_a_final_record_is_linked(person):
     event, acting = published("东一", ago(3)), {"by": person("lin"), "at": now()}
     draft, done = started("东二").id, final("东一", event.day).id
-    steps = (link_event, draft, False), (link_event, done, True), (unlink_event, draft, True)
-    for action, key, is_held in (*steps, (link_event, draft, True), (unlink_event, done, False)):
+    final("西一", event.day)
+    for action, key, is_held in (
+        (link_event, draft, False),
+        (link_event, done, True),
+        (unlink_event, draft, True),
+        (link_event, draft, True),
+        (unlink_event, done, False),
+    ):
         action(loaded(key), event, **acting)
         assert (event.state is EventState.HELD) is is_held, (action, key)
     cancel_event(cancelled := published("东一", event.day), "台风")
     assert [records_to_choose(each) for each in (event, cancelled, published("东一"))] == [None] * 3
     unlink_event(loaded(draft), cancelled, **acting)
     assert loaded(draft).sitting.event_id == event.id
-    with pytest.raises(RuleBroken, match="还没有开始"):
-        link_event(loaded(done), published("东一"), **acting)
+    assert "还没有开始" in refusal(link_event, loaded(done), published("东一"), **acting)

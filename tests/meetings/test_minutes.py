@@ -1,15 +1,15 @@
 """Items of an agenda: who may change them when, and what the log says of it."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
-from tests.meetings.conftest import committed, loaded, task_given
+from tests.meetings.conftest import ago, loaded, task_given
 from tests.meetings.ready import a_vote
 from tests.meetings.votes import logged, refusal
 from xiqiao.core.clock import now
-from xiqiao.meetings.minutes import add_item, mentions_criticism, move_item, only_item, remove_item, write_item
-from xiqiao.meetings.models import AgendaItem, MeetingState
+from xiqiao.meetings.minutes import add_item, mentions_criticism, only_item, remove_item, write_item
+from xiqiao.meetings.models import AgendaItem, Task
 
 
 @pytest.mark.parametrize(
@@ -53,19 +53,12 @@ def test_only_an_empty_item_is_removed_and_an_agenda_has_a_limit(context):
 
 def test_the_item_that_follows_up_tasks_is_not_counted(start):
     assert only_item(start("东二", headings=["修路", "学习"])) is None
-    task_given("东一", day=start("东一").day - timedelta(days=9))
+    task_given("东一", day=ago(9))
     meeting = start("东一", headings=["学习"])
     assert (len(meeting.sitting.items), only_item(meeting).title) == (2, "学习")
 
 
-def test_items_of_a_joint_sitting_are_fixed_when_one_record_is_settled(start):
-    meeting = start("东一", "东二", headings=["修路"])
-    other = loaded(2)
-    other.state, other.finalised_at = MeetingState.FINAL, now()
-    (item,) = committed(meeting).sitting.items
-    assert {
-        refusal(add_item, meeting, "其他", by=None, at=now()),
-        refusal(write_item, meeting, item, {"text": "甲"}, drawn_from=1, by=None, at=now()),
-        refusal(move_item, meeting, item, 1),
-        refusal(remove_item, meeting, item, by=None),
-    } == {"None: 东二的记录已定稿，共用的内容不能再改。"}
+def test_a_task_knows_who_had_it_when_and_names_nobody_twice():
+    task = Task(text="何大量路", owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
+    assert task.text_with_owner(task.first_owner) == "何大量路"
+    assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1), (7, 1))] == ["何大", "何二", "何三"]

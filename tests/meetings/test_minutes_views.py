@@ -14,8 +14,8 @@ ITEMS, FIRST, SECOND = "/meetings/1/items", "/meetings/1/items/1", "/meetings/1/
 
 
 @pytest.fixture
-def feng(visitor, record):
-    """The recorder of a record of 东一 with the items 学习 and 修路."""
+def feng(visitor, begin):
+    begin("东一", headings=["学习", "修路"])
     return visitor("feng")
 
 
@@ -41,13 +41,22 @@ def test_an_item_is_saved_by_itself_and_answers_when(feng, stored):
 
 
 def test_hints_are_drawn_anew_for_new_words_after_another_writer_and_once_a_minute(visitor, feng, in_db):
+    def saved(person, **fields):
+        person.client.environ_base["HTTP_HX_CURRENT_URL"] = MINUTES
+        return person.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(**fields))
+
     liang = visitor("liang")
-    for fields in (typed(text="互评"), typed(text="学习"), typed(text=""), typed(title="改名")):
-        assert "hx-swap-oob" in liang.fill_in(MINUTES, FIRST, htmx=True, status=200, **fields), fields
-    assert "hx-swap-oob" in feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(presenter="甲"))
+    assert "这些议题没有勾选" in saved(liang, text="互评")
+    assert "hx-swap-oob" in saved(liang, text="学习")
+    answer = saved(liang, text="由罗耀祥负责换旧电线。")
+    assert ("文字里有 1 处" in answer, "，有 1 处" in answer) == (True, True), "screen readers hear it too"
+    assert "hx-swap-oob" in saved(liang, text="学习")
+    assert "议题还没有内容" in saved(liang, text="")
+    assert "hx-swap-oob" in saved(liang, title="改名")
+    assert "hx-swap-oob" in saved(feng, presenter="甲")
     with in_db:
         loaded(1).sitting.items[0].changed_at -= timedelta(minutes=1)
-    assert "hx-swap-oob" in feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(presenter="乙"))
+    assert "hx-swap-oob" in saved(feng, presenter="乙")
 
 
 @pytest.mark.parametrize("htmx", [True, False])
@@ -65,7 +74,7 @@ def test_in_the_same_item_the_second_sees_both_versions_and_decides(visitor, fen
     assert stored("text")[0] == "冯月好所写"
 
 
-def test_what_is_too_long_or_missing_is_said_in_place_with_all_that_was_typed(feng, stored):
+def test_a_too_long_or_missing_text_is_refused_in_place_and_nothing_typed_is_lost(feng, stored):
     assert "请填写议题" in feng.fill_in(MINUTES, FIRST, htmx=True, status=422, **typed(title=""))
     whole = feng.fill_in(MINUTES, FIRST, status=422, **typed(presenter="名" * 41, points="先修东边"))
     assert ("最多 40 个字" in whole, whole.html.count("先修东边")) == (True, 1)
@@ -109,7 +118,7 @@ def test_pasted_criticism_is_ticked_at_once_and_can_be_unticked(visitor, feng, s
     assert stored("is_criticism") == [False, False]
 
 
-def test_what_becomes_a_life_meeting_holds_criticism_also_in_forms_drawn_before(visitor, feng, stored, in_db):
+def test_a_change_to_a_life_meeting_marks_all_items_as_criticism_and_outdates_their_forms(visitor, feng, stored, in_db):
     liang, drawn = visitor("liang"), feng.open(MINUTES)
     assert "上级也看得到这一句" not in drawn
     liang.fill_in(MINUTES, FACTS, act="save", kinds=in_db(lambda: kinds_of("life_meeting")[0].id))
@@ -122,11 +131,16 @@ def test_what_becomes_a_life_meeting_holds_criticism_also_in_forms_drawn_before(
 
 
 def test_of_a_joint_sitting_with_a_settled_record_only_the_own_people_are_changed(visitor, begin, in_db):
-    begin("东一", "东二")
+    begin("东一", "东二", headings=["修路"])
     with in_db:
         second = loaded(2)
         second.state, second.finalised_at = MeetingState.FINAL, now()
     wen = visitor("wen")
-    assert "东二的记录已定稿，共用的内容不能再改" in wen.open(MINUTES)
-    wen.fill_in(MINUTES, FACTS, act="save", chair_name="冯月好", recorder_name="冯月好")
-    wen.fill_in(MINUTES, FACTS, status=422, act="save", place="别处")
+    page = wen.open(MINUTES)
+    assert "东二的记录已定稿，共用的内容不能再改" in page
+    changes = dict.fromkeys(("title", "place", "online", "observers"), "别的") | {"starts": "9:00", "ends": "23:00"}
+    for name, value in (*changes.items(), ("kinds", [1, 2])):
+        wen.submit(page, FACTS, status=422, act="save", **{name: value})
+    for path, status in ((ITEMS, 422), (FIRST, 422), (f"{FIRST}/move", 409), (f"{FIRST}/removal", 409)):
+        wen.post(path, status=status, title="其他", **typed(title="其他", version=1))
+    wen.submit(page, FACTS, status=303, act="save", chair_name="冯月好", recorder_name="冯月好")

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.conftest import ago, kinds_of, loaded
 from tests.meetings.votes import logged, versions
 from xiqiao.core.clock import today
 
@@ -47,7 +47,7 @@ def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_d
     assert "请选择会议类别" in feng.fill_in(MINUTES, FACTS, status=422, kinds=None)
     typed = {
         "kinds": in_db(lambda: str(kinds_of("members_meeting")[0].id)),
-        "day": str(today() - timedelta(days=10)),
+        "day": str(ago(10)),
         "starts": "09:00",
         "ends": "11:00",
         "chair_name": "罗耀祥",
@@ -66,7 +66,7 @@ def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_d
 
 
 def test_who_comes_second_sees_both_versions_and_the_button_saves_all_that_was_typed(visitor, feng):
-    page, earlier = feng.open(MINUTES), str(today() - timedelta(days=10))
+    page, earlier = feng.open(MINUTES), str(ago(10))
     visitor("wen").fill_in(MINUTES, FACTS, place="新祠堂")
     both = feng.submit(page, FACTS, htmx=True, status=409, place="旧祠堂")
     assert versions(both) == ["旧祠堂", "新祠堂"]

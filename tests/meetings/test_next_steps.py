@@ -72,20 +72,17 @@ def elect(meeting, subject, *names, key="voting.election"):
     meeting.votes.append(a_vote(position=len(meeting.votes), decision_key=key, subject=subject, candidates=candidates))
 
 
+def enter_post(meeting, name, kind):
+    db.session.add(Post(unit=meeting.unit, member=member(name), kind=PostKind(kind), since=meeting.day, basis="选举"))
+
+
 def test_officers_and_delegates_make_no_committee_and_each_elected_is_entered_with_a_new_post(meeting):
-    elect(meeting, "选举党代表", "罗耀祥")
+    elect(meeting, "选举代表", "罗耀祥")
+    elect(meeting, "选举出席镇党代会人选", "郭美玲")
     elect(meeting, "党员代表补选委员", "何炳坤", "温家兴")
     elect(meeting, "书记、副书记", "黄国权", key=OFFICERS)
     elect(meeting, "书记", "何炳坤", key=OFFICERS)
-    db.session.add(
-        Post(
-            unit=meeting.unit,
-            member=member("何炳坤"),
-            kind=PostKind.DISCIPLINE_OFFICER,
-            since=meeting.day,
-            basis="选举",
-        )
-    )
+    enter_post(meeting, "何炳坤", "discipline_officer")
     assert [(step.text[:3], step.url.partition("kind=")[2], step.is_done) for step in next_steps(meeting)][1:-1] == [
         ("何炳坤", "committee_member", True),
         ("温家兴", "committee_member", False),
@@ -100,9 +97,7 @@ def test_a_deputy_is_entered_as_such_besides_the_new_committee(meeting):
     elect(meeting, "副书记", "何炳坤", key=OFFICERS)
     for name, kind in (("黄国权", "deputy_secretary"), ("何炳坤", "committee_member"), ("何炳坤", "deputy_secretary")):
         assert to_register(meeting) == ["登记换届", "登记任职"]
-        db.session.add(
-            Post(unit=meeting.unit, member=member(name), kind=PostKind(kind), since=meeting.day, basis="选举")
-        )
+        enter_post(meeting, name, kind)
     assert to_register(meeting) == ["登记换届"]
     term = latest_term(meeting.unit_id)
     term.began_on, term.due_on = meeting.day, date.max

@@ -42,8 +42,7 @@ def things(context):
     made["marked"].sitting.items[-1].is_criticism = True
     made["one_item"].sitting.items[-1].is_criticism = True
     db.session.commit()
-    keys = {name: meeting.id for name, meeting in made.items()}
-    return {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
+    return {name: (lambda key=meeting.id: (loaded(key),)) for name, meeting in made.items()}
 
 
 def test_each_cell_of_the_table(things, person):

@@ -1,18 +1,17 @@
 """Check what a record lacks before it can be finalised, and give hints."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
-from tests.meetings.conftest import at, kinds_of
+from tests.meetings.conftest import ago, at, kinds_of
 from tests.meetings.ready import a_vote, ready
 from tests.meetings.votes import line_of, mark
-from xiqiao.core.clock import today
 from xiqiao.core.text import moment
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.readiness import finalising_errors, hints, late_entry_text
+from xiqiao.meetings.readiness import finalising_errors, hints, is_late, late_entry_text
 from xiqiao.meetings.rolls import pending_roll_changes
 
 
@@ -86,7 +85,7 @@ def test_criticism_that_others_would_read_is_pointed_out_at_any_kind_of_meeting(
 
 
 def test_an_absent_chair_too_few_people_a_doubtful_vote_and_a_late_entry_are_pointed_out(start):
-    meeting = start("东一", kinds=("committee_meeting",), day=today() - timedelta(days=40))
+    meeting = start("东一", kinds=("committee_meeting",), day=ago(40))
     line_of(meeting, "温家兴").presence = Presence.ABSENT
     meeting.votes.append(a_vote(minute=0))
     assert list(hints(meeting)) == [
@@ -100,8 +99,14 @@ def test_an_absent_chair_too_few_people_a_doubtful_vote_and_a_late_entry_are_poi
     assert late_entry_text(meeting) == ""
 
 
+def test_a_record_is_late_when_more_than_three_working_days_went_by(context):
+    tuesday = date(2026, 6, 2)
+    assert [is_late(tuesday, date(2026, 6, day)) for day in (5, 7, 8)] == [False, False, True]
+    assert not is_late(date(2026, 9, 30), date(2026, 10, 7)), "国庆节"
+
+
 def test_what_is_missing_is_said_once_and_leads_to_where_it_is_filled_in(visitor, begin):
-    begin("东一", day=today() - timedelta(days=40))
+    begin("东一", day=ago(40))
     feng = visitor("feng")
     page = feng.open("/meetings/1")
     for words in ('aria-disabled="true">提交主持人确认', "补录：会后 40 天", 'minutes#agenda">议题还没有内容'):

@@ -1,20 +1,22 @@
 """The roll of a record: who is on it, and what reading it again changes and keeps."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from tests.actions import start_record
+from tests.calendar.answers import answer, excuse
 from tests.calendar.conftest import published
 from tests.cast import member, one, unit
-from tests.meetings.conftest import at, committed, kinds_of
+from tests.meetings.conftest import ago, at, committed, kinds_of
 from tests.meetings.votes import line_of, logged, refusal
 from tests.members.people import enrol, enter, probationer
 from xiqiao.calendar.arrivals import arrive
-from xiqiao.calendar.models import Answer, Reply
+from xiqiao.calendar.models import Reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import AttendanceMark, mark_attendance, mark_of
 from xiqiao.meetings.creation import outline_of
+from xiqiao.meetings.models import Sitting
 from xiqiao.meetings.roll_names import (
     among_members,
     member_id_on_or_beside_roll,
@@ -28,26 +30,33 @@ from xiqiao.members.rolls import RollStanding
 
 
 def test_only_签到_and_leave_for_this_event_as_it_was_held_mark_the_unmarked(context):
-    other, event = (published("东一", today() - timedelta(days), kinds=("members_meeting",)) for days in (1, 2))
+    other, event = (published("东一", ago(days), wants_reply=True) for days in (1, 2))
+    arrive(event, member("黄国权"), by=None, at=now())  # before the record is begun
     meeting = committed(start_record(outline_of(event, [event.unit]), event=event)[0])
     line_of(meeting, "冯月好").note = "住院"
     line_of(meeting, "温家兴").presence = Presence.ONLINE
-    for name, occasion, answer, day in (
-        ("冯月好", event, Answer.EXCUSED, event.day),
-        ("关树根", event, Answer.EXCUSED, event.day),
-        ("何炳坤", event, Answer.EXCUSED, event.day),
-        ("李丽华", event, Answer.EXCUSED, other.day),
-        ("麦小苗", event, Answer.ATTEND, event.day),
-        ("罗耀祥", other, Answer.EXCUSED, event.day),
+    before = at(ago(3))
+    for name, occasion in (
+        ("冯月好", event),
+        ("关树根", event),
+        ("何炳坤", event),
+        ("李丽华", event),
+        ("罗耀祥", other),
     ):
-        reply = Reply(event_id=occasion.id, member_id=member(name).id, answer=answer, reason="出差", by_name="")
-        reply.at, reply.day, reply.starts_at, reply.ends_at = now(), day, event.starts_at, event.ends_at
-        db.session.add(reply)
+        excuse(occasion, name, "出差", at=before)
+    answer(event, "麦小苗", at=before)
+    one(Reply, member_id=member("李丽华").id, event_id=event.id).day = other.day  # the event was moved since
     for name, occasion in (("何炳坤", event), ("温家兴", event), ("郭美玲", other)):
         arrive(occasion, member(name), by=None, at=now())
     assert refresh_roll(meeting, by=None) == ["按活动的签到和请假登记 3 人"]
     marks = {line.name: mark_of(line).summary_text for line in meeting.attendance if line.marks}
-    assert marks == {"冯月好": "缺席，住院", "关树根": "缺席，出差", "何炳坤": "到会", "温家兴": "线上"}
+    assert marks == {
+        "冯月好": "缺席，住院",
+        "关树根": "缺席，出差",
+        "何炳坤": "到会",
+        "温家兴": "线上",
+        "黄国权": "到会",
+    }
 
 
 def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
@@ -67,7 +76,7 @@ def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
     assert (meeting.version, meeting.marks_before) == (4, None)
 
 
-def test_each_changed_right_of_that_day_is_said_and_put_right_but_a_talk_is_not_checked(start):
+def test_changed_rights_are_announced_and_refreshed_but_a_talk_is_not_checked(start):
     meeting = start("东一", day=date(2026, 6, 1))
     enrol("后来的", short="东一", since="2026-06-02")
     newcomer = probationer("麦小禾", "2025-05-01", short="东一")
@@ -123,3 +132,8 @@ def test_a_name_is_found_only_if_one_person_has_it(start):
     assert among_members(committee.unit, names) == [wen, he, None, None]
     assert member_id_on_or_beside_roll(committee, "李丽华") not in (None, twin.id), "the one in the committee"
     assert wen not in dict(members_beside_roll(committee))
+
+
+def test_a_sitting_is_a_talk_among_a_few_only_if_it_is_nothing_else(context):
+    sittings = [Sitting(kinds=kinds_of("talk", other)) for other in ("talk", "members_meeting")]
+    assert [(sitting.is_talk, sitting.is_for_some) for sitting in sittings] == [(True, True), (False, False)]

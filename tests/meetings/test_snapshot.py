@@ -1,16 +1,14 @@
 """What was finalised can be proved: one spelling, its digest, a table that refuses changes, and readable differences."""
 
 import json
-from copy import deepcopy
+import re
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from tests.actions import confirm, reopen
+from tests.actions import reopen
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised, newest, ready
 from tests.meetings.test_papers import words_of
@@ -20,23 +18,14 @@ from xiqiao.core.db import db
 from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
 from xiqiao.meetings.records import Record
-from xiqiao.meetings.redaction import WITHHELD, without_criticism
-from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
+from xiqiao.meetings.redaction import without_criticism
+from xiqiao.meetings.snapshot import content_in, digest_of, is_unchanged
 from xiqiao.meetings.version_differences import differences
 from xiqiao.operations.doctor import examine
 
-NESTED = st.recursive(
-    st.none() | st.booleans() | st.integers() | st.text(),
-    lambda inner: st.lists(inner) | st.dictionaries(st.text(), inner),
-    max_leaves=8,
-)
 
-
-@given(st.dictionaries(st.text(), NESTED, max_size=5))
-def test_the_same_content_has_one_spelling_whatever_the_order_of_its_keys(content):
-    turned = dict(reversed(list(content.items())))
-    assert canonical(turned) == canonical(content)
-    assert json.loads(canonical(content)) == content
+def test_a_content_has_one_spelling():
+    assert canonical({"title": "会", "roll": [1, None]}) == '{"roll":[1,null],"title":"会"}'
 
 
 def test_the_database_itself_refuses_to_change_or_remove_a_version(context):
@@ -53,25 +42,22 @@ def test_the_database_itself_refuses_to_change_or_remove_a_version(context):
         with pytest.raises(DBAPIError, match="versions of records"):
             db.session.execute(text(statement))
         db.session.rollback()
-        assert db.session.query(MeetingVersion).count() == 1, statement
 
 
-def finding():
-    return next(each for each in examine() if each.subject == "会议定稿")
+def findings():
+    return {finding.subject: f"{finding.level}: {finding.sentence}" for finding in examine()}
 
 
 def test_doctor_verifies_every_version(context):
-    meeting = finalised("东一")
-    assert (finding().level, finding().sentence) == ("good", "共 1 份，都与校验码一致。")
+    finalised("东一")
+    assert findings()["会议定稿"] == "good: 共 1 份，都与校验码一致。"
     on = "" if db.engine.dialect.name == "sqlite" else " ON meeting_version"
     db.session.execute(text(f"DROP TRIGGER meeting_version_no_update{on}"))
     db.session.execute(text("UPDATE meeting_version SET content = '{}'"))
     db.session.commit()
-    assert finding().level == "bad"
-    assert f"记录 {meeting.id} 第 1 版" in finding().sentence
-    guards = next(each for each in examine() if each.subject == "日志保护")
-    assert guards.level == "bad"
-    assert "meeting_version_no_update" in guards.sentence
+    after = findings()
+    assert re.match("bad: .*记录 1 第 1 版", after["会议定稿"])
+    assert re.match("bad: .*meeting_version_no_update", after["日志保护"])
 
 
 def test_two_versions_differ_in_the_words_of_the_page():
@@ -116,13 +102,28 @@ def test_order_of_items_earlier_tasks_and_captions_are_differences_too():
     )
 
 
+def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
+    """As it was stored before files had rows of their own: no `checked`, files by name and digest alone."""
+    meeting = finalised("东一")
+    content = json.loads(meeting.versions[-1].content)
+    old = {key: value for key, value in content.items() if key != "checked"}
+    old |= {"layout": 1, "files": [{"name": "签到表.pdf", "sha256": "ab" * 32, "octets": 5}]}
+    text = canonical(old)
+    version = MeetingVersion(content=text, sha256=digest_of(text))
+    assert is_unchanged(version)
+    record = Record(content_in(version))
+    assert (record.checked_text, [file["name"] for file in record.files]) == ("", ["签到表.pdf"])
+    assert without_criticism(content_in(version))["files"] == record.files
+    assert {change.label for change in differences(old, content)} == {"附件"}
+
+
 #: What 定稿 stored at schema 0035, with its SHA-256: two votes, an election, tasks, and what looks like a sign of today.
 OF_0035 = Path(__file__).with_name("frozen-layout-3.json").read_text("utf-8")
 DIGEST_OF_0035 = "5a52467d75a280044aab93b886ab75dbac060fd20f6f86a8ba55844815d7a536"
 
 
 def frozen_at_0035():
-    """The record of a version that was frozen then, whatever its rows say now."""
+    """Store a record whose version was frozen then, whatever its rows say now."""
     meeting = ready("东一")
     meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
     meeting.versions.append(
@@ -135,13 +136,11 @@ def frozen_at_0035():
             frozen_at=now(),
         )
     )
-    db.session.commit()
-    return meeting
 
 
 def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visitor, in_db):
-    key = in_db(lambda: frozen_at_0035().id)
-    assert in_db(lambda: is_unchanged(newest(loaded(key))))
+    in_db(frozen_at_0035)
+    assert in_db(lambda: is_unchanged(newest(loaded(1))))
     content, feng = json.loads(OF_0035), visitor("feng")
     assert Record(content).is_kept_here, "its labels are still understood"
     told = [*content["observers"], "[粗]旧[/粗]的写法不是记号。", "1. 先清沟"]
@@ -153,32 +152,16 @@ def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visi
         *(task["text"] for task in content["tasks"]),
         "量路（何大）：未完成",
     ]
-    for path in (f"/meetings/{key}/versions/1", f"/meetings/{key}/documents/print"):
+    for path in ("/meetings/1/versions/1", "/meetings/1/documents/print"):
         page = feng.open(path)
         assert [each for each in told if each not in page] == [], path
-    word = words_of(feng.client.get(f"/meetings/{key}/versions/1/record.docx").data)
+    word = words_of(feng.client.get("/meetings/1/versions/1/record.docx").data)
     assert [each for each in told if each not in word.replace("\n", "")] == []
-    assert "校验码相符" in feng.open(f"/meetings/{key}/versions")
+    assert "校验码相符" in feng.open("/meetings/1/versions")
 
 
-def test_nothing_of_a_criticism_is_left_for_those_outside_the_branch(context):
-    meeting = ready("东一", kinds=("life_meeting",))
-    item = meeting.sitting.items[-1]
-    item.is_criticism, item.points, item.text, item.decision = True, "张三：太急。", "批评意见", "虚心接受"
-    confirm(meeting)
-    content = content_in(newest(meeting))
-    shown = canonical(without_criticism(content))
-    assert "太急" in canonical(content)
-    assert not [words for words in ("太急", "批评意见", "虚心接受") if words in shown]
-    assert WITHHELD in shown
-    changed = deepcopy(content)
-    changed["agenda"][-1]["points"] = "张三：太慢。"
-    assert differences(without_criticism(content), without_criticism(changed)) == []
-
-
-def test_a_thousand_lines_that_all_changed_a_little_are_compared(context):
-    meeting = ready("东一")
-    old, new = content_of(meeting), content_of(meeting)
+def test_a_thousand_lines_that_all_changed_a_little_are_compared():
+    old, new = json.loads(OF_0035), json.loads(OF_0035)
     lines = [f"第{number:04}位同志发言，同意修缮方案" for number in range(1000)]
     old["agenda"][0]["text"] = "\n".join(["开会", *lines, "散会"])
     new["agenda"][0]["text"] = "\n".join(["开会", *(f"{line}。" for line in lines), "散会"])

@@ -1,11 +1,10 @@
 """Papers of votes: ballots, reports, and the 决议 and 请示 that follow a vote on one person."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
 from tests.cast import account
-from tests.meetings.ready import member_named
 from tests.meetings.test_papers_layouts import ADMITTED, ELECTION, awkward, read, varied
 from xiqiao.core.clock import today
 from xiqiao.meetings.documents.vote_papers import (
@@ -17,8 +16,7 @@ from xiqiao.meetings.documents.vote_papers import (
     typed_ballot,
     typed_candidates,
 )
-from xiqiao.meetings.votes.rules import CONFIRMATION, DISMISSAL, EXTENSION, early_text
-from xiqiao.members.probation import end_of_probation
+from xiqiao.meetings.votes.rules import CONFIRMATION, DISMISSAL, EXTENSION
 from xiqiao.organisation.queries import town
 from xiqiao.organisation.units import edit_unit
 
@@ -154,10 +152,3 @@ def test_only_a_vote_on_a_person_that_passed_is_written_down_and_sent():
         ({"decision_key": "voting.resolution"}, "report"),
     ):
         assert " ".join(dict(papers_of_vote(varied(vote=ADMITTED | changes).votes[0]))) == keys, changes
-
-
-def test_a_vote_on_a_member_on_probation_is_early_until_the_day_on_which_it_is_over(context):
-    mai = member_named("麦小苗")
-    ends = end_of_probation(mai)
-    asked = [(key, ends - timedelta(days=days)) for key in (CONFIRMATION, DISMISSAL) for days in (1, 0)]
-    assert [bool(early_text(mai.id, on, key)) for key, on in asked] == [True, False, False, False]

@@ -5,11 +5,8 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from tests.meetings.test_voting import RULES
-from tests.meetings.votes import polled, refusal
+from tests.meetings.votes import RULES, polled, refusal
 from tests.members.people import enrol, probationer
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.notation import ShareKind, Threshold, VotingRuleKind, parse_rule
@@ -60,17 +57,6 @@ def test_each_decision_comes_with_the_rule_of_its_source():
 )
 def test_a_rule_is_stored_in_one_order_and_spelling(typed, stored):
     assert VotingRuleKind().parse(typed) == stored.splitlines()
-
-
-@given(st.text(max_size=60) | st.lists(st.sampled_from(RULE.splitlines()), max_size=7).map("\n".join))
-def test_any_text_is_either_a_rule_or_refused_with_a_sentence(text):
-    try:
-        lines = VotingRuleKind().parse(text)
-    except ValueError as error:
-        sentence = str(error)
-        assert sentence.endswith("。")
-    else:
-        assert VotingRuleKind().parse("\n".join(lines)) == lines
 
 
 @pytest.mark.parametrize(

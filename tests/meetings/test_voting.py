@@ -6,11 +6,9 @@ from fractions import Fraction
 
 import pytest
 
-from tests.meetings.votes import refusal
+from tests.meetings.votes import RULES, refusal
 from tests.meetings.voting_rows import BOTH_BASES, ELECTIONS, ROWS
 from xiqiao.meetings.votes.models import Method, Outcome
-from xiqiao.meetings.votes.rules import DecisionRule
-from xiqiao.meetings.votes.settings import DECISIONS
 from xiqiao.meetings.votes.voting import (
     CandidateResult,
     Figures,
@@ -18,14 +16,9 @@ from xiqiao.meetings.votes.voting import (
     elect,
     refuse_election,
     refuse_figures,
-    refuse_tally_sheet,
     result_label,
 )
 
-RULES = {
-    each.key.removeprefix("voting."): DecisionRule(each.key, "", each.first[0].value, None, "").rule
-    for each in DECISIONS
-}
 CLOSE = Fraction(1, 10)
 BALLOT, HANDS = Method.SECRET_BALLOT, Method.HANDS
 
@@ -87,21 +80,6 @@ def test_what_is_unusual_at_an_election_is_pointed_out_and_not_refused():
     deferred = elect(RULES["officers"], Figures(9, 8), 1, stood[:1], is_deferred=True)
     assert deferred.outcome is deferred.results[0].outcome is Outcome.DEFERRED
     assert deferred.remarks == (), "等额选举 of a secretary is usual"
-
-
-@pytest.mark.parametrize(
-    ("stood", "words"),
-    [
-        ("乙 4、甲 4 1 0", "candidates: 甲：赞成 4 + 反对 1 + 弃权 0 = 5 票，少于有效票 8 张；没有画的算弃权。"),
-        ("甲 4 1 3、丙 5 3", "scrutineer: 丙是候选人"),
-        ("甲 4 1 3、乙 4", ""),
-    ],
-)
-def test_the_votes_of_a_candidate_make_up_the_valid_sheets_and_another_checks_them(stood, words):
-    """基层组织选举工作条例: a sheet without a mark is 弃权."""
-    figures = Figures(9, 9, issued=9, returned=9, invalid=1)
-    refused = refusal(refuse_tally_sheet, RULES["election"], figures, BALLOT, candidates_of(stood), "丙")
-    assert words in refused if words else not refused
 
 
 REFUSED = [

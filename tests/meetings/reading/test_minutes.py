@@ -1,8 +1,12 @@
+from datetime import date
 from pathlib import Path
 
 import pytest
 
+from tests.meetings.conftest import kinds_of
 from tests.meetings.reading.examples import HELD, PEOPLE, examples, in_lines, read
+from xiqiao.meetings.pasted_facts import kind_ids_in, meeting_day_in
+from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.reading.facts import day_in, read_lecture
 from xiqiao.meetings.reading.text import Minutes, RollName
 
@@ -78,3 +82,33 @@ def test_a_long_row_keeps_nobody_waiting(row):
 )
 def test_a_lecture_is_known_by_its_title_and_who_gave_it(text, told):
     assert read_lecture(Minutes(text, PEOPLE, HELD)) == told
+
+
+@pytest.mark.parametrize(
+    ("text", "since", "day"),
+    [
+        ("", None, "2026-12-18"),
+        ("学习", None, "None"),
+        ("12月2日", None, "2026-12-02"),
+        ("", date(2024, 1, 1), "None"),
+        ("1月5日", date(2024, 1, 1), "2024-01-05"),
+        ("12月20日", date(2024, 1, 1), "2024-12-20"),
+        ("1月5日", date(2024, 12, 1), "2025-01-05"),
+    ],
+)
+def test_a_day_without_a_year_is_near_its_period_or_today(text, since, day):
+    assert str(meeting_day_in(text, since, HELD)) == day
+
+
+def test_kinds_are_read_from_the_heading_alone(context):
+    kinds = kinds_of("party_lecture", "party_day")
+    assert kind_ids_in("\n主题党日暨党课记录\n传达支委会记录") == [kind.id for kind in kinds]
+    assert kind_ids_in("党课上说\n记录") == []
+
+
+def test_numbered_headings_name_the_items_unless_they_are_formal():
+    text = (
+        "一、会议时间：晚上\n二、[粗]修水渠[/粗] ，先量\n　【议题3】其他村的经验\n四、：\n见五、\n十一、其他\n议题六："
+        + "长" * 101
+    )
+    assert headings_in(text) == ["修水渠", "其他村的经验", "长" * 99 + "…"]

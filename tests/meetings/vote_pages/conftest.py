@@ -1,5 +1,7 @@
 """Pages of votes, as a recorder uses them on a phone, in a meeting to which everybody came."""
 
+import re
+
 import pytest
 
 from tests.meetings.conftest import loaded, started
@@ -7,21 +9,20 @@ from tests.meetings.votes import mark
 
 
 @pytest.fixture
-def hold(in_db):
-    """`hold("东一", …)`: the id of a record of a meeting to which everybody came, made beside the pages."""
-    return lambda *args, absent=(), **more: in_db(lambda: mark(started(*args, **more), absent=absent).id)
+def recorder_of(in_db, visitor):
+    """Return a function that begins a record of 东一 with all its people marked, and returns its recorder."""
+
+    def begin(absent=(), **more):
+        in_db(lambda: mark(started("东一", **more), absent=absent))
+        return visitor("feng")
+
+    return begin
 
 
 @pytest.fixture
-def key(hold):
-    """A members' meeting of 东一."""
-    return hold("东一", headings=["修村道"])
-
-
-@pytest.fixture
-def feng(visitor, key):
-    """Its recorder."""
-    return visitor("feng")
+def feng(recorder_of):
+    """The recorder of a members' meeting."""
+    return recorder_of(headings=["修村道"])
 
 
 @pytest.fixture
@@ -44,3 +45,9 @@ def url(decision="resolution", part="new"):
 
 def take(feng, decision="resolution", status=303, **values):
     return feng.fill_in(url(decision), status=status, **{"subject": "修村道", **values})
+
+
+def follow(person, page, word):
+    """Open the link whose text ends with this word."""
+    found = re.search(rf'href="([^"]+)"(?:(?!</a>).)*{word}(?:</span>)?</a>', page.html, re.DOTALL)
+    return person.open(found.group(1).replace("&amp;", "&"))

@@ -6,9 +6,8 @@ from tests.meetings.votes import logged, versions
 ADDRESS = "/meetings/1/assessments"
 
 
-def test_tallies_of_all_members_are_typed_at_once_and_others_are_合格_if_the_recorder_says_so(visitor, hold, in_db):
-    hold("东一", kinds=("member_review",), absent=["关树根"])
-    feng = visitor("feng")
+def test_tallies_of_all_members_are_typed_at_once_and_others_are_合格_if_the_recorder_says_so(recorder_of, in_db):
+    feng = recorder_of(kinds=("member_review",), absent=["关树根"])
     page = feng.open(ADDRESS)
     for words in ("到会填测评票的 9 人，评定等次的正式党员 9 人", "预备党员 麦小苗：参加测评，不评定等次。"):
         assert words in page

@@ -5,8 +5,6 @@ import pytest
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import EDIT, fields_of, take
 from tests.meetings.votes import logged, mark, versions
-from xiqiao.core.clock import now
-from xiqiao.meetings.models import MeetingState
 
 
 @pytest.fixture(autouse=True)
@@ -36,6 +34,7 @@ def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, 
 def test_a_vote_after_which_the_attendance_was_changed_is_counted_anew_with_one_press(feng, in_db):
     in_db(lambda: mark(loaded(1), present=8))
     assert "到会情况在表决后改过" in feng.open("/meetings/1")
+    assert "以后到会情况改过" in feng.post("/meetings/1/confirmation/request", status=409)
     page = feng.open(EDIT)
     for words in ("实到 8 人，达到半数。", "多于实到有表决权的 8 人", "到会情况在表决后改过"):
         assert words in page, "before anything is pressed"
@@ -56,11 +55,3 @@ def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, fen
     assert "总是迟到" not in visitor("liang").open("/meetings/1")
     for action in ("withdrawal", "sentence"):
         visitor("liang").post(EDIT.replace("edit", action), status=403)
-
-
-def test_a_settled_record_has_no_forms(feng, in_db):
-    with in_db:
-        meeting = loaded(1)
-        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
-    for path in ("votes/new", "votes/1/edit", "assessments"):
-        feng.open(f"/meetings/1/{path}", 409)

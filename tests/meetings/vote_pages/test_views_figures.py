@@ -32,8 +32,8 @@ def test_every_figure_of_a_ballot_is_kept_and_shown_again(feng, in_db):
     take(feng, "admission", **typed)
     assert fields_of(feng.open(EDIT)).items() >= typed.items()
     feng.fill_in(EDIT, against=1, returned=5, written=0, written_abstained=2)
-    for path in ("", "/documents/votes/1"):
-        assert "反对 1 份，弃权 2 份" in feng.open(f"/meetings/1{path}")
+    for path in ("/meetings/1", "/meetings/1/documents/votes/1"):
+        assert all(words in feng.open(path) for words in ("反对 1 份，弃权 2 份", "20:05")), path
     assert fields_of(feng.open(EDIT))["issued"] == "", "it follows from the other figures"
 
 
@@ -43,11 +43,19 @@ def test_an_election_is_typed_a_candidate_a_line(feng, in_db):
         ("梁甲" + " " * 78 + "1", "第 1 行请写成"),
         ("梁甲 1\n" * 30, "写了两次"),
         ("梁甲 1\n" * 31, "最多 30 人"),
-        ("梁甲 4 0 0", "少于有效票 8 张"),
-        ("1. 罗耀祥 8 0 0", "罗耀祥是候选人，不能当监票人"),
+        ("梁乙 3\n梁甲 4 1 1", "梁甲：赞成 4 + 反对 1 + 弃权 1 = 6 票，少于有效票 7 张"),
+        ("梁甲 0 7 0\n2. 罗耀祥 7 0 0", "罗耀祥是候选人，不能当监票人"),
     ):
         assert words in take(
-            feng, "election", 422, seats=1, issued=8, returned=8, candidates=candidates, scrutineer="罗 耀 祥"
+            feng,
+            "election",
+            422,
+            seats=1,
+            issued=8,
+            returned=8,
+            invalid=1,
+            candidates=candidates,
+            scrutineer="罗 耀 祥",
         )
     take(feng, "election", seats=1, candidates="梁甲 8 0 0")
     feng.fill_in(EDIT, candidates="梁甲 6 0 2\n\n　梁乙，１，7\n另选的 1")

@@ -1,12 +1,9 @@
 """A vote begins with what is decided, and with the item of the agenda that it is about."""
 
-from tests.cast import account
 from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import fields_of, url
-from tests.meetings.vote_pages.test_views_persons import follow
-from xiqiao.core.clock import now
+from tests.meetings.vote_pages.conftest import fields_of, follow, url
+from tests.meetings.votes import set_rule
 from xiqiao.meetings.votes.settings import DECISIONS
-from xiqiao.rulebook.actions import change_rule
 
 
 def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
@@ -26,17 +23,13 @@ def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
 
 def test_a_rule_without_ballots_asks_for_none(feng, in_db):
     lines = [line.replace("、无记名投票", "") for line in DECISIONS[0].first[0].value]
-    with in_db:
-        change_rule(
-            DECISIONS[0], lines, loaded(1).day, source="镇党委", reason="试", drawn_from=0, by=account("lin"), at=now()
-        )
+    in_db(lambda: set_rule(DECISIONS[0], lines, loaded(1).day))
     assert fields_of(feng.open(url())).keys().isdisjoint({"issued", "returned", "invalid", "scrutineer", "teller"})
 
 
-def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(visitor, hold, in_db):
-    hold("东一", headings=["修村道", "装灯", "互评"])
+def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(recorder_of, in_db):
+    feng = recorder_of(headings=["修村道", "装灯", "互评"])
     in_db(lambda: setattr(loaded(1).sitting.items[2], "is_criticism", True))
-    feng = visitor("feng")
     for address, item, subject in (
         (url() + "&item=2", "2", "装灯"),
         (url() + "&subject=装灯", "2", "装灯"),
@@ -60,8 +53,8 @@ def test_a_vote_that_begins_with_figures_from_the_text_says_what_it_lacks(feng, 
     assert "请选择表决方法。" in follow(feng, feng.open("/meetings/1/minutes"), "赞成 1，反对 0")
 
 
-def test_without_a_预备党员_on_the_roll_the_subject_is_asked_for(visitor, hold):
-    hold("东二")
+def test_without_a_预备党员_on_the_roll_the_subject_is_asked_for(visitor, begin):
+    begin("东二")
     assert "请写明表决的是什么" in visitor("wen").fill_in(url("confirmation"), status=422, in_favour=2)
 
 

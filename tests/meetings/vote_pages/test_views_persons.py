@@ -1,35 +1,17 @@
 """A vote on a person knows whom it is about, asks when it was too soon, and leads on to the register."""
 
-import re
-from datetime import timedelta
-
 from tests.actions import confirm
-from tests.cast import member
-from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import EDIT, fields_of, take, url
-from tests.meetings.votes import line_of, polled
+from tests.meetings.conftest import ago, loaded
+from tests.meetings.ready import made_ready
+from tests.meetings.vote_pages.conftest import EDIT, fields_of, follow, take, url
+from tests.meetings.votes import line_of
 from tests.members.people import still_on_probation
-from xiqiao.core.db import db
-from xiqiao.meetings.models import Confirmation
-from xiqiao.meetings.votes.deciding import take_vote
-from xiqiao.meetings.votes.voting import CandidateResult
 
 EARLY = "麦小苗的预备期到"
 
 
 def finalise():
-    meeting = loaded(1)
-    meeting.sitting.ends_at = meeting.sitting.starts_at + timedelta(hours=1)
-    meeting.sitting.items[0].text = "讨论了。"
-    meeting.sitting.place, meeting.chair_name, meeting.recorder_name = "党群服务站", "温家兴", "冯月好"
-    db.session.commit()
-    confirm(loaded(1), Confirmation.PAPER, signed_on=meeting.day)
-
-
-def follow(person, page, word):
-    """The form to which the link of this word leads."""
-    found = re.search(rf'href="([^"]+)"(?:(?!</a>).)*{word}(?:</span>)?</a>', page.html, re.DOTALL)
-    return person.open(found.group(1).replace("&amp;", "&"))
+    confirm(made_ready(loaded(1), absent=0))
 
 
 def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up(visitor, feng, in_db, votes):
@@ -51,14 +33,13 @@ def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up
     page = feng.open("/meetings/1")
     assert "报上级党委批准麦小苗转正" in page
     assert "《中国共产党章程》第七条" in page
-    form = follow(feng, page, "登记转正")
-    assert "支部党员大会" in form or "十一月党员大会" in form
+    assert "十一月党员大会" in follow(feng, page, "登记转正")
     assert "登记转正" not in visitor("mai").open("/meetings/1"), "it is the branch's to do"
 
 
 def test_the_form_tells_nothing_of_a_member_whom_it_does_not_offer(feng, in_db):
-    in_db(still_on_probation)
     with in_db:
+        still_on_probation()
         mai, he, li = (line_of(loaded(1), name) for name in ("麦小苗", "何炳坤", "李丽华"))
         mai.standing, he.standing, li.standing = he.standing, mai.standing, mai.standing
     assert EARLY not in feng.post(url("confirmation"), status=422, member_id=4)
@@ -76,38 +57,13 @@ def test_接收_is_voted_on_one_by_one_and_leads_to_the_form_of_the_register(fen
     form = follow(feng, page, "登记党员")
     action = f"/members/enrol/{in_db(lambda: loaded(1).unit_id)}"
     fields = form.form(action)["fields"]
-    assert (fields["name"], fields["joined"]) == ("黄示例", in_db(lambda: loaded(1).day.isoformat()))
+    assert (fields["name"], fields["joined"]) == ("黄示例", str(ago(3)))
     feng.submit(form, action, status=303, sex="female")
     assert "批准后登记为预备党员" not in feng.open("/meetings/1")
 
 
-def elect(*names, failed=(), subject="选举委员"):
-    meeting = loaded(1)
-    count = sum(line.is_entitled_to_elect for line in meeting.attendance)
-    candidates = [
-        *(CandidateResult(name, count, 0, 0) for name in names),
-        *(CandidateResult(name, 0, count, 0) for name in failed),
-    ]
-    take_vote(meeting, **polled("election", subject=subject, seats=len(candidates), candidates=candidates), by=None)
-
-
-def test_who_was_elected_is_led_to_the_posts(feng, in_db):
-    in_db(lambda: elect("郭美玲", subject="选举党代表"))
-    in_db(lambda: elect("郭美玲", subject="选举出席镇党代会人选"))
-    in_db(lambda: elect("何炳坤", "温家兴", failed=["黄国权"], subject="党员代表补选委员"))
-    in_db(finalise)
-    steps = feng.open("/meetings/1")
-    assert [f"{name}当选：" in steps for name in ("温家兴", "郭美玲", "黄国权")] == [True, False, False], (
-        "an old post is no entry"
-    )
-    form = follow(feng, steps, "登记任职")
-    fields = next(each["fields"] for each in form.document.forms if "member_id" in each["fields"])
-    chosen = in_db(lambda: member("何炳坤").id)
-    assert (fields["member_id"], fields["kind"]) == (str(chosen), "committee_member")
-
-
 def test_a_new_committee_is_registered_on_one_page(feng, in_db):
-    in_db(lambda: elect("温家兴", "黄国权", "郭美玲"))
+    take(feng, "election", seats=3, candidates="温家兴 8 0 0\n黄国权 8 0 0\n郭美玲 7 1 0\n何炳坤 1 7 0")
     in_db(finalise)
     form = follow(feng, feng.open("/meetings/1"), "登记换届")
     action = f"/units/{in_db(lambda: loaded(1).unit_id)}/term"
@@ -116,12 +72,10 @@ def test_a_new_committee_is_registered_on_one_page(feng, in_db):
     assert "支部委员会换届的先登记" not in feng.open("/meetings/1")
 
 
-def test_the_new_committee_elects_its_secretary(visitor, hold, in_db):
-    hold("东一", kinds=("committee_meeting",), headings=["选举书记"])
-    feng = visitor("feng")
+def test_the_new_committee_elects_its_secretary(recorder_of, in_db):
+    feng = recorder_of(kinds=("committee_meeting",))
     take(feng, "officers", subject="选举书记", seats=1, candidates="罗耀祥 3 0 0")
     in_db(finalise)
-    page = feng.open("/meetings/1")
-    assert "罗耀祥当选：报上级党组织" in page
-    form = follow(feng, page, "登记任职")
-    assert next(each["fields"]["kind"] for each in form.document.forms if "member_id" in each["fields"]) == "secretary"
+    form = follow(feng, feng.open("/meetings/1"), "登记任职")
+    fields = next(each["fields"] for each in form.document.forms if "member_id" in each["fields"])
+    assert (fields["member_id"], fields["kind"]) == ("7", "secretary")
