@@ -1,21 +1,23 @@
-"""Final records, and units that owe them."""
+"""Final records, units that owe them, and rules of the office."""
 
 from datetime import date
 
 from sqlalchemy import delete, update
 
+from tests.cast import account
 from tests.meetings.conftest import at, kinds_of, unit_named
 from tests.members.people import enrol
+from xiqiao.accounts.grants import give_grant
 from xiqiao.calendar.models import Event, EventState
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
+from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.members.models import Post, PostKind
-from xiqiao.members.roll_queries import roll
-from xiqiao.members.rolls import RollStanding
 from xiqiao.operations.installation import Installation
 from xiqiao.organisation.models import Unit
+from xiqiao.rulebook.actions import change_rule
 
 #: Year of the duties in these tests.
 YEAR = 2026
@@ -66,14 +68,8 @@ def final(short, on, *kinds, state=MeetingState.FINAL, title="会议", **more):
     return meeting
 
 
-def board(short="东一", shown=WHOLE, **more):
-    return board_of([unit_named(short).path], shown, **{"all_records": shown is WHOLE, **more})
-
-
-def counted(found, key, short="东一"):
-    return [
-        duty for duty in found.duties if duty.rule.kind_key == key and duty.debtor.name == short and not duty.why_not
-    ]
+def board(short="东一", shown=WHOLE):
+    return board_of([unit_named(short).path], shown, all_records=True)
 
 
 def sit_on_committee(short, people=3, since=date(YEAR, 1, 1)):
@@ -86,7 +82,24 @@ def sit_on_committee(short, people=3, since=date(YEAR, 1, 1)):
     db.session.commit()
 
 
-def grow(short, size, **more):
-    """Enrol members until the branch has this number of 正式党员."""
-    full = sum(line.standing is RollStanding.FULL for line in roll(unit_named(short), date(YEAR, 6, 1)))
-    return [enrol(f"{short}党员{number}", short=short, **more) for number in range(size - full)]
+def unit_id(in_db, short):
+    return in_db(lambda: unit_named(short).id)
+
+
+def kind_id(in_db, key):
+    return in_db(lambda: kinds_of(key)[0].id)
+
+
+def grant(login, role, short):
+    """Give a person one more role, from today on."""
+    give_grant(account(login), role, unit_named(short), since=today(), until=None, reason="兼任", by=None, at=now())
+
+
+def rule_changed(rule, value, since):
+    change_rule(rule, value, since, source="镇", reason="通知", drawn_from=0, by=account("lin"), at=now())
+
+
+def twice_a_month(kind, debtors, since):
+    """Let the office ask for two of these meetings a month, and for nothing else but 支委会."""
+    lines = [[kind, "month", 2, debtors, "镇"], ["committee_meeting", "quarter", 1, "with_committee", "镇"]]
+    rule_changed(FREQUENCIES, lines, since)

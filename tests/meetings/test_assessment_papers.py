@@ -1,6 +1,6 @@
 """Papers of 民主评议: the blank 测评表, and the summary of tallies and grades."""
 
-from tests.meetings.test_papers_layouts import read, varied
+from tests.meetings.papers import read, varied
 from xiqiao.meetings.documents.assessment_papers import assessment_form_of_record, grades_paper
 from xiqiao.meetings.votes.models import TALLIES
 

@@ -3,13 +3,13 @@
 import pytest
 
 from tests.meetings.conftest import committed, kinds_of
+from tests.meetings.duties import rule_changed
 from tests.meetings.votes import line_of, logged, mark, refusal, voters
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment
 from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.votes.settings import EXCELLENT_SHARE
-from xiqiao.rulebook.actions import change_rule
 
 
 @pytest.fixture
@@ -23,9 +23,9 @@ def saved(meeting, **tallies):
     return committed(meeting)
 
 
-def test_missing_grades_and_more_优秀_than_a_third_are_pointed_out(meeting, person):
+def test_missing_grades_and_more_优秀_than_a_third_are_pointed_out(meeting):
     """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
-    change_rule(EXCELLENT_SHARE, "1/2", today(), source="后来", reason="试", drawn_from=0, by=person("lin"), at=now())
+    rule_changed(EXCELLENT_SHARE, "1/2", today())
     assert list(review_doubts(meeting)) == ["民主评议还没有登记测评票数和评定等次。"]
     grades = {line.name: {"grade": Grade.EXCELLENT if line.position < 4 else Grade.BASIC} for line in voters(meeting)}
     assert list(review_doubts(saved(meeting, **grades))) == []

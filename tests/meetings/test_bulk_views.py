@@ -1,4 +1,4 @@
-"""Many records of the list, ticked: printed, confirmed, archived; each for itself, and none unseen."""
+"""Ticked records of the list are printed, confirmed or archived together."""
 
 import re
 
@@ -45,10 +45,12 @@ def test_a_draft_is_not_archived_and_holds_up_no_other(visitor, hold, states):
     assert states(keys) == [MeetingState.DRAFT, MeetingState.ARCHIVED]
 
 
-def test_ticked_records_are_printed_from_the_list(visitor, hold):
-    keys = [hold(finalised, "东一", title=title) for title in ("甲会", "乙会")]
+def test_up_to_fifty_ticked_records_are_printed_together_and_only_drafts_are_marked(visitor, hold, begin):
+    keys = [hold(finalised, "东一"), begin(kinds=("members_meeting", "party_lecture"))]
     feng = visitor("feng")
-    assert feng.post(MANY, act="print", chosen=keys).html.count('class="official"') == 2
+    page = feng.post(MANY, act="print", chosen=keys)
+    assert "2 份记录，3 张表。" in page
+    assert page.html.count("冯月好打印") == 2
     for count, status in ((50, 200), (51, 409)):
         feng.post("/meetings/documents/print", status=status, chosen=list(range(1, count + 1)))
 
@@ -56,7 +58,7 @@ def test_ticked_records_are_printed_from_the_list(visitor, hold):
 def test_other_branches_do_nothing_with_them_and_the_secretary_confirms_for_the_chair(visitor, hold):
     keys = [hold(awaiting, "东一", chair="何炳坤"), hold(finalised, "东一", title="定稿的")]
     for path in (MANY, f"{MANY}/confirmation", f"{MANY}/archive"):
-        assert visitor("jie").post(path, chosen=keys).status == 409
+        visitor("jie").post(path, status=409, chosen=keys)
     feng = visitor("feng")
     page = feng.open("/meetings")
     assert ('value="archive"' in page, 'value="confirm"' in page) == (True, False)

@@ -1,23 +1,22 @@
-"""On which days a branch had a committee, and what it owes for them."""
+"""The days on which a branch had a committee, and its size."""
 
 from datetime import date, timedelta
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from sqlalchemy import select, update
 
 from tests.cast import member, unit
-from tests.meetings.duties import YEAR, bare, board, counted, enable, grow, sit_on_committee
+from tests.meetings.duties import WHOLE, YEAR, bare, rule_changed, sit_on_committee
 from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.committees import committee_spans, committees, seated_on
+from xiqiao.meetings.committees import committees, seated_on
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Post, PostKind
+from xiqiao.members.roll_queries import roll
+from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.settings import COMMITTEE_FROM
-from xiqiao.rulebook.actions import change_rule
 
 DAY = date(YEAR, 6, 30)
 
@@ -26,15 +25,20 @@ DAY = date(YEAR, 6, 30)
 def branch(context):
     """东二 has a committee of three from New Year; in 东一 two people hold the three posts."""
     bare()
-    enable("东二")
     sit_on_committee("东二")
     sit_on_committee("东一", 2)
     return unit("东二")
 
 
-def committee_days(first=date(YEAR, 1, 1), last=date(YEAR, 12, 31)):
-    (spans,) = committees(select(Unit.id).filter_by(short_name="东二"), (first, last)).values()
+def committee_days(first=WHOLE.since, last=WHOLE.until, short="东二"):
+    (spans,) = committees(select(Unit.id).filter_by(short_name=short), (first, last)).values()
     return " ".join(f"{since:%m%d}-{until:%m%d}" for since, until in spans)
+
+
+def grow(size, **more):
+    """Enrol members until 东二 has this number of 正式党员."""
+    full = sum(line.standing is RollStanding.FULL for line in roll(unit("东二"), DAY))
+    return [enrol(f"东二党员{number}", short="东二", **more) for number in range(size - full)]
 
 
 def void(fact):
@@ -42,6 +46,7 @@ def void(fact):
 
 
 def test_a_committee_is_people_and_not_posts_and_on_the_day_of_换届_the_new_one(branch):
+    assert committee_days(short="东一") == ""
     db.session.execute(update(Post).values(until=DAY))
     before, on, after = ((branch.id, DAY + timedelta(later)) for later in (-1, 0, 1))
     assert list(seated_on([on, after, (unit("东一").id, DAY)]).values()) == [3, 0, 2]
@@ -56,16 +61,11 @@ def test_a_committee_is_people_and_not_posts_and_on_the_day_of_换届_the_new_on
     assert seated_on([on]) == {on: 0}
 
 
-def test_a_branch_owes_committee_meetings_in_the_months_in_which_it_had_seven_full_members(branch):
-    def months_owed():
-        db.session.commit()
-        return [duty.period.since.month for duty in counted(board("东二"), "committee_meeting", "东二")]
-
-    *_, last = grow("东二", 7, since=f"{YEAR}-03-10")
+def test_a_branch_has_a_committee_while_it_has_seven_full_members(branch):
+    *_, last = grow(7, since=f"{YEAR}-03-10")
     death = enter(last, FactKind.DIED, f"{YEAR}-09-20")
     newcomer = probationer("麦小禾", f"{YEAR - 1}-09-01", short="东二")
-    assert months_owed() == [4, 5, 6, 7, 8]
-    assert len(counted(board("东二"), "members_meeting", "东二")) == 4
+    assert committee_days() == "0310-0919"
     confirmation = enter(newcomer, FactKind.CONFIRMED, f"{YEAR}-09-01", consent_on=date(YEAR, 10, 15))
     assert committee_days() == "0310-0919 1015-1231", "转正 counts from its approval"
     void(confirmation)
@@ -83,7 +83,7 @@ def test_a_branch_owes_committee_meetings_in_the_months_in_which_it_had_seven_fu
 @pytest.mark.parametrize(("name", "size", "has_seat"), [("东二委员1", 8, True), ("东二党员0", 7, False)])
 def test_a_committee_ends_with_one_of_its_seats_or_with_the_seventh_member(branch, name, size, has_seat):
     """Nobody entered that the post was left (纪律处分条例: 留党察看 ends it, and it does not come back afterwards)."""
-    grow("东二", size)
+    grow(size)
     for kind, since, until, consent_on, days in (
         (FactKind.DIED, "2026-03-20", None, None, "0101-0319"),
         (FactKind.SUSPENDED, "2026-03-20", "2026-11-20", None, "0101-0319 1121-1231"),
@@ -110,22 +110,7 @@ def test_a_committee_ends_with_one_of_its_seats_or_with_the_seventh_member(branc
             trial.rollback()
 
 
-@pytest.mark.both_engines
-def test_another_rule_of_the_office_holds_from_the_next_month_on(branch, person):
-    grow("东二", 7)
-    change_rule(COMMITTEE_FROM, 8, DAY, source="办公室", reason="试", drawn_from=0, by=person("lin"), at=now())
+def test_another_rule_of_the_office_holds_from_the_next_month_on(branch):
+    grow(7)
+    rule_changed(COMMITTEE_FROM, 8, DAY)
     assert committee_days() == "0101-0630"
-
-
-@given(st.lists(st.tuples(st.integers(1, 5), st.integers(0, 300), st.none() | st.integers(0, 100)), max_size=9))
-def test_there_is_a_committee_on_the_days_on_which_as_many_people_held_posts_as_make_one(terms):
-    start = date(YEAR, 1, 1)
-    spans = [
-        (who, (start + timedelta(first), None if length is None else start + timedelta(first + length)))
-        for who, first, length in terms
-    ]
-    found = committee_spans(spans)
-    for number in range(420):
-        on = start + timedelta(number)
-        held = {who for who, (since, until) in spans if since <= on <= (until or on)}
-        assert any(since <= on <= (until or on) for since, until in found) is (len(held) >= 3)

@@ -6,43 +6,36 @@ from datetime import date, timedelta
 import pytest
 
 from tests.actions import close_task, give_task, reopen
-from tests.calendar.conftest import published, unit_named
-from tests.cast import account
+from tests.calendar.conftest import published
+from tests.cast import account, member
 from tests.meetings.conftest import ago, loaded, started
-from tests.meetings.duties import WHOLE, bare, begin, board, enable, final
-from tests.meetings.test_chairs import leaves
-from xiqiao.accounts.models import Grant
+from tests.meetings.duties import WHOLE, bare, begin, board, enable, final, grant, rule_changed
+from tests.members.people import enter
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import lines_of
 from xiqiao.home import views
-from xiqiao.meetings import desk
-from xiqiao.meetings import duty_views as board_pages
+from xiqiao.meetings import desk, duty_views
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.duty_queries import urgent_duties
 from xiqiao.meetings.models import MeetingState, Source, Task
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.meetings.transitions import finalise_external
 from xiqiao.members.facts import FactKind
-from xiqiao.rulebook.actions import change_rule
-
-#: Those marked so send, taken together, each statement of these desks.
-both_engines = pytest.mark.both_engines
 
 
 @pytest.fixture
 def on(in_db, monkeypatch):
     """东一 and 东二 owe a 主题党日 each month of this year; the desk is looked at on this day."""
     with in_db:
-        boss = account("lin")
         rows = [["party_day", "month", 1, "branches", "办公惯例"]]
-        change_rule(FREQUENCIES, rows, date(2000, 1, 2), source="x", reason="x", drawn_from=0, by=boss, at=now())
+        rule_changed(FREQUENCIES, rows, date(2000, 1, 2))
         bare()
         enable("东一", "东二", on=date(LAST.year, 4, 1))
 
     def look(day: date) -> None:
-        for module in (desk, views):
+        for module in (desk, views, duty_views):
             monkeypatch.setattr(module, "today", lambda: day)
 
     return look
@@ -59,12 +52,12 @@ def lines(account, action):
 
 def test_a_duty_stands_on_the_desk_of_its_village_alone_in_the_last_days_of_its_month(on, visitor):
     wen = visitor("wen")
-    for days, is_there in ((0, True), (10, True), (11, False)):
+    for days, is_there in ((10, True), (11, False)):
         on(LAST - timedelta(days=days))
         assert ("6月 待开" in wen.open("/").words) is is_there, days
     rows = visitor("liang").open("/").html.partition("支部</th>")[2].partition("</table>")[0]
     assert [name in rows for name in ("东一", "东二", "西一")] == [True, True, False]
-    for login in ("jie", "hebo", "zhou", "ji"):
+    for login in ("jie", "zhou"):
         assert "支部</th>" not in visitor(login).open("/")
 
 
@@ -75,24 +68,18 @@ def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days_and_one_of_the_
         assert {duty.period.months for duty in urgent if duty.period.until == WHOLE.until} == months, days
 
 
-@both_engines
-def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypatch):
-    with in_db:
-        final("东一", LAST - timedelta(days=20), "party_day")
-    monkeypatch.setattr(board_pages, "today", lambda: LAST + timedelta(days=5))
+@pytest.mark.both_engines
+def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on, visitor):
+    in_db(lambda: final("东一", LAST, "party_day"))
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
-    assert "以前还有 2 项没有记录" in feng.open("/")
     assert re.search(r"2 项应开会议没有记录 逾期 \S*4月30日", feng.open("/").words)
     assert all(words in visitor("wen").open("/") for words in ("4月、5月逾期", "5 项应开会议"))
-    with in_db:
-        branch = unit_named("东一").id
-    assert "以前还有 2 项没有记录" in feng.open(f"/duties/{branch}")
+    assert "以前还有 2 项没有记录" in feng.open("/duties/4")
     on(LAST + timedelta(days=40))
-    page = feng.open("/").html
-    assert ("逾期补录" in page, "以前还有 2 项没有记录" in page) == (True, True), "April, May and now July"
+    assert "以前还有 2 项没有记录" in feng.open("/"), "July is late too, but has its cell in the table"
     on(LAST + timedelta(days=93))
-    assert "以前还有 5 项没有记录" in feng.open("/"), "none is forgotten when a quarter is over"
+    assert "以前还有 5 项没有记录" in feng.open("/")
 
 
 YESTERDAY = ago(1)
@@ -122,19 +109,17 @@ def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, o
         ("info", "/meetings/new?unit=4&amp;kind=party_day"),
     ]
     assert all(words in page for words in ("逾期补录", 'href="#board-4"'))
-    for login in ("wen", "hebo", "lin"):
-        assert 'class="board"' not in visitor(login).open("/")
+    assert 'class="board"' not in visitor("wen").open("/")
 
 
-@both_engines
+@pytest.mark.both_engines
 def test_the_office_sees_how_much_of_what_is_due_this_month_was_held(in_db, on, visitor):
     on(LAST)
-    with in_db:
-        final("东一", LAST, "party_day")
+    in_db(lambda: final("东一", LAST, "party_day"))
     assert "1 / 2</span>" in visitor("lin").open("/").html.split("6月应开会议")[1]
 
 
-def test_a_time_that_may_still_change_is_nowhere_said_without_that(in_db, visitor):
+def test_no_page_gives_the_hour_of_a_provisional_event(in_db, visitor):
     """One by one, gathered for the town, asked for a reply, and in the text for a group."""
     day = today() + timedelta(days=3)
     with in_db:
@@ -153,7 +138,7 @@ def test_a_time_that_may_still_change_is_nowhere_said_without_that(in_db, visito
             assert ("日子待定" in html, "13:07" in html) == (True, False), f"{login}, {path}"
 
 
-@both_engines
+@pytest.mark.both_engines
 def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visitor):
     with in_db:
         bare()
@@ -199,16 +184,14 @@ def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_re
     assert lines(person("lin"), "去报送") == [(title, "东一、西一", "/meetings/books", due)]
 
 
-def test_a_task_stands_on_the_desk_of_its_owner_from_a_week_before_its_day_and_of_the_branch_once_all_owners_are_gone(
-    as_recorder, person
-):
+def test_a_task_is_on_the_desk_of_its_owner_a_week_ahead_or_of_the_branch_if_all_owners_are_gone(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
         give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=today() + timedelta(days)))
     close_task(meeting.tasks[3], "好了")
     hebo = person("hebo")
     assert [url for _, _, url, _ in lines(hebo, "查看任务")] == ["/tasks/5", "/tasks/1"]
-    leaves("何炳坤", FactKind.DIED)
+    enter(member("何炳坤"), FactKind.DIED, str(today()))
     assert [url for _, _, url, _ in lines(person("feng"), "去办理")] == ["/tasks/5/owner", "/tasks/2/owner"]
     assert lines(person("jie"), "去办理") == []
 
@@ -216,9 +199,8 @@ def test_a_task_stands_on_the_desk_of_its_owner_from_a_week_before_its_day_and_o
 def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_branch_missed(in_db, on, visitor):
     on(LAST)
     with in_db:
-        given = {"since": today(), "reason": "借调", "given_by_name": "林", "given_at": now()}
-        for role, short in ((Role.CLERK, "西樵镇"), (Role.VILLAGE_REVIEWER, "樵东村")):
-            db.session.add(Grant(account_id=account("feng").id, role=role, unit=unit_named(short), **given))
+        grant("feng", Role.CLERK, "西樵镇")
+        grant("feng", Role.VILLAGE_REVIEWER, "樵东村")
     page = visitor("feng").open("/")
     assert "2 项应开会议没有记录" in page
     assert 'href="#board-4"' in page

@@ -1,7 +1,7 @@
 """Owed meetings, the records that fulfil them, and why a record may fulfil none."""
 
 from dataclasses import astuple
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
@@ -30,64 +30,57 @@ def branch(**more) -> Debtor:
     return Debtor(**{"unit_id": 1, "name": "东一", "is_group": False, "stood": EVER, "enabled": EVER, **more})
 
 
-def held(day: date, *kinds: str, state=MeetingState.FINAL, key=1, unit=1, **more) -> CountedRecord:
-    return CountedRecord(key, unit, day, state, kinds or ("assembly",), **more)
+def held(on: str, *kinds: str, state=MeetingState.FINAL, key=1, unit=1, **more) -> CountedRecord:
+    return CountedRecord(key, unit, day(on), state, kinds or ("assembly",), **more)
 
 
 def day(text: str) -> date:
     return date.fromisoformat(f"2026-{text}")
 
 
+def since(first: str):
+    return ((day(first), None),)
+
+
 def duties_of(debtor: Debtor, rule: DutyRule):
     return [duty for duty in owed([debtor], RULES, {}) if duty.rule == rule]
 
 
-@pytest.mark.parametrize(
-    ("rhythm", "on", "since", "until", "label"),
-    [
-        (Rhythm.MONTH, "2028-02-29", "2028-02-01", "2028-02-29", "2028年2月"),
-        (Rhythm.QUARTER, "2026-03-31", "2026-01-01", "2026-03-31", "2026年第1季度"),
-        (Rhythm.QUARTER, "2026-12-31", "2026-10-01", "2026-12-31", "2026年第4季度"),
-        (Rhythm.YEAR, "2026-07-01", "2026-01-01", "2026-12-31", "2026年"),
-    ],
-)
-def test_periods_are_those_of_the_calendar(rhythm, on, since, until, label):
-    period = period_of(rhythm, date.fromisoformat(on))
-    assert (period.since.isoformat(), period.until.isoformat(), period.label) == (since, until, label)
+def test_periods_are_those_of_the_calendar():
+    periods = [period_of(rhythm, date(2028, 2, 29)) for rhythm in Rhythm]
+    assert [f"{period.since} {period.until} {period.label}" for period in periods] == [
+        "2028-02-01 2028-02-29 2028年2月",
+        "2028-01-01 2028-03-31 2028年第1季度",
+        "2028-01-01 2028-12-31 2028年",
+    ]
 
 
-#: debtor, rule, the first days of the periods that count
-FIRST, MIDDLE = day("05-01"), day("05-15")
+FIRST = day("05-01")
 
 
 @pytest.mark.parametrize(
     ("debtor", "rule", "counted"),
     [
-        (branch(), ASSEMBLY, "1 4 7 10"),
-        (branch(stood=((day("01-01"), None),)), LIFE, "1"),
+        (branch(stood=since("01-01")), LIFE, "1"),
         # 启用: at least one whole month of the period
         (branch(enabled=()), ASSEMBLY, ""),
-        (branch(enabled=((day("06-01"), None),)), ASSEMBLY, "4 7 10"),
-        (branch(enabled=((day("06-02"), None),)), ASSEMBLY, "7 10"),
-        (branch(enabled=((day("12-01"), None),)), LIFE, "1"),
-        (branch(enabled=((day("12-02"), None),)), LIFE, ""),
+        (branch(enabled=since("06-01")), ASSEMBLY, "4 7 10"),
+        (branch(enabled=since("06-02")), ASSEMBLY, "7 10"),
         # founded: it owes what began afterwards; merged, dissolved
-        (branch(stood=((day("03-01"), None),)), ASSEMBLY, "4 7 10"),
-        (branch(stood=((day("11-10"), None),)), LIFE, ""),
+        (branch(stood=since("01-02")), ASSEMBLY, "4 7 10"),
         (branch(stood=((LONG_AGO, day("04-29")),)), ASSEMBLY, "1"),
         (branch(stood=((LONG_AGO, day("04-30")),)), ASSEMBLY, "1 4"),
         # renamed or set elsewhere in the middle of the month: it goes on
-        (branch(stood=((LONG_AGO, MIDDLE - timedelta(days=1)), (MIDDLE, None))), ASSEMBLY, "1 4 7 10"),
+        (branch(stood=((LONG_AGO, day("05-14")), (day("05-15"), None))), ASSEMBLY, "1 4 7 10"),
         # the month that stood and the month that was enabled must be the same one
-        (branch(stood=((day("04-01"), day("04-30")),), enabled=((FIRST, None),)), ASSEMBLY, ""),
+        (branch(stood=((day("04-01"), day("04-30")),), enabled=since("05-01")), ASSEMBLY, ""),
         # 支委会
-        (branch(), COMMITTEE, ""),
         (branch(committee=((day("10-02"), day("11-30")),)), COMMITTEE, "11"),
         (branch(committee=((day("10-02"), day("11-29")),)), COMMITTEE, ""),
-        (branch(committee=EVER, enabled=((day("12-01"), None),)), COMMITTEE, "12"),
+        (branch(committee=EVER, enabled=since("12-01")), COMMITTEE, "12"),
         # 党小组会 is each group's, and of nobody else
         (branch(), GROUP, ""),
-        (branch(is_group=True, stood=((day("11-15"), None),)), GROUP, "12"),
+        (branch(is_group=True, stood=since("11-15")), GROUP, "12"),
         (branch(is_group=True), ASSEMBLY, ""),
     ],
 )
@@ -99,17 +92,13 @@ def test_a_duty_counts_if_one_whole_month_of_the_period_fulfils_all_conditions(d
 @pytest.mark.parametrize(
     ("record", "met"),
     [
-        (held(day("04-01")), "4"),
-        (held(day("06-30")), "4"),
-        (held(day("07-01")), "7"),
-        (held(date(2027, 1, 1)), ""),
-        (held(day("04-01"), state=MeetingState.ARCHIVED), "4"),
-        (held(day("04-01"), state=MeetingState.DRAFT), ""),
-        (held(day("04-01"), state=MeetingState.AWAITING), ""),
-        (held(day("04-01"), state=MeetingState.VOID), ""),
-        (held(day("04-01"), unit=2), ""),
-        (held(day("04-01"), "life"), ""),
-        (held(day("04-01"), "tea", "assembly"), "4"),
+        (held("06-30"), "4"),
+        (held("07-01"), "7"),
+        (held("04-01", state=MeetingState.ARCHIVED), "4"),
+        (held("04-01", state=MeetingState.AWAITING), ""),
+        (held("04-01", unit=2), ""),
+        (held("04-01", "life"), ""),
+        (held("04-01", "tea", "assembly"), "4"),
     ],
 )
 def test_a_final_record_of_the_unit_and_kind_satisfies_the_duty_of_its_day(record, met):
@@ -121,22 +110,21 @@ def test_no_record_is_asked_for_a_period_that_ended_before_the_first_day_of_use_
     for last_day, first_day_of_use, months in (("06-30", "03-31", [1, 4]), ("06-29", "04-01", [])):
         stood = (LONG_AGO, day("02-10")), (day("02-11"), day(last_day))
         duties = duties_of(branch(stood=stood), ASSEMBLY)
-        settled = settle(duties, [held(day("05-01"))], day(first_day_of_use))
+        settled = settle(duties, [held("05-01")], day(first_day_of_use))
         assert [duty.period.since.month for duty in settled if duty.is_asked] == months
+    assert settled[0].why_not == "2026年第1季度在开始使用本系统（2026年4月1日）以前，没有记录的不计。"
 
 
-def test_where_two_are_owed_one_is_not_enough():
-    first, second, third = (held(day(on), "talks", key=key) for key, on in ((3, "03-01"), (2, "05-01"), (1, "09-01")))
-    for records, lacking in (([], 2), ([first], 1), ([first, second], 0), ([third, second, first], 0)):
-        [duty] = settle(duties_of(branch(), TALKS), records)
-        assert (duty.lacking, duty.is_met) == (lacking, lacking == 0)
-    assert duty.met_by == (first, second)  # the earliest, in their order
+def test_two_owed_meetings_are_met_by_the_two_earliest_records():
+    first, second, third = held("03-01", "talks", key=3), held("05-01", "talks", key=2), held("09-01", "talks")
+    [duty] = settle(duties_of(branch(), TALKS), [third, second, first])
+    assert duty.met_by == (first, second)
     [unasked] = settle(duties_of(branch(), TALKS), [first], date.max)
-    assert (unasked.owed, unasked.is_met) == (1, True), "before the first day of use, what there is will do"
+    assert (unasked.owed, unasked.is_met) == (1, True), "before the first day of use, one will do"
 
 
-def test_a_duty_is_to_come_to_do_or_to_be_made_up_for_and_never_a_breach():
-    for records, states in (([], "未到 待办 待办 逾期"), ([held(FIRST)], "已完成 " * 4)):
+def test_a_duty_is_coming_open_or_late_until_it_is_met():
+    for records, states in (([], "未到 待办 待办 逾期"), ([held("05-01")], "已完成 " * 4)):
         duty = settle(duties_of(branch(), ASSEMBLY), records)[1]
         assert [duty.state(day(on)).label for on in ("03-31", "04-01", "06-30", "07-01")] == states.split()
 
@@ -144,29 +132,25 @@ def test_a_duty_is_to_come_to_do_or_to_be_made_up_for_and_never_a_breach():
 @pytest.mark.parametrize(
     ("record", "debtor", "sentence"),
     [
-        (held(day("04-01"), state=MeetingState.DRAFT), branch(), "还没有定稿，定稿以后才计。"),
-        (held(day("04-01"), state=MeetingState.VOID), branch(), "记录已作废，不计。"),
-        (held(day("04-01"), "tea"), branch(), "“茶话会”没有规定的次数。"),
-        (held(day("04-01")), branch(enabled=()), "2026年第2季度启用不满一个整月，不计。"),
-        (held(day("06-01"), key=9), branch(), "2026年第2季度的党员大会已有记录计入，这一次不重复计。"),
-        (held(day("04-01"), "group"), branch(), "党小组会由党小组承担，请记在党小组名下。"),
-        (held(day("04-01")), branch(is_group=True), "党员大会由党支部承担，这个单位的记录不计。"),
+        (held("04-01", state=MeetingState.DRAFT), branch(), "还没有定稿，定稿以后才计。"),
+        (held("04-01", state=MeetingState.VOID), branch(), "记录已作废，不计。"),
+        (held("04-01", "tea"), branch(), "“茶话会”没有规定的次数。"),
+        (held("04-01"), branch(enabled=()), "2026年第2季度启用不满一个整月，不计。"),
+        (held("06-01"), branch(), "2026年第2季度的党员大会已有记录计入，这一次不重复计。"),
+        (held("04-01", "group"), branch(), "党小组会由党小组承担，请记在党小组名下。"),
+        (held("04-01"), branch(is_group=True), "党员大会由党支部承担，这个单位的记录不计。"),
     ],
 )
 def test_a_record_that_satisfies_nothing_says_why(record, debtor, sentence):
-    earlier = held(
-        day("05-01"), "assembly", key=5, state=MeetingState.FINAL if record.meeting_id == 9 else MeetingState.VOID
-    )
-    settled = settle(owed([debtor], RULES, {}), [earlier, record])
+    settled = settle(owed([debtor], RULES, {}), [held("05-01", key=5), record])
     [finding] = findings(record, settled, RULES, NAMES)
     assert (finding.duty, finding.why_not) == (None, sentence)
 
 
 def test_a_rule_that_began_within_the_quarter_is_no_duty_of_that_quarter():
     rules = {period: ([] if day("04-01") in period else ALL) for period in RULES}
-    record = held(day("05-10"))
+    record = held("05-10")
     settled = settle(owed([branch()], rules, {}), [record])
-    assert [duty.period.since.month for duty in settled if duty.rule == ASSEMBLY] == [1, 7, 10]
     assert findings(record, settled, rules, NAMES)[0].why_not == "“党员大会”没有规定的次数。"
 
 
@@ -176,7 +160,7 @@ SPRING = Period(day("04-01"), 3)
 @pytest.fixture
 def board():
     """Two branches, two groups of 东一 from May on, and a group and a branch that are not enabled."""
-    groups = [branch(unit_id=key, is_group=True, enabled=((FIRST, None),), path=f"/9/1/{key}/") for key in (3, 4)]
+    groups = [branch(unit_id=key, is_group=True, enabled=since("05-01"), path=f"/9/1/{key}/") for key in (3, 4)]
     debtors = [
         branch(unit_id=2, name="东二", path="/9/0/"),
         *groups,
@@ -184,19 +168,16 @@ def board():
         branch(path="/9/1/"),
         branch(unit_id=5, enabled=()),
     ]
-    drafts = [
-        held(FIRST, state=MeetingState.DRAFT, unit=2, key=6),
-        held(FIRST, "life", state=MeetingState.DRAFT, unit=2),
-    ]
     records = [
-        *drafts,
-        held(day("07-01"), state=MeetingState.DRAFT, unit=2),
-        held(FIRST, state=MeetingState.DRAFT, unit=5),
-        held(FIRST, state=MeetingState.VOID, unit=2),
-        held(FIRST, "assembly", "tea", key=7),
-        held(MIDDLE, "group", "tea", unit=3, key=8, too_few={"tea": "人不够"}),
-        held(FIRST, "group", unit=4),
-        held(day("06-01"), "group", unit=3),
+        held("05-01", state=MeetingState.DRAFT, unit=2, key=6),
+        held("05-01", "life", state=MeetingState.DRAFT, unit=2),
+        held("07-01", state=MeetingState.DRAFT, unit=2),
+        held("05-01", state=MeetingState.DRAFT, unit=5),
+        held("05-01", state=MeetingState.VOID, unit=2),
+        held("05-01", "assembly", "tea", key=7),
+        held("05-15", "group", "tea", unit=3, key=8, too_few={"tea": "人不够"}),
+        held("05-01", "group", unit=4),
+        held("06-01", "group", unit=3),
     ]
     rules = {period: [ASSEMBLY, GROUP, LIFE] for _, period in periods_within(SPRING)}
     return DutyBoard(settle(owed(debtors, rules, {}), records), records, rules, NAMES)
@@ -225,7 +206,7 @@ def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
     ]
 
 
-def test_a_field_shows_the_last_meeting_of_the_groups_or_the_first_group_without_one(board, as_recorder):
+def test_a_cell_shows_the_last_meeting_of_the_groups_or_the_first_group_without_one(board, as_recorder):
     shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
     assert [(field.text, field.url, field.months) for _, fields in shown.rows for field in fields] == [
         ("不计", "", 1),

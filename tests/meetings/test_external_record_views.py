@@ -1,72 +1,53 @@
-"""简录: a few facts of a paper, final at once, with the true time of entry; twice the same is asked about."""
+"""简录 and other records whose text is kept elsewhere: entering and correcting them."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 from operator import attrgetter, itemgetter
 
 import pytest
 
 from tests.actions import reopen
-from tests.cast import account, one
-from tests.meetings.conftest import at, committed, kinds_of, loaded, logged, outlined, started, unit_named
-from tests.meetings.duties import YEAR, bare, enable, final
+from tests.cast import one
+from tests.meetings.conftest import committed, kinds_of, loaded, logged, unit_named
+from tests.meetings.duties import YEAR, bare, enable, final, kind_id, unit_id
+from tests.meetings.papers import name_of
 from tests.meetings.posts import of_facts
-from xiqiao.accounts.grant_queries import with_grants
-from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
+from xiqiao.core.clock import today
 from xiqiao.core.text import day
-from xiqiao.meetings.external_records import correct_external_record, record_brief
-from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.meetings.rolls import expected_by_roll
-from xiqiao.meetings.snapshot import content_in
-from xiqiao.meetings.version_differences import differences
 from xiqiao.organisation.models import Unit, UnitForm
 
 ON = date(YEAR - 1, 5, 9)
 PAPER = "支部档案柜第3盒"
 
 
-def brief(**more):
-    return outlined(
-        day=ON,
-        starts="14:30",
-        **{"title": "支部党员大会", "place": "", "expected": 12, "present": 10, "kept_at": PAPER, **more},
-    )
-
-
 @pytest.fixture
 def path(in_db):
-    return f"/meetings/briefs/new?unit={in_db(lambda: unit_named('东一').id)}"
+    return f"/meetings/briefs/new?unit={unit_id(in_db, '东一')}"
 
 
 @pytest.fixture
 def fields(in_db):
     return {
         "day": f"{ON}",
-        "kinds": in_db(lambda: kinds_of("members_meeting")[0].id),
+        "kinds": kind_id(in_db, "members_meeting"),
         "expected": "12",
         "present": "10",
         "kept_at": PAPER,
     }
 
 
-def save(outline):
-    meeting = record_brief(outline, is_another=False, by=with_grants(account("feng"), today()), at=now())
-    db.session.commit()
-    return meeting
-
-
-def test_another_kind_unit_or_day_or_a_void_record_is_no_double(context):
-    for other in (("东一", ON, "party_lecture"), ("东二", ON), ("东一", ON + timedelta(days=1))):
-        final(*other)
-    final("东一", ON, state=MeetingState.VOID)
-    assert save(brief(present=12)).created_by_name == "冯月好"
+def test_another_kind_unit_or_day_or_a_void_record_is_no_double(in_db, visitor, path, fields):
+    with in_db:
+        for other in (("东一", ON, "party_lecture"), ("东二", ON), ("东一", ON.replace(day=10))):
+            final(*other)
+        final("东一", ON, state=MeetingState.VOID)
+    visitor("feng").fill_in(path, **fields | {"present": "12"})
 
 
 def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visitor, path, fields):
-    with in_db:
-        bare()
-        enable("东一", on=date(ON.year, 1, 1))
+    in_db(lambda: enable("东一", on=date(ON.year, 1, 1)))
     feng = visitor("feng")
     assert re.findall(r'briefs/new\?unit=\d+">(\w+)', feng.open("/meetings/briefs/new").html) == [
         "东一",
@@ -83,8 +64,8 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
     assert re.search(rf"补录</dt><dd[^>]*>{today().year}年{today().month}月{today().day}日 \d\d:\d\d", shown.html)
     again = feng.fill_in(path, status=422, **fields)
     assert f"东一{ON.year}年5月9日已经有同类的记录：《支部党员大会》（已定稿，简录（纸质另存））" in again
-    another = feng.submit(again, path, status=303, **fields, is_another="y")
-    assert another.location != answer.location
+    feng.open(f"{answer.location}/versions/1/record.docx", status=404)
+    assert "版" not in name_of(feng.client.get(f"{answer.location}/documents/record.docx"))
     for login, status in (("hebo", 404), ("jie", 404), ("ji", 200)):
         visitor(login).open(answer.location, status)  # nobody knows which members were there
 
@@ -102,7 +83,7 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
         other = feng.fill_in(path, expected=typed, is_another="y", **fields)
         assert f"当天的名册应到 {by_roll} 人，登记的是 {typed} 人" in feng.open(other.location)
     in_db(bare)
-    fields["kinds"] = in_db(lambda: kinds_of("committee_meeting")[0].id)
+    fields["kinds"] = kind_id(in_db, "committee_meeting")
     office = in_db(lambda: one(Unit, form=UnitForm.OFFICE).id)
     assert f'unit={office}"' not in visitor("lin").open("/meetings/briefs/new")
     assert "工作机构不开" in visitor("lin").post(f"/meetings/briefs/new?unit={office}", expected=3, **fields)
@@ -113,11 +94,9 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
 def test_each_mistake_is_answered_at_its_field(in_db, visitor, path, fields):
     feng = visitor("feng")
     page = feng.open(path)
-    meeting_of_groups, groups = in_db(
-        lambda: (kinds_of("group_meeting")[0].id, [unit_named(f"第{number}小组").id for number in "一二"])
-    )
+    groups = [unit_id(in_db, "第一小组"), unit_id(in_db, "第二小组")]
     for typed, words in [
-        ({"kinds": meeting_of_groups, "group": groups}, "只登记一个党小组"),
+        ({"kinds": kind_id(in_db, "group_meeting"), "group": groups}, "只登记一个党小组"),
         ({"day": ""}, "请填写开会的日期"),
         ({"present": ""}, "请填写实到人数"),
         ({"kinds": None}, "请选择会议类别"),
@@ -132,67 +111,58 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor, path, fields):
         assert words in feng.submit(page, path, status=422, **fields | typed), typed
 
 
-def opened(meeting):
-    reopen(loaded(meeting.id), "实到人数抄错")
-    return committed(meeting)
-
-
-def test_a_line_of_a_register_gets_its_first_version_when_it_is_opened_again(person):
-    """This also holds for 简录 that were entered before 简录 were frozen."""
-    entered = final("东一", ON, source=Source.PLATFORM, title="平台上的会")
-    finalised_at = entered.finalised_at
-    meeting = opened(entered)
-    [version] = meeting.versions
+def test_a_line_of_a_register_gets_its_first_version_when_it_is_reopened(context):
+    meeting = loaded(final("东一", ON, source=Source.PLATFORM).id)
+    finalised_at = meeting.finalised_at
+    reopen(meeting, "抄错")
+    [version] = committed(meeting).versions
     assert (version.frozen_at, version.confirmed_by_name) == (finalised_at, "冯月好")
-    fixed = brief(title="平台上的会", expected=None, present=None, kept_at="平台编号 17")
-    correct_external_record(meeting, fixed, is_another=False, drawn_from=meeting.version, by=person("feng"), at=now())
-    (change,) = differences(*map(content_in, committed(meeting).versions))
-    assert (change.label, change.old, change.new) == ("纸质存放处", "", "平台编号 17")
 
 
-def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_db):
-    key = in_db(lambda: save(brief(title="春季大会")).id)
-    feng = visitor("feng")
-    feng.fill_in(f"/meetings/{key}/reopening", reason="抄错")
-    page = feng.open(f"/meetings/{key}")
+def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_db, path, fields):
+    feng, entry = visitor("feng"), "/meetings/1/entry"
+    feng.fill_in(path, title="春季大会", starts="14:30", **fields)
+    feng.fill_in("/meetings/1/reopening", reason="抄错")
+    page = feng.open("/meetings/1")
     assert [words in page for words in ("更正并重新定稿", "还要补齐", "提交主持人确认")] == [True, False, False]
-    path = f"/meetings/{key}/entry"
-    form = feng.open(path)
+    form = feng.open(entry)
     assert form.html.count("（选填）") == 2, "the name and the time"
-    assert itemgetter("expected", "present", "kept_at", "starts")(form.form(path)["fields"]) == (
-        "12",
-        "10",
-        PAPER,
-        "14:30",
-    )
-    refused = feng.submit(form, path, status=422, present="99")
-    assert "实到人数不能多于应到人数" in refused
+    assert itemgetter("expected", "present", "starts")(form.form(entry)["fields"]) == ("12", "10", "14:30")
+    assert "实到人数不能多于应到人数" in feng.submit(form, entry, status=422, present="99")
     in_db(lambda: final("东一", ON.replace(day=1)))
-    assert "已经有同类的记录" in feng.submit(form, path, status=422, day=str(ON.replace(day=1)))
-    assert "全文另存" in feng.post(f"/meetings/{key}/facts", **in_db(lambda: of_facts(loaded(key))))
-    assert feng.open(f"/meetings/{key}/minutes", 303).location == path
-    feng.submit(refused, path, status=303, present="9", expected="11", day=str(ON.replace(day=2)))
-    versions = feng.open(f"/meetings/{key}/versions")
-    for words in ("与第 1 版的差别", "按另存的材料登记（冯月好）", "应到 12 11 实到 10 9"):
+    assert "已经有同类的记录" in feng.submit(form, entry, status=422, day=f"{ON.year}-5-1")
+    feng.submit(form, entry, status=303, present="9", expected="11", kept_at="柜里", day=f"{ON.year}-5-2")
+    versions = feng.open("/meetings/1/versions")
+    for words in ("按另存的材料登记（冯月好）", "应到 12 11 实到 10 9", f"纸质存放处 {PAPER} 柜里"):
         assert words in versions.words
-    stored = attrgetter("sitting.title", "day", "expected", "present")
-    assert in_db(lambda: stored(loaded(key))) == ("春季大会", ON.replace(day=2), 11, 9)
-    feng.open(path, status=409)
-    for other, words in ((key, "已定稿"), (in_db(lambda: started().id), "写在本系统里")):
-        assert words in feng.post(f"/meetings/{other}/entry", **form.form(path)["fields"] | {"form_key": other})
-    assert feng.open(f"/meetings/{other}/entry", 303).location == f"/meetings/{other}/minutes"
+    assert in_db(lambda: attrgetter("sitting.title", "day")(loaded(1))) == ("春季大会", ON.replace(day=2))
 
 
-def test_who_corrects_what_somebody_else_corrected_meanwhile_sees_both(visitor, in_db):
-    key = in_db(lambda: opened(save(brief(starts_at=at(ON, "00:00")))).id)
-    feng, path = visitor("feng"), f"/meetings/{key}/entry"
-    form = feng.open(path)
-    assert itemgetter("title", "starts")(form.form(path)["fields"]) == ("", ""), "nobody typed them"
-    feng.submit(form, path, status=303, present="9")
-    feng.fill_in(f"/meetings/{key}/reopening", reason="又抄错")
-    refused = feng.submit(form, path, status=409, present="8")
-    assert "刚刚改过" in refused
-    assert in_db(lambda: db.session.get(Meeting, key).present) == 9
+def test_briefs_and_full_records_are_corrected_each_on_their_own_page_while_they_are_open(
+    visitor, in_db, begin, path, fields
+):
+    feng = visitor("feng")
+    feng.fill_in(path, **fields)
+    feng.open("/meetings/1/entry", status=409)
+    assert "已定稿" in feng.post("/meetings/1/entry", version=1, **fields)
+    feng.fill_in("/meetings/1/reopening", reason="抄错")
+    assert "全文另存" in feng.post("/meetings/1/facts", **in_db(lambda: of_facts(loaded(1))))
+    assert feng.open("/meetings/1/minutes", 303).location == "/meetings/1/entry"
+    full = f"/meetings/{begin()}"
+    assert "写在本系统里" in feng.post(f"{full}/entry", version=1, **fields)
+    assert feng.open(f"{full}/entry", 303).location == f"{full}/minutes"
+
+
+def test_the_second_to_correct_it_is_told_and_overwrites_nothing(visitor, in_db, path, fields):
+    feng, entry = visitor("feng"), "/meetings/1/entry"
+    feng.fill_in(path, **fields)
+    feng.fill_in("/meetings/1/reopening", reason="抄错")
+    form = feng.open(entry)
+    assert itemgetter("title", "starts")(form.form(entry)["fields"]) == ("", ""), "nobody typed them"
+    feng.submit(form, entry, status=303, present="9")
+    feng.fill_in("/meetings/1/reopening", reason="又抄错")
+    assert "刚刚改过" in feng.submit(form, entry, status=409, present="8")
+    assert in_db(lambda: loaded(1).present) == 9
 
 
 def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):

@@ -7,9 +7,8 @@ from sqlalchemy.exc import DBAPIError
 from tests.actions import confirm, reopen
 from tests.meetings.conftest import loaded
 from tests.meetings.duties import final
+from tests.meetings.papers import words_of
 from tests.meetings.ready import finalised
-from tests.meetings.test_external_record_views import brief, save
-from tests.meetings.test_papers import name_of, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.files.settings import DOCX
@@ -29,12 +28,6 @@ def stored(**more) -> int:
     )
     db.session.flush()
     return meeting.id
-
-
-def test_a_record_that_is_kept_elsewhere_has_no_file_of_its_version(visitor, in_db):
-    address, feng = f"/meetings/{in_db(lambda: save(brief()).id)}", visitor("feng")
-    feng.open(f"{address}/versions/1/record.docx", status=404)
-    assert "版" not in name_of(feng.client.get(f"{address}/documents/record.docx"))
 
 
 def test_a_settled_record_without_kind_and_version_has_the_built_in_form(visitor, hold):

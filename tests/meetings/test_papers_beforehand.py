@@ -3,11 +3,9 @@
 from datetime import date, timedelta
 from urllib.parse import urlencode
 
-import pytest
-
 from tests.calendar.conftest import published
 from tests.cast import account, unit
-from tests.meetings.test_papers import name_of
+from tests.meetings.papers import name_of
 from tests.members.people import enrol
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
@@ -17,14 +15,8 @@ NAMES = {"names": "1. 罗耀祥\n2. 李 丽 华\n冯月好", "seats": "2", "subj
 DAY = today() + timedelta(days=7)
 
 
-@pytest.fixture
-def planned(in_db):
-    """`planned("committee_election")`: the id of an event of 东一 next week."""
-    return lambda *kinds: in_db(lambda: published("东一", DAY, kinds=kinds).id)
-
-
-def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned):
-    key, feng = planned("members_meeting", "committee_election"), visitor("feng")
+def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, hold):
+    key, feng = hold(published, "东一", DAY, kinds=("members_meeting", "committee_election")), visitor("feng")
     address = f"/meetings/planned/{key}/ballot"
     assert f'href="{address}"' in feng.open(f"/calendar/events/{key}/replies").html
     blank = feng.open(address)
@@ -42,8 +34,8 @@ def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned)
     feng.open(f"/meetings/planned/{key}/record", status=404)
 
 
-def test_the_assessment_sheet_has_the_roll_and_the_name_of_the_day_of_its_event(visitor, planned, in_db):
-    key, feng = planned("member_review"), visitor("feng")
+def test_the_assessment_sheet_has_the_roll_and_the_name_of_the_day_of_its_event(visitor, hold, in_db):
+    key, feng = hold(published, "东一", DAY, kinds=("member_review",)), visitor("feng")
     replies = feng.open(f"/calendar/events/{key}/replies")
     assert (f'href="/meetings/planned/{key}/assessment"' in replies, "打印选票" in replies) == (True, False)
     with in_db:

@@ -1,9 +1,8 @@
 """The sheet of each kind of meeting: its head, its items in the order of the meeting, and nothing lost on the way."""
 
-from copy import deepcopy
-
 import pytest
 
+from tests.meetings.papers import ADMITTED, ELECTION, TABLE, awkward, read, varied
 from xiqiao.core.paper import Facts, Table
 from xiqiao.core.word import WordFile
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
@@ -11,23 +10,12 @@ from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
 from xiqiao.meetings.documents.summary_paper import summary_paper
 from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.models import MINUTES
-from xiqiao.meetings.records import Record
-from xiqiao.meetings.votes.models import TALLIES
 from xiqiao.meetings.votes.rules import CONFIRMATION, EXTENSION
 
-TABLE = "[表格]\n甲｜乙\n[/表格]"
 PASTED = {"title": MINUTES, "text": "时间：昨晚\n地点：祠堂\n一、会议时间\n二、修水渠\n大家发言。会议决定先修东段。"}
 LECTURE = {"title": MINUTES, "presenter": "", "text": "样例丁讲党课，题目是“廉洁”。"}
 TASK = {"item_id": 1, "text": "会议决定由样例丁量路", "problem": "", "owner": "样例丁", "due_on": None}
 TASKED = {"item": {"title": MINUTES, "text": f"{TASK['text']}。"}, "tasks": [TASK]}
-BALLOT = {"in_favour": 6, "against": 2, "abstained": 1, "invalid": 3, "issued": 13, "returned": 12}
-OPINIONS = {"written": 4, "written_against": 5, "written_abstained": 7, "dissent": "太贵\n \n太急"}
-ADMITTED = {"decision_key": "voting.admission", "person_name": "梁某", "introducers": "李某"}
-LOST = [
-    {"name": "何某", "in_favour": 1, "against": 2, "abstained": 3, "outcome": "未通过"},
-    {"name": "张某", "in_favour": 4, "against": 5, "abstained": 6, "outcome": "暂缓"},
-]
-ELECTION = {"candidates": LOST, "sentence": "当选 0 人，未通过。"}
 
 
 BRIEF = {"agenda": [], "votes": [], "tasks": [], "roll": [], "source": "简录", "kept_at": "柜里"}
@@ -94,39 +82,6 @@ WORDINGS = {
         (BRIEF, "主持召开样例。", "召开样例。应到", "纪要如下"),
     ],
 }  # fmt: skip
-
-
-def varied(key="", item=(), vote=(), **more) -> Record:
-    """The example with changes of its first item, its first vote and the rest."""
-    content = example_record("样例").content | {"kinds": [{"key": key, "name": "样例"}]} | deepcopy(more)
-    for rows, changes in ((content["agenda"], item), (content["votes"], vote)):
-        if changes:
-            rows[0].update(changes)
-    return Record(content)
-
-
-def awkward(**vote) -> Record:
-    """The example, in which everything is filled in and no two figures are alike. `vote` changes its first vote."""
-    content = varied(
-        item={"is_unfinished": True, "decision": f"同意。\n{TABLE}"}, vote=BALLOT | OPINIONS | vote
-    ).content
-    content["roll"][2]["is_expected"] = False
-    content["roll"][3].update(was_there=False, absence="未请假")
-    content["files"].append({"name": "合影.jpg", "words": "", "sha256": ""})
-    content["figures"] = {"expected": 9, "present": 7, "entitled": 8, "entitled_present": 6}
-    content["assessments"][1:] = [dict(zip(TALLIES, range(5), strict=True), name="样例乙", grade="优秀")]
-    return Record(
-        content | {"title": "一月会", "online": "腾讯会议", "checked": {"by": "何某", "at": content["begun_at"]}}
-    )
-
-
-def read(*papers) -> str:
-    """All that is printed, a block a line."""
-    lines = []
-    for paper in papers:
-        lines.append(f"# {paper.title} ({paper.mark or 'no mark'}, letter: {paper.is_letter}, copies: {paper.copies})")
-        lines += [block.text or repr(block).replace(r"\u3000", "") for block in paper.blocks]
-    return "\n".join(lines)
 
 
 @pytest.mark.parametrize(("draw", "case"), [(draw, case) for draw, cases in WORDINGS.items() for case in cases])

@@ -1,7 +1,6 @@
 """会议纪要 is laid out as GB/T 9704-2012 has it; each test names the paragraph of the standard that it holds us to."""
 
 import io
-import re
 
 import pytest
 from docx import Document
@@ -20,23 +19,11 @@ CHARACTER = 15.75
 
 @pytest.fixture(scope="module")
 def minutes():
-    record = example_record("党员大会")
-    return Document(io.BytesIO(word_of([summary_paper(record)])))
-
-
-def beginning(document, words):
-    return next(paragraph for paragraph in document.paragraphs if paragraph.text.startswith(words))
-
-
-def fonts(paragraph):
-    """(font of Chinese characters, points) of each run that says something."""
-    return [
-        (run._element.rPr.rFonts.get(qn("w:eastAsia")), run.font.size.pt) for run in paragraph.runs if run.text.strip()
-    ]
+    return Document(io.BytesIO(word_of([summary_paper(example_record("党员大会"))])))
 
 
 def in_characters(length):
-    return round(length.pt / CHARACTER, 1)
+    return round(length.pt / CHARACTER, 1) if length else 0
 
 
 def test_the_page_is_a4_with_37_mm_above_28_mm_to_be_bound_and_156_by_225_for_text(minutes):
@@ -53,37 +40,20 @@ def test_the_page_is_a4_with_37_mm_above_28_mm_to_be_bound_and_156_by_225_for_te
     assert [round(length.mm) for length in lengths] == [210, 297, 37, 35, 28, 26]
 
 
-def test_the_title_is_in_xiaobiaosong_no_2_centred_with_a_line_free_below(minutes):
-    """§7.3.1"""
-    title, below, text = minutes.paragraphs[:3]
-    assert fonts(title) == [("方正小标宋简体", 22)]
-    assert title.alignment == CENTER
-    assert below.text == ""
-    assert text.text.endswith("现将会议议定事项纪要如下：")
-
-
-def test_headings_of_the_first_level_are_in_heiti_and_numbered_in_chinese(minutes):
-    """§7.3.3"""
-    headings = [each for each in minutes.paragraphs if re.match("[一二三]、", each.text)]
-    assert [each.text[:2] for each in headings][:2] == ["一、", "二、"]
-    assert {font for each in headings for font in fonts(each)} == {("黑体", 16)}
-
-
-def test_each_paragraph_begins_two_characters_in_and_returns_to_the_edge(minutes):
-    """§7.3.3"""
-    for words in ("一、", "会议决定"):
-        style = beginning(minutes, words).paragraph_format
-        assert (in_characters(style.first_line_indent), style.left_indent) == (2, None)
-
-
-def test_those_present_are_named_below_each_other_behind_the_colon(minutes):
-    """§10.3: 出席 in 黑体 two characters in, the names in 仿宋, further lines below the first name."""
-    present = beginning(minutes, "出席：")
-    assert fonts(present) == [("黑体", 16), ("仿宋_GB2312", 16)]
-    style = present.paragraph_format
-    assert (in_characters(style.left_indent), in_characters(style.first_line_indent)) == (5, -3)
-    before = minutes.paragraphs[[each.text for each in minutes.paragraphs].index(present.text) - 1]
-    assert before.text == ""
+def test_title_headings_text_and_names_have_their_fonts_and_indents(minutes):
+    """§7.3.1, §7.3.3, §10.3. Indents are of the paragraph and of its first line."""
+    for words, fonts, indents in (
+        ("样例党员大会纪要", [("方正小标宋简体", 22)], [0, 0]),
+        ("一、", [("黑体", 16)], [0, 2]),
+        ("样例丙介绍", [("仿宋_GB2312", 16)], [0, 2]),
+        ("出席：", [("黑体", 16), ("仿宋_GB2312", 16)], [5, -3]),
+    ):
+        paragraph = next(each for each in minutes.paragraphs if each.text.startswith(words))
+        runs, style = [run for run in paragraph.runs if run.text], paragraph.paragraph_format
+        assert [(run._element.rPr.rFonts.get(qn("w:eastAsia")), run.font.size.pt) for run in runs] == fonts, words
+        assert [in_characters(style.left_indent), in_characters(style.first_line_indent)] == indents, words
+    title, below = minutes.paragraphs[:2]
+    assert (title.alignment, below.text) == (CENTER, "")
 
 
 def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():

@@ -1,41 +1,42 @@
 """The words in which pages and papers give the content of a record."""
 
-from tests.meetings.ready import finalised
+from tests.meetings.papers import varied
 from xiqiao.meetings.documents.template_filling import example_record
-from xiqiao.meetings.models import MINUTES, Confirmation
+from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.pasted_headings import headings_in
-from xiqiao.meetings.records import Record, attendance_text
-from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED, content_in
-from xiqiao.meetings.votes.models import Outcome
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED
 
 
-def test_times_places_signatures_and_tasks_are_described_without_repeating_anything(context):
-    times = {"starts_at": "2026-05-09T23:00", "ends_at": "2026-05-10T00:30"}
-    content = content_in(finalised("东一", how=Confirmation.PAPER).versions[0])
-    record = Record(content | times | {"online": "微信", "layout": FORMATTED})
-    assert (record.time_text, record.place_text) == (
-        "2026年5月9日（周六）23:00至5月10日00:30",
-        "东一党群服务站；线上：微信",
-    )
-    assert record.confirmation.endswith("日），系统登记")
-    unmarked = [content["roll"][0] | {"presence": "", "is_expected": due} for due in (True, False)]
-    assert "还有 1 人没有登记" in Record(content | {"roll": unmarked}).figures_text
-    assert attendance_text(9, 0) == "应到 9 人，实到 0 人"
-    brief = Record(content | times | {"source": "简录", "ends_at": None})
-    assert brief.time_text == "2026年5月9日（周六）23:00起"
-    record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："]
+def test_the_time_names_an_end_on_the_next_day_and_a_brief_may_have_none():
+    late = {"starts_at": "2026-05-09T23:00", "ends_at": "2026-05-10T00:30"}
+    assert varied(**late).time_text == "2026年5月9日（周六）23:00至5月10日00:30"
+    assert varied(source="简录", ends_at=None).time_text == "2026年1月15日（周四）19:30起"
+
+
+def test_a_signature_on_paper_is_told_with_its_day_and_who_entered_it():
+    signed = {"how": "纸质签字", "signed_on": "2026-01-16", "by": "何某"}
+    assert varied(confirmation=signed).confirmation == "纸质签字（2026年1月16日），何某登记"
+
+
+def test_the_name_of_a_guest_is_divided_from_the_rest():
+    record = varied(observers=["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："])
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
+
+
+def test_a_heading_of_pasted_minutes_ends_at_its_first_comma_outside_titles_and_figures():
     for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章", "19:30的党课"):
         assert headings_in(f"一、{heading}，大家同意。") == [heading]
     assert headings_in("一、会议时间:19:30") == []
-    assert record.blocks("[粗]好[/粗]")[0].text == "好"
-    assert [row.depth for row in record.blocks("　1. 甲\n　　• 乙")[0].rows] == [0, 1]
-    for text, state, given, followed in (
-        ("量路", "已办结", "量路（何大，2026年6月1日前）", "量路（何大）：已办结"),
-        ("何大6月1日前量路", "", "何大6月1日前量路", "何大6月1日前量路"),
-    ):
-        task = {"text": text, "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": state}
-        assert (record.task_text(task), record.followed_text(task)) == (given, followed)
+
+
+def test_the_first_layout_with_formatting_reads_its_marks():
+    assert varied(layout=FORMATTED).blocks("[粗]好[/粗]")[0].text == "好"
+
+
+def test_a_task_does_not_repeat_the_owner_and_the_day_that_its_text_names():
+    task = {"text": "何大6月1日前量路", "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": ""}
+    assert varied().task_text(task) == Record.followed_text(task) == task["text"]
 
 
 def test_people_are_listed_by_how_they_took_part():
@@ -51,19 +52,17 @@ def test_people_are_listed_by_how_they_took_part():
         ["样例乙"],
     )
     assert record.absent == [("样例丁", f"{UNEXCUSED}；2026年1月20日补课：送学", True), ("样例戊", "因病，住院", False)]
-    assert record.figures_text == "应到 6 人，实到 5 人；应到会有表决权 5 人，实到会有表决权 4 人"
+    first["presence"] = second["presence"] = ""
+    assert "（还有 1 人没有登记）" in record.figures_text
 
 
-def test_votes_and_tasks_stand_with_their_item_and_those_without_one_last():
-    record = example_record("党课")
-    assert [(len(topic.votes), len(topic.tasks)) for topic in record.topics] == [(1, 2), (1, 0), (1, 0), (0, 1)]
-    assert record.subjects == ["1. 听取党群服务站修缮方案", "2. 补选支部委员", "3. 单独表决的事"]
-    assert record.task_text(record.content["tasks"][1]) == "站务公开不及时：每月公开一次站务（样例丙，2026年3月1日前）"
-    assert record.confirmation == "主持人确认：样例甲，2026年1月16日 09:12"
-    record.content["votes"][1]["outcome"] = Outcome.FAILED.label
-    record = Record(record.content | {"kinds": []})
-    assert (record.votes[1]["result"], record.sheet_kinds) == ("当选 1 人", [("", "样例党课")])
-    assert record.file_name("纪要") == "纪要 样例党课 样例一支部 2026-01-15"
+def test_an_election_that_filled_some_seats_has_their_number_as_its_result():
+    record = varied(vote={"outcome": "未通过", "candidates": [{"outcome": "通过"}, {"outcome": "未通过"}]})
+    assert record.votes[0]["result"] == "当选 1 人"
+
+
+def test_a_record_without_kinds_is_a_kind_of_its_own():
+    assert varied(kinds=[]).sheet_kinds == [("", "样例样例")]
 
 
 def test_a_single_topic_has_no_number_and_pasted_minutes_name_each_vote_once():
@@ -75,7 +74,7 @@ def test_a_single_topic_has_no_number_and_pasted_minutes_name_each_vote_once():
     assert record.subjects == ["讨论何大转正", vote["subject"]]
 
 
-def test_who_has_only_a_grade_has_empty_tallies_beside_those_of_others():
+def test_a_member_with_only_a_grade_has_empty_tallies():
     record = example_record("党课")
     record.content["assessments"][0] |= {"excellent": 0, "qualified": 0}
     assert (record.has_tallies, [row["basic"] for row in record.assessments]) == (True, ["", 0, 0, 0])

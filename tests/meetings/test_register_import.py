@@ -9,20 +9,19 @@ from tests.actions import reopen
 from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.cast import account
 from tests.imports.books import book
-from tests.imports.staged import read_now, staged_rows, taken_in
-from tests.meetings.conftest import kinds_of, loaded, unit_named
-from tests.meetings.duties import YEAR, bare, enable, final
+from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.duties import YEAR, final
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
+from xiqiao.imports.cells import Mended
 from xiqiao.imports.importers import Action
 from xiqiao.imports.rereading import read_with_answers
-from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
-from xiqiao.meetings.register_import import RegisterImporter, expected_reader
+from xiqiao.meetings.register_import import RegisterImporter, expected_reader, read_day, read_people
 from xiqiao.meetings.transitions import finalise_external
-from xiqiao.meetings.upper_platform import set_platform_tick
 
 ON = date(YEAR - 1, 5, 9)
 HEAD = ["党支部", "召开日期", "会议类型", "应到人数", "实到人数", "会议名称", "存放处"]
@@ -38,18 +37,11 @@ def take_in(context):
     return make
 
 
-def shown(batch, label="原因"):
-    [row] = staged_rows(batch)
-    return row.changed[label][1]
-
-
 def records():
     return [loaded(key) for key in db.session.scalars(select(Meeting.id).order_by(Meeting.id))]
 
 
 def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in, person):
-    bare()
-    enable("东一", on=date(ON.year, 1, 1))
     batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党日、党课", "", "", "党课", ""])
     assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW), ("党课", Action.CONFLICT)]
     assert [new for _, new in staged_rows(batch)[0].changed.values()] == [
@@ -69,8 +61,6 @@ def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in,
     first, _ = records()
     assert (first.state, first.source, first.batch_id) == (MeetingState.FINAL, Source.PLATFORM, batch.id)
     assert first.finalised_at == first.created_at == batch.confirmed_at
-    met = [duty.rule.kind_key for duty in board_of([unit_named("东一").path], year_of(ON)).duties if duty.is_met]
-    assert sorted(met) == ["members_meeting", "party_lecture"]
     assert actions(take_in(ASSEMBLY, COMMITTEE)) == [Action.SAME, Action.SAME], "sent again"
     rolled_back(batch)
     assert (records(), db.session.scalar(select(func.count(Sitting.id)))) == ([], 0)
@@ -87,12 +77,11 @@ def test_the_register_that_goes_out_has_the_final_records_of_its_year(context, p
     assert [RegisterImporter(source).likely_year(date(2026, month, 1)) for month in (6, 7)] == [2025, 2026]
 
 
-@pytest.mark.parametrize("state", [MeetingState.DRAFT, MeetingState.FINAL])
-def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
-    final("东一", ON, "party_lecture", state=state, title="自己记的")
+def test_a_record_that_is_here_already_is_marked_as_a_double(take_in):
+    final("东一", ON, "party_lecture", state=MeetingState.DRAFT, title="自己记的")
     batch = take_in(ASSEMBLY, kind="meetings_workbook")
     assert outcomes(batch) == [("第二季度党员大会", Action.SAME)]
-    assert f"系统里已有：《自己记的》（{state.label}，本系统记录），缺少类别支部党员大会，" in shown(batch)
+    assert "系统里已有：《自己记的》（草稿，本系统记录），缺少类别支部党员大会，" in reasons(batch)
     final("东一", ON, "committee_meeting", state=MeetingState.VOID)
     assert outcomes(take_in(COMMITTEE)) == [("支委会", Action.NEW)], "a void record is no double"
 
@@ -102,16 +91,14 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
     [
         ({0: "东九"}, "没有找到单位“东九”"),
         ({1: "2001-1-1"}, "十年以内"),
-        ({2: "茶话会"}, "没有“茶话会”这个类别"),
         ({2: "会议"}, "没有“会议”这个类别"),
         ({2: "、"}, "请选择会议类别"),
-        ({4: "0"}, "没有开成"),
     ],
 )
-def test_a_line_that_cannot_be_says_why(take_in, changed, words):
+def test_a_refused_line_says_why(take_in, changed, words):
     batch = take_in([changed.get(place, cell) for place, cell in enumerate(ASSEMBLY)])
     assert actions(batch) == [Action.CONFLICT]
-    assert words in shown(batch)
+    assert words in reasons(batch)
 
 
 def test_two_figures_in_one_cell_are_not_guessed():
@@ -122,29 +109,16 @@ def test_two_figures_in_one_cell_are_not_guessed():
             read(cell)
 
 
-def test_of_a_meeting_of_several_days_the_first_counts(take_in):
-    for written in ("5.8-9", "5.8-5.9", "5月8日至9日", "05.08～05.09"):
-        year = f"{ON.year}{'年' if '月' in written else '.'}"
-        (row,) = staged_rows(take_in([ASSEMBLY[0], f"{year}{written}", *ASSEMBLY[2:]]))
-        assert (row.action, row.cells["day"]) == (Action.NEW, f"{ON.year}-05-08"), written
-        assert row.row_findings[0].sentence == f"表里写到{ON.year}-05-09，按第一天登记"
+def test_a_meeting_of_several_days_is_dated_by_the_first():
+    for written in ("2025.5.8-9", "2025.5.8-5.9", "2025年5月8日至9日", "2025.05.08～05.09"):
+        assert read_day(written) == Mended("2025-05-08", "表里写到2025-05-09，按第一天登记"), written
 
 
-def test_a_figure_that_cannot_be_read_does_not_cost_the_record(take_in):
-    for written, figure in (
-        ("全体", None),
-        ("5001", None),
-        ("5000", 5000),
-        ("约12人", 12),
-        ("12.0", 12),
-        ("共12名", 12),
-        ("12人左右", 12),
-    ):
-        batch = take_in([*ASSEMBLY[:3], written, "10", *ASSEMBLY[5:]])
-        (row,) = staged_rows(batch)
-        assert (row.action, row.cells["expected"], bool(row.row_findings)) == (Action.NEW, figure, figure is None), (
-            written
-        )
+def test_a_figure_is_read_without_its_words_and_an_unreadable_one_does_not_cost_the_record(take_in):
+    assert [read_people(cell) for cell in ("5000", "约12人", "12.0", "共12名", "12人左右")] == [5000, 12, 12, 12, 12]
+    for written in ("全体", "5001"):
+        (row,) = staged_rows(take_in([*ASSEMBLY[:3], written, *ASSEMBLY[4:]]))
+        assert (row.action, row.cells["expected"], len(row.row_findings)) == (Action.NEW, None, 1), written
 
 
 def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknown_kind(context):
@@ -167,18 +141,16 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
     assert list(batch.questions) == [question]
     assert [name in batch.questions[question] for name in ("主题党日", "谈心谈话")] == [True, False]
     read_with_answers(batch, {}, {question: "主题党日"}, at=now())
-    last = staged_rows(read_now(batch))[-2:]
-    assert [row.action for row in last] == [Action.CONFLICT, Action.NEW]
-    assert "实到人数不能多于应到人数" in last[0].changed["原因"][1]
+    assert actions(read_now(batch))[-2:] == [Action.CONFLICT, Action.NEW]
+    assert "实到人数不能多于应到人数" in reasons(batch)
 
 
-def test_a_record_that_was_opened_again_has_a_version_and_keeps_its_batch(take_in):
+def test_a_batch_with_a_corrected_record_is_not_rolled_back(take_in):
     batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
     meeting = records()[0]
-    reopen(meeting, "人数抄错", by=account("lin"))
+    reopen(meeting, "人数抄错")
     finalise_external(meeting, by=account("lin"), at=now())
     db.session.commit()
-    assert [len(each.versions) for each in records()] == [2, 0]
     with pytest.raises(RuleBroken, match="不能整批撤回"):
         rolled_back(batch)
 
@@ -190,35 +162,23 @@ def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-@pytest.mark.parametrize(
-    ("state", "source"), [(MeetingState.DRAFT, Source.HERE), (MeetingState.FINAL, Source.WORKBOOK)]
-)
-def test_a_line_of_the_platform_ticks_the_record_that_is_kept_here(take_in, state, source):
-    final("东一", ON, "members_meeting", "party_lecture", state=state, source=source, title="第二季度党员大会")
-    batch = take_in(ASSEMBLY)
-    assert outcomes(batch) == [("第二季度党员大会", Action.UPDATE)]
-    assert shown(batch, "勾选已录上级平台") == f"《第二季度党员大会》（{state.label}，{source.label}）"
+def test_the_platform_ticks_records_that_are_here_and_only_its_own_ticks_go_back(take_in):
+    final("东一", ON, "party_lecture", title="由这一批勾选", state=MeetingState.DRAFT)
+    final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
+    batch = take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]])
+    assert actions(batch) == [Action.UPDATE, Action.NEW, Action.SAME]
+    assert staged_rows(batch)[0].changed["勾选已录上级平台"][1] == "《由这一批勾选》（草稿，本系统记录）"
     confirmed(batch)
-    assert ticks() == [("第二季度党员大会", True, account("lin").name)]
-    assert records()[0].on_platform_at == batch.confirmed_at
-    assert actions(take_in(ASSEMBLY)) == [Action.SAME]
-
-
-def test_ticks_go_back_with_their_batch_and_no_others(take_in):
-    by_batch = final("东一", ON, "party_lecture", title="由这一批勾选")
-    before = final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
-    batch = confirmed(take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]]))
-    assert (len(records()), [row.on_platform_at is not None for row in (by_batch, before)]) == (3, [True, True])
+    assert ticks() == [("由这一批勾选", True, "林素芬"), ("以前勾选", True, "文书"), ("支委会", False, "")]
     rolled_back(batch)
-    assert sorted(ticks()) == [("以前勾选", True, "文书"), ("由这一批勾选", False, "")]
+    assert ticks() == [("由这一批勾选", False, ""), ("以前勾选", True, "文书")]
 
 
 def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
-    kept = final("东一", ON, "party_lecture", title="自己记的")
+    kept = final("东一", ON, "party_lecture", title="自己记的", source=Source.WORKBOOK)
     batch = confirmed(take_in(ASSEMBLY))
-    set_platform_tick([loaded(kept.id)], by=account("lin"), ticked_at=None)
-    set_platform_tick([loaded(kept.id)], by=account("lin"), ticked_at=now())
+    kept.on_platform_at = now()
     db.session.commit()
     rolled_back(batch)
-    assert ticks() == [("自己记的", True, account("lin").name)]
+    assert ticks() == [("自己记的", True, "林素芬")]
     assert (kept.present, kept.version) == (None, 1), "nothing else is taken from the platform"

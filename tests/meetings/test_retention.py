@@ -3,18 +3,17 @@
 from datetime import timedelta
 
 from tests.meetings.conftest import loaded
-from tests.meetings.duties import final
+from tests.meetings.duties import final, rule_changed
 from tests.meetings.ready import a_vote
 from xiqiao.calendar.models import Kind, Whose
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS
 from xiqiao.meetings.votes.rules import ADMISSION, DISMISSAL, ELECTION, OFFICERS
-from xiqiao.rulebook.actions import change_rule
 
 
-def test_the_longest_term_of_kinds_and_votes_counts_by_the_rules_of_the_day_of_the_meeting(person):
+def test_the_longest_term_of_kinds_and_votes_counts_by_the_rules_of_the_day_of_the_meeting(context):
     since = today() - timedelta(days=9)
     for position, (key, name) in enumerate({"reading": "读书会", "hearing": "听证会", "tea": "茶话会"}.items(), 90):
         db.session.add(Kind(key=key, name=name, whose=Whose.MEMBERS, position=position))
@@ -25,9 +24,7 @@ def test_the_longest_term_of_kinds_and_votes_counts_by_the_rules_of_the_day_of_t
         (RETENTION_OF_ADMISSIONS, "10年"),
         (RETENTION["committee_election"], "30年"),
     ):
-        change_rule(
-            rule, rule.kind.parse(text), since, source="镇", reason="分开", drawn_from=0, by=person("lin"), at=now()
-        )
+        rule_changed(rule, rule.kind.parse(text), since)
     for kinds, decisions, terms in (
         ("reading", [], "10年 10年"),
         ("tea", [], "10年 30年"),

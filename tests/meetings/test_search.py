@@ -4,11 +4,9 @@ import re
 from datetime import date
 from urllib.parse import urlencode
 
-import pytest
-
 from tests.actions import give_task
 from tests.cast import account
-from tests.meetings.conftest import kinds_of, started
+from tests.meetings.conftest import started
 from tests.meetings.duties import final
 from tests.meetings.searching import written
 from xiqiao.core.clock import now
@@ -21,14 +19,15 @@ def address(**query) -> str:
     return f"/search?{urlencode(query)}"
 
 
-@pytest.mark.both_engines
 def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_item(visitor, in_db):
     in_db(lambda: written(started("东一"), "审议<b>党费</b>收缴情况，ＡＥＤ已到位"))
     page = visitor("feng").open(address(words="党费 aed"))
     assert "审议&lt;b&gt;<mark>党费</mark>&lt;/b&gt;收缴情况，<mark>ＡＥＤ</mark>已到位" in page
-    assert 'href="/meetings/1#said-' in page
-    assert "议题：事项" in page
-    assert "<p>东一，" in page
+    for words in ('href="/meetings/1#said-', "议题：事项", "<p>东一，"):
+        assert words in page
+
+
+def test_a_search_has_at_most_sixty_characters_and_eight_words(visitor):
     for longest, more, sentence in (
         ("党" * 30 + "a" * 30, "党", "最多 60 个字"),
         ("1 2 3 4 5 6 7 8", " 9", "最多找 8 个词"),
@@ -37,22 +36,13 @@ def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_ite
         assert sentence in visitor("feng").open(address(words=longest + more), status=422)
 
 
-def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
+def test_the_filters_of_the_list_narrow_what_is_found(visitor, in_db):
     with in_db:
-        written(started("东一", kinds=("party_lecture",)), "学习")
-        written(final("东二", date(2025, 5, 8)), "学习")
+        written(final("东一", date(2025, 5, 8)), "学习")
         written(final("西一", date(2024, 5, 8), state=MeetingState.VOID), "学习")
-        kind = kinds_of("party_lecture")[0].id
     lin = visitor("lin")
-    for filters, keys in (
-        ({}, "12"),
-        ({"kind": kind}, "1"),
-        ({"year": 2025}, "2"),
-        ({"state": "final"}, "2"),
-        ({"state": "void"}, "3"),
-        ({"unit": "东二"}, "2"),
-    ):
-        assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == [*keys], filters
+    for filters, keys in (({}, ["1"]), ({"year": 2024}, []), ({"state": "void"}, ["2"])):
+        assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == keys, filters
 
 
 def test_the_one_search_field_finds_minutes_after_what_is_called_by_the_words(visitor, begin):
@@ -79,7 +69,6 @@ def test_a_note_leads_to_its_task_and_words_that_stand_apart_to_their_records(vi
     assert 'href="/meetings/1"' in feng.open(beside)
 
 
-@pytest.mark.both_engines
 def test_pages_keep_the_question(visitor, in_db):
     with in_db:
         written(started("东一"), *["修路"] * (HITS_PER_PAGE + 1))

@@ -5,7 +5,7 @@ from sqlalchemy import text
 
 from tests.actions import give_task
 from tests.meetings.ready import a_vote
-from tests.meetings.searching import hit_kinds, written
+from tests.meetings.searching import found, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Task
@@ -14,6 +14,10 @@ from xiqiao.meetings.search_repair import index_all_meetings, meeting_difference
 from xiqiao.meetings.tasks import note_progress
 
 pytestmark = pytest.mark.both_engines
+
+
+def hit_kinds(who, words: str) -> list[str]:
+    return [hit.kind for hit in found(who, words).rows]
 
 
 def test_the_index_follows_every_change_in_the_same_transaction(start, person):

@@ -8,10 +8,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import close_task
-from tests.meetings.conftest import started, task_given
+from tests.meetings.conftest import task_given
 from tests.meetings.duties import final
 from tests.meetings.ready import a_vote
-from tests.meetings.searching import found, items_found, marked, written
+from tests.meetings.searching import found, marked, written
 from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
 from xiqiao.meetings.models import Meeting, MeetingState
@@ -25,20 +25,23 @@ def rows_of_file(name):
     return list(csv.DictReader(line for line in lines if not line.startswith("#")))
 
 
-CORPUS = rows_of_file("search-corpus.csv")
+def items_found(who, words: str) -> list[int]:
+    return [int(hit.anchor.removeprefix("said-")) for hit in found(who, words).rows]
 
 
 def test_every_query_finds_exactly_the_texts_it_should(context, person):
-    items = written(started("东一", title="测试"), *(row["text"] for row in CORPUS))
-    number = {item.id: row["id"] for item, row in zip(items, CORPUS, strict=True)}
+    corpus = rows_of_file("search-corpus.csv")
+    items = written(final("东一", date(2025, 5, 8), title="测试"), *(row["text"] for row in corpus))
+    number = {item.id: row["id"] for item, row in zip(items, corpus, strict=True)}
     for row in rows_of_file("search-queries.csv"):
         numbers = [number[key] for key in items_found(person("lin"), row["query"])]
         assert numbers == row["expected_ids"].split(), row["why"]
 
 
-def test_the_newest_comes_first_and_pages_follow(context, person):
-    new, old, newest = (written(final("东一", date(2025, 5, day)), *["修路"] * 8) for day in (9, 8, 9))
-    assert items_found(person("feng"), "修路") == [item.id for item in newest + new + old]
+def test_the_newest_comes_first(context, person):
+    for day in (9, 8, 9):
+        written(final("东一", date(2025, 5, day)), "修路", "修路")
+    assert items_found(person("feng"), "修路") == [5, 6, 1, 2, 3, 4]
 
 
 def test_each_kind_of_passage_shows_its_own_text_and_leads_to_its_place(app, context, person):

@@ -4,16 +4,38 @@ import pytest
 
 from tests.actions import give_task, start_record
 from tests.cast import member
-from tests.meetings.conftest import loaded, outlined, started
+from tests.meetings.conftest import outlined, started
 from tests.meetings.ready import a_vote
-from tests.meetings.searching import everybody, finders, found, settled, written
-from tests.meetings.test_policy import whole_task
-from xiqiao.core.authority import verdict
+from tests.meetings.searching import found, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.demo import CAST
 from xiqiao.meetings.models import MeetingState, Task
-from xiqiao.meetings.search import HITS_PER_PAGE
+from xiqiao.meetings.queries import visible_meetings, without_void
+from xiqiao.meetings.search import HITS_PER_PAGE, with_words
 from xiqiao.meetings.tasks import note_progress
+
+#: The office, and those who read or keep the drafts of 东一.
+OFFICE = {"lin", "zhou"}
+READERS = {*OFFICE, "chen", "wu", "ji", "liang", "wen", "feng"}
+
+
+def settled(meeting):
+    meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
+    db.session.commit()
+
+
+def finders(words: str, person) -> set[str]:
+    """Return the people who find the words. Search and filter of the list must agree."""
+    people = {character.login: person(character.login) for character in CAST}
+    everywhere = {login for login, who in people.items() if found(who, words).rows}
+    listed = {
+        login
+        for login, who in people.items()
+        if db.session.scalars(with_words(without_void(visible_meetings(who)), who, words)).first()
+    }
+    assert listed == everywhere, words
+    return everywhere
 
 
 def test_a_note_is_found_by_those_alone_who_may_open_its_task(start, person):
@@ -21,16 +43,8 @@ def test_a_note_is_found_by_those_alone_who_may_open_its_task(start, person):
     task = give_task(meeting, None, Task(text="把路量好", owner_name="何炳坤"))
     note_progress(task, "余下二百米", by=person("feng"), at=now())
     settled(meeting)
-    task, record = whole_task(task.id), loaded(meeting.id)
-    read = {
-        login
-        for login, who in everybody(person).items()
-        if verdict("read_task", who, task) and verdict("read_meeting", who, record)
-    }
-    assert finders("余下二百米", person) == read
-    assert {"hebo", "feng"} <= read
-    assert "mai" not in read, "she stands on the roll and reads the record"
-    assert {"mai", "ji"} <= finders("把路量好", person), "where the task stands, without how far it has come"
+    assert finders("余下二百米", person) == READERS | {"hebo"}
+    assert finders("把路量好", person) == READERS | {"hebo", "mai"}, "mai stands on the roll and reads the record"
 
 
 def test_a_draft_is_found_by_its_keepers_a_final_record_by_its_roll_too_and_a_void_one_by_nobody(start, person):
@@ -42,17 +56,18 @@ def test_a_draft_is_found_by_its_keepers_a_final_record_by_its_roll_too_and_a_vo
     assert [len(found(person(login), "太贵").rows) for login in ("feng", "liang")] == [4, 2], (
         "without an item: criticism"
     )
-    everywhere = finders("青石板", person)
-    assert {"feng", "wen", "liang", "lin", "zhou", "ji"} <= everywhere
-    assert not {"hebo", "mai", "jie", "gu", "axi", "aan", "ashen"} & everywhere
+    assert finders("青石板", person) == READERS
     settled(meeting)
-    assert finders("青石板", person) - everywhere == {"hebo", "mai"}
+    assert finders("青石板", person) == READERS | {"hebo", "mai"}
     meeting.state, meeting.voided_at, meeting.void_reason = MeetingState.VOID, now(), "记重了"
     assert finders("青石板", person) == set()
 
 
-@pytest.mark.parametrize(("unit", "is_final"), [("第一小组", False), ("东一", True), ("东二", False)])
-def test_criticism_and_its_tasks_are_found_by_nobody_who_may_not_read_them(start, person, unit, is_final):
+@pytest.mark.parametrize(
+    ("unit", "is_final", "of_the_branch"),
+    [("第一小组", False, {"feng", "mai"}), ("东一", True, {"feng", "mai", "wen", "hebo"}), ("东二", False, {"mai"})],
+)
+def test_criticism_is_found_by_office_chair_and_branch_alone(start, person, unit, is_final, of_the_branch):
     meeting = start(unit)
     meeting.chair_id = member("麦小苗").id
     (item,) = written(meeting, "青石板", is_criticism=True)
@@ -62,20 +77,11 @@ def test_criticism_and_its_tasks_are_found_by_nobody_who_may_not_read_them(start
     db.session.commit()
     if is_final:
         settled(meeting)
-    record = loaded(meeting.id)
-    may_read = {
-        login
-        for login, who in everybody(person).items()
-        if verdict("read_meeting", who, record) and verdict("read_criticism", who, record)
-    }
-    everywhere = finders("青石板", person)
-    assert everywhere == may_read
-    assert "ji" not in everywhere, "who looks over all the town reads no criticism"
-    assert ("hebo" in everywhere) is is_final
+    assert finders("青石板", person) == OFFICE | of_the_branch
 
 
 @pytest.mark.both_engines
-def test_what_one_may_not_read_changes_neither_count_nor_pages_of_the_others(context, person):
+def test_unreadable_passages_change_neither_the_count_nor_the_pages(context, person):
     here = started("东一")
     written(here, *["修路"] * HITS_PER_PAGE)
     written(started("西一"), "修路")

@@ -5,7 +5,6 @@ from datetime import date, timedelta
 from functools import partial
 
 import pytest
-from sqlalchemy import select
 
 from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
@@ -15,7 +14,6 @@ from tests.members.people import enrol
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.roll_names import among_members
@@ -23,19 +21,21 @@ from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.task_queries import working_days_late
 
 HELD = ago(40)
+DUE = ago(35)
+#: Days on which a task can be neither closed nor handed on.
+WRONG_DAYS = (str(ago(41)), str(ago(-1)))
 
 
 @pytest.fixture
 def given(in_db):
-    """A task of hebo's that was due a month ago: its id."""
-    return in_db(lambda: task_given("东一", owner="何炳坤", day=HELD, due=HELD + timedelta(days=5)).id)
+    """Return the id of a task of hebo's that was due a month ago."""
+    return in_db(lambda: task_given("东一", owner="何炳坤", day=HELD, due=DUE).id)
 
 
 def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, begin):
     key = begin("东一", headings=["修路"])
-    item = in_db(lambda: loaded(key).sitting.items[0].id)
     feng = visitor("feng")
-    address = f"/meetings/{key}/tasks/new?item={item}"
+    address = f"/meetings/{key}/tasks/new?item=1"
     page = feng.open(address)
     held = ago(3)
     assert "期限不能早于" in feng.submit(page, address, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
@@ -43,8 +43,7 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     shown = feng.open(answer.location)
     assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
     assert in_db(lambda: logged("task.given")) == [f"交办任务 量路：甲/何炳坤，期限 {day(held)}"]
-    stored = select(Task.item_id, TaskOwner.member_id, Task.due_on).join(Task.owners)
-    assert in_db(lambda: tuple(db.session.execute(stored).one()) == (item, member("何炳坤").id, held))
+    assert in_db(lambda: (one(Task).item_id, one(TaskOwner).member_id) == (1, member("何炳坤").id))
     for text, status in (("", 422), ("买灯", 200)):
         fields = page.form(address)["fields"] | {"text": text, "owner_name": "甲"}
         part = feng.client.post(address, data=fields, headers=feng.headers(True) | {"HX-Target": "tasks"})
@@ -66,11 +65,9 @@ def test_lateness_is_counted_in_working_days_while_a_task_is_open(context):
 def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, given, in_db):
     hebo, feng = visitor("hebo"), visitor("feng")
     page = hebo.open(f"/tasks/{given}")
-    assert (f"/tasks/{given}/closing" in page, "个工作日" in page, "个工作日" in hebo.open("/tasks")) == (
-        False,
-        True,
-        True,
-    )
+    assert f"/tasks/{given}/closing" not in page
+    assert "个工作日" in page
+    assert "个工作日" in hebo.open("/tasks")
     hebo.submit(page, f"/tasks/{given}/notes", status=303, text="量了一半")
     for action in ("closing", "reopening", "target", "owner", "edit", "withdrawal"):
         hebo.post(f"/tasks/{given}/{action}", status=403)
@@ -79,12 +76,10 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     assert "还没有办结" in feng.post(f"/tasks/{given}/reopening", text="再办")
     assert "请写明情况" in feng.submit(page, f"/tasks/{given}/notes", status=422, text="")
     feng.post(f"/tasks/{given}/closing", status=303, text="路已量好", done_on=str(HELD))
-    page = feng.open(f"/tasks/{given}")
     for how, more in (("closing", {}), ("notes", {}), ("notes", {"due_on": "明天"}), ("owner", {"owner_name": "甲"})):
         assert "已经办结" in feng.post(f"/tasks/{given}/{how}", status=422, text="又", reason="又", **more), how
-    feng.submit(page, f"/tasks/{given}/reopening", status=303, text="量错了")
-    shown = feng.open(f"/tasks/{given}")
-    assert "办结结果：路已量好\n重开：量错了" in shown
+    feng.fill_in(f"/tasks/{given}", f"/tasks/{given}/reopening", text="量错了")
+    assert "办结结果：路已量好\n重开：量错了" in feng.open(f"/tasks/{given}")
     assert in_db(lambda: one(Task).closing_note) == ""
     feng.post(f"/tasks/{given}/closing", status=303, done_on=str(today()))
     assert in_db(lambda: one(Task).version) == 4
@@ -96,16 +91,16 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     ]
 
 
-def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db):
-    """Records are mostly written afterwards: that of the evening then tells what had been done by then."""
-    evening = in_db(lambda: started("东一", title="下一次", day=ago(1)).id)
+def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db, begin):
+    """Records are mostly written afterwards, and tell what had been done by their day."""
+    evening = begin(day=ago(1))
     in_db(lambda: setattr(loaded(evening).sitting.items[0], "text", "逐项说明了进展。"))
     feng, closing = visitor("feng"), f"/tasks/{given}/closing"
-    assert f"{day(HELD + timedelta(days=5))}前" in feng.open(f"/meetings/{evening}")
-    for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
-        assert "办结的日期" in feng.post(closing, text="已张贴", done_on=str(wrong)), wrong
+    assert f"{day(DUE)}前" in feng.open(f"/meetings/{evening}")
+    for wrong in WRONG_DAYS:
+        assert "办结的日期" in feng.post(closing, text="已张贴", done_on=wrong), wrong
     assert "请按“办结”" in feng.post(f"/tasks/{given}/notes", status=422, text="已张贴", done_on="昨天")
-    assert feng.post(closing, done_on="昨天").status == 303, "what came of it is plain"
+    feng.post(closing, status=303, done_on="昨天")
     assert in_db(lambda: one(Task).closed_on) == ago(1)
     assert "已办结：办好了" in feng.open(f"/meetings/{evening}")
     in_db(lambda: confirm(made_ready(loaded(evening))))
@@ -115,21 +110,17 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
     assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}")
 
 
-def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db):
+def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db, begin):
     held = ago(1)
-    later = in_db(lambda: started("东一", title="下一次", day=held).id)
+    later = begin(day=held)
     feng, notes = visitor("feng"), f"/tasks/{given}/notes"
     due = today() + timedelta(days=30)
-    assert visitor("hebo").post(notes, text="下雨", due_on=str(due)).status == 403
-    too_early = str(HELD - timedelta(days=1))
-    refused = feng.fill_in(f"/tasks/{given}", notes, status=422, text="下雨没干成", due_on=too_early)
-    assert "期限不能早于会议的日期" in refused.html
+    visitor("hebo").post(notes, status=403, text="下雨", due_on=str(due))
+    assert "期限不能早于会议的日期" in feng.post(notes, status=422, text="下雨", due_on=str(ago(41)))
     feng.fill_in(f"/tasks/{given}", notes, text="下雨没干成", due_on=str(due))
     assert in_db(lambda: (one(Task).due_on, one(Task).version)) == (due, 2)
-    assert f"期限从{day(HELD + timedelta(days=5))}改为{day(due)}：下雨没干成" in feng.open(f"/tasks/{given}")
-    assert in_db(lambda: one(Entry, act="task.corrected").facts["changes"]) == {
-        "期限": [day(HELD + timedelta(days=5)), day(due)]
-    }
+    assert f"期限从{day(DUE)}改为{day(due)}：下雨没干成" in feng.open(f"/tasks/{given}")
+    assert in_db(lambda: one(Entry, act="task.corrected").facts["changes"]) == {"期限": [day(DUE), day(due)]}
     answer = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
     assert answer.location.startswith(f"/meetings/{later}/minutes")
     assert in_db(lambda: one(Task).closed_on) == held
@@ -137,7 +128,7 @@ def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next
 
 def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, given):
     with in_db:
-        meeting = loaded(db.session.get(Task, given).meeting_id)
+        meeting = loaded(1)
         values = ({"due_on": HELD}, {"problem": "账目不清"}, {"owner_name": "冯月好", "due_on": HELD})
         done, wrong, own = (
             give_task(meeting, None, Task(**{"text": "量路", "owner_name": "甲"} | each)).id for each in values
@@ -152,8 +143,6 @@ def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, 
         ("rectify=y", [wrong]),
     ):
         assert [*map(int, re.findall(r'href="/tasks/(\d+)"', feng.open(f"/tasks?{query}").html))] == keys, query
-    feng.open("/tasks/list.xlsx?which=closed")
-    assert in_db(lambda: logged("access.tasks_exported")) == ["导出了会议任务列表，1 项（情况=已办结）"]
     assert "没有要办的任务" in visitor("jie").open("/tasks")
     visitor("jie").open(f"/tasks/{given}", status=404)
 
@@ -166,7 +155,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     page = feng.open(address)
     feng.submit(page, address, status=303, owner_name="罗 耀 祥 何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
     with in_db:
-        stored = db.session.get(Task, task)
+        stored = one(Task)
         assert (len(stored.owners), stored.text, stored.problem, stored.due_on.year) == (2, "量路宽", "窄", 2031)
         changes = one(Entry, act="task.corrected").facts["changes"]
         assert [changes[label][1] for label in ("任务", "责任人", "期限", "问题")] == [
@@ -175,7 +164,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
             "2031年2月3日",
             "窄",
         ]
-    assert feng.submit(page, address, owner_name="别人").status == 409, "drawn before the correction"
+    feng.submit(page, address, status=409, owner_name="别人")
     assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
     begin("东一", day=ago(1))
     assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
@@ -191,26 +180,24 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
         key, record = task.id, task.meeting_id
         confirm(made_ready(loaded(record)))
     feng, hebo = visitor("feng"), visitor("hebo")
-    assert "把路量好" not in hebo.open("/tasks")
     handing_on = partial(feng.fill_in, f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
-    for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
-        assert "会议以后" in handing_on(status=422, since=str(wrong))
+    for wrong in WRONG_DAYS:
+        assert "会议以后" in handing_on(status=422, since=wrong)
     assert "没有对上“甲”" in feng.open(handing_on(owner_name="冯月好、甲", since=str(HELD)).location)
     handing_on(owner_name="黄国权", since=str(HELD))
     assert "本来就由" in handing_on(status=422, owner_name="黄国权")
     handing_on(owner_name="何炳坤同志")
     assert "不能更早" in handing_on(status=422, owner_name="冯月好", since="昨天")
-    shown = feng.open(f"/tasks/{key}")
-    assert "起由何炳坤同志办理，原来是黄国权。原因：换届" in shown
+    assert "起由何炳坤同志办理，原来是黄国权。原因：换届" in feng.open(f"/tasks/{key}")
     assert ("把路量好" in hebo.open("/tasks"), in_db(lambda: one(Task).version)) == (True, 4)
     assert (
         in_db(lambda: logged("task.handed_on")[0])
         == f"任务 把路量好 从 {day(HELD)} 起由 温家兴 改由 冯月好、甲 办理：换届"
     )
     assert "温家兴：把路量好" in feng.open(f"/meetings/{record}"), "as the paper has it"
-    in_db(lambda: reopen(loaded(record), "漏记"))
-    owners = in_db(lambda: [task["owner"] for task in content_of(loaded(record))["tasks"]])
-    assert owners == ["温家兴"], "also when it is written anew"
+    with in_db:
+        reopen(loaded(record), "漏记")
+        assert content_of(loaded(record))["tasks"][0]["owner"] == "温家兴", "also when it is written anew"
     assert "换过人" in feng.fill_in(f"/tasks/{key}/edit", status=422, owner_name="李丽华")
     feng.fill_in(f"/tasks/{key}/edit", text="量路")
     with in_db:

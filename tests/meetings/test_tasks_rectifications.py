@@ -1,18 +1,17 @@
 """整改清单: what was found, what is done about it, by whom, until when, and how far it has come."""
 
-import io
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
-from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.actions import close_task, give_task, void
-from tests.meetings.conftest import ago, committed, loaded, logged, started
-from tests.meetings.test_papers import words_of
+from tests.meetings.conftest import ago, committed, started
+from tests.meetings.papers import logged, name_of, sheets_in, words_of
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
+from xiqiao.core.text import day
 from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectification_rows
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks import correct_task, hand_on_task, reopen_task, set_task_target
@@ -21,7 +20,7 @@ WENT_WELL = "三月起每月公开。"
 
 
 def found_wanting(is_criticism=False, has_item=True, **more):
-    """A record with a task of its item (or of none) that mends something, and one that mends nothing."""
+    """Return a record with a task that names a problem, and another that names none."""
     meeting = started(**{"headings": ["对照检查"], "kinds": ("life_meeting",), **more})
     item = meeting.sitting.items[0]
     item.is_criticism = is_criticism
@@ -36,22 +35,14 @@ def found_wanting(is_criticism=False, has_item=True, **more):
     return committed(meeting)
 
 
-def lines_of(meeting, *, reads=True):
-    return list(rectification_rows([meeting], lambda _: reads))
-
-
-def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(context):
+def test_a_row_says_when_its_task_is_late_and_withholds_problem_and_outcome_of_criticism(context):
     meeting = found_wanting(is_criticism=True)
     for late, state in ((0, "未完成"), (1, "未完成（已过时限）")):
         meeting.tasks[0].due_on = ago(late)
-        assert lines_of(meeting)[0][4] == state
+        assert next(rectification_rows([meeting], lambda _: True))[4] == state
     close_task(meeting.tasks[0], WENT_WELL)
-    (hidden,) = lines_of(meeting, reads=False)
-    assert hidden[0] == WITHHELD_PROBLEM
-    assert hidden[4].endswith("办结")
-    (seen,) = lines_of(meeting)
-    assert seen[0] == "=站务公开不及时"
-    assert seen[4].endswith(WENT_WELL)
+    (hidden,) = rectification_rows([meeting], lambda _: False)
+    assert (hidden[0], hidden[4]) == (WITHHELD_PROBLEM, f"{day(today())}办结")
 
 
 @pytest.mark.parametrize("has_item", [True, False])
@@ -91,39 +82,40 @@ def test_the_form_promises_few_readers_only_for_a_task_that_is_withheld(visitor,
     assert ["只给本支部" in feng.open(address + query) for query in ("?item=1", "")] == [True, False]
 
 
-def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, hold):
-    key = hold(
-        found_wanting,
+def test_the_list_of_a_record_is_printed_and_withholds_nothing_but_criticism(visitor, hold):
+    address = f"/meetings/{hold(found_wanting)}/documents/rectification"
+    liang = visitor("liang")
+    assert "公开不及时" in liang.open("/tasks/1")
+    for text in (liang.open(address), words_of(liang.client.get(f"{address}.docx").data)):
+        for words in ("支部委员会《十一月党员大会》", "=站务公开不及时", "党支部书记（签字）"):
+            assert words in text
+
+
+def test_the_list_of_a_year_has_each_problem_with_its_state_but_none_of_a_void_record(visitor, in_db):
+    year = today().year - 2
+    with in_db:
+        found_wanting(day=date(year - 1, 12, 31))
+        void(found_wanting(day=date(year, 1, 1)), "记错了")
+        meeting = found_wanting(day=date(year, 5, 2))
+        give_task(meeting, None, Task(text="修好", owner_name="何某", problem="灯暗"))
+        close_task(meeting.tasks[0], "已公开", done_on=date(year, 7, 1))
+        address = f"/meetings/books/{meeting.unit_id}/rectification"
+    feng = visitor("feng")
+    assert "没有写明问题的任务" in feng.open(f"{address}?year={year + 1}")
+    assert f"{address}.xlsx?year={year}" in feng.open(f"{address}?year={year}")
+    answer = feng.client.get(f"{address}.xlsx?year={year}")
+    assert name_of(answer) == f"整改清单 东一 {year}年.xlsx"
+    assert (
+        sheets_in(answer, year)
+        == """\
+# 整改清单
+中共西樵镇樵东村东一经济社支部委员会YEAR年度整改清单
+序号|查出的问题|整改措施|责任人|整改时限|完成情况|会议
+1|=站务公开不及时|每月公开站务|李丽华|YEAR年6月1日|YEAR年7月1日办结：已公开|东一，YEAR-05-02
+2|灯暗|修好|何某|没有定|未完成|东一，YEAR-05-02
+说明：冯月好 于 TODAY 生成，共 2 项。含个人信息，用后妥善保管。"""
     )
-    feng = visitor("feng")
-    assert "每月公开站务" in feng.open(f"/meetings/{key}/documents/rectification")
-    assert "公开不及时" in visitor("liang").open("/tasks/1"), "its item is not marked as criticism"
-    words = words_of(feng.client.get(f"/meetings/{key}/documents/rectification.docx").data)
-    for text in ("整改清单", "每月公开站务", "=站务公开不及时", "党支部书记（签字）"):
-        assert text in words
-    assert "买两盏灯" not in words
-    page = load_workbook(io.BytesIO(feng.client.get(f"/meetings/{key}/documents/rectification.xlsx").data)).active
-    assert " ".join(cell.value for cell in page[2]) == "序号 查出的问题 整改措施 责任人 整改时限 完成情况 会议"
-    assert [cell.value for cell in page[3][:4]] == [1, "=站务公开不及时", "每月公开站务", "李丽华"]
-
-
-def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visitor, hold, in_db):
-    last = ago(3)
-    first = last - timedelta(days=400)
-    hold(found_wanting, day=first)
-    hold(found_wanting, day=last, title="十一月")
-    gone = hold(found_wanting, day=last, title="作废的", headings=["别的"])
-    in_db(lambda: void(loaded(gone), "记错了"))
-    feng = visitor("feng")
-    unit = in_db(lambda: loaded(gone).unit_id)
-    page = feng.open(f"/meetings/books/{unit}/rectification?year={last.year}")
-    assert page.html.count("每月公开站务") == 1
-    assert f"东一，{last:%Y-%m-%d}" in page
-    assert "没有写明问题的任务" in feng.open(f"/meetings/books/{unit}/rectification?year=2019")
-    words = words_of(feng.client.get(f"/meetings/books/{unit}/rectification.docx?year={first.year}").data)
-    assert f"东一，{first:%Y-%m-%d}" in words
-    assert feng.client.get(f"/meetings/books/{unit}/rectification.xlsx").status_code == 200
-    assert len(in_db(lambda: logged("access.rectifications_exported"))) == 2
+    assert logged(in_db, "access.") == [f"冯月好导出了 中共西樵镇樵东村东一经济社支部委员会 {year}年的整改清单，2 项"]
 
 
 def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(context):

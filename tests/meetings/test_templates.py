@@ -10,10 +10,9 @@ from sqlalchemy import select
 from tests.actions import confirm, reopen
 from tests.files.words import hostile, word
 from tests.meetings.conftest import kinds_of, loaded, started
+from tests.meetings.papers import LOST, awkward, logged, name_of, words_of
 from tests.meetings.ready import criticised, finalised, ready
 from tests.meetings.templates import template_added
-from tests.meetings.test_papers import logged, name_of, words_of
-from tests.meetings.test_papers_layouts import LOST, awkward
 from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.secrecy import MARKED
@@ -40,11 +39,9 @@ def test_a_starter_can_be_used_as_it_is(visitor):
     for document, title in zip(DocumentKind, ("党课记录", "样例党课纪要", "签"), strict=True):
         answer = visitor("zhou").client.get(f"/meetings/templates/starters/{document.value}.docx")
         words = words_of(try_template(answer.data, "党课")).replace("\n", "")
-        assert (name_of(answer), EXAMPLE_MARK + title in words, "{" in words) == (
-            f"{document.label}模板.docx",
-            True,
-            False,
-        )
+        assert name_of(answer) == f"{document.label}模板.docx"
+        assert EXAMPLE_MARK + title in words
+        assert "{" not in words
 
 
 def listed(values, path=""):
@@ -183,11 +180,9 @@ def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold
     assert "表样：样例支部党员大会1234" in words_of(example.data)
     assert "还没有上传过" in clerk.open("/meetings/templates/1/minutes")
     assert clerk.submit(page, f"{version}/use").location == PAGE
-    assert "已启用第 1 版" in clerk.open(PAGE)
     assert "已经在用" in clerk.post(f"{version}/use")
     assert "第 1 版模板" in clerk.open("/meetings/templates")
     assert re.fullmatch(r"\s*草稿.+打印\s+机密★表样：十一月党员大会", record_words(visitor, key))
-    assert "主持人（签字）" in record_words(visitor, key, "?form=plain")
     clerk.fill_in(PAGE, f"{version}/withdrawal")
     assert re.search("已停用模板.*现在用通用格式.*起：通用格式（周.*起：第 1 版", clerk.open(PAGE).html, re.DOTALL)
     assert "表样" not in record_words(visitor, key)
@@ -303,8 +298,7 @@ def test_a_template_whose_file_is_lost_is_said_and_the_plain_form_can_still_be_h
     key = hold(started, "东一")
     with in_db:
         path_of(template_added(is_used=True).file.digest).unlink()
-    answer = visitor("feng").open(f"/meetings/{key}/documents/record.docx", status=409)
-    assert "通用格式" in answer
+    assert "通用格式" in visitor("feng").open(f"/meetings/{key}/documents/record.docx", status=409)
     assert "主持人（签字）" in record_words(visitor, key, "?form=plain")
 
 

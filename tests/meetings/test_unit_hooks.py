@@ -7,10 +7,10 @@ from sqlalchemy import select
 from tests.actions import close_task
 from tests.cast import account
 from tests.meetings.conftest import ago, loaded, started, task_given, unit_named
-from tests.meetings.duties import enable
+from tests.meetings.duties import enable, grant
 from tests.meetings.ready import finalised, ready
 from xiqiao.accounts.grant_queries import open_grants, with_grants
-from xiqiao.accounts.grants import end_grant, give_grant
+from xiqiao.accounts.grants import end_grant
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
@@ -42,34 +42,31 @@ def test_the_successor_has_the_open_tasks_and_the_record_stays(context, person):
 
 def merge_east_one():
     """东一 goes into 东二, whose clerk is 冯月好 from now on."""
-    feng = account("feng")
-    for grant in open_grants(Grant.unit_id == unit_named("东一").id, Grant.role != Role.MEMBER):
-        end_grant(grant, "合并", by=account("ashen"), at=now())
-    old, new, on = unit_named("东一"), unit_named("东二"), ago(1)
-    end_unit(old, new, on=on, basis="镇党委批复", by=account("lin"))
-    give_grant(feng, Role.RECORDER, new, since=today(), until=None, reason="合并", by=None, at=now())
-    db.session.commit()
+    for held in open_grants(Grant.unit_id == unit_named("东一").id, Grant.role != Role.MEMBER):
+        end_grant(held, "合并", by=account("ashen"), at=now())
+    end_unit(unit_named("东一"), unit_named("东二"), on=ago(1), basis="镇党委批复", by=account("lin"))
+    grant("feng", Role.RECORDER, "东二")
 
 
-def test_a_draft_that_follows_up_a_task_opens_after_the_merger(visitor, in_db):
-    in_db(lambda: task_given("东一").id)
-    draft = in_db(lambda: started("东一", day=ago(1), starts="23:00").id)
+def test_the_successor_follows_up_the_tasks_and_late_duties_of_the_old_branch(visitor, in_db, begin):
+    with in_db:
+        task_given("东一")
+        enable("东一", on=ago(200))
+    draft = begin("东一", day=ago(1), starts="23:00")
     in_db(merge_east_one)
     assert "把路量好" in visitor("lin").open(f"/meetings/{draft}/minutes")
-
-
-def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db):
-    draft, settled = in_db(lambda: ready("东一").id), in_db(lambda: finalised("东一", title="以前的会").id)
-    in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=ago(200)))
-    in_db(merge_east_one)
     with in_db:
         for short, days, count in (("东二", 0, 1), ("东二", 1, 0), ("西一", 0, 0)):
-            follower = started(short, day=ago(days), starts="00:00")
-            assert len(follower.sitting.items) == count, (short, days)
+            assert len(started(short, day=ago(days), starts="00:00").sitting.items) == count, (short, days)
         hidden = hidden_late_duties(unit_named("东二"), Period(date.min, 3), today())
         assert "东一" in {duty.debtor.name for duty in hidden}
+
+
+def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db, hold):
+    draft, settled = hold(ready, "东一"), hold(finalised, "东一", title="以前的会")
+    in_db(merge_east_one)
     feng = visitor("feng")
-    assert "4 份会议记录没有写完" in feng.open("/")
+    assert "没有写完：十一月党员大会" in feng.open("/")
     assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
     feng.open(f"/meetings/{draft}/minutes")
     feng.fill_in(f"/meetings/{draft}", f"/meetings/{draft}/confirmation/request")

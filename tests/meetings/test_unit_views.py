@@ -4,6 +4,7 @@ import pytest
 
 from tests.actions import give_task, reopen, void
 from tests.meetings.conftest import committed, loaded, logged, started, task_given, unit_named
+from tests.meetings.duties import unit_id
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -28,7 +29,7 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
     assert "可以换单位" in wen.open(f"/meetings/{key}/minutes")
     form = wen.open(f"/meetings/{key}/unit")
     assert form.document.texts["option"] == ["请选择", "东一", "第一小组", "第二小组", "东二"]
-    answer = wen.submit(form, f"/meetings/{key}/unit", unit_id=in_db(lambda: unit_named("东一").id))
+    answer = wen.submit(form, f"/meetings/{key}/unit", unit_id=unit_id(in_db, "东一"))
     shown = wen.open(answer.location)
     assert ("已改为东一的记录。名册去掉" in shown, "可以换单位" in shown) == (True, False)
     with in_db:
@@ -37,17 +38,14 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert (meeting.unit.short_name, meeting.chair_name) == ("东一", "温家兴")
         assert ("苏雪梅" in names, "冯月好" in names) == (False, True), "苏雪梅 belongs to 东二"
         assert {line.presence for line in meeting.attendance} == {Presence.PRESENT}
-        assert (meeting.chair_id, meeting.recorder_id) == (
-            member_id_on_roll(meeting, "温家兴"),
-            member_id_on_roll(meeting, "冯月好"),
-        )
+        assert meeting.recorder_id == member_id_on_roll(meeting, "冯月好")
         assert [(item.position, item.text) for item in meeting.sitting.items] == [(1, ""), (2, "学习公报。")]
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
         assert [task.text for task in meeting.sitting.items[0].followed] == ["把路量好"]
         assert logged("meeting.handed_to_unit") == ["把会议记录 十一月党员大会 从樵东村换到东一"]
 
 
-def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):
+def test_a_record_that_was_final_or_that_the_other_unit_has_already_is_not_moved(context):
     joint, once_final = started("东一", "东二"), finalised("东一", title="定过稿")
     reopen(once_final, "漏记")
     void(loaded(sibling_records(joint)[0].id), "重复")
@@ -60,7 +58,7 @@ def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):
             move_to_unit(loaded(meeting.id), unit_named(unit), by=None, at=now())
 
 
-def test_what_was_ticked_and_typed_is_there_again_when_a_mistaken_change_is_taken_back(context):
+def test_attendance_is_there_again_when_a_mistaken_change_of_unit_is_taken_back(context):
     meeting = started("东一")
     for line in meeting.attendance:
         line.presence, line.note = Presence.ABSENT, f"{line.name}去广州"

@@ -5,7 +5,7 @@ from datetime import date
 
 from tests.meetings.conftest import loaded
 from tests.meetings.duties import final
-from tests.meetings.test_papers import logged
+from tests.meetings.papers import logged
 from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"
@@ -26,9 +26,9 @@ def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first
     assert (listed(feng), listed(visitor("lin"))) == ("214", "3214")
     assert listed(feng, "?number=2") == ""
     assert "没有勾选会议记录" in feng.post(PAGE, chosen=3)
-    assert "已勾选 3 份" in feng.open(feng.post(PAGE, everything="y").location)
+    assert "已勾选 3 份" in feng.open(feng.fill_in(PAGE, everything="y").location)
     assert (listed(feng), listed(feng, "?ticked=y")) == ("", "412")
-    assert feng.post(PAGE, chosen=1, act="undo").location == f"{PAGE}?ticked=y"
+    assert feng.fill_in(f"{PAGE}?ticked=y", PAGE, chosen=1, act="undo").location == f"{PAGE}?ticked=y"
     assert "已取消 1 份" in feng.open(PAGE)
     assert (listed(feng), listed(feng, "?ticked=y")) == ("1", "42")
     assert in_db(lambda: [loaded(key).on_platform_by_name for key in (1, 2)]) == ["", "冯月好"]

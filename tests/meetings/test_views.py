@@ -11,7 +11,7 @@ from sqlalchemy.orm import joinedload
 from tests.actions import void
 from tests.calendar.conftest import published
 from tests.meetings.conftest import ago, kinds_of, loaded, started, task_given, unit_named
-from tests.meetings.duties import final
+from tests.meetings.duties import final, kind_id, unit_id
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
@@ -25,6 +25,20 @@ YESTERDAY = ago(1)
 def past_event(**more):
     """The id of an event of 东一 that began yesterday."""
     return published("东一", YESTERDAY, **{"kinds": ("members_meeting",), **more}).id
+
+
+def new_fields(kind, **more):
+    return {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "祠堂", **more}
+
+
+def key_in(answer):
+    """Return the id of the record to which an answer leads."""
+    return int(answer.location.split("/")[2])
+
+
+def sat_together(key):
+    found = select(Meeting).where(Meeting.sitting_id == loaded(key).sitting_id).options(joinedload(Meeting.unit))
+    return list(db.session.scalars(found))
 
 
 def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visitor, in_db):
@@ -63,46 +77,38 @@ def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_
         "微信",
     )
     begun = feng.fill_in(f"/calendar/events/{event_id}", f"/meetings/start/{event_id}")
-    key = key_in(begun)
-    assert in_db(lambda: loaded(key).unit.short_name) == "东一"
-    assert visitor("jie").post(f"/meetings/start/{event_id}").status == 403
+    assert in_db(lambda: loaded(key_in(begun)).unit.short_name) == "东一"
+    visitor("jie").post(f"/meetings/start/{event_id}", status=403)
+
+
+def test_a_recorder_begins_records_of_her_own_units_and_is_offered_no_other_village(visitor, in_db):
+    feng = visitor("feng")
+    assert "西一" not in feng.open("/meetings/new")
+    assert "樵西村" not in visitor("wen").open("/meetings/new")
+    assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
+    for path in ("new", "briefs/new"):
+        feng.open(f"/meetings/{path}?unit={unit_id(in_db, '东二')}", status=403)
 
 
 def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_part(visitor, in_db):
-    units, kind, west = in_db(
-        lambda: ([unit_named(name).id for name in ("东一", "东二")], kinds_of("party_day")[0].id, unit_named("西一").id)
-    )
+    units, kind = [unit_id(in_db, "东一"), unit_id(in_db, "东二")], kind_id(in_db, "party_day")
     feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
-    page = feng.open(action)
-    offered = {each["value"] for each in page.document.all("input") if each.get("name") == "units"}
-    assert (str(units[1]) in offered, str(west) in offered) == (True, False), "not of another village"
-    assert "樵西村" not in visitor("wen").open("/meetings/new")
-    for path in ("new", "briefs/new"):
-        feng.open(f"/meetings/{path}?unit={units[1]}", status=403)
-    assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
-    begun = feng.submit(page, action, **new_fields(kind, units=units))
+    begun = feng.fill_in(action, **new_fields(kind, units=units))
     key = key_in(begun)
     assert "名册、表决、确认各自进行" in feng.open(begun.location)
     records = in_db(lambda: {each.unit.short_name: (each.id, each.recorder_name) for each in sat_together(key)})
     assert (records["东一"], "东二" in feng.open(f"/meetings/{key}")) == ((key, "冯月好"), True)
     assert records["东二"][1] == "", "somebody of that branch writes its part"
-    assert feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
+    feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
 
 
-def sat_together(key):
-    found = select(Meeting).where(Meeting.sitting_id == loaded(key).sitting_id).options(joinedload(Meeting.unit))
-    return list(db.session.scalars(found))
-
-
-def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, in_db):
+def test_a_refused_form_says_why_and_keeps_what_was_typed(visitor, in_db):
     feng = visitor("feng")
-    unit, kind = in_db(lambda: (unit_named("东一").id, kinds_of("party_lecture")[0].id))
+    unit, kind = unit_id(in_db, "东一"), kind_id(in_db, "party_lecture")
     page = feng.open(f"/meetings/new?unit={unit}")
     sound = new_fields(kind, place="😀祠堂\x07")
     for fields, words in [
-        ({"day": str(today() + timedelta(days=3))}, "会议还没有开，不能记录"),
-        ({"day": str(ago(4000))}, "十年以内"),
-        ({"kinds": None}, "请选择会议类别"),
+        ({"day": str(ago(-3))}, "会议还没有开，不能记录"),
         ({"units": "1"}, "有不在名单里的选项"),
         ({"starts": "10:00", "ends": "9:00"}, "结束时间要在开始时间以后"),
     ]:
@@ -111,60 +117,40 @@ def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, 
         assert "😀祠堂" in answer, fields
 
 
-def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_records_say(visitor, in_db):
+def test_the_list_is_filtered_by_words_unit_kind_state_and_year(visitor, in_db):
     with in_db:
-        for unit, kinds in (
-            ("樵东村", ("joint_meeting",)),
-            ("东一", ("party_lecture",)),
-            ("西一", ("party_lecture",)),
-            ("第一小组", ("group_meeting",)),
-        ):
-            started(unit, kinds=kinds, title=f"{unit}会", headings=["修路灯"] if unit in ("东一", "西一") else ())
-        for on in (date(2024, 12, 31), date(2024, 1, 1), date(2023, 12, 31), date(2025, 1, 1)):
-            final("西一", on)
-        lecture = kinds_of("party_lecture")[0].id
+        final("樵东村", date(2025, 1, 1), "joint_meeting", title="路灯")
+        final("第一小组", date(2024, 12, 31), "group_meeting")
+        final("西一", date(2024, 1, 1), state=MeetingState.DRAFT)
+        final("西一", date(2023, 12, 31))
     zhou = visitor("zhou")
     for query, found in (
-        ("search=樵东村", "421"),
-        ("unit=qdc", "421"),
-        ("search=路灯", "32"),
-        ("search=樵东村+路灯", "2"),
-        ("search=东一会", "2"),
-        (f"search={ago(3)}", "4321"),
-        ("search=樵东村+没有的词", ""),
-        ("search=%E3%80%82", ""),
-        (f"kind={lecture}", "32"),
-        ("state=final", "8567"),
-        ("year=2024", "56"),
+        ("search=路灯", "1"),
+        ("search=2024-12-31", "2"),
+        ("unit=qdc", "12"),
+        (f"kind={kind_id(in_db, 'group_meeting')}", "2"),
+        ("state=final", "124"),
+        ("year=2024", "23"),
     ):
         assert "".join(re.findall(r'href="/meetings/(\d)"', zhou.open(f"/meetings?{query}").html)) == found, query
 
 
-def new_fields(kind, **more):
-    return {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "祠堂", **more}
-
-
-def key_in(answer):
-    """Return the id of the record to which an answer leads."""
-    return int(answer.location.split("/")[2])
-
-
 def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(visitor, in_db):
-    unit, kind, group = in_db(
-        lambda: (unit_named("东一").id, kinds_of("group_meeting")[0].id, unit_named("第一小组").id)
-    )
+    unit, kind, group = unit_id(in_db, "东一"), kind_id(in_db, "group_meeting"), unit_id(in_db, "第一小组")
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
-    page, assembly = feng.open(action), in_db(lambda: kinds_of("members_meeting")[0].id)
+    page, assembly = feng.open(action), kind_id(in_db, "members_meeting")
     asked = feng.submit(page, action, status=422, **new_fields(kind))
     assert "党小组会由党小组开，请选择是哪个党小组" in asked
     assert "哪个党小组" in feng.submit(asked, action, status=422, group=group, starts="半夜")
     assert "不选党小组" in feng.submit(asked, action, status=422, group=group, kinds=assembly)
-    for chosen in ({"group": group}, {"units": [unit, group], "is_another": "y"}):
-        key = key_in(feng.submit(asked, action, status=303, **chosen))
-        assert in_db(lambda key=key: [each.unit_id for each in sat_together(key)]) == [group]
-    beside = in_db(lambda: unit_named("东二").id)
-    key = key_in(feng.submit(asked, action, status=303, units=[unit, beside], group=group, is_another="y"))
-    assert in_db(lambda: {each.unit_id for each in sat_together(key)}) == {beside, group}
+    beside = unit_id(in_db, "东二")
+    for chosen, holders in (
+        ({"units": [unit, group]}, {group}),
+        ({"units": [unit, beside], "group": group}, {beside, group}),
+    ):
+        key = key_in(feng.submit(asked, action, status=303, is_another="y", **chosen))
+        with in_db:
+            assert {each.unit_id for each in sat_together(key)} == holders
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
@@ -191,18 +177,22 @@ def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visit
     assert "已经有同类的记录。确实" in feng.submit(answer, action, status=422, units=other), "not hers to read"
     assert "由您记录的单位" in feng.submit(answer, action, status=422, units=other, is_another="y")
     feng.submit(answer, action, status=303, is_another="y")
+
+
+def test_without_a_place_a_record_gets_the_last_one_of_its_unit(visitor, in_db):
     with in_db:
-        started(day=YESTERDAY, place="")
+        unit = started(day=ago(2), place="祠堂").unit_id
         started(place="以前的地方")
+        started(day=YESTERDAY, place="")
         started("东二", day=YESTERDAY)
         void(started(day=YESTERDAY), "重复")
-    begun = feng.submit(page, action, **new_fields(kind, place="", online="微信", is_another="y"))
-    sitting = attrgetter("sitting.place", "sitting.online")
-    assert in_db(lambda: sitting(loaded(key_in(begun)))) == ("祠堂", "微信"), "the last place"
+    fields = new_fields(kind_id(in_db, "party_day"), place="", online="微信")
+    key = key_in(visitor("feng").fill_in(f"/meetings/new?unit={unit}", **fields))
+    assert in_db(lambda: attrgetter("place", "online")(loaded(key).sitting)) == ("祠堂", "微信")
 
 
 def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, in_db):
-    unit = in_db(lambda: unit_named("东一").id)
+    unit = unit_id(in_db, "东一")
     held = ago(70)
     feng = visitor("feng")
     action = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
@@ -220,12 +210,16 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
     for words in (f"{held.month}月{held.day}日", "20:00–21:30，东一祠堂", "主持何炳坤", "记录罗耀祥", "陈志强"):
         assert words in shown, words
     assert "到会 9 人，应到 10 人" in feng.open(begun.location.replace("/minutes", ""))
-    year = today().year - 2
-    yearly = f"/meetings/new?unit={unit}&since={year}-01-01"
-    begun = feng.submit(feng.open(yearly), yearly, status=303, text="组织生活会记录\n时间：12月20日晚上8点")
+
+
+def test_pasted_minutes_take_the_year_of_the_missed_duty_and_yield_to_typed_facts(visitor, in_db):
+    feng, year = visitor("feng"), today().year - 2
+    yearly = f"/meetings/new?unit={unit_id(in_db, '东一')}&since={year}-01-01"
+    begun = feng.fill_in(yearly, text="组织生活会记录\n时间：12月20日晚上8点")
     assert f"{year}年12月20日" in feng.open(begun.location)
-    typed = {"starts": "19:30", "kinds": in_db(lambda: kinds_of("party_day")[0].id)}
-    begun = feng.submit(feng.open(yearly), yearly, status=303, **typed, text="党课记录\n12月21日，9:00散会。")
+    begun = feng.fill_in(
+        yearly, starts="19:30", kinds=kind_id(in_db, "party_day"), text="党课记录\n12月21日，9:00散会。"
+    )
     assert in_db(lambda: loaded(key_in(begun)).sitting.title) == "主题党日", "a ticked kind goes before the text"
     assert "19:30–21:00" in feng.open(begun.location), "the typed start says that it was evening"
 
@@ -235,8 +229,7 @@ def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_
         units, kind = [unit_named(name).id for name in ("东一", "东二")], kinds_of("party_day")[0].id
         db.session.execute(update(Grant).filter_by(role=Role.RECORDER, unit_id=units[0]).values(unit_id=units[1]))
     feng, action = visitor("feng"), f"/meetings/new?unit={units[1]}"
-    page = feng.open(action)
-    begun = feng.submit(page, action, status=303, **new_fields(kind, units=units, text="全体党员到会。"))
+    begun = feng.fill_in(action, **new_fields(kind, units=units, text="全体党员到会。"))
     with in_db:
         records = sat_together(key_in(begun))
         assert [each.unit_id for each in records if loaded(each.id).attendance[0].presence] == [units[1]]

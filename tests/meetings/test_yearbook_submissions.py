@@ -6,8 +6,8 @@ from datetime import date, timedelta
 import pytest
 
 from tests.meetings.conftest import unit_named
-from tests.meetings.duties import begin, final
-from tests.meetings.test_papers import logged, name_of, words_of
+from tests.meetings.duties import begin, enable, final, unit_id
+from tests.meetings.papers import logged, name_of, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.documents.yearbook import branches_to_remind, last_submission, missing_yearbooks, submit_yearbook
@@ -19,10 +19,8 @@ MAY = date(YEAR, 5, 8)
 
 
 def enabled():
-    """The branches that use the system, in their order."""
-    for name in ("西一", "东二", "东一"):
-        unit_named(name).enabled_on = date(YEAR, 1, 1)
-    db.session.commit()
+    """Enable three branches for the whole year, and return the id of 东一."""
+    enable("西一", "东二", "东一", on=date(YEAR, 1, 1))
     return unit_named("东一").id
 
 
@@ -33,34 +31,32 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
             final("东一", MAY.replace(year), title="五月会")
         final("东一", MAY, title="没有写完", state=MeetingState.DRAFT)
     feng, page = visitor("feng"), f"/meetings/books/{key}?year={YEAR}"
-    for login in ("feng", "wen"):
-        assert f"请报送{YEAR}年支部工作手册" in visitor(login).open("/")
-    shown = feng.open(page)
-    assert "还有 1 份记录没有定稿" in shown
+    assert "请报送" in visitor("wen").open("/")
+    assert "还有 1 份记录没有定稿" in feng.open(page)
     feng.open(f"/meetings/books/{key}/submission.docx?year={YEAR}", status=404)
-    answer = feng.submit(shown, f"/meetings/books/{key}/submission?year={YEAR}", status=303)
+    answer = feng.fill_in(page, f"/meetings/books/{key}/submission?year={YEAR}")
     assert answer.location.endswith(page)
     assert "请报送" not in feng.open("/"), "no older one is asked for"
     in_db(lambda: final("东一", MAY, state=MeetingState.VOID))
     assert "以后又有记录定稿" not in feng.open(page)
     in_db(lambda: final("第一小组", MAY, title="后来的会"))
     assert "以后又有记录定稿，请再报送一次" in feng.open(page)
-    for login in ("feng", "liang", "zhou"):
-        assert "冯月好报送" in visitor(login).open(page)
-        file = visitor(login).client.get(f"/meetings/books/{key}/submission.docx?year={YEAR}")
-        assert name_of(file) == f"支部工作手册 东一 {YEAR}年.docx"
-        words = words_of(file.data)
-        assert ("五月会" in words, "后来的会" in words, "没有写完" in words) == (True, False, False)
+    liang = visitor("liang")
+    assert "冯月好报送" in liang.open(page)
+    file = liang.client.get(f"/meetings/books/{key}/submission.docx?year={YEAR}")
+    assert name_of(file) == f"支部工作手册 东一 {YEAR}年.docx"
+    words = words_of(file.data)
+    assert ("五月会" in words, "后来的会" in words, "没有写完" in words) == (True, False, False)
     (sentence,) = logged(in_db, "book.submitted")
     assert sentence.endswith(f"{YEAR}年的支部工作手册，校验码 {hashlib.sha256(file.data).hexdigest()}")
-    assert logged(in_db, "access.")[1:] == [
-        f"{name}下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册" for name in ("梁彩霞", "周小敏")
-    ]
+    assert (
+        logged(in_db, "access.")[-1] == f"梁彩霞下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册"
+    )
 
 
 def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor, in_db):
     key = in_db(enabled)
-    liang, village = visitor("liang"), in_db(lambda: unit_named("樵东村").id)
+    liang, village = visitor("liang"), unit_id(in_db, "樵东村")
     page = liang.open(f"/meetings/books/{village}?year={YEAR}")
     assert ("2 个支部还没有报送" in page, f"/meetings/books/{key}?year={YEAR}" in page) == (True, True)
     page = liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
@@ -106,3 +102,9 @@ def test_january_shows_the_year_before(app, monkeypatch, on, year):
     with app.test_request_context():
         field = YearQuery.read().year
     assert (field.data, [int(key) for key, *_ in field.choices]) == (year, [*range(2027, 2016, -1)])
+
+
+def test_a_year_for_which_no_book_was_due_is_not_called_submitted(visitor, in_db):
+    address = f"/meetings/books/{unit_id(in_db, '西樵镇')}"
+    for page in (address, f"{address}/missing"):
+        assert "没有应报而未报" in visitor("zhou").open(f"{page}?year={YEAR - 8}")
