@@ -45,8 +45,12 @@ def void(fact):
     fact.superseded_at, fact.superseded_reason = now(), "记错了"
 
 
-def test_a_committee_is_people_and_not_posts_and_on_the_day_of_换届_the_new_one(branch):
+def test_two_people_in_three_posts_are_no_committee(branch):
+    db.session.execute(update(Post).filter_by(kind=PostKind.PUBLICITY_OFFICER).values(since=DAY))
     assert committee_days(short="东一") == ""
+
+
+def test_the_size_counts_people_and_on_the_day_of_换届_only_the_new_ones(branch):
     db.session.execute(update(Post).values(until=DAY))
     before, on, after = ((branch.id, DAY + timedelta(later)) for later in (-1, 0, 1))
     assert list(seated_on([on, after, (unit("东一").id, DAY)]).values()) == [3, 0, 2]

@@ -91,6 +91,8 @@ def test_the_office_reminds_a_branch_or_a_village_of_all_that_it_lacks_and_takes
     assert in_db(lambda: logged("duty.reminder_withdrawn")[0]).endswith(f"提醒：{BEFORE}年4月的党小组会")
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     assert "撤回提醒：东一" not in zhou.open(board), "only May is reminded of"
+    zhou.post(f"{town}/below/{unit_id(in_db, '东二')}/reminder?{QUARTER}")
+    assert "已提醒东二，显示" in zhou.open(board)
     zhou.post(f"{town}/below/{unit_id(in_db, '樵东村')}/reminder?{QUARTER}")
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     page = zhou.open(board)

@@ -127,6 +127,7 @@ def test_the_list_is_filtered_by_words_unit_kind_state_and_year(visitor, in_db):
     for query, found in (
         ("search=路灯", "1"),
         ("search=2024-12-31", "2"),
+        ("search=没有的词", ""),
         ("unit=qdc", "12"),
         (f"kind={kind_id(in_db, 'group_meeting')}", "2"),
         ("state=final", "124"),
