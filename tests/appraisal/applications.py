@@ -2,10 +2,9 @@
 
 from decimal import Decimal
 
-from tests.appraisal.rounds import account, entered, indicator, loaded, moved_to, office, place_of, planned
+from tests.appraisal.rounds import account, entered, indicator, loaded, office, opened, place_of
 from tests.once import told_once
 from xiqiao.appraisal.models import Station, StationState
-from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.self_scores import save_self_marks
 from xiqiao.appraisal.station_queries import whole_stations
 from xiqiao.appraisal.stations import enter_station
@@ -28,7 +27,7 @@ def with_stations(round_id, station_ids):
 @told_once(with_stations)
 def applying(*units, state=StationState.DRAFT, **more):
     """Return a round that takes applications, with a draft of each of these units."""
-    round_ = moved_to(planned(vetoes=VETOES, **more), Stage.APPLYING)
+    round_ = opened(vetoes=VETOES, **more)
     if state is StationState.DRAFT:
         made = [enter_station(round_, place_of(unit), **office()) for unit in units]
     else:
@@ -37,8 +36,7 @@ def applying(*units, state=StationState.DRAFT, **more):
     return with_stations(round_.id, [station.id for station in made])
 
 
-def fill(station, round_, points, **more):
-    """Self-scores by the numbers of their indicators."""
-    said = {indicator(round_, number): (value and Decimal(value), "") for number, value in points.items()}
-    common = {"drawn_from": station.version, "by": account("feng"), **more}
-    save_self_marks(station, said, **common)
+def fill(station, round_, points):
+    """Save self-scores, given by the numbers of their indicators."""
+    scores = {indicator(round_, number): (value and Decimal(value), "") for number, value in points.items()}
+    save_self_marks(station, scores, drawn_from=station.version, by=account("feng"))

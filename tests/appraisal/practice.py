@@ -1,4 +1,4 @@
-"""Samples as tests want them, on the small rubric of `rounds`: its first three indicators are for judges' eyes."""
+"""Samples for practice scoring, on the first three indicators of the rubric in `rounds`."""
 
 from tests.appraisal.rounds import indicator, judge_of, loaded, office
 from xiqiao.appraisal.models import Round
@@ -13,7 +13,7 @@ REFERENCE = {"1": "1", "2": "B", "3": "24"}
 
 
 def written(round_: Round, name: str = "样例甲", without: str = "") -> Sample:
-    """A sample of the round, written to its end but for the reason of one indicator."""
+    """Return a complete sample. `without`: number of an indicator whose reason is left out."""
     said = {"name": name, "text": "总的情况"}
     for number, entry in REFERENCE.items():
         key, reason = indicator(round_, number).id, "" if number == without else f"理由 {number}"
@@ -21,13 +21,11 @@ def written(round_: Round, name: str = "样例甲", without: str = "") -> Sample
     return prepare_sample(round_, said, **office())
 
 
-def tried(sample: Sample, login: str, entries: dict[str, str] | None = None) -> dict:
-    """A judge's try; what is not named is as the reference has it. Gives what was refused, by number."""
+def tried(sample: Sample, login: str, entries: dict[str, str] | None = None) -> None:
+    """Hand in a judge's try, with the reference marks except for `entries`."""
     round_ = loaded(sample.round_id)
-    names = {indicator(round_, number).id: number for number in REFERENCE}
-    given = {
-        key: MarkEntry({**REFERENCE, **(entries or {})}[number], "现场看到" if number == "1" else "")
-        for key, number in names.items()
+    marks = {
+        indicator(round_, number).id: MarkEntry(entry, "现场看到" if number == "1" else "")
+        for number, entry in (REFERENCE | (entries or {})).items()
     }
-    refusals = hand_in_practice(sample, judge_of(round_, login), given, at=now())
-    return {names[key]: refusal.sentence for key, refusal in refusals.items()}
+    assert hand_in_practice(sample, judge_of(round_, login), marks, at=now()) == {}

@@ -1,6 +1,6 @@
-"""Rounds as tests of the appraisal want them: a small rubric, three stations, five judges, in any stage."""
+"""Rounds for tests: a small rubric, three stations, five judges, in any stage."""
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import bindparam, func, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from tests.calendar.conftest import unit_named
+from tests.cast import unit as unit_named
 from tests.once import told_once
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
@@ -17,12 +17,14 @@ from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Judge, PastStar, Round, Station, StationState
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
-from xiqiao.appraisal.rounds.panel import appoint_judge
+from xiqiao.appraisal.rounds.panel import appoint_judge, dismiss_judge
 from xiqiao.appraisal.rounds.planning import plan_round
-from xiqiao.appraisal.rounds.queries import recusals_of
+from xiqiao.appraisal.rounds.queries import judged_stations, recusals_of
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
+from xiqiao.appraisal.rounds.site_visits import plan_visit_day
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
+from xiqiao.appraisal.rounds.teams import assign_teams
 from xiqiao.appraisal.rubrics.data_sources import DataSource, register_data_source
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, store_draft
@@ -41,24 +43,32 @@ from xiqiao.config import ROOT
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.models import Member
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
 
+
+def scale(most, **measures) -> Scale:
+    """Return a scale from plain numbers: `scale(5, per=0.5)`."""
+    figures = {name: Decimal(str(measures[name])) for name in ("per", "step", "cap") if name in measures}
+    return Scale(Decimal(str(most)), **measures | figures)
+
+
 TIERS = (Tier("A", 100), Tier("B", 66), Tier("C", 33), Tier("D", 0))
+ANSWERS = (SurveyAnswer("满意", Decimal(1)), SurveyAnswer("基本满意", Decimal("0.5")))
+SURVEY = scale(10, answers=ANSWERS, people=10)
 LINES = (
-    DraftLine("1", "阵地建设", "站点标识", IndicatorKind.DEDUCT, Scale(Decimal(20), per=Decimal("0.5")), text="每处扣 0.5"),
-    DraftLine("2", "阵地建设", "无障碍", IndicatorKind.TIER, Scale(Decimal(20), tiers=TIERS), is_optional=True),
-    DraftLine("3", "作用发挥", "党员作用", IndicatorKind.MANUAL, Scale(Decimal(30), step=Decimal("0.5"))),
-    DraftLine("4", "群众评价", "满意度", IndicatorKind.SURVEY, Scale(
-        Decimal(10), answers=(SurveyAnswer("满意", Decimal(1)), SurveyAnswer("基本满意", Decimal("0.5"))), people=10,
-    ), Gathering.COLLECTED),
-    DraftLine("5", "组织建设", "三会一课", IndicatorKind.AUTO, Scale(Decimal(20), step=Decimal("0.5"), source="test.rate")),
-)  # fmt: skip
+    DraftLine("1", "阵地建设", "站点标识", IndicatorKind.DEDUCT, scale(20, per=0.5), text="每处扣 0.5"),
+    DraftLine("2", "阵地建设", "无障碍", IndicatorKind.TIER, scale(20, tiers=TIERS), is_optional=True),
+    DraftLine("3", "作用发挥", "党员作用", IndicatorKind.MANUAL, scale(30, step=0.5)),
+    DraftLine("4", "群众评价", "满意度", IndicatorKind.SURVEY, SURVEY, Gathering.COLLECTED),
+    DraftLine("5", "组织建设", "三会一课", IndicatorKind.AUTO, scale(20, step=0.5, source="test.rate")),
+)
 RULES = RoundRules(stars=(Star(5, Decimal(90), 1), Star(4, Decimal(80), 2), Star(3, Decimal(70))))
 JUDGES = ("judge-a", "judge-b", "judge-c", "judge-d", "judge-e")
 #: How the test's source answers: short name of a unit → figure; the others have no data.
 FIGURES: dict[str, tuple[int, int, tuple[str, ...]]] = {}
-#: What the session has already is read again.
+#: Execution options that refresh rows which the session holds.
 ANEW = {"populate_existing": True}
 
 register_data_source(
@@ -70,15 +80,11 @@ register_data_source(
 )
 
 
-def rubric_made(*lines: DraftLine, **more) -> RubricVersion:
-    """Return a rubric with these lines. The same lines give the same version."""
-    office = account("lin")
-    made = {"category": Category.STATION, "name": "站点指标表", "source": "党建办〔2026〕1号", **more}
-    there = select(RubricVersion).where(RubricVersion.name == made["name"])
-    found = db.session.scalars(there.options(selectinload(RubricVersion.indicators))).first()
-    return found or make_rubric(
-        made["category"], made["name"], lines or LINES, source=made["source"], by=office, at=now()
-    )
+def rubric_made(*lines: DraftLine, name: str = "站点指标表", category: Category = Category.STATION) -> RubricVersion:
+    """Return the rubric of this name, made of these lines if it is new."""
+    query = select(RubricVersion).where(RubricVersion.name == name).options(selectinload(RubricVersion.indicators))
+    rubric = db.session.scalars(query).first()
+    return rubric or make_rubric(category, name, lines or LINES, source="党建办〔2026〕1号", **office())
 
 
 def table_read(name: str = "station") -> RubricDraft:
@@ -128,7 +134,7 @@ def place_of(unit: str) -> Place:
 
 
 def add_past_star(unit: str, year: int, star: int) -> None:
-    """Add what the place of this unit got before this program held the rounds."""
+    """Give the place of this unit a star from the years before the intranet."""
     said = {"source": "西樵委〔2019〕9号", "made_at": now(), "made_by_name": "林素芬", "version": 1}
     db.session.add(PastStar(place_id=place_of(unit).id, year=year, star=star, **said))
 
@@ -162,30 +168,46 @@ def planned(**more) -> Round:
             **more,
         }
     )
-    lin = account("lin")
-    round_ = plan_round(preparing, by=lin, at=now())
-    round_ = loaded(round_.id)
+    round_ = loaded(plan_round(preparing, **office()).id)
     for login in JUDGES:
-        appoint_judge(round_, judge_account(login), background="党代表", is_chair=login == JUDGES[0], by=lin, at=now())
+        appointed(round_, login, is_chair=login == JUDGES[0])
     return round_
+
+
+def appointed(round_: Round, login: str, is_chair: bool = False) -> Judge:
+    return appoint_judge(round_, judge_account(login), background="党代表", is_chair=is_chair, **office())
+
+
+def dismissed(round_: Round, login: str) -> Judge:
+    judge = judge_of(round_, login)
+    dismiss_judge(judge, "调离", **office())
+    return judge
 
 
 def moved_to(round_: Round, stage: Stage) -> Round:
-    lin = account("lin")
     while round_.stage is not stage:
         assert ORDER.index(round_.stage) < ORDER.index(stage)
-        advance(round_, drawn_from=round_.version, by=lin, at=now())
+        advance(round_, drawn_from=round_.version, **office())
     return round_
 
 
+def opened(**more) -> Round:
+    """Return a round that takes applications and has none yet."""
+    return moved_to(planned(**more), Stage.APPLYING)
+
+
+def set_stage(stage: Stage) -> None:
+    """Put round 1 into this stage without the work that belongs to the step."""
+    loaded(1).stage = stage
+
+
 def entered(round_: Round, *units: str, state: StationState = StationState.QUALIFIED) -> list[Station]:
-    """Stations of these units, up to this state."""
+    """Enter the stations of these units, and move them up to this state."""
     way = [StationState.APPLIED, StationState.REVIEWED, StationState.QUALIFIED]
-    lin = account("lin")
-    stations = [enter_station(round_, place_of(unit), by=lin, at=now()) for unit in units]
+    stations = [enter_station(round_, place_of(unit), **office()) for unit in units]
     for station in stations:
         for to in way[: way.index(state) + 1]:
-            move_station(station, to, by=lin, at=now())
+            move_station(station, to, **office())
     return stations
 
 
@@ -214,11 +236,31 @@ def at_hand(round_id: int, station_ids: list[int]) -> tuple[Round, list[Station]
 @told_once(at_hand, FIGURES)
 def scoring(*units: str, **more) -> tuple[Round, list[Station]]:
     """Return a round in which judges score the stations of these units."""
-    round_ = moved_to(planned(**more), Stage.APPLYING)
+    round_ = opened(**more)
     stations = entered(round_, *(units or ("东一", "东二", "西一")))
     moved_to(round_, Stage.SCORING)
     db.session.commit()
     return at_hand(round_.id, [station.id for station in stations])
+
+
+@told_once(at_hand, FIGURES)
+def divided(stage: Stage = Stage.APPLYING) -> tuple[Round, list[Station]]:
+    """Return a round with three stations and teams of three; that of the first has judges a, b and c."""
+    round_ = opened()
+    stations = entered(round_, "东一", "东二", "西一")
+    assign_teams(round_, judged_stations(round_), 3, **office())
+    moved_to(round_, stage)
+    db.session.commit()
+    return at_hand(round_.id, [station.id for station in stations])
+
+
+def day_planned(round_: Round, stations: list[Station], day: date | None = None, invitees=None):
+    """Plan a day of visits; by default in three days, with one member invited."""
+    plan = {"day": day or today() + timedelta(days=3), "starts": 540, "ends": 1020, "meeting_point": "镇政府门口"}
+    people = db.session.scalars(select(Member).limit(1)).all() if invitees is None else invitees
+    visit_day = plan_visit_day(round_, stations, people, **plan, **office())
+    db.session.commit()
+    return visit_day
 
 
 def loaded_station(key: int) -> Station:
@@ -258,18 +300,16 @@ def all_submitted(round_: Round, stations: list[Station], points: dict[str, list
 
     `points`: by unit, what its judges give for indicator 3, in their order.
     """
-    lin = account("lin")
     for station in stations:
         given = (points or {}).get(station.unit.short_name, ["25"] * len(JUDGES))
         for login, entry in zip(JUDGES, given, strict=True):
             submitted(round_, station, login, {"3": entry})
-        collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", by=lin, at=now())
+        collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
 
 
 def application_given(unit: str, **more) -> None:
     """Make a round that takes applications, and begin one for this unit."""
-    round_ = moved_to(planned(vetoes="发生安全生产责任事故", **more), Stage.APPLYING)
-    enter_station(round_, place_of(unit), by=account("lin"), at=now())
+    enter_station(opened(vetoes="发生安全生产责任事故", **more), place_of(unit), **office())
     db.session.commit()
 
 

@@ -1,4 +1,4 @@
-"""A short round as tests want it: tables as offices write them, places and judges that are there."""
+"""Short rounds for tests: a table as offices write it, three stations, three judges."""
 
 import io
 from datetime import date
@@ -30,26 +30,27 @@ TABLE = (
     [2, None, "功能设置", "每缺一项扣1分，最多扣4分", 40],
     [3, "作用发挥（50分）", "党员作用", "视情况给分", 50],
 )
-JUDGES = ("judge-a", "judge-b", "judge-c")
+PANEL = ("judge-a", "judge-b", "judge-c")
+UNITS = ("东一", "东二", "西一")
 
 
-def file_of(*rows, name="考评表.xlsx"):
-    return io.BytesIO(book(rows or TABLE)), name
+def file_of(*rows):
+    return io.BytesIO(book(rows or TABLE)), "考评表.xlsx"
 
 
 def people_and_places():
     """Three judges with accounts, three stations."""
-    for login in JUDGES:
+    for login in PANEL:
         judge_account(login)
-    for unit in ("东一", "东二", "西一"):
+    for unit in UNITS:
         place_of(unit)
     db.session.commit()
 
 
 def chosen():
     return {
-        "places": [str(place_of(unit).id) for unit in ("东一", "东二", "西一")],
-        "judges": [str(account(login).id) for login in JUDGES],
+        "places": [str(place_of(unit).id) for unit in UNITS],
+        "judges": [str(account(login).id) for login in PANEL],
     }
 
 
@@ -73,10 +74,8 @@ def short_round(*guests: Guest) -> Round:
     new.is_short = True
     new.since = date(new.year, 1, 1)
     new.until = date(new.year, 12, 31)
-    accounts = [account(login) for login in JUDGES]
-    round_ = begin_round(
-        new, places=[place_of(unit) for unit in ("东一", "东二", "西一")], accounts=accounts, guests=guests, **office()
-    )
+    accounts = [account(login) for login in PANEL]
+    round_ = begin_round(new, places=[*map(place_of, UNITS)], accounts=accounts, guests=guests, **office())
     db.session.commit()
     return round_
 
