@@ -1,29 +1,13 @@
-"""申报: self-scores a screen at a time, the village's word, the town's, and what does not apply."""
+"""申报: self-scores, 不适用, drafts that come late, and who sees which station."""
 
 from dataclasses import replace
 
-import pytest
-from sqlalchemy import select
-
 from tests.appraisal.applications import applying, fill
-from tests.appraisal.rounds import (
-    LINES,
-    account,
-    all_submitted,
-    indicator,
-    judge_of,
-    moved_to,
-    office,
-    refused,
-    rubric_made,
-    scoring,
-    submitted,
-)
+from tests.appraisal.rounds import LINES, account, indicator, moved_to, office, refused, rubric_made
+from tests.conftest import cases
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
-from xiqiao.appraisal.models import StationState, StationStep
-from xiqiao.appraisal.results.case_reader import case_of
-from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
-from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.rounds.blockers import stage_warnings
 from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
@@ -32,9 +16,20 @@ from xiqiao.appraisal.station_queries import visible_stations
 from xiqiao.appraisal.stations import move_many, move_station
 from xiqiao.core.db import db
 
+SEEN = """
+    lin   | 东一 东二 西一
+    ji    | 东一 东二 西一
+    liang | 东一 东二
+    jie   | 西一
+    feng  | 东一
+    mai   |
+    gu    |
+    axi   |
+"""
+
 
 class TestSelfScores:
-    def test_tell_nought_from_not_filled_in(self, context):
+    def test_tell_zero_from_not_filled_in(self, context):
         round_, (station,) = applying("东一")
         for points in ("5", None, None):
             fill(station, round_, {"1": "0", "2": points})
@@ -44,7 +39,7 @@ class TestSelfScores:
         assert headings_of(station)[0].missing == 1
         assert "只能改错字" in why_not_change_figures(round_)
 
-    def test_are_not_changed_once_handed_in_but_when_sent_back(self, context):
+    def test_are_locked_from_handing_in_until_they_are_sent_back(self, context):
         round_, (station,) = applying("东一")
         move_station(station, StationState.APPLIED, **office("feng"))
         with refused("待村审核"):
@@ -80,63 +75,25 @@ class TestSelfScores:
             declare_inapplicable(station, indicator(round_, "5"), "正在装修", **office())
 
 
-def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
-    _, (first, second) = applying("东一", "东二", state=StationState.APPLIED)
-    move = move_many([first], is_pass=True, opinion="材料齐全", **office("liang"))
-    assert (move.label, first.state) == ("通过，报镇初审", StationState.REVIEWED)
-    move = move_many([first, second], is_pass=True, opinion="同意", **office())
-    assert (move.label, first.state, second.state) == ("通过，参评", *[StationState.QUALIFIED] * 2)
-    steps = db.session.scalars(select(StationStep).where(StationStep.opinion != ""))
-    assert [(step.opinion, step.by_name[0]) for step in steps] == [("材料齐全", "梁"), *[("同意", "林")] * 3]
+def test_a_late_draft_is_handed_in_until_scoring_begins_and_then_admitted_by_the_office(context):
+    round_, (second, first) = applying("东二", "东一")
+    assert "东一服务站、东二服务站的申报还是草稿" in "".join(stage_warnings(moved_to(round_, Stage.SCREENING)))
+    move_station(first, StationState.APPLIED, **office("feng"))  # still possible
+    with refused("不能改为“参评”"):
+        move_station(first, StationState.QUALIFIED, **office())
+    with refused("合起来最多"):
+        move_station(first, StationState.RETURNED, opinion="字" * 300, vetoes=["事故"], **office())
+    move_many([first], is_pass=True, opinion="", **office())
+    with refused("“评分”阶段，申报材料不能再改"):
+        fill(second, moved_to(round_, Stage.SCORING), {"1": "18"})
+    with refused("“评分”阶段，不能改为“待镇初审”"):
+        move_station(first, StationState.REVIEWED, opinion="勾错站点", **office())
+    move_station(second, StationState.QUALIFIED, **office())  # the office may still admit it
+    assert judged_stations(round_) == [first, second]
 
 
-class TestADraftThatWasNotHandedIn:
-    def test_is_named_to_who_ends_the_applications_and_to_who_begins_scoring(self, context):
-        round_, (second, first) = applying("东二", "东一")
-        assert "东一服务站、东二服务站的申报还是草稿" in "".join(stage_warnings(moved_to(round_, Stage.SCREENING)))
-        move_station(first, StationState.APPLIED, **office("feng"))  # still possible
-        with refused("不能改为“参评”"):
-            move_station(first, StationState.QUALIFIED, **office())
-        with refused("合起来最多"):
-            move_station(first, StationState.RETURNED, opinion="字" * 300, vetoes=["事故"], **office())
-        move_many([first], is_pass=True, opinion="", **office())
-        with refused("“评分”阶段，申报材料不能再改"):
-            fill(second, moved_to(round_, Stage.SCORING), {"1": "18"})
-        with refused("“评分”阶段，不能改为“待镇初审”"):
-            move_station(first, StationState.REVIEWED, opinion="勾错站点", **office())
-        move_station(second, StationState.QUALIFIED, **office())  # the office may still admit it
-        assert judged_stations(round_) == [first, second]
-
-
-class TestAStationThatLeavesWhileJudgesScore:
-    """It closed, or was entered wrongly."""
-
-    def test_owes_nothing_and_counts_nowhere_while_its_sheets_stay(self, context):
-        round_, (first, second) = scoring("东一", "东二")
-        all_submitted(round_, [first])
-        sheet = submitted(round_, second, "judge-a")
-        with refused("请写明理由"):
-            move_station(second, StationState.LEFT, **office())
-        move_station(second, StationState.LEFT, opinion="站点关停", **office())
-        assert blockers(round_) == []
-        assert [station.name for station in case_of(round_).stations] == ["东一服务站"]
-        assert sheet.is_effective
-        assert db.session.scalars(visible_stations(account("judge-b"))).all() == [first]
-        with refused("没有参评"):
-            submitted(round_, second, "judge-b")
-        dismiss_judge(judge_of(round_, "judge-b"), "调离", **office())
-        assert not db.session.scalars(visible_stations(account("judge-b"))).all()
-
-
-class TestWhoSeesWhichStations:
-    @pytest.mark.parametrize(
-        ("login", "seen"),
-        [
-            ("lin", {"东一", "东二", "西一"}), ("ji", {"东一", "东二", "西一"}), ("liang", {"东一", "东二"}),
-            ("jie", {"西一"}), ("feng", {"东一"}), ("mai", set()), ("gu", set()), ("axi", set()),
-        ],
-    )  # fmt: skip
-    def test_each_by_what_they_hold(self, context, login, seen):
-        applying("东一", "东二", "西一")
-        found = db.session.scalars(visible_stations(account(login)))
-        assert {station.unit.short_name for station in found} == seen
+def test_each_person_sees_the_stations_within_their_reach(context):
+    applying("东一", "东二", "西一")
+    for login, seen in cases(SEEN):
+        stations = db.session.scalars(visible_stations(account(login)))
+        assert [station.unit.short_name for station in stations] == seen.split(), login

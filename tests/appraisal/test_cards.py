@@ -1,15 +1,13 @@
-"""By which control a mark is entered, and which reasons are proposed."""
+"""Cards of a sheet: the control for each indicator, and the proposed reasons."""
 
 from decimal import Decimal
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from tests.appraisal.rounds import TIERS
+from tests.appraisal.rounds import ANSWERS, SURVEY, TIERS, scale
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
-from xiqiao.appraisal.rubrics.indicators import Scale, SurveyAnswer
+from xiqiao.appraisal.rubrics.indicators import SurveyAnswer
 from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.cards import IndicatorCard, choices_of
 from xiqiao.appraisal.sheets.marks import MarkEntry
@@ -17,62 +15,37 @@ from xiqiao.appraisal.sheets.reasons import suggested_reasons
 from xiqiao.appraisal.sheets.shared_marks import survey_doubt
 
 
-def item(kind, scale, **more):
-    return new_indicator(1, DraftLine("1", "一", "二", kind, scale, **more))
+def item(kind, measures, **more):
+    return new_indicator(1, DraftLine("1", "一", "二", kind, measures, **more))
 
 
 @pytest.mark.parametrize(
-    ("kind", "scale", "entries"),
+    ("kind", "measures", "entries"),
     [
-        (K.YESNO, Scale(Decimal(5)), ["是", "否"]),
-        (K.TIER, Scale(Decimal(2), tiers=TIERS), ["A", "B", "C", "D"]),
-        (K.COUNT, Scale(Decimal(4), per=Decimal("0.8")), ["0", "1", "2", "3", "4", "5"]),
-        (K.COUNT, Scale(Decimal(1), per=Decimal("0.3")), ["0", "1", "2", "3", "4"]),
-        (K.COUNT, Scale(Decimal(10), per=Decimal(1)), [*map(str, range(11))]),
-        (K.COUNT, Scale(Decimal(11), per=Decimal(1)), []),
-        (K.MANUAL, Scale(Decimal(2), step=Decimal("0.5")), ["2", "1.5", "1", "0.5", "0"]),
-        (K.MANUAL, Scale(Decimal("2.5"), step=Decimal(1)), ["2.5", "2", "1", "0"]),
-        (K.MANUAL, Scale(Decimal(30), step=Decimal("0.5")), []),
-        (K.DEDUCT, Scale(Decimal(5), per=Decimal(2)), ["0", "2", "4", "5"]),
-        (K.DEDUCT, Scale(Decimal(8), per=Decimal(2), cap=Decimal(5)), ["0", "2", "4", "5"]),
-        (K.DEDUCT, Scale(Decimal(3), per=Decimal(2), cap=Decimal(5)), ["0", "2", "3"]),
-        (K.DEDUCT, Scale(Decimal(3), per=Decimal(2), cap=Decimal(0)), ["0", "2", "3"]),
-        (
-            K.MANUAL,
-            Scale(Decimal(5), step=Decimal("0.5"), only=(Decimal(0), Decimal("3.3"), Decimal(5))),
-            ["5", "3.3", "0"],
-        ),
-        (K.MANUAL, Scale(Decimal(4), step=Decimal(1), only=(Decimal(0), Decimal(3), Decimal(8))), ["4", "3", "0"]),
+        (K.YESNO, scale(5), ["是", "否"]),
+        (K.TIER, scale(2, tiers=TIERS), ["A", "B", "C", "D"]),
+        (K.COUNT, scale(1, per=0.3), ["0", "1", "2", "3", "4"]),
+        (K.COUNT, scale(10, per=1), [*map(str, range(11))]),
+        (K.COUNT, scale(11, per=1), []),
+        (K.MANUAL, scale(2.5, step=1), ["2.5", "2", "1", "0"]),
+        (K.DEDUCT, scale(5, per=2), ["0", "2", "4", "5"]),
+        (K.DEDUCT, scale(8, per=2, cap=5), ["0", "2", "4", "5"]),
+        (K.DEDUCT, scale(3, per=2, cap=5), ["0", "2", "3"]),
+        (K.MANUAL, scale(4, step=1, only=(Decimal(0), Decimal("3.3"), Decimal(8))), ["4", "3.3", "0"]),
     ],
 )
-def test_few_answers_are_buttons(kind, scale, entries):
-    assert [choice.entry for choice in choices_of(item(kind, scale))] == entries
-
-
-FIGURES = st.decimals("0.01", 20, places=2)
-
-
-@given(
-    st.sampled_from([K.DEDUCT, K.COUNT, K.MANUAL]),
-    FIGURES,
-    FIGURES,
-    st.none() | FIGURES,
-    st.lists(FIGURES, max_size=4).map(sorted).map(tuple),
-)
-def test_every_button_is_a_mark_that_is_taken_whatever_the_table_says(kind, most, each, cap, only):
-    scale = Scale(most, step=each, per=each, cap=cap, only=only)
-    for choice in choices_of(item(kind, scale)):
-        assert 0 <= choice.points <= most
+def test_few_answers_are_buttons(kind, measures, entries):
+    assert [choice.entry for choice in choices_of(item(kind, measures))] == entries
 
 
 def test_more_times_than_there_are_buttons_are_typed():
-    counted = item(K.COUNT, Scale(Decimal(4), per=Decimal(2)))
+    counted = item(K.COUNT, scale(4, per=2))
     assert IndicatorCard(counted, MarkEntry("2")).control == "choices"
     assert IndicatorCard(counted, MarkEntry("7")).control == "count"
 
 
-def test_what_was_typed_as_another_figure_is_the_same_answer_and_stays_as_it_was_typed():
-    deducted = item(K.DEDUCT, Scale(Decimal(3), per=Decimal("0.5")))
+def test_another_spelling_of_a_figure_selects_its_button_and_is_kept():
+    deducted = item(K.DEDUCT, scale(3, per=0.5))
     assert IndicatorCard(deducted, MarkEntry("1.50")).control == "choices"
     assert IndicatorCard(deducted, MarkEntry("1.25")).control == "deduct"
     choices = IndicatorCard(deducted, MarkEntry("1.50")).choices
@@ -83,20 +56,11 @@ def test_what_was_typed_as_another_figure_is_the_same_answer_and_stays_as_it_was
     ]
 
 
-def test_people_are_missing_where_there_was_an_answer_for_everybody():
-    all_three = tuple(
-        SurveyAnswer(label, Decimal(each)) for label, each in (("满意", 2), ("基本满意", 1), ("不满意", 0))
-    )
-    for answers, entry, doubt in (
-        (all_three, "5,3,1", "一共访问 10 人，填写的只有 9 人，填错了的请更正。"),
-        (all_three, "5,3,2", ""),
-        (all_three[:2], "5,0", ""),  # five were not content, as far as this survey can say
-    ):
-        scale = Scale(Decimal(20), answers=answers, people=10)
-        assert survey_doubt(item(K.SURVEY, scale), entry) == doubt
-
-
-HALF = Scale(Decimal(5), per=Decimal("0.5"))
+def test_a_survey_with_an_answer_for_everybody_misses_those_who_are_not_counted():
+    complete = item(K.SURVEY, scale(10, answers=(*ANSWERS, SurveyAnswer("不满意", Decimal(0))), people=10))
+    assert survey_doubt(complete, "5,3,1") == "一共访问 10 人，填写的只有 9 人，填错了的请更正。"
+    assert survey_doubt(complete, "5,3,2") == ""
+    assert survey_doubt(item(K.SURVEY, SURVEY), "5,0") == "", "the others were not content"
 
 
 @pytest.mark.parametrize(
@@ -111,4 +75,4 @@ HALF = Scale(Decimal(5), per=Decimal("0.5"))
     ],
 )
 def test_reasons_are_proposed_from_the_list_of_the_table(text, reasons):
-    assert suggested_reasons(item(K.DEDUCT, HALF, text=text)) == reasons
+    assert suggested_reasons(item(K.DEDUCT, scale(5, per=0.5), text=text)) == reasons

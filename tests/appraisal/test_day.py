@@ -1,4 +1,4 @@
-"""今天的评分: one page with all stations of a judge, kept by phones; and what a phone sends of it later."""
+"""今天的评分: the page with all stations of a judge, which phones keep offline; and what they send later."""
 
 import json
 import re
@@ -11,6 +11,7 @@ from tests.appraisal.rounds import (
     FIGURES,
     account,
     at_hand,
+    day_planned,
     filled,
     indicator,
     loaded,
@@ -19,7 +20,6 @@ from tests.appraisal.rounds import (
     recused,
     scoring,
 )
-from tests.appraisal.test_site_visits import day_planned
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.site_visits import days_of
@@ -34,6 +34,7 @@ from xiqiao.core.db import db
 
 A = "judge-a"
 FULL = {"1": "0", "2": "A", "3": "25", "5": "20"}
+SEEN = dict.fromkeys(FULL, 1)
 
 
 @pytest.fixture(autouse=True)
@@ -44,6 +45,7 @@ def round_(in_db):
 
 
 def told(page, station):
+    """Return the data about a station that the page hands to its script."""
     line = next(each for each in page.document.all("a") if each.get("data-station") == str(station))
     return json.loads(line["data-told"])
 
@@ -57,7 +59,8 @@ def send(judge, number, entry, drawn=0):
     return judge.post(f"/sheets/1/marks/{number}", entry=entry, drawn_from=drawn, token=token(judge), attempt="a")
 
 
-def hand_in(judge, seen):
+def send_sheet(judge, seen=SEEN):
+    """Hand in the sheet. `seen`: the version of each mark that the phone shows."""
     return judge.post("/sheets/day/1/submission", token=token(judge), seen=json.dumps(seen))
 
 
@@ -78,13 +81,15 @@ def test_the_comparison_leaves_out_a_mark_that_no_longer_applies(visitor, in_db)
 
 
 def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor):
-    page = visitor(A).open("/sheets/day")
+    judge = visitor(A)
+    page = judge.open("/sheets/day")
     assert "要评 3 站" in page
     assert [told(page, station)["asked"] for station in (1, 2, 3)] == [4, 3, 4]
     assert page.html.count('data-indicator="1"') == 1
+    assert {"done": 0, "token": token(judge)}.items() <= told(page, 1).items(), "before the sheet is begun"
 
 
-def test_the_visits_of_today_come_first_then_begun_sheets_and_a_place_in_two_rounds_names_them(context):
+def test_stations_come_in_the_order_of_visits_and_name_their_round_where_two_share_a_place(context):
     scoring("东一", title="另一轮")
     round_, (first, second, third) = at_hand(1, [1, 2, 3])
     filled(round_, second, A, {})
@@ -95,33 +100,21 @@ def test_the_visits_of_today_come_first_then_begun_sheets_and_a_place_in_two_rou
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 
-def test_a_visit_is_not_stored_and_what_a_phone_fetches_to_keep_is(visitor):
+def test_only_the_copy_that_a_judges_phone_asks_for_may_be_cached(visitor):
+    def headers(reader, sent):
+        return reader.client.get("/sheets/day", headers=sent).headers
+
     judge = visitor(A)
-    assert judge.client.get("/sheets/day").headers["Cache-Control"] == "no-store"
-    kept = judge.client.get("/sheets/day", headers={CACHE_HEADER: str(int(time.time() * 1000))})
-    assert kept.headers["Cache-Control"] == f"private, max-age={CACHE_SECONDS}"
-    assert "Cookie" not in kept.headers["Vary"], "another sign-in of the same judge would not find it"
-    nobody = visitor().client.get("/sheets/day", headers={CACHE_HEADER: "1"})
-    assert (nobody.status_code, nobody.headers["Cache-Control"]) == (303, "no-store")
+    assert headers(judge, {})["Cache-Control"] == "no-store"
+    copy = headers(judge, {CACHE_HEADER: int(time.time() * 1000)})
+    assert "Cookie" not in copy["Vary"], "another sign-in of the same judge would not find it"
+    reloaded = {"If-None-Match": copy["ETag"]}
+    assert copy["Cache-Control"] == headers(judge, reloaded)["Cache-Control"] == f"private, max-age={CACHE_SECONDS}"
+    assert headers(visitor("judge-b"), reloaded)["Cache-Control"] == "no-store"
+    assert headers(visitor(), {CACHE_HEADER: "1"})["Cache-Control"] == "no-store"
 
 
-def test_whoever_reloads_an_own_copy_has_one_again_and_nobody_else(visitor):
-    copy = visitor(A).client.get("/sheets/day", headers={CACHE_HEADER: "1"})
-    reloaded = {"If-None-Match": copy.headers["ETag"]}
-    for login, kept in ((A, f"private, max-age={CACHE_SECONDS}"), ("judge-b", "no-store")):
-        answer = visitor(login).client.get("/sheets/day", headers=reloaded)
-        assert (answer.status_code, answer.headers["Cache-Control"]) == (200, kept), login
-
-
-def test_the_first_mark_begins_the_sheet_and_the_page_knows_its_token_before(visitor):
-    judge = visitor(A)
-    assert told(judge.open("/sheets/day"), 1)["token"] == token(judge)
-    assert send(judge, "2", "A").status == 200
-    assert send(judge, "1", "0").status == 200
-    assert {"done": 2, "token": token(judge)}.items() <= told(judge.open("/sheets/day"), 1).items()
-
-
-def test_a_mark_goes_back_to_none_and_others_hear_of_it(visitor, app):
+def test_a_mark_is_removed_and_other_phones_hear_of_it(visitor, in_db):
     judge = visitor(A)
     send(judge, "2", "A")
     back = send(judge, "2", "", drawn=1)
@@ -131,8 +124,7 @@ def test_a_mark_goes_back_to_none_and_others_hear_of_it(visitor, app):
     marks = judge.client.get("/sheets/day/marks").json["marks"]
     assert [(mark["entry"], mark["number"]) for mark in marks] == [("", 2)]
     assert visitor("judge-b").client.get("/sheets/day/marks").json["marks"] == []
-    with app.app_context():
-        assert current_marks(1) == {}
+    assert in_db(lambda: current_marks(1)) == {}
     assert send(judge, "2", "B", drawn=2).response.json["number"] == 3
 
 
@@ -145,7 +137,7 @@ class TestHandingIn:
         return person
 
     def test_is_once_however_often_it_is_sent(self, judge, in_db):
-        first, second = hand_in(judge, dict.fromkeys(FULL, 1)), hand_in(judge, dict.fromkeys(FULL, 1))
+        first, second = send_sheet(judge), send_sheet(judge)
         assert (first.status, first.response.json["mends"]) == (200, True)
         assert second.response.json["sentence"] == first.response.json["sentence"]
         said = first.response.json["sentence"]
@@ -153,34 +145,40 @@ class TestHandingIn:
         page = judge.open("/sheets/day")
         assert f"✓ 已交 {said}" in page
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
-        assert told(page, 1)["mends"]
+        assert {"mends": True, "done": 4, "submitted": said}.items() <= told(page, 1).items()
         assert "东一服务站 40 25 20 85" in judge.open("/sheets/rounds/1/comparison").words
-        assert told(page, 1)["submitted"] == said, "the page and the phone say it alike"
         with in_db:
             db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
         assert not told(judge.open("/sheets/day"), 1)["mends"]
 
     def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge):
         send(judge, "2", "B", drawn=1)
-        answer = hand_in(judge, dict.fromkeys(FULL, 1))
+        answer = send_sheet(judge)
         assert answer.status == 409
         assert "在别处改过" in answer.response.json["refusal"]
-        assert hand_in(judge, dict.fromkeys(FULL, 1) | {"2": 2}).status == 200
+        assert send_sheet(judge, SEEN | {"2": 2}).status == 200
 
-    def test_of_nothing_that_was_seen_is_refused_and_after_the_close_as_closed(self, judge, in_db):
+    def test_by_a_form_is_refused_if_a_mark_changed_since_it_was_shown(self, judge):
+        path = "/sheets/1/submission"
+        page = judge.open(path)
+        send(judge, "3", "0", drawn=1)
+        judge.submit(page, path, status=422)
+        judge.fill_in(path)
+
+    def test_is_refused_with_unreadable_versions_and_after_the_close(self, judge, in_db):
         for seen in ("{", '{"1": 1e999}'):
             judge.post("/sheets/day/1/submission", token=token(judge), seen=seen, status=409)
         in_db(close)
-        assert hand_in(judge, {}).response.json["closed"]
+        assert send_sheet(judge, {}).response.json["closed"]
 
     def test_is_mended_on_the_same_day_with_another_token(self, judge):
-        hand_in(judge, dict.fromkeys(FULL, 1))
+        send_sheet(judge)
         path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)
         assert judge.post(path, token=token(judge)).status == 200
         assert judge.post(path, token=token(judge)).status == 200, "a second tap finds it taken back"
         assert told(judge.open("/sheets/day"), 1)["token"] != token(judge)
-        assert "refusal" in hand_in(judge, dict.fromkeys(FULL, 1)).response.json
+        assert "refusal" in send_sheet(judge).response.json
 
 
 def leave():
@@ -202,8 +200,7 @@ def close():
     [(leave, "没有参评", "要评 2 站"), (stand_aside, "回避", "要评 2 站"), (close, "签字", "没有要评")],
 )
 def test_what_a_phone_brings_too_late_is_refused_in_words(visitor, in_db, change, word, left):
-    with in_db:
-        change()
+    in_db(change)
     judge = visitor(A)
     answer = send(judge, "2", "A").response.json
     assert word in answer["refusal"]

@@ -1,12 +1,12 @@
-"""Results that do not know what came in since: every page says so, and nothing is decided, adopted or signed by them."""
+"""Outdated results: every page says so, and nothing is decided or signed by them."""
 
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal import histories, rounds
+from tests.appraisal import histories
 from tests.appraisal.histories import History
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, announced, closed, decided
-from tests.appraisal.rounds import loaded, loaded_station, office, refused
+from tests.appraisal.rounds import FIGURES, count_of, loaded, loaded_station, office, refused, set_stage
 from tests.appraisal.test_notice_periods import amended
 from tests.appraisal.test_station_star import upheld
 from tests.meetings.test_papers import words_of
@@ -14,6 +14,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.blockers import decision_blockers
 from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.results.models import Decision
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.published import amendments_of
 from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, outdated_condition, valid_set, why_outdated
@@ -39,12 +40,6 @@ CHANGES = {
 }
 
 
-@pytest.fixture
-def figures():
-    """Drawn ones, which can be corrected."""
-    rounds.FIGURES.update(dict.fromkeys(EQUAL, (3, 4, ())))
-
-
 def changed(*acts):
     history = History(closed()[0])
     for act in acts:
@@ -53,7 +48,8 @@ def changed(*acts):
 
 
 @pytest.mark.parametrize("acts", CHANGES.values(), ids=CHANGES)
-def test_no_star_is_decided_after(context, figures, acts):
+def test_no_star_is_decided_after(context, acts):
+    FIGURES.update(dict.fromkeys(EQUAL, (3, 4, ())))  # system data, which can be corrected
     changed(*acts)
     with refused(TOLD):
         decide_star(loaded_station(1), 5, minute="纪要3号", **office())
@@ -68,7 +64,7 @@ def test_a_return_that_was_withdrawn_changed_nothing(context):
     assert TOLD in why_outdated(valid_set(history.round_)), "but a sheet that was begun before and handed in since"
 
 
-def test_what_happens_in_one_round_is_nothing_to_another(in_db, visitor):
+def test_what_happens_in_one_round_is_nothing_to_another(in_db, lin):
     def outdated_ids():
         ids = list(db.session.scalars(select(Round.id).where(outdated_condition())))
         assert ids == [key for key in (1, 2) if why_outdated(valid_set(loaded(key)))]
@@ -85,21 +81,20 @@ def test_what_happens_in_one_round_is_nothing_to_another(in_db, visitor):
         receive_objection(loaded(2), ObjectionFacts(loaded_station(4), "何秀芳", "偏低", today()), **office())
         assert amendments_of(1) == []
         assert "异议" not in "".join(decision_blockers(loaded(1), today()))
-        loaded(1).stage = Stage.STOPPED
+        set_stage(Stage.STOPPED)
         assert outdated_ids() == [], "nobody computes a stopped round"
-        loaded(1).stage = Stage.DELIBERATING
+        set_stage(Stage.DELIBERATING)
         returned = reopen_sheet(submitted_sheets(2)[1], "看错", **office())
         recompute(loaded(2), "核对", **office())
         withdraw_reopening(returned, "没有看错", **office())
-    visitor("lin").post("/rounds/1/second-looks/1", status=404)
+    lin.post("/rounds/1/second-looks/1", status=404)
     for path in ("/rounds/1/results/stations/4/sheets.docx", "/rounds/2/sheets/1/reopening"):
-        visitor("lin").open(path, status=404)
+        lin.open(path, status=404)
 
 
-def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, visitor):
+def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, lin, visitor):
     paths = ("/rounds/1/results", "/rounds/1/results/1", "/rounds/1", "/stations/1/star", "/rounds/1/review/stars/1")
     in_db(decided)
-    lin = visitor("lin")
     ji = visitor("ji")
     assert [path for path in paths if TOLD in lin.open(path)] == []
     in_db(lambda: make_adjustment(loaded_station(1), **adjustment(), **office()))
@@ -109,13 +104,24 @@ def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, visitor)
             assert (TOLD in page, "/results/recalculation" in page) == (True, reader is lin), path
 
 
-def test_no_paper_to_sign_is_drawn(in_db, visitor):
+def test_no_paper_to_sign_is_drawn(in_db, lin):
     in_db(lambda: make_adjustment(announced()[1][0], **adjustment(), **office()))
     path = "/rounds/1/results"
-    lin = visitor("lin")
     for name in ("sheet.docx", "summary.xlsx"):
         assert TOLD in lin.open(f"{path}/{name}", status=409), name
         assert name not in lin.open(path).html
     in_db(lambda: recompute(loaded(1), "减分", **office()))
     digest = in_db(lambda: valid_set(loaded(1)).digest)
     assert digest in words_of(lin.client.get(f"{path}/sheet.docx").data), "not the published one"
+
+
+def test_no_star_is_decided_from_a_page_that_shows_former_results(in_db, lin):
+    in_db(closed)
+    forms = {
+        "/rounds/1/signing": lin.open("/rounds/1"),
+        "/rounds/1/review/stars/1": lin.open("/rounds/1/review/stars/1"),
+    }
+    lin.post("/rounds/1/review/adjustments/new", kind="veto", station_id=1, reason="作假", minute="4号", status=303)
+    for action, page in forms.items():
+        assert "又有变动" in lin.submit(page, action, minute="纪要3号", status=422)
+    assert in_db(lambda: count_of(Decision)) == 0

@@ -1,4 +1,4 @@
-"""Who applies, reviews and screens; who appoints and lets judges stand aside. The station is 东一's, below 樵东村."""
+"""Who keeps rounds and rubrics, applies, reviews, and tends the panel. The station is 东一's, below 樵东村."""
 
 from tests import policy
 from tests.appraisal.rounds import account, application_given, loaded, loaded_station
@@ -8,6 +8,9 @@ from xiqiao.core.db import db
 TABLE = """
                           chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
 list_rounds               o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
+keep_rounds               .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+keep_rubrics              .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+keep_slips                .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 enter_stations            .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
 import_stations           .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 apply_for_unit@unit       .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
@@ -21,7 +24,7 @@ read_panel@of-others      o    o   o    o  .   .   .     o  .     .   .   .    .
 tend_panel@led-by-gu      .    o   o    .  .   .   .     .  .     .   .   .    o  .    .
 lead_panel@led-by-gu      .    o   .    .  .   .   .     .  .     .   .   .    o  .    .
 keep_samples@round        .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
-read_practice@round          .    o   o    .  .   .   .     .  .     .   .   .    o  .    .
+read_practice@round       .    o   o    .  .   .   .     .  .     .   .   .    o  .    .
 read_readings@round       .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_readings@led-by-gu   .    o   o    .  .   .   .     .  .     .   .   .    o  .    .
 declare_recusal@gu        .    .   .    .  .   .   .     .  .     .   .   .    o  .    .

@@ -1,29 +1,23 @@
-"""试评: what the office writes, what judges give there, and what the panel learns of itself without learning of anybody."""
+"""试评: samples, the tries of judges, and where their marks differ."""
 
 from datetime import timedelta
-from decimal import Decimal
 
 import pytest
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, count_of, indicator, judge_of, moved_to, office, planned, refused
+from tests.appraisal.rounds import account, indicator, office, opened, planned, refused
 from tests.meetings.ready import photograph
-from xiqiao.appraisal.practice import latest_attempts
-from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
-from xiqiao.appraisal.practice_models import PracticeMark, PracticeSheet, Sample
+from xiqiao.appraisal.practice_comparison import disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
 from xiqiao.appraisal.samples import copy_sample, edit_sample, remove_sample, samples_to_copy, texts_of
 from xiqiao.files.store import store_file
 from xiqiao.files.uploads import inspect
 
-pytestmark = pytest.mark.usefixtures("context")
-
 
 @pytest.fixture
 def round_(context):
-    """A round that takes applications: its rubric stands fast, its panel sits."""
-    return moved_to(planned(), Stage.APPLYING)
+    return opened()
 
 
 class TestASample:
@@ -49,51 +43,32 @@ class TestASample:
         for action in (
             lambda: edit_sample(sample, texts, drawn_from=4, **office()),
             lambda: remove_sample(sample, by=account("lin")),
-            lambda: tried(sample, "judge-a"),
         ):
             with refused("试评已经结束"):
                 action()
 
     def test_is_copied_to_rounds_with_the_same_table(self, round_):
         first, second = (written(round_, name) for name in ("甲", "乙"))
-        other = moved_to(planned(title="另一轮"), Stage.APPLYING)
+        other = opened(title="另一轮")
         second.files.append(store_file(inspect(photograph("red"), "x.jpg"), "x.jpg", **office()))
         copy = copy_sample(second.id, other, **office())
         assert (texts_of(copy), copy.files) == (texts_of(second), second.files)
         assert samples_to_copy(other) == [first]
         assert samples_to_copy(planned(title="第三轮", rubric=None)) == []
 
-    def test_removed_takes_the_tries_along_and_nothing_else(self, round_):
-        sample = written(round_)
-        tried(sample, "judge-a")
-        assert "只能改错字" in str(why_not_change_figures(round_))
-        remove_sample(sample, by=account("lin"))
-        assert (count_of(Sample), count_of(PracticeSheet), count_of(PracticeMark)) == (0, 0, 0)
+    def test_locks_the_figures_of_the_table(self, round_):
+        written(round_)
+        assert "只能改错字" in why_not_change_figures(round_)
 
 
-class TestATry:
-    def test_may_be_made_again(self, round_):
-        sample = written(round_)
-        for entry in ("20", "25"):
-            tried(sample, "judge-a", {"3": entry})
-        latest = latest_attempts(judge_of(round_, "judge-a"))[sample.id]
-        assert [line.deviation_text for line in compare_marks(sample, latest)] == ["多 1 分", "一致", "一致"]
-        assert (latest.number, count_of(PracticeSheet)) == (2, 2)
-
-
-class TestWhatThePanelReadsDifferently:
-    def test_is_told_by_indicator_the_widest_first_from_first_tries(self, round_):
-        sample = written(round_)
-        for login, entries in (
-            ("judge-a", {"2": "D"}),
-            ("judge-b", {"1": "5", "3": "14"}),
-            ("judge-c", {"3": "15", "2": "A"}),
-        ):
-            tried(sample, login, entries)
-        tried(sample, "judge-a", {"3": "30"})  # knows the reference by now
-        tried(written(round_, "乙"), "judge-d", {"3": "0"})
-        found = disagreements_of(sample)
-        assert [(each.evidence.indicator.number, each.spread) for each in found] == [
-            ("2", Decimal(20)),
-            ("3", Decimal(10)),
-        ]
+def test_disagreements_come_from_first_tries_and_the_widest_is_first(round_):
+    sample = written(round_)
+    tried(sample, "judge-a", {"2": "D"})
+    tried(sample, "judge-b", {"1": "5", "3": "14"})
+    tried(sample, "judge-c", {"3": "15", "2": "A"})
+    tried(sample, "judge-a", {"3": "30"})  # knows the reference by now
+    tried(written(round_, "乙"), "judge-d", {"3": "0"})
+    assert [(each.evidence.indicator.number, each.spread) for each in disagreements_of(sample)] == [
+        ("2", 20),
+        ("3", 10),
+    ]

@@ -1,142 +1,103 @@
 """试评 as pages: the office writes a sample, a judge tries it on a phone, chair and office see where to talk."""
 
+import re
+
 import pytest
 
-from tests.appraisal.practice import REFERENCE, tried, written
-from tests.appraisal.rounds import count_of, indicator, loaded, moved_to, planned
-from xiqiao.appraisal.practice_models import PracticeSheet, Sample
+from tests.appraisal.practice import written
+from tests.appraisal.rounds import count_of, opened, set_stage
+from xiqiao.appraisal.practice_models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.samples import whole_samples
-from xiqiao.core.db import db
 
 A, B = "judge-a", "judge-b"
+SAMPLES = "/rounds/1/drill"
+TRY = "/samples/1/drill"
+COMPARISON = "/samples/1/drill/comparison"
+MARKS = {"m1-entry": "1", "m1-reason": "门牌褪色", "m2-entry": "B", "m3-entry": "20"}
 
 
-@pytest.fixture
-def ids(app):
-    """Round 1 takes applications; sample 1 is written, sample 2 not to its end."""
-    with app.app_context():
-        round_ = moved_to(planned(), Stage.APPLYING)
+@pytest.fixture(autouse=True)
+def samples(in_db):
+    """Sample 1 is complete, sample 2 is not. The id of each indicator is its number."""
+    with in_db:
+        round_ = opened()
         written(round_)
         written(round_, "样例乙", without="2")
-        db.session.commit()
-        return {number: indicator(round_, number).id for number in REFERENCE}
-
-
-def marks(ids, **entries):
-    """The fields of a judge's sheet; where points are taken off a reason stands."""
-    given = {f"m{ids[number]}-entry": entry for number, entry in {**REFERENCE, **entries}.items()}
-    return {**given, f"m{ids['1']}-reason": "门牌褪色"}
 
 
 class TestTheJudge:
-    def test_is_led_from_the_own_sheets_to_what_is_ready(self, ids, visitor):
-        judge = visitor(A)
-        listed = judge.open("/sheets")
-        assert "/rounds/1/drill" in listed
+    def test_is_led_from_the_own_sheets_to_complete_samples(self, visitor):
+        chair = visitor(A)
+        listed = chair.open("/sheets")
+        assert SAMPLES in listed
         assert "其他轮次" not in listed, "nothing is marked there yet"
-        page = judge.open("/rounds/1/drill")
-        assert "样例甲" in page
-        assert "样例乙" not in page
-        assert "看法差异" in page  # the chair
-        assert "看法差异" not in visitor(B).open("/rounds/1/drill")
-        judge.open("/samples/2/drill", status=404)
+        for judge, shown in ((chair, ["样例甲", "看法差异"]), (visitor(B), ["样例甲"])):
+            page = judge.open(SAMPLES)
+            assert [words for words in ("样例甲", "样例乙", "看法差异") if words in page] == shown
+        chair.open("/samples/2/drill", status=404)
 
-    @pytest.mark.parametrize("htmx", [False, True])
-    def test_tries_a_sample_and_sees_the_reference_only_then(self, ids, visitor, htmx):
+    def test_sees_the_reference_only_after_a_try_and_may_try_again(self, visitor):
         judge = visitor(B)
-        page = judge.open("/samples/1/drill")
+        page = judge.open(TRY)
         assert "看到第 1 项" in page
         assert "理由 1" not in page
-        judge.open("/samples/1/drill/comparison", status=404)
-        answer = judge.submit(page, "/samples/1/drill", htmx=htmx, **marks(ids, **{"3": "20"}))
-        assert answer.location.endswith("/samples/1/drill/comparison")
-        compared = judge.open("/samples/1/drill/comparison")
-        for words in ("少 4 分", "理由 3", "门牌褪色", "每处扣 0.5", "再试一次"):
-            assert words in compared
-        assert "试过了" in judge.open("/rounds/1/drill")
-        visitor(A).open("/samples/1/drill/comparison", status=404)
+        judge.open(COMPARISON, status=404)
+        for entry, deviation in (("20", "少 4 分"), ("25", "多 1 分")):
+            assert judge.fill_in(TRY, **MARKS | {"m3-entry": entry}).location == COMPARISON
+            assert re.search(f"{deviation}.*理由 3.*一致.*门牌褪色", judge.open(COMPARISON).words)
+        assert "试过了" in judge.open(SAMPLES)
+        visitor(A).open(COMPARISON, status=404)
 
-    @pytest.mark.parametrize("htmx", [False, True])
-    def test_gets_a_refused_sheet_back_as_it_was_typed(self, app, ids, visitor, htmx):
-        judge = visitor(A)
-        page = judge.open("/samples/1/drill")
-        given = {**marks(ids, **{"3": "30.5"}), f"m{ids['1']}-reason": "", f"m{ids['2']}-entry": None}
-        answer = judge.submit(page, "/samples/1/drill", htmx=htmx, status=422, **given)
-        for words in ("满分 30 分，不能超过", "这一项还没评", "扣分要写明原因"):
+    def test_gets_a_refused_sheet_back_as_it_was_typed(self, in_db, visitor):
+        answer = visitor(A).fill_in(TRY, status=422, **{"m1-entry": "1", "m3-entry": "30.5"})
+        for words in ("满分 30 分，不能超过", "这一项还没评", "扣分要写明原因", 'value="30.5"'):
             assert words in answer
-        assert answer.form("/samples/1/drill")["fields"][f"m{ids['3']}-entry"] == "30.5"
-        with app.app_context():
-            assert count_of(PracticeSheet) == 0
+        assert in_db(lambda: count_of(PracticeSheet)) == 0
 
-    def test_of_another_round_finds_no_sample(self, ids, visitor):
+    def test_of_another_round_finds_no_sample(self, visitor):
         for login in ("gu", "lin", "feng"):
-            visitor(login).open("/samples/1/drill", status=404)
-            assert visitor(login).post("/samples/1/drill", **marks(ids)).status == 404
+            visitor(login).open(TRY, status=404)
+            visitor(login).post(TRY, status=404, **MARKS)
 
-    def test_can_hand_in_nothing_after_the_close_but_read_the_own_try(self, ids, visitor, in_db):
+    def test_can_hand_in_nothing_after_the_close_but_read_the_own_try(self, visitor, in_db):
         judge = visitor(A)
-        page = judge.open("/samples/1/drill")
-        judge.submit(page, "/samples/1/drill", **marks(ids), status=303)
-        in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
-        answer = judge.submit(page, "/samples/1/drill", **marks(ids), status=409)
-        assert "试评已经结束" in answer
-        assert "再试一次" not in judge.open("/samples/1/drill/comparison")
-        assert "/rounds/1/drill" not in judge.open("/sheets")
+        judge.fill_in(TRY, **MARKS | {"m3-entry": "24"})
+        assert "再试一次" in judge.open(COMPARISON)
+        in_db(lambda: set_stage(Stage.DELIBERATING))
+        assert "试评已经结束" in judge.post(TRY, status=409, **MARKS)
+        assert "再试一次" not in judge.open(COMPARISON)
+        assert SAMPLES not in judge.open("/sheets")
 
 
 class TestTheOffice:
-    def test_writes_a_sample_bit_by_bit(self, ids, visitor):
-        clerk = visitor("zhou")
-        page = clerk.open("/rounds/1/samples/new")
-        first = {
-            "name": "样例丙",
-            "text": "总体尚好",
-            f"text_{ids['1']}": "门牌褪色",
-            f"entry_{ids['1']}": "1",
-            f"reason_{ids['1']}": "两处",
-        }
-        refused = clerk.submit(page, "/rounds/1/samples/new", status=422, **first, **{f"entry_{ids['3']}": "31"})
-        assert "满分 30 分" in refused
-        made = clerk.submit(page, "/rounds/1/samples/new", **first)
-        assert made.location.endswith("/samples/3/edit")
-        page = clerk.open("/samples/3/edit")
+    def test_writes_a_sample_bit_by_bit(self, lin):
+        new, edit = "/rounds/1/samples/new", "/samples/3/edit"
+        first = {"name": "样例丙", "text": "总体尚好", "text_1": "门牌褪色", "entry_1": "1", "reason_1": "两处"}
+        assert "满分 30 分" in lin.fill_in(new, status=422, entry_3="31", **first)
+        assert lin.fill_in(new, **first).location == edit
+        page = lin.open(edit)
         assert "还有 2 项没写全" in page
-        assert first.items() <= page.form("/samples/3/edit")["fields"].items()
-        rest = {
-            f"{part}_{ids[number]}": value
-            for number, entry in (("2", "A"), ("3", "20"))
-            for part, value in (("text", "看到"), ("entry", entry), ("reason", "理由"))
-        }
-        clerk.submit(page, "/samples/3/edit", **rest)
-        assert "可以试评" in clerk.open("/samples/3/edit")
-        stale = clerk.submit(page, "/samples/3/edit", status=409, name="改名")
-        assert "您的内容还没有保存" in stale
+        assert first.items() <= page.form(edit)["fields"].items()
+        lin.fill_in(edit, text_2="有坡道", entry_2="A", reason_2="齐全", text_3="有岗位", entry_3="20", reason_3="一般")
+        assert "可以试评" in lin.open(edit)
+        lin.submit(page, edit, status=409, name="改名")
+        assert "请选择照片" in lin.post("/samples/3/files")
 
-    def test_is_asked_for_photographs_alone(self, ids, visitor):
-        assert "请选择照片" in visitor("lin").post("/samples/1/files")
+    def test_copies_a_sample_to_another_round_once(self, in_db, lin):
+        in_db(lambda: opened(title="另一轮"))
+        lin.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
+        lin.post("/rounds/2/samples/copies", sample="2", status=409)
 
-    def test_takes_over_a_sample_and_removes_it_on_a_page_of_its_own(self, in_db, ids, visitor):
-        in_db(lambda: moved_to(planned(title="2027年星级评定", year=2027), Stage.APPLYING))
-        clerk = visitor("zhou")
-        clerk.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
-        assert clerk.post("/rounds/2/samples/copies", sample="2").status == 409
-        clerk.fill_in("/samples/3/removal")
-        assert in_db(lambda: count_of(Sample)) == 2
+    def test_removes_a_sample_with_its_tries(self, in_db, lin, visitor):
+        visitor(A).fill_in(TRY, **MARKS)
+        lin.fill_in("/samples/1/removal")
+        assert in_db(lambda: [count_of(model) for model in (Sample, PracticeSheet, PracticeMark)]) == [1, 0, 0]
 
-
-class TestTheReadings:
-    def test_name_indicators_and_never_judges(self, app, ids, visitor):
-        office = visitor("lin")
-        assert "还不到 3 位" in office.open("/rounds/1/drill/readings")
-        with app.app_context():
-            sample = db.session.scalars(whole_samples().where(Sample.id == 1)).one()
-            for login in (A, B, "judge-c"):
-                tried(sample, login, {"3": "11" if login == A else "24"})
-            db.session.commit()
-        page = office.open("/rounds/1/drill/readings")
-        assert "相差 13 分" in page
-        assert "样例乙" not in page
-        assert "评委" + A[-1] not in page
-        assert ">11" not in page
-        visitor(B).open("/rounds/1/drill/readings", status=403)
+    def test_reads_where_three_judges_differ_but_not_who_gave_what(self, lin, visitor):
+        readings = f"{SAMPLES}/readings"
+        for login, entry in ((A, "11"), (B, "24"), ("judge-c", "24")):
+            assert "还不到 3 位" in lin.open(readings)
+            visitor(login).fill_in(TRY, **MARKS | {"m3-entry": entry})
+        page = lin.open(readings)
+        assert [words for words in ("相差 13 分", "样例乙", "评委a", ">11") if words in page] == ["相差 13 分"]
+        visitor(B).open(readings, status=403)

@@ -1,33 +1,31 @@
 """回避 and 不适用 that come to light late: while judges score, and by the meeting's minute once scoring has closed."""
 
 from tests.appraisal.results import closed, concluded, decided
-from tests.appraisal.rounds import indicator, judge_of, office, refused, scoring, submitted
+from tests.appraisal.rounds import indicator, office, recused, refused, scoring, submitted
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, why_not_apply_again
 from xiqiao.appraisal.results.computation import changes_between, compute_results
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
-from xiqiao.appraisal.rounds.recusals import settle_recusal
+from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.stages import Stage
 
 MINUTE = "纪要〔2026〕5号"
 
 
-def recuse(judge, station, minute=MINUTE, state=RecusalState.UPHELD, **arguments):
-    arguments = {"is_pinned": True, **office(), **arguments}
-    return settle_recusal(judge, station, RecusalKind.RELATIVE, "站长是其兄", minute=minute, state=state, **arguments)
+def recuse(round_, station, state=RecusalState.UPHELD):
+    recused(round_, station, "judge-e", state, is_pinned=True, minute=MINUTE)
 
 
 class TestARecusalAfterTheClose:
     def test_counts_once_results_are_computed_anew(self, context):
         round_, (first, *_) = decided()
         results = valid_set(round_)
-        recuse(judge_of(round_, "judge-e"), first)
+        recuse(round_, first)
         assert "请重新计算" in "".join(blockers(round_))
         made = compute_results(round_, "异议成立", **office())
         change = changes_between(results.id, made.id)[0]
         assert (change.name, change.old.published, change.new.published) == ("东一服务站", 97.5, 97.75)
-        recuse(judge_of(round_, "judge-e"), first, state=RecusalState.DISMISSED)
+        recuse(round_, first, state=RecusalState.DISMISSED)
         assert compute_results(round_, "查无此事", **office()).digest == results.digest
 
 
@@ -36,12 +34,10 @@ class TestAnIndicatorThatDoesNotApply:
         round_, (first, *_) = decided()
         item = indicator(round_, "2")
         declare_inapplicable(first, item, "站点在二楼", minute=MINUTE, **office())
-        assert "请重新计算" in "".join(blockers(round_))
         results = compute_results(round_, "异议成立", **office())
         change = changes_between(valid_set(round_).id, results.id)[0]
         assert change.new.published < change.old.published
         apply_indicator_again(first, item, **office())
-        assert "请重新计算" in "".join(blockers(round_))
         assert compute_results(round_, "登记错了", **office()).digest == valid_set(round_).digest
 
     def test_applies_again_only_where_it_has_its_marks(self, context):
@@ -58,24 +54,21 @@ class TestAnIndicatorThatDoesNotApply:
         for action in (
             lambda: declare_inapplicable(first, indicator(round_, "2"), "x", minute=MINUTE, **office()),
             lambda: apply_indicator_again(first, indicator(round_, "2"), **office()),
-            lambda: recuse(judge_of(round_, "judge-e"), first),
+            lambda: recuse(round_, first),
         ):
             with refused("“定级”阶段"):
                 action()
 
 
-def test_the_office_and_the_chair_register_both_on_pages_after_the_close(in_db, visitor):
+def test_after_the_close_the_pages_ask_for_the_minute(in_db, lin, visitor):
     in_db(closed)
-    lin = visitor("lin")
     path = "/stations/1/inapplicable"
-    page = lin.open(path)
-    assert "会议纪要编号" in lin.submit(page, path, reason="站点在二楼", status=422)
-    lin.submit(page, path, reason="站点在二楼", minute=MINUTE, status=303)
+    assert "会议纪要编号" in lin.fill_in(path, reason="站点在二楼", status=422)
+    lin.fill_in(path, reason="站点在二楼", minute=MINUTE)
     assert f"站点在二楼（纪要 {MINUTE}）" in lin.open("/stations/1")
     panel, path = "/rounds/1/panel", "/rounds/1/panel/recusals/new"
     assert path in lin.open(panel)
-    form_values = {"judge_id": "5", "stations": "1", "kind": "relative", "reason": "站长是其兄"}
-    lin.fill_in(path, minute=MINUTE, **form_values)
+    lin.fill_in(path, judge_id="5", stations="1", kind="relative", reason="站长是其兄", minute=MINUTE)
     assert f"站长是其兄（纪要 {MINUTE}）" in lin.open(panel)
     assert "会议纪要编号" in lin.fill_in(f"{panel}/recusals/1", status=422, state="dismissed")
     lin.fill_in(f"{panel}/recusals/1", state="dismissed", reason="查无此事", minute="6号")

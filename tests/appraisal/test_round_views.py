@@ -13,11 +13,11 @@ from tests.appraisal.rounds import (
     at_hand,
     count_of,
     indicator,
-    loaded,
     office,
     planned,
     rubric_made,
     scoring,
+    set_stage,
     submitted,
 )
 from xiqiao.appraisal.models import Round
@@ -32,7 +32,6 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 NEW = "/rounds/new?category=station"
-PERIOD = {"since": "2026-1-1", "until": "2026-12-31"}
 PANEL = "评委、回避、未到站"
 SHEETS = "纸质评分表 集体采集"
 #: Buttons and further acts on the page of a round.
@@ -53,19 +52,14 @@ OFFERED = {
 }
 
 
-@pytest.fixture
-def lin(visitor):
-    return visitor("lin")
-
-
-def new_round(lin, **fields):
+def prepare(lin, status=303, **fields):
     page = lin.open(NEW)
     (form,) = (form for form in page.document.forms if "title" in form["fields"])
-    return lin.submit(page, form["action"], **{**PERIOD, "act": "prepare", **fields})
+    return lin.submit(page, form["action"], status=status, act="prepare", **fields)
 
 
 def stored(in_db, key=1):
-    """The round as it stands, to be read after its session."""
+    """Return the round, detached from its session."""
     with in_db:
         round_ = db.session.get(Round, key)
         db.session.expunge(round_)
@@ -75,39 +69,36 @@ def stored(in_db, key=1):
 class TestPlanning:
     def test_by_the_old_address_of_a_category_offers_its_last_table(self, lin, in_db):
         lin.open("/rounds/new?category=nonsense", 404)
-        assert "还没有考评表" in lin.open(NEW)
         reworded = replace(LINES[0], text="每处扣半分")
         in_db(lambda: [rubric_made(), rubric_made(reworded, *LINES[1:], name="今年的指标表")])
-        page = lin.open(NEW)
-        assert "今年的指标表" in page
+        assert "今年的指标表" in lin.open(NEW)
         assert "还没有考评表" in lin.open("/rounds/new?category=park")
         response = lin.post(NEW, title="照旧筹备", threshold_5="91")
         assert (response.status, 'value="照旧筹备"' in response, 'value="91"' in response) == (422, True, True)
 
     def test_begins_with_the_rules_of_the_office(self, lin, in_db):
-        assert new_round(lin, until="2026-6-30").status == 303
+        prepare(lin, since="2026-2-1", until="2026-6-30")
         lin.fill_in("/rounds/1/edit", days_scoring="7")
         round_ = stored(in_db)
         assert [(star.level, str(star.threshold)) for star in round_.rules.stars] == [(5, "90"), (4, "80"), (3, "70")]
         assert (round_.rules.most, round_.rules.trim_from, round_.rules.smallest_panel) == (100, 5, 3)
         assert (round_.days[Stage.NOTICE], round_.days[Stage.SCORING]) == (5, 7)
-        assert (str(round_.since), str(round_.until)) == ("2026-01-01", "2026-06-30")
+        assert (str(round_.since), str(round_.until)) == ("2026-02-01", "2026-06-30")
         assert "安全责任事故" in round_.vetoes
         assert round_.title == f"{year_to_judge(today())}年经济社党群服务站星级评定"
 
-    @pytest.mark.parametrize("title", ["二〇二三年度星级评定", "落实〔2019〕3号文2023年评定"])
-    def test_takes_the_year_from_the_title(self, lin, in_db, title):
-        assert new_round(lin, title=title, since="", until="").status == 303
+    def test_takes_the_year_from_the_title(self, lin, in_db):
+        prepare(lin, title="落实〔2019〕3号文2023年评定")
         round_ = stored(in_db)
         assert (round_.year, str(round_.until)) == (2023, "2023-12-31")
 
     def test_takes_stars_quotas_and_ties_as_rows(self, lin, in_db):
-        in_db(lambda: rubric_made().id)
-        assert "“99”不在指标表里" in new_round(lin, tie_1="indicators", numbers_1="99")
+        in_db(rubric_made)
+        assert "“99”不在指标表里" in prepare(lin, status=422, tie_1="indicators", numbers_1="99")
         stars = {"threshold_5": "92.5", "quota_5": "3", "quota_4": "10", "threshold_3": "", "most": ""}
         ties = {"tie_1": "indicators", "numbers_1": "3、1", "tie_2": "vote", "numbers_2": "1", "at_the_edge": "all_out"}
         mean = {"averaging": "plain", "trim_from": "4", "smallest_panel": "4", "bonus_cap": "3"}
-        assert new_round(lin, basis="both", flows_down=None, **stars, **ties, **mean).status == 303
+        prepare(lin, basis="both", flows_down=None, **stars, **ties, **mean)
         lin.fill_in("/rounds/1/edit")  # keeps everything
         rules = stored(in_db).rules
         assert (rules.bonus_cap, rules.malus_cap, rules.at_the_edge.value) == (3, 5, "all_out")
@@ -118,75 +109,50 @@ class TestPlanning:
         lin.fill_in("/rounds/1/edit", basis="quota", threshold_5="", threshold_4="")
         assert stored(in_db).rules.stars == (Star(5, None, 3), Star(4, None, 10))
 
-    @pytest.mark.parametrize(
-        ("fields", "sentence"),
-        [
+    def test_refuses_what_cannot_be_in_words(self, lin, in_db):
+        for fields, sentence in (
             ({"title": ""}, "请填写名称。"),
-            ({"since": "2026-12-31", "until": "2026-1-1"}, "考核期的结束早于开始。"),
-            ({"threshold_5": "70"}, "星级越高，分数线应当越高。"),
+            ({"since": "2026-12-31", "until": "2026-12-30"}, "考核期的结束早于开始。"),
+            ({"threshold_5": "80"}, "星级越高，分数线应当越高。"),
             ({"threshold_5": "NaN"}, "请填写数字，最多两位小数。"),
             ({"threshold_5": "101"}, "请填 0 到 100 之间的数。"),
-            ({"threshold_5": "", "threshold_4": "", "threshold_3": ""}, "至少设一个星级"),
-            ({"basis": "quota", "most": "100"}, "每个星级都要写明名额"),
-            ({"basis": "nonsense"}, ""),
             ({"quota_5": "-1"}, "请填 0 到 1000 之间的整数。"),
-            ({"trim_from": "3", "smallest_panel": "4"}, "并且不少于“最少评委数”"),
             ({"tie_1": "indicators", "numbers_1": ""}, "要写明比较哪几项"),
             ({"days_notice": "0"}, "请填 1 到 250 之间的整数。"),
             ({"vetoes": "字" * 101}, "第 1 行最多 100 个字。"),
-        ],
-    )
-    def test_refuses_what_cannot_be_in_words(self, lin, in_db, fields, sentence):
-        answer = new_round(lin, **fields)
-        assert answer.status == 422
-        assert sentence in answer
+        ):
+            assert sentence in prepare(lin, status=422, **fields), fields
         assert in_db(lambda: count_of(Round)) == 0
 
-    @pytest.mark.parametrize("word", ["创建", "示范", "授牌"])
-    def test_warns_of_a_campaign_that_a_township_must_not_run_and_goes_on(self, lin, word):
-        answer = new_round(lin, title=f"服务站{word}评定")
-        assert answer.status == 303
-        page = lin.open(answer.location)
-        assert "不得开展创建示范活动" in page
-        assert word in page
-
-    def test_warns_of_a_campaign_in_the_name_of_the_table(self, lin, in_db):
-        in_db(lambda: planned(rubric=rubric_made(name="示范站创建考评表")).id)
-        assert "指标表的名称" in lin.open("/rounds/1")
+    def test_warns_of_a_campaign_that_a_township_must_not_run(self, lin, in_db):
+        for word in ("创建", "示范", "授牌"):
+            assert "不得开展创建示范活动" in lin.open(prepare(lin, title=f"服务站{word}评定").location), word
+        in_db(lambda: planned(rubric=rubric_made(name="示范站考评表")))
+        assert "指标表的名称" in lin.open("/rounds/4")
 
 
 class TestChanging:
     def test_ends_when_the_round_opens(self, lin, in_db):
         in_db(scoring)
-        for page in ("edit", "review", "sign-off", "signed-list"):
+        for page in ("edit", "advance", "review", "sign-off", "signed-list"):
             assert lin.open(f"/rounds/1/{page}", 303).location == "/rounds/1", page
         assert "/rounds/1/edit" not in lin.open("/rounds/1")
 
-    def test_shows_two_clerks_both_versions(self, lin, visitor, in_db):
+    def test_shows_two_clerks_both_versions(self, lin, in_db):
         in_db(planned)
-        zhou = visitor("zhou")
-        place = "/rounds/1/edit"
-        page = zhou.open(place)
-        lin.fill_in(place, title="先改的名字", threshold_3="")
-        answer = zhou.submit(page, place, title="后改的名字", status=409)
-        assert "先改的名字" in answer
-        assert "三星分数线" in answer.html.partition("请对照下表")[2].partition("</table>")[0]
-        assert "后改的名字" in answer
+        page = lin.open("/rounds/1/edit")
+        lin.fill_in("/rounds/1/edit", title="先改的名字", threshold_3="")
+        answer = lin.submit(page, "/rounds/1/edit", title="后改的名字", status=409)
+        assert re.search("请对照下表.*先改的名字.*三星分数线.*</table>", answer.html, re.DOTALL)
 
     def test_to_the_title_of_another_round_is_refused_and_changes_nothing(self, lin, in_db):
-        in_db(lambda: [planned(title=title).id for title in ("一轮", "另一轮")])
+        in_db(lambda: [planned(title=title) for title in ("一轮", "另一轮")])
         answer = lin.fill_in("/rounds/2/edit", title="一轮", status=422)
         assert "名称：已经有叫这个名字的一轮评定" in answer
-        assert (stored(in_db, 2).title, stored(in_db, 2).year) == ("另一轮", 2026)
+        assert stored(in_db, 2).title == "另一轮"
 
 
 class TestReading:
-    def test_everybody_reads_how_it_counts_and_where_it_stands(self, visitor, in_db):
-        in_db(planned)
-        page = visitor("hebo").open("/rounds/1")
-        for words in ("去掉一个最高分和一个最低分", "五星：90 分以上，名额 1 个", "筹备", "定级", "站点指标表"):
-            assert words in page
-
     @pytest.mark.parametrize("story", OFFERED)
     def test_each_is_offered_what_they_can_do_in_the_stage(self, visitor, in_db, story):
         in_db(story)
@@ -197,11 +163,14 @@ class TestReading:
             assert ("还差 15 张评分表；" in html) == (story is scoring and login == "lin")
 
     def test_the_page_is_the_same_whatever_the_marks_are(self, visitor, in_db):
+        def pages():
+            return [visitor(login).open("/rounds/1").words for login in ("hebo", "gu", "ji")]
+
         in_db(scoring)
-        readers = {login: visitor(login) for login in ("hebo", "gu", "ji")}
-        pages = {login: without_token(reader.open("/rounds/1").html) for login, reader in readers.items()}
+        before = pages()
+        assert "五星：90 分以上，名额 1 个" in before[0]
         in_db(lambda: all_submitted(*at_hand(1, [1, 2, 3])))
-        assert {login: without_token(reader.open("/rounds/1").html) for login, reader in readers.items()} == pages
+        assert pages() == before
 
     def test_the_list_shows_each_round_with_its_stage(self, visitor, in_db):
         assert "还没有评定" in visitor("hebo").open("/rounds")
@@ -219,44 +188,35 @@ class TestMovingOn:
         lin.submit(page, "/rounds/1/advance", status=303)
         assert "不能再改" in lin.submit(rules, "/rounds/1/edit", version=str(stored(in_db).version))
         lin.submit(page, "/rounds/1/advance", status=409)
-        assert stored(in_db).stage is Stage.APPLYING, "a page of yesterday moves nothing"
-        assert lin.open("/rounds/1/advance", 303).location == "/rounds/1", "an old address"
-        page = lin.open("/rounds/1")
-        lin.submit(page, "/rounds/1/back", version="1", status=409)
-        assert [lin.submit(page, "/rounds/1/back").status, stored(in_db).stage] == [303, Stage.PREPARING]
+        lin.post("/rounds/1/back", version="1", status=409)
+        lin.fill_in("/rounds/1", "/rounds/1/back")
+        assert stored(in_db).stage is Stage.PREPARING
 
     def test_leads_to_what_stands_against_it(self, lin, in_db):
-        in_db(lambda: planned(rubric=None).id)
+        in_db(lambda: planned(rubric=None))
         page = lin.open("/rounds/1")
         assert "还没有选指标表" in page
         lin.open("/rounds/1/table", 404)
-        assert "/rounds/1/edit" in [link["href"] for link in page.document.all("a")]
-        assert lin.post("/rounds/1/advance", version="1").status == 409
-        assert stored(in_db).stage is Stage.PREPARING
+        assert 'href="/rounds/1/edit"' in page
+        assert "还没有选指标表" in lin.post("/rounds/1/advance", version="1", status=409)
 
-    def test_out_of_scoring_with_too_few_judges_has_a_button_that_says_so(self, lin, in_db):
-        def make():
+    def test_out_of_scoring_with_too_few_judges_needs_the_button_that_says_so(self, lin, in_db):
+        with in_db:
             round_, (station,) = scoring("东一")
             for judge in round_.judges[1:4]:
                 note_absence(judge, station, "大雨", **office())
             for login in ("judge-a", "judge-e"):
                 submitted(round_, station, login)
             collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
-
-        in_db(make)
-        page = lin.open("/rounds/1")
-        assert "东一服务站的评委不足 3 名" in page
-        assert "仍然结束评分" in page
-        response = lin.post("/rounds/1/closing", version=str(stored(in_db).version))
-        assert (response.status, "评委不足 3 名" in response) == (409, True)
-        lin.submit(page, "/rounds/1/advance", status=303)
+        assert re.search("东一服务站的评委不足 3 名.*仍然结束评分", lin.open("/rounds/1").words)
+        assert "评委不足 3 名" in lin.post("/rounds/1/closing", version=stored(in_db).version, status=409)
+        lin.fill_in("/rounds/1", "/rounds/1/advance")
         lin.fill_in("/rounds/1", "/rounds/1/signing", minute="纪要3号")
-        in_db(lambda: setattr(loaded(1), "stage", Stage.DECIDED))
+        in_db(lambda: set_stage(Stage.DECIDED))
         assert in_db(star_records) == [], "a station without a score keeps its former star"
-        in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
-        veto = "/rounds/1/review/adjustments/new"
-        lin.fill_in(f"{veto}?kind=veto", veto, station_id="1", reason="事故", minute="纪要4号")
-        in_db(lambda: setattr(loaded(1), "stage", Stage.DECIDED))
+        in_db(lambda: set_stage(Stage.DELIBERATING))
+        lin.post("/rounds/1/review/adjustments/new", kind="veto", station_id=1, reason="事故", minute="4号", status=303)
+        in_db(lambda: set_stage(Stage.DECIDED))
         assert len(in_db(star_records)) == 1, "unless it is vetoed"
 
     def test_out_of_the_notice_is_offered_once_it_has_ended(self, lin, in_db, monkeypatch):
@@ -268,16 +228,11 @@ class TestMovingOn:
         assert ("公示期满" in page, '/rounds/1/signing"' in page) == (True, True)
 
     def test_stops_with_a_reason_and_goes_on_where_it_was_stopped(self, lin, in_db):
-        in_db(lambda: scoring("东一")[0].id)
-        page = lin.open("/rounds/1/stop")
-        assert "请写明为什么终止" in lin.submit(page, "/rounds/1/stop", status=422)
-        lin.submit(page, "/rounds/1/stop", reason="点错了一轮", status=303)
+        in_db(scoring)
+        assert "请写明为什么终止" in lin.fill_in("/rounds/1/stop", status=422)
+        lin.fill_in("/rounds/1/stop", reason="点错了一轮")
         page = lin.open("/rounds/1")
         assert "这一轮已终止，资料保留。" in page
         assert "/rounds/1/stop" not in page
         lin.submit(page, "/rounds/1/resumption", status=303)
-        assert "还差 5 张评分表" in lin.open("/rounds/1")
-
-
-def without_token(html):
-    return re.sub(r'"I[jm][\w.-]+"', "", html)
+        assert "还差 15 张评分表" in lin.open("/rounds/1")

@@ -1,12 +1,13 @@
-"""How a star comes about, in sentences: every policy has its own, and no figure of the rules is left out."""
+"""The rules of a round, and entries of a sheet, as sentences."""
 
 from dataclasses import replace
 from decimal import Decimal
 
 import pytest
 
+from tests.appraisal.rounds import SURVEY, scale
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.texts import entry_text, shared_text
@@ -49,41 +50,27 @@ def said(vetoes="", **more):
             [],
         ),
         ({"bonus_cap": Decimal("2.5")}, ["最多加 2.5 分，最多减 5 分"], []),
-        ({"vetoes": "安全责任事故\n弄虚作假"}, ["安全责任事故；弄虚作假。"], []),
+        ({"vetoes": "安全责任事故；\n弄虚作假。"}, ["安全责任事故；弄虚作假。"], ["。。"]),
     ],
 )
 def test_each_policy_has_its_sentence(rules, words, not_words):
     text = said(**rules)
-    for word in words:
-        assert word in text
-    for word in not_words:
-        assert word not in text
+    assert [word for word in (*words, *not_words) if word in text] == words
 
 
 def test_nothing_flows_down_without_a_quota():
     assert "下一级" not in str(rule_sections(RoundRules(STARS[2:]), ""))
 
 
-def test_a_survey_is_read_by_its_answers():
-    survey = Scale(
-        Decimal(10), answers=(SurveyAnswer("满意", Decimal(1)), SurveyAnswer("基本满意", Decimal("0.5"))), people=10
-    )
-    for entry, scale, words in (
-        ("8,2", survey, "满意 8、基本满意 2"),
-        ("8,1", survey, "满意 8、基本满意 1，访问 10 人"),
-        ("8,1", replace(survey, people=None), "满意 8、基本满意 1"),
-        ("8", survey, "8"),
-        ("1.5", Scale(Decimal(10)), "1.5"),
+def test_an_entry_is_told_with_what_it_counts():
+    for entry, measures, kind, words in (
+        ("8,2", SURVEY, None, "满意 8、基本满意 2"),
+        ("8,1", SURVEY, None, "满意 8、基本满意 1，访问 10 人"),
+        ("8,1", replace(SURVEY, people=None), None, "满意 8、基本满意 1"),
+        ("8", SURVEY, None, "8"),
+        ("0.50", scale(3), IndicatorKind.DEDUCT, "扣 0.5"),
+        ("0.0", scale(3), IndicatorKind.DEDUCT, "不扣"),
+        ("3", scale(3), IndicatorKind.COUNT, "3 次"),
     ):
-        assert entry_text(entry, scale) == words
-    assert shared_text(SharedMark(entry="8,2", note="入户"), survey) == "满意 8、基本满意 2；入户"
-
-
-def test_what_was_entered_says_whether_it_was_taken_off():
-    three, kind = Scale(Decimal(3)), IndicatorKind
-    given = (("0.50", kind.DEDUCT), ("0.0", kind.DEDUCT), ("3", kind.COUNT), ("B", kind.TIER))
-    assert [entry_text(entry, three, each) for entry, each in given] == ["扣 0.5", "不扣", "3 次", "B"]
-
-
-def test_pasted_vetoes_get_no_second_punctuation():
-    assert said("发生事故；\n弄虚作假。").endswith("发生事故；弄虚作假。")
+        assert entry_text(entry, measures, kind) == words
+    assert shared_text(SharedMark(entry="8,2", note="入户"), SURVEY) == "满意 8、基本满意 2；入户"

@@ -4,17 +4,27 @@ from datetime import timedelta
 
 from sqlalchemy import func, select
 
-from tests.appraisal.rounds import account, judge_of, loaded, office, planned, recused, refused, scoring
-from tests.appraisal.test_teams import divided
+from tests.appraisal.rounds import (
+    account,
+    day_planned,
+    dismissed,
+    divided,
+    judge_of,
+    loaded,
+    office,
+    planned,
+    recused,
+    refused,
+    scoring,
+    set_stage,
+)
 from xiqiao.appraisal.rounds.panel import dismiss_judge, reinstate_judge
-from xiqiao.appraisal.rounds.queries import teams_of
 from xiqiao.appraisal.rounds.site_visits import (
     cancel_day,
     days_of,
     judges_for,
     members_for,
     own_visits,
-    plan_visit_day,
     postpone_days,
     unplanned_stations,
 )
@@ -26,27 +36,20 @@ from xiqiao.core.clock import local, today
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
 
-
-def day_planned(round_, stations, day=None, invitees=None, **more):
-    plan = {"day": day or today() + timedelta(days=3), "starts": 540, "ends": 1020, "meeting_point": "镇政府门口"}
-    people = db.session.scalars(select(Member).limit(1)).all() if invitees is None else invitees
-    visit_day = plan_visit_day(round_, stations, people, **plan | more, **office())
-    db.session.commit()
-    return visit_day
+TOUR = "/rounds/1/tour"
+NEW_DAY = "/rounds/1/tour/days/new"
 
 
 class TestADay:
-    def test_is_an_event_for_the_invited_that_is_known_at_once(self, context):
+    def test_is_a_published_event_and_frees_its_stations_when_cancelled(self, context):
         round_, (first, second) = scoring("东一", "东二")
         day_planned(round_, [second, first])
         (day,) = days_of(round_)
         assert day.event.state is EventState.PUBLISHED
-        assert [visit.station.unit.short_name for visit in day.visits] == ["东二", "东一"]
         assert "1. 东二服务站" in day.event.content
         assert own_visits(account("judge-b").id) == {day: [second, first]}
         assert unplanned_stations(round_) == days_of(planned(title="另一轮")) == []
         assert (local(day.event.starts_at).hour, local(day.event.ends_at).hour) == (9, 17)
-        assert day.event.place_words == "镇政府门口"
         cancel_event(day.event, "暴雨", **office())
         assert (unplanned_stations(round_), own_visits(account("judge-b").id)) == ([first, second], {})
         day = day_planned(round_, [first])
@@ -62,7 +65,7 @@ class TestADay:
         day.event.day = today()
         recused(round_, first, "judge-b")
         assert list(own_visits(account("judge-b").id).values()) == [[second]]
-        dismiss_judge(judge_of(round_, "judge-c"), "调离", **office())
+        dismissed(round_, "judge-c")
         assert not own_visits(account("judge-c").id)
         round_.stage = Stage.STOPPED
         assert not own_visits(account("judge-b").id)
@@ -97,60 +100,46 @@ class TestADay:
 
     def test_concerns_the_teams_of_its_stations_alone(self, context):
         round_, stations = divided()
-        team = teams_of(round_)[stations[0].id]
-        assert {judge.id for judge in judges_for(round_, stations[:1])} == team
-        assert len(judges_for(round_, stations)) == 5
-        added = next(judge for judge in round_.judges if judge.id not in team)
+        assert judges_for(round_, stations[:2]) == round_.judges[:4]
+        added = round_.judges[4]
         added.account = account("hebo")
         day = day_planned(round_, stations[:1], invitees=[])
         add_to_team(added, stations[0], "补位", **office())
         assert [member.id for member in day.event.invitees] == [added.account.member_id]
 
 
-# -- pages
-
-
 class TestThePages:
-    def test_a_day_is_planned_in_the_order_that_was_typed_and_put_off(self, visitor, in_db):
-        in_db(scoring)
-        in_db(lambda: setattr(account("judge-b"), "member_id", db.session.scalar(select(func.max(Member.id)))))
-        zhou = visitor("zhou")
-        path = "/rounds/1/tour/days/new"
-        day = today() + timedelta(days=5)
-        page = zhou.open(path)
-        values = {
-            "day": day.isoformat(),
-            "meeting_point": "镇政府",
-            "starts": "晚上7点",
-            "ends": "9点",
-            "order_1": "2",
-            "order_2": "1",
-            "order_3": None,  # as if the station had joined after the page was opened
-        }
-        zhou.submit(page, path, status=422, **values | {"day": str(today() - timedelta(days=1))})
-        assert zhou.submit(page, path, **{**values, "order_1": "x"}).status == 422
-        zhou.submit(page, path, status=303, **values)
-        page = zhou.open("/rounds/1/tour")
+    def test_plan_a_day_in_the_order_that_was_typed(self, lin, in_db):
+        with in_db:
+            scoring()
+            account("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
+        # Without `order_3`, as if that station had joined after the page was opened.
+        plan = {"day": str(today() + timedelta(days=5)), "order_1": "2", "order_2": "1", "order_3": None}
+        for fault in ({"day": str(today() - timedelta(days=1))}, {"order_1": "x"}):
+            lin.fill_in(NEW_DAY, status=422, meeting_point="镇政府", **plan | fault)
+        lin.fill_in(NEW_DAY, meeting_point="镇政府", starts="晚上7点", ends="9点", **plan)
+        page = lin.open(TOUR)
         assert page.html.index("东二服务站") < page.html.index("东一服务站")
-        assert "还有 1 个站点没有排" in page
-        assert "日历通知不到" in page
-        assert "看得到：评委a、评委c、" in page
-        assert "集合：镇政府" in page
-        visitor("feng").open("/rounds/1/tour", status=403)
-        link = "/rounds/1/tour/days/1/putting-off"
-        assert link in page
-        zhou.fill_in(path, day=str(day + timedelta(days=1)), meeting_point="镇政府")
-        page = zhou.open(link)
-        assert "推迟几天：" in zhou.submit(page, link, days="-6", reason="暴雨", status=422), "it would be yesterday"
-        zhou.submit(page, link, reason="暴雨", status=303)
-        zhou.submit(page, link, reason="下雨", status=409)  # a colleague has the same idea
-        zhou.fill_in(link, days="-2", with_following=None, reason="提前")
-        zhou.fill_in(link.replace("days/1", "days/2"), reason="暴雨")
+        for words in ("还有 1 个站点没有排", "看得到：评委a、评委c、", "集合：镇政府", f"{TOUR}/days/1/putting-off"):
+            assert words in page
+        assert in_db(lambda: local(days_of(loaded(1))[0].event.ends_at).hour) == 21
+        in_db(lambda: set_stage(Stage.STOPPED))
+        assert NEW_DAY not in lin.open(TOUR)
+
+    def test_put_off_a_day_with_or_without_the_following_and_remove_it(self, lin, in_db):
+        day = today() + timedelta(days=5)
+        with in_db:
+            round_, (first, second, _) = scoring()
+            day_planned(round_, [first], day, invitees=[])
+            day_planned(round_, [second], day + timedelta(days=1))
+        link = f"{TOUR}/days/1/putting-off"
+        page = lin.open(link)
+        lin.submit(page, link, days="-6", reason="暴雨", status=422)  # it would be yesterday
+        lin.submit(page, link, reason="暴雨", status=303)
+        lin.submit(page, link, reason="下雨", status=409)
+        lin.fill_in(link, days="-2", with_following=None, reason="提前")
+        lin.fill_in(f"{TOUR}/days/2/putting-off", reason="暴雨")
         moved = in_db(lambda: [(day.event.day, day.event.reason) for day in days_of(loaded(1))])
         assert moved == [(day - timedelta(days=1), "提前"), (day + timedelta(days=3), "暴雨")]
-        assert in_db(lambda: local(days_of(loaded(1))[0].event.ends_at).hour) == 21
-        link = link.replace("putting-off", "removal")
-        zhou.fill_in(link, reason="改为线上")
-        assert "还有 2 个站点没有排" in zhou.open("/rounds/1/tour")
-        in_db(lambda: setattr(loaded(1), "stage", Stage.STOPPED))
-        assert path not in zhou.open("/rounds/1/tour")
+        lin.fill_in(f"{TOUR}/days/1/removal", reason="改为线上")
+        assert "还有 2 个站点没有排" in lin.open(TOUR)

@@ -1,4 +1,4 @@
-"""The time line: planned days by working days, 暂定 without the year's notice, and what each stage allows."""
+"""The time line of a round: planned ends in working days, 暂定 without the year's notice."""
 
 from datetime import date
 
@@ -13,20 +13,12 @@ DAYS = {Stage.PREPARING: 3, Stage.APPLYING: 2, Stage.SCREENING: 1, Stage.SCORING
         Stage.NOTICE: 5}  # fmt: skip
 
 
-def line(stage=Stage.PREPARING, days=None, known=KNOWN, today=MONDAY):
-    return list(time_line(stage, since=MONDAY, lengths=DAYS if days is None else days, calendar=known, today=today))
+def line(stage=Stage.PREPARING, days=DAYS, known=KNOWN, today=MONDAY):
+    return list(time_line(stage, since=MONDAY, lengths=days, calendar=known, today=today))
 
 
 def test_each_stage_begins_when_the_one_before_is_planned_to_end():
-    assert [step.until.day if step.until else None for step in line()] == [
-        date(2026, 3, 5),
-        date(2026, 3, 10),
-        date(2026, 3, 11),
-        date(2026, 3, 18),
-        date(2026, 3, 19),
-        date(2026, 3, 26),
-        None,
-    ]
+    assert [step.until and step.until.day.day for step in line()] == [5, 10, 11, 18, 19, 26, None]
 
 
 def test_without_the_notice_of_the_year_the_days_are_provisional_and_say_why():
@@ -36,7 +28,7 @@ def test_without_the_notice_of_the_year_the_days_are_provisional_and_say_why():
     assert "2026年放假安排尚未公布" in first.until.reason
 
 
-def test_nothing_is_planned_behind_a_stage_whose_length_nobody_said():
+def test_nothing_is_planned_after_a_stage_without_a_length():
     steps = line(days={Stage.PREPARING: 3, Stage.SCREENING: 1})
     assert [bool(step.until) for step in steps] == [True, *[False] * 6]
 
@@ -48,7 +40,7 @@ def test_a_stage_that_lasts_longer_than_planned_is_late_and_what_follows_counts_
     assert steps[1].until.day == date(2026, 3, 11)
 
 
-def test_what_is_over_has_no_plan_any_more():
+def test_past_stages_have_no_planned_end():
     steps = line(Stage.SCORING)
     assert [step.stage for step in steps] == list(ORDER)
     assert [bool(step.until) for step in steps] == [*[False] * 3, *[True] * 3, False]
