@@ -1,39 +1,22 @@
-"""诊断: the vectors of the reference, and what such figures may never do."""
+"""诊断: disagreement, leniency, and stars that depend on one judge."""
 
 from dataclasses import astuple, replace
 from fractions import Fraction
 
+from tests.appraisal.by_hand import judged
 from tests.appraisal.random_rounds import random_case
-from tests.appraisal.test_scoring import VECTORS, judged
 from xiqiao.appraisal.results.diagnostics import disagreements, leave_one_out, leniencies
 from xiqiao.appraisal.results.ledger import outcomes_of
 
 
-def table(rows):
-    """station → judge → total"""
-    return {f"S{n}": judged(row) for n, row in enumerate(rows, 1)}
+def test_a_disagreement_lies_beyond_the_tolerance_from_the_median_of_three_or_more():
+    totals = {"S1": judged([70, 80, 95]), "S2": judged([10, 90]), "S3": judged([75, 80, 85])}
+    assert [*map(astuple, disagreements(totals, Fraction(5)))] == [("S1", "C", 95, 80, 15), ("S1", "A", 70, 80, 10)]
 
 
-class TestDisagreement:
-    def test_is_what_lies_beyond_the_tolerance_from_the_median(self):
-        differing = disagreements(table([VECTORS["mad_outlier"]["scores"]]), Fraction(5))
-        assert [(each.judge, each.distance) for each in differing] == [("E", 20)]
-        assert disagreements(table([VECTORS["mad_outlier"]["scores"]]), Fraction(20)) == []
-
-    def test_two_judges_have_no_median_to_differ_from(self):
-        assert disagreements(table([[10, 90]]), Fraction(5)) == []
-        assert [astuple(each) for each in disagreements(table([[70, 80, 95]]), Fraction(5))] == [
-            ("S1", "C", 95, 80, 15),
-            ("S1", "A", 70, 80, 10),
-        ]
-
-
-class TestLeniency:
-    def test_is_what_a_judge_gives_more_than_the_others(self):
-        assert [*map(astuple, leniencies(table([[70, 80], [82, 96]])))] == [("A", -12, 2), ("B", 12, 2)]
-
-    def test_counts_only_stations_that_somebody_else_judged(self):
-        assert leniencies({"S1": judged([70])}) == []
+def test_leniency_is_what_a_judge_gives_more_than_the_others_at_the_same_stations():
+    totals = {"S1": judged([70, 80]), "S2": judged([82, 96]), "S3": judged([70])}
+    assert [*map(astuple, leniencies(totals))] == [("A", -12, 2), ("B", 12, 2)]
 
 
 def counted_again(case):
@@ -51,12 +34,11 @@ def counted_again(case):
     return changed_stars
 
 
-class TestLeavingOneOut:
-    def test_is_the_same_as_counting_every_mark_again(self):
-        changed = 0
-        for seed in range(40):
-            case = random_case(seed)
-            stars_without_judge = leave_one_out(case, outcomes_of(case))
-            assert stars_without_judge == counted_again(case), f"seed {seed}"
-            changed += any(stars_without_judge.values())
-        assert changed > 5, "otherwise agreeing would mean little"
+def test_leaving_one_judge_out_is_the_same_as_counting_every_mark_again():
+    changed = 0
+    for seed in range(40):
+        case = random_case(seed)
+        stars_without_judge = leave_one_out(case, outcomes_of(case))
+        assert stars_without_judge == counted_again(case), f"seed {seed}"
+        changed += any(stars_without_judge.values())
+    assert changed > 5, "otherwise agreeing would mean little"

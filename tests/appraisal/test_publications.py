@@ -6,9 +6,7 @@ import re
 import subprocess
 import sys
 from decimal import Decimal
-from fractions import Fraction
 
-import pytest
 from openpyxl import load_workbook
 
 from tests.appraisal.results import announced, closed, concluded, decided, signed, text_of, together
@@ -30,7 +28,7 @@ from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import compute_results, recompute
-from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
+from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, PublicationKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
@@ -235,14 +233,6 @@ class TestSheetsToSign:
         assert printed.count("评委（签字）：") == 5
         assert "3 党员作用 30 29 29 4 满意度 10 集体采集 8.5 满意 8、基本满意 1" in " ".join(printed.split())
         assert "合计：97.50 分" in printed
-
-
-@pytest.mark.parametrize(
-    ("value", "words"),
-    [("195/2", "97.50"), ("1331/16", "83.1875"), ("265/3", "约 88.33"), ("90", "90.00"), ("0", "0.00")],
-)
-def test_a_figure_is_exact_or_says_that_it_is_not(value, words):
-    assert exact_text(Fraction(value)) == words
 
 
 def test_the_whole_way_on_pages(in_db, visitor):

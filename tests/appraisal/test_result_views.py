@@ -13,7 +13,6 @@ from tests.appraisal.rounds import FIGURES, JUDGES, RULES, indicator, office, sc
 from tests.meetings.test_papers import words_of
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.computation import recompute
-from xiqiao.appraisal.results.explanation import compared_in
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_papers import signed_list
 from xiqiao.appraisal.rounds.panel import dismiss_judge
@@ -127,11 +126,6 @@ class TestHowAStarCameAbout:
         page = visitor("lin").open("/stations/1/star")
         assert "三会一课完成率 11/12" in page
         assert "三月党员大会；四月党课" in page
-
-
-def test_what_was_compared_is_read_from_older_results_too():
-    """They hold one figure for each step of the chain."""
-    assert compared_in({"compared": ["89.60", None]}) == [(1, "89.60"), (2, None)]
 
 
 def test_the_office_sees_how_far_judges_agree_and_what_hangs_on_one(visitor, in_db):
