@@ -78,7 +78,7 @@ def logins(request):
 def crawls(app, logins, request):
     """The clock stands from here on: two crawls a minute apart would differ in what time it is."""
     with app.app_context():
-        keys = told()
+        keys = prepare_round()
     moment = now()
 
     class Standing(datetime):
@@ -91,7 +91,7 @@ def crawls(app, logins, request):
         yield Crawls(app, logins, keys, request.config.getoption("--soak"))
 
 
-def told():
+def prepare_round():
     """Three stations; judge-b has a draft, another judge a draft, two have submitted, one took a sheet back, and most
     have begun none, though the first two stations are visited today. Gives what fills the places of addresses.
 
@@ -117,11 +117,11 @@ def told():
     )
     for clerk, entry in (("clerk-c", "25"), ("clerk-d", "26")):
         another_clerk(clerk)
-        copied(round_, stations[2], "judge-d", clerk, {"3": entry})
-    copied(round_, stations[2], "judge-c", "clerk-c", {"3": "27"})
+        copied(stations[2], "judge-d", clerk, {"3": entry})
+    copied(stations[2], "judge-c", "clerk-c", {"3": "27"})
     create_backup()
     keys = addresses_of(guest, tour) | {
-        "sheet_code": [paper_of(round_, stations[2], login).code for login in ("judge-c", "judge-d", ONESELF)],
+        "sheet_code": [paper_of(stations[2], login).code for login in ("judge-c", "judge-d", ONESELF)],
     }
     db.session.commit()
     return keys
@@ -152,7 +152,7 @@ JUDGE = "(SELECT judge.id FROM judge JOIN account ON account.id = judge.account_
 
 def others_marked_otherwise(app) -> None:
     """All marks but judge-b's have other values, and the photographs show something else; nothing else is touched."""
-    change(
+    alter(
         app,
         f"UPDATE mark SET entry = '7.5', points = points + 150, reason = '别的原因' WHERE {NOT_OWN}",
         f"""UPDATE file SET digest = '{"f" * 64}', thumbnail_digest = NULL, octets = octets + 5000, name = '别的.jpg'
@@ -169,7 +169,7 @@ def others_did_something_else(app) -> None:
     The judge who took a sheet back never began one, and one who had begun none there took one back. No other photograph
     was taken, no paper entered.
     """
-    change(
+    alter(
         app,
         f"""UPDATE score_sheet SET state = CASE state WHEN 'draft' THEN 'submitted' ELSE 'draft' END,
             submitted_at = CASE state WHEN 'draft' THEN began_at ELSE NULL END, version = version + 3
@@ -184,8 +184,8 @@ def others_did_something_else(app) -> None:
     )
 
 
-def change(app, *statements: str) -> None:
-    """And the backup of last night is larger, with a longer log."""
+def alter(app, *statements: str) -> None:
+    """Run the statements past the triggers, and make the last backup larger, with a longer log."""
     with app.app_context(), db.engine.begin() as connection:
         for table in ("mark", "paper_mark", "paper_entry"):
             if connection.dialect.name == "postgresql":

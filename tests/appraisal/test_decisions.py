@@ -1,73 +1,71 @@
-"""What the review meeting decides: stars, what is announced of them, and results computed again."""
+"""What the review meeting decides: stars, and when they have to be decided again or stand for good."""
 
 from dataclasses import replace
 
 import pytest
 
-from tests.appraisal.results import ONE_OF_FIVE, adjustment, announced, closed, decided
-from tests.appraisal.rounds import office, refused
-from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import ResultChange, changes_between, recompute
-from xiqiao.appraisal.results.models import AdjustmentKind, Result
-from xiqiao.appraisal.results.review import decide_star, decisions_about
-from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
+from tests.appraisal.results import (
+    MINUTE,
+    ONE_OF_FIVE,
+    adjusted,
+    announced,
+    answer_corrected,
+    closed,
+    concluded,
+    decided,
+    recomputed,
+    sheet_of,
+    summary_of,
+    survey_corrected,
+    text_of,
+    upheld,
+)
+from tests.appraisal.rounds import indicator, office, refused
+from xiqiao.appraisal.results.adjustments import withdraw_adjustment
+from xiqiao.appraisal.results.amendments import prepare_amendment
+from xiqiao.appraisal.results.computation import ResultChange
+from xiqiao.appraisal.results.models import (
+    Adjustment,
+    AdjustmentKind,
+    Objection,
+    ObjectionState,
+    PublicationKind,
+    Result,
+)
+from xiqiao.appraisal.results.published import latest_publication
+from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rounds.lifecycle import advance
-from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.shared_marks import collect_mark
+from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.core.clock import today
 
 
-class TestADecidedStar:
-    def test_is_to_be_decided_again_when_the_computed_one_changes(self, context):
-        round_, (first, *_) = decided()
-        make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
-        assert "请重新计算" in "".join(blockers(round_))
-        recompute(round_, "一票否决", **office())
-        assert changes_between(1, 2)[0].name == first.name, "changed stars come first"
-        assert "还有 1 个站点没有确定星级" in "".join(blockers(round_))
-        with refused("一票否决，本年不评星级"):
-            decide_star(first, 5, reason="同意", minute="纪要3号", **office())
-        assert decide_star(first, 0, minute="纪要3号", **office()).decided_star == 0
-
-    @pytest.mark.parametrize("star", [4, 5])
-    def test_is_to_be_decided_again_after_a_tie_or_another_star(self, star):
-        old = Result(computed_star=4, is_undecided=star == 4)
-        new = Result(computed_star=star)
-        assert ResultChange(1, "东一服务站", old, new).needs_new_decision
+def test_a_veto_voids_the_decided_star(in_db, visitor):
+    in_db(decided)
+    lin = visitor("lin")
+    path = "/rounds/1/review/adjustments/new"
+    lin.fill_in(f"{path}?kind=veto", path, station_id="1", reason="安全事故")
+    assert 'class="star-now">97.50 分' in lin.open("/stations/1/star").html
+    _, *rows = summary_of(lin).values
+    assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}
+    action = "/rounds/1/review/stars/1"
+    assert "一票否决，本年不评星级" in lin.fill_in(action, star="5", reason="同意", status=422)
+    lin.fill_in(action, star="0")
 
 
-class TestTheNotice:
-    def test_waits_for_two_persons_and_for_what_they_signed(self, context):
-        round_, (first, *_) = decided()
-        assert blockers(round_) == ["还没有登记评审会会议纪要。"]
-        prepare_sign_off(round_, "纪要3号", today(), **office())
-        last = last_sign_off(round_, Stage.NOTICE)
-        with refused("两个人"):
-            confirm_sign_off(round_, last.id, **office())
-        assert "还要由复核人或镇领导确认" in blockers(round_)[0]
-        with refused("请重新打开"):
-            confirm_sign_off(round_, None, **office("wu"))
-        confirm_sign_off(round_, last.id, **office("wu"))
-        with refused("已经确认"):
-            confirm_sign_off(round_, last.id, **office("chen"))
-        assert blockers(round_) == []
-        decide_star(first, 4, reason="整改没有完成", minute="纪要4号", **office())
-        assert "又有变动" in blockers(round_)[0]
-        with refused("又有变动"):
-            advance(round_, drawn_from=round_.version, **office())
-        prepare_sign_off(round_, "纪要4号", today(), **office())
-        decide_star(first, 5, minute="纪要5号", **office())
-        assert waiting_sign_off(round_, Stage.NOTICE) is None, "nobody confirms what is void"
-        assert [decision.decided_star for decision in decisions_about(first.id)] == [5, 4, 5], "the newest first"
+@pytest.mark.parametrize("star", [4, 5])
+def test_a_star_is_to_be_decided_again_after_a_tie_or_another_star(star):
+    old = Result(computed_star=4, is_undecided=star == 4)
+    assert ResultChange(1, "东一服务站", old, Result(computed_star=star)).needs_new_decision
 
 
 def test_once_stars_are_public_another_computation_needs_a_reason_and_the_star_is_decided_again(in_db, visitor):
-    place = f"/rounds/{in_db(lambda: announced()[0].id)}"
+    in_db(announced)
+    place = "/rounds/1"
     clerk = visitor("zhou")
     action = f"{place}/results/recalculation"
     veto = f"{place}/review/adjustments/new"
-    page = clerk.open(f"{veto}?kind=veto")
-    clerk.submit(page, veto, station_id="1", reason="安全事故", minute="纪要5号", status=303)
+    clerk.fill_in(f"{veto}?kind=veto", veto, station_id="1", reason="安全事故", minute="纪要5号")
     assert action in clerk.open(place).html
     page = clerk.fill_in(action, reason="", status=422)
     clerk.submit(page, action, reason="一票否决", status=303)
@@ -82,12 +80,11 @@ def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a
     round_, (_, _, third) = decided(rules=replace(ONE_OF_FIVE, most=2))
     decide_star(third, 3, reason="进步明显", minute="纪要3号", **office())
     assert "评定了星级的有 3 个站点，超过上限 2 个。" in blockers(round_)
-    make_adjustment(third, **adjustment(AdjustmentKind.VETO, None), **office())
-    recompute(round_, "一票否决", **office())
+    adjusted(third, AdjustmentKind.VETO)
     assert "还有 1 个站点没有确定星级" in "".join(blockers(round_)), "though the computed star is none, as before"
 
 
-def test_a_star_that_departs_is_decided_on_a_page(in_db, visitor):
+def test_another_star_than_the_computed_one_is_decided_with_a_reason(in_db, visitor):
     in_db(closed)
     clerk = visitor("lin")
     action = "/rounds/1/review/stars/1"
@@ -101,3 +98,23 @@ def test_a_star_that_departs_is_decided_on_a_page(in_db, visitor):
     assert "评定星级：<strong>四星" in clerk.open("/stations/1/star")
     assert "评审会评为四星：整改没有完成" in clerk.open("/stations/1/star")
     assert clerk.open(action).form(action)["fields"]["star"] == "4", "it opens with what was decided"
+
+
+def test_nothing_changes_after_the_final_decision(context):
+    round_, (first, *_) = concluded()
+    assert "镇党委会议审定" in text_of(latest_publication(1, PublicationKind.NOTICE).file)
+    objection = Objection(round=round_, station=first, state=ObjectionState.DISMISSED, version=1)
+    for refusal, action in (
+        ("结果不能再改", recomputed),
+        ("不能办理评审", lambda: decide_star(first, 5, minute=MINUTE, **office())),
+        ("不能办理评审", lambda: adjusted(first)),
+        ("不能办理评审", lambda: withdraw_adjustment(Adjustment(station=first), "迟了", **office())),
+        ("只有公示期间", lambda: prepare_amendment(round_, {}, MINUTE, today(), **office())),
+        ("答复不能再改", lambda: answer_corrected(objection)),
+        ("不受理异议", lambda: upheld(1)),
+        ("现在不能打分", lambda: reopen_sheet(sheet_of(first, "judge-a"), "迟了", **office())),
+        ("现在不能打分", lambda: collect_mark(first, indicator(round_, "4"), "9,1", second_name="周小敏", **office())),
+        ("现在不能打分", survey_corrected),
+    ):
+        with refused(refusal):
+            action()

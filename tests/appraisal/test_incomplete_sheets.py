@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.appraisal.results import sheet_of
 from tests.appraisal.rounds import (
     JUDGES,
     indicator,
@@ -10,6 +11,7 @@ from tests.appraisal.rounds import (
     loaded_station,
     moved_to,
     office,
+    recused,
     refused,
     scoring,
     submitted,
@@ -18,13 +20,11 @@ from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inappli
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.computation import compute_results
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
+from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
-from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.progress import incomplete_sheets
-from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
 
@@ -38,10 +38,6 @@ def station(context):
         submitted(round_, station, login)
     collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
     return loaded_station(station.id)
-
-
-def sheet_of(station, login):
-    return effective_sheet(station, judge_of(loaded(station.round_id), login))
 
 
 def applies_again(station, logins):
@@ -66,32 +62,27 @@ def test_an_incomplete_sheet_is_not_restored_in_place_of_the_returned_one(statio
         complete(station, login)
     with refused(r"没有评“无障碍”，不能恢复.*退出评审组"):
         withdraw_reopening(sheet_of(station, first), "住院", **office())
-    dismiss_judge(judge_of(loaded(station.round_id), first), "住院", **office())
-    assert moved_to(loaded(station.round_id), Stage.DELIBERATING)
+    dismiss_judge(judge_of(loaded(1), first), "住院", **office())
+    assert moved_to(loaded(1), Stage.DELIBERATING)
 
 
 def test_a_judge_who_scores_after_all_completes_the_sheet_before_the_close(station):
     first, *others = JUDGES
-
-    def settle(state):
-        judge, facts = judge_of(loaded(station.round_id), first), (RecusalKind.RELATIVE, "站长是其兄")
-        settle_recusal(judge, station, *facts, state=state, is_pinned=True, **office())
-
-    settle(RecusalState.UPHELD)
+    recused(loaded(1), station, first, is_pinned=True)
     applies_again(station, others)
     for login in others:
         complete(station, login)
-    assert blockers(loaded(station.round_id)) == [], "a sheet that does not count holds nothing up"
-    settle(RecusalState.DISMISSED)
-    assert "没有评“无障碍”" in "".join(blockers(loaded(station.round_id)))
+    assert blockers(loaded(1)) == [], "a sheet that does not count holds nothing up"
+    recused(loaded(1), station, first, RecusalState.DISMISSED, is_pinned=True)
+    assert "没有评“无障碍”" in "".join(blockers(loaded(1)))
     station.state = StationState.LEFT
     assert incomplete_sheets(station.round) == []
     station.state = StationState.QUALIFIED
     for stage, refusal in ((Stage.SCORING, "评分还没有结束"), (Stage.DELIBERATING, "没有评“无障碍”")):
         station.round.stage = stage
         with refused(refusal):
-            compute_results(loaded(station.round_id), "计算", **office())
+            compute_results(loaded(1), "计算", **office())
     station.round.stage = Stage.SCORING
     reopen_sheet(sheet_of(station, first), "补评无障碍", **office())
     complete(station, first)
-    assert blockers(loaded(station.round_id)) == []
+    assert blockers(loaded(1)) == []

@@ -2,13 +2,11 @@
 
 from datetime import timedelta
 
-from tests.appraisal.results import announced, signed
-from tests.appraisal.rounds import account, loaded, loaded_station, office, refused
-from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment
+from tests.appraisal.results import amended, announced, signed
+from tests.appraisal.rounds import loaded, loaded_station, office, refused
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import last_objection_day, published_amendments, published_notice_end
-from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.sign_offs import prepare_sign_off
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.stages import Stage
@@ -19,26 +17,13 @@ from xiqiao.core.clock import at_hour, today
 UNSIGNED = ["还没有登记镇党委会议纪要。"]
 
 
-def noon(day):
-    return at_hour(day, 12)
-
-
 def against(station, day, *, registered):
     facts = ObjectionFacts(loaded_station(station.id), "温家兴", "分数偏低", day)
-    return receive_objection(loaded(station.round_id), facts, **office(at=noon(registered)))
-
-
-def amended(station, star, day, reason="复议"):
-    """A star decided otherwise, told to everybody that day."""
-    decide_star(loaded_station(station.id), star, reason=reason, minute="纪要9号", **office(at=noon(day)))
-    amendment = prepare_amendment(
-        loaded(station.round_id), {station.id: reason}, "纪要9号", day, **office(at=noon(day))
-    )
-    confirm_amendment(amendment, by=account("wu"), at=noon(day))
+    return receive_objection(loaded(station.round_id), facts, **office(at=at_hour(registered, 12)))
 
 
 def until_a_weekend():
-    """So many working days that the next day is none."""
+    """Return a length of the notice that makes it end before a day off."""
     ends = ((count, add_working_days(today(), count, known_days()).day) for count in range(6, 20))
     return next(count for count, end in ends if next_working_day(end, known_days()).day > end + timedelta(days=1))
 
@@ -64,10 +49,10 @@ class TestTheLastDay:
             (today() - timedelta(days=1), "早于进入“公示”"),
         ):
             with refused(sentence) as refusal:
-                prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=noon(later_day)))
+                prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=at_hour(later_day, 12)))
             assert refusal.value.field == "met_on"
         met_on = until + timedelta(days=1)
-        assert prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=noon(later_day))).met_on == met_on
+        assert prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=at_hour(later_day, 12))).met_on == met_on
 
 
 class TestAnAmendment:
@@ -81,7 +66,7 @@ class TestAnAmendment:
         assert f"至{until.year}年{until.month}月{until.day}日（5 个工作日）" in read_stored(amendment.page)
         assert f"更正的站点，公示还没有结束，到{until.year}年" in blockers(loaded(round_.id), until)[0]
         with refused("公示还没有结束"):
-            signed(loaded(round_.id), noon(day))
+            signed(loaded(round_.id), at_hour(day, 12))
         against(third, until, registered=until)
         with refused("公示期已过"):
             against(first, until, registered=until)

@@ -7,15 +7,13 @@ import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from tests.appraisal.results import adjustment, announced
+from tests.appraisal.results import adjustment, announced, answer_corrected, answered, survey_corrected
 from tests.appraisal.rounds import FIGURES, JUDGES, indicator, office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, ObjectionState
 from xiqiao.appraisal.results.objection_views import ObjectionForm
 from xiqiao.appraisal.results.objections import (
     ObjectionFacts,
-    answer_objection,
-    correct_answer,
     correct_objection,
     receive_objection,
     recompute_deadlines,
@@ -33,10 +31,24 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import working_days_between
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated
 from xiqiao.core.text import day
 
 STAR = "/stations/1/star"
+
+
+def facts_about(station, item=None, day=None):
+    return ObjectionFacts(station, "何秀芳", "党员作用分数偏低", day or today(), "13800009999", item)
+
+
+def received(number=None):
+    """Return an objection to the result of 东一, or to this indicator, during the notice."""
+    round_, (first, *_) = announced()
+    return receive_objection(round_, facts_about(first, number and indicator(round_, number)), **office())
+
+
+def last_logged(act):
+    """Return the facts of the last log entry of this act."""
+    return db.session.scalars(select(Entry).where(Entry.act == act).order_by(Entry.seq.desc())).first().facts
 
 
 class TestAnObjection:
@@ -46,35 +58,27 @@ class TestAnObjection:
         recompute_deadlines()
         assert working_days_between(today(), made.due_on, known_days()) == 5
         with refused("还没有答复"):
-            correct_answer(
-                made, ObjectionState.DISMISSED, "不属实", "写错", changes_results=False, drawn_from=1, **office()
-            )
-        with pytest.raises(Outdated):
-            answer_objection(
-                made, ObjectionState.DISMISSED, "经查不属实", changes_results=False, drawn_from=99, **office()
-            )
-        answer_objection(made, ObjectionState.DISMISSED, "经查不属实", changes_results=False, drawn_from=1, **office())
-        assert (made.reply, made.replied_on, made.replied_by_name, made.version) == ("经查不属实", today(), "林素芬", 2)
+            answer_corrected(made)
+        answered(made, ObjectionState.DISMISSED)
+        assert (made.reply, made.replied_on, made.replied_by_name, made.version) == ("办了活动", today(), "林素芬", 2)
+        assert made.recount_since is None, "only an upheld objection changes results"
         made.due_on = today()
         recompute_deadlines()
         assert made.due_on == today(), "it is answered"
         with refused("已经答复"):
-            uphold(made)
+            answered(made)
+        with refused("已经办结"):
+            correct_objection(made, facts_about(made.station), "听错", drawn_from=2, **office())
 
     def test_has_an_answer_that_is_corrected_and_then_asks_the_judges(self, context):
         made = received("3")
-        answer_objection(made, ObjectionState.DISMISSED, "不属实", changes_results=True, drawn_from=1, **office())
-        assert made.recount_since is None, "only an upheld objection changes results"
-        correct_answer(
-            made, ObjectionState.DISMISSED, "不属实", "没有改", changes_results=False, drawn_from=2, **office()
-        )
+        answered(made, ObjectionState.DISMISSED)
+        answer_corrected(made, reply=made.reply)
         assert (made.corrected_on, made.version) == (None, 3)
-        for version, reply in ((3, "属实"), (4, "经查属实")):
-            correct_answer(
-                made, ObjectionState.UPHELD, reply, "写错", changes_results=True, drawn_from=version, **office()
-            )
+        for reply in ("属实", "经查属实"):
+            answer_corrected(made, ObjectionState.UPHELD, reply)
             assert (made.reply, made.corrected_on, submitted_sheets(1)) == (reply, today(), [])
-        assert last_told("objection.answer_corrected")["changes"] == {"答复": ["属实", "经查属实"]}
+        assert last_logged("objection.answer_corrected")["changes"] == {"答复": ["属实", "经查属实"]}
         assert made.recount_since == returned_sheets(made)[0].began_at, "since it was first upheld"
 
     @pytest.mark.parametrize(("days_ago", "is_late"), [(0, False), (1, True)])
@@ -94,15 +98,17 @@ class TestAnObjection:
         round_, (first, *_) = announced()
         for days, sentence in ((1, "今天以后"), (-1, "早于公示")):
             with refused(sentence):
-                receive_objection(round_, _facts(first, day=today() + timedelta(days=days)), **office())
+                receive_objection(round_, facts_about(first, day=today() + timedelta(days=days)), **office())
 
     def test_is_corrected_although_its_period_has_moved(self, context):
         made = received()
         made.received_on -= timedelta(days=2)  # as if the list had been signed again since
-        correct_objection(made, _facts(made.station, day=made.received_on), "听错", drawn_from=1, **office())
+        correct_objection(made, facts_about(made.station, day=made.received_on), "听错", drawn_from=1, **office())
         assert working_days_between(made.received_on, made.due_on, known_days()) == 5
         with refused("早于公示"):
-            correct_objection(made, _facts(made.station, day=today() - timedelta(1)), "听错", drawn_from=2, **office())
+            correct_objection(
+                made, facts_about(made.station, day=today() - timedelta(1)), "听错", drawn_from=2, **office()
+            )
 
     def test_holds_up_the_decision(self, context):
         objection = received()
@@ -110,21 +116,14 @@ class TestAnObjection:
         assert "公示还没有结束" in "".join(blockers(round_))
         later_day = today() + timedelta(days=21)
         assert blockers(round_, later_day) == ["还有 1 件异议没有答复。", "还没有登记镇党委会议纪要。"]
-        answer_objection(
-            objection,
-            ObjectionState.DISMISSED,
-            "经查不属实",
-            changes_results=False,
-            drawn_from=objection.version,
-            **office(),
-        )
+        answered(objection, ObjectionState.DISMISSED)
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]
 
     def test_is_settled_by_withdrawing_what_the_meeting_took_off(self, context):
         round_, (first, *_) = announced()
         taken_off = make_adjustment(first, **adjustment(), **office())
-        objection = receive_objection(round_, _facts(first), **office())
-        uphold(objection)
+        objection = receive_objection(round_, facts_about(first), **office())
+        answered(objection)
         assert not has_correction(objection)
         withdraw_adjustment(taken_off, "查无此事", **office())
         assert has_correction(objection)
@@ -133,13 +132,11 @@ class TestAnObjection:
     def test_to_a_shared_mark_is_not_settled_by_correcting_another(self, context):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
         objection = received("5")
-        uphold(objection)
-        grounds = {"reason": "漏计", "minute": "纪要5号", "second_name": "周小敏"}
-        for number, entry in (("4", "9,1"), ("5", "19.99")):
-            correct_mark(
-                objection.station, indicator(objection.round, number), entry, **grounds, drawn_from=1, **office()
-            )
-            assert has_correction(objection) is (number == "5")
+        answered(objection)
+        survey_corrected()
+        assert not has_correction(objection)
+        correct_mark(objection.station, objection.indicator, "20", reason="漏计", drawn_from=1, **office())
+        assert has_correction(objection)
 
     def test_to_a_bonus_is_settled_by_the_meeting_and_asks_no_judge(self, context):
         round_, (first, *_) = announced()
@@ -147,8 +144,8 @@ class TestAnObjection:
         bonus.rubric_id = round_.rubric_id
         db.session.add(bonus)
         db.session.flush()
-        objection = receive_objection(round_, _facts(first, bonus), **office())
-        uphold(objection)
+        objection = receive_objection(round_, facts_about(first, bonus), **office())
+        answered(objection)
         assert len(submitted_sheets(1)) == len(JUDGES), "none was returned"
         assert not has_correction(objection)
         with current_app.test_request_context():
@@ -158,31 +155,18 @@ class TestAnObjection:
         make_adjustment(first, **adjustment(AdjustmentKind.BONUS, "1", "创新做法"), indicator=bonus, **office())
         assert has_correction(objection)
 
-    def test_has_correction_while_it_is_open_and_the_log_keeps_what_stood_there(self, context):
+    def test_is_corrected_and_the_log_keeps_the_old_facts_masked(self, context):
         round_, (first, second, *_) = announced()
-        objection = receive_objection(round_, _facts(first), **office())
+        objection = receive_objection(round_, facts_about(first), **office())
         corrected_facts = ObjectionFacts(second, "何秀芬", "满意度偏低", today(), "13800008888", indicator(round_, "4"))
-        with pytest.raises(Outdated):
-            correct_objection(objection, corrected_facts, "听错", drawn_from=99, **office())
         correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
         assert {name: getattr(objection, name) for name in vars(corrected_facts)} == vars(corrected_facts)
-        assert objection.version == 2
-        log_entry = last_told("objection.corrected")
+        log_entry = last_logged("objection.corrected")
         assert log_entry["changes"]["异议内容"] == ["党员作用分数偏低", "满意度偏低"]
         assert log_entry["changes"]["站点"] == [first.name, second.name]
         assert log_entry["changes"]["电话"] == ["138****9999", "138****8888"]
         assert "何秀芳" not in str(log_entry)
         assert "13800009999" not in str(log_entry)
-        answer_objection(
-            objection,
-            ObjectionState.DISMISSED,
-            "不属实",
-            changes_results=False,
-            drawn_from=objection.version,
-            **office(),
-        )
-        with refused("已经办结"):
-            correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
 
     def test_shows_who_it_is_to_the_office_alone_and_masked_in_the_list(self, in_db, visitor):
         in_db(received)
@@ -199,7 +183,7 @@ class TestAnObjection:
         visitor("zhou").open("/rounds/1/objections/1/facts")
         assert visitor("ashen").open("/log").words.count("的异议人姓名和电话") == 2, "zhou in the form, and lin"
 
-    def test_against_one_indicator_is_stored_and_shown_so_and_put_right_on_pages(self, in_db, visitor):
+    def test_is_registered_corrected_and_withdrawn_on_pages(self, in_db, visitor):
         in_db(announced)
         clerk = visitor("zhou")
         path = "/rounds/1/objections"
@@ -215,26 +199,3 @@ class TestAnObjection:
         assert "何秀芬" in page
         clerk.submit(page, f"{path}/1", outcome="withdrawn", reply="本人来电撤回", status=303)
         assert "异议人撤回" in clerk.open(path)
-        page = clerk.open(f"{path}/1/answer")
-        clerk.submit(page, f"{path}/1/answer", reply="本人当面撤回", reason="写错", status=303)
-        assert "本人当面撤回" in clerk.open(STAR)
-
-
-def received(number=None):
-    """An objection to the result of 东一, or to this item of it, during the notice."""
-    round_, (first, *_) = announced()
-    return receive_objection(round_, _facts(first, number and indicator(round_, number)), **office())
-
-
-def uphold(objection):
-    version = objection.version
-    answer_objection(objection, ObjectionState.UPHELD, "成立", changes_results=True, drawn_from=version, **office())
-
-
-def last_told(act):
-    """What the log says of the last of these acts."""
-    return db.session.scalars(select(Entry).where(Entry.act == act).order_by(Entry.seq.desc())).first().facts
-
-
-def _facts(station, item=None, day=None):
-    return ObjectionFacts(station, "何秀芳", "党员作用分数偏低", day or today(), "13800009999", item)

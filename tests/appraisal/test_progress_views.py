@@ -1,4 +1,4 @@
-"""谁还没交 for the chair and the office; sending back; collected marks; and never a mark before the close."""
+"""谁还没交 for the chair and the office; sending back; and never a mark before the close."""
 
 import re
 from datetime import timedelta
@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from tests.appraisal.papers import copied
 from tests.appraisal.rounds import (
     all_submitted,
     at_hand,
@@ -24,7 +25,6 @@ from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
-from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks
 from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back, withdraw_reopening
@@ -55,11 +55,14 @@ class TestProgress:
 
     def test_reaches_the_reader_of_the_log_after_the_close(self, visitor, in_db):
         """Marks stand there as digests, but who marks and hands in when is progress too."""
+        in_db(lambda: copied(loaded_station(1), "judge-c", "zhou"))
         ashen = visitor("ashen")
         for path in ("/log", "/log?act=sheet.submitted", "/log?actor=评委b", "/log?thing=score_sheet+1"):
             assert "提交了" not in ashen.open(path), path
+        assert "评委c" not in ashen.open("/log?act=paper_sheet.entered").words
         in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
         assert "提交了" in ashen.open("/log?act=sheet.submitted")
+        assert "评委c" in ashen.open("/log?act=paper_sheet.entered").words
 
     def test_offers_to_return_a_sheet_until_the_round_is_over(self, visitor, in_db):
         for stage in (Stage.DELIBERATING, Stage.STOPPED):
@@ -85,11 +88,9 @@ class TestSendingBack:
         withdrawal = "/rounds/1/sheets/2/reopening/withdrawal"
         assert withdrawal in chair.open(progress)
         assert withdrawal not in visitor("zhou").open(progress)
-        listed_at = "/rounds/1"
-        assert [progress in each.open(listed_at) for each in (chair, visitor("zhou"))] == [True, False]
-        page = chair.open(withdrawal)
-        assert "请写明为什么撤销退回" in chair.submit(page, withdrawal, reason="", status=422)
-        chair.submit(page, withdrawal, reason="评委住院", status=303)
+        assert [progress in each.open("/rounds/1") for each in (chair, visitor("zhou"))] == [True, False]
+        chair.fill_in(withdrawal, reason="", status=422)
+        chair.fill_in(withdrawal, reason="评委住院")
         assert withdrawal not in chair.open(progress)
         last = in_db(lambda: db.session.scalar(select(Entry.details).order_by(Entry.seq.desc()).limit(1)))
         assert "评委住院" in last
@@ -100,29 +101,6 @@ def test_collected_marks_are_missed_at_each_of_two_stations_with_the_same_name(c
     first.name = second.name = "党群服务站"
     collect_mark(second, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
     assert list(progress_of(round_).uncollected) == [first, loaded_station(3)]
-
-
-@pytest.mark.usefixtures("handed_in")
-class TestCollectedMarks:
-    def test_are_entered_once_by_two_and_stand_on_every_sheet(self, app, visitor):
-        path = "/stations/1/collecting"
-        office, judge, action = visitor("lin"), visitor("judge-c"), f"{path}/4"
-        page, old_page = office.open(path), judge.open(path)
-        assert {"周小敏", "评委a"} <= {each.get("value") for each in page.document.all("option")}
-        given = {"m4-entry": ["8", "1"], "m4-note": "在村口访问"}
-        refusal = office.submit(page, action, **given, status=422)
-        assert "请写明另一位采集人" in refusal
-        office.submit(page, action, **given, **{"m4-second_name": "周小敏"}, status=303)
-        with app.app_context():
-            assert (shared_marks(1)[4].entry, shared_marks(1)[4].note) == ("8,1", "在村口访问")
-        sheet = visitor("judge-b").open("/sheets/1")
-        assert "周小敏" in sheet
-        other = {"m4-entry": ["6", "3"], "m4-second_name": "周小敏"}
-        late = judge.submit(old_page, action, **other, status=422)
-        assert "已由林素芬、周小敏录入" in late
-        assert 'value="6"' in late
-        assert f"{action}/correction" in late
-        assert f'action="{action}"' not in judge.open(path)
 
 
 class TestASheetThatAJudgeTookBackAndCannotFinish:
@@ -140,11 +118,9 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
             dismiss_judge(judge, "住院", **office())
         else:
             again.began_at -= timedelta(days=1)
-        db.session.flush()
         withdraw_reopening(again, "评委住院", **office())
-        db.session.flush()
         assert list(case_of(round_).stations[0].sheets) == [judge.letter]
-        assert effective_sheet(station, judge) is sheet
+        assert sheet.is_effective
 
 
 def test_the_grid_has_complete_stations_last(context):

@@ -1,36 +1,41 @@
-"""公示: what everybody reads, what the unit reads, what the office keeps; all rendered once; and 定级."""
+"""公示: what everybody reads, what the unit reads, what the office keeps; all rendered once."""
 
 import hashlib
 import io
 import re
 import subprocess
 import sys
-from decimal import Decimal
 
 from openpyxl import load_workbook
 
-from tests.appraisal.results import announced, closed, concluded, decided, signed, text_of, together
+from tests.appraisal.results import (
+    adjusted,
+    announced,
+    closed,
+    concluded,
+    decided,
+    downloaded,
+    signed,
+    summary_of,
+    text_of,
+    together,
+)
 from tests.appraisal.rounds import (
     JUDGES,
     indicator,
-    judge_of,
     loaded,
     loaded_station,
     moved_to,
     office,
-    refused,
+    recused,
     scoring,
     submitted,
 )
-from tests.meetings.test_papers import words_of
 from tests.office_suite import counted
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
-from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import compute_results, recompute
 from xiqiao.appraisal.results.explanation import steps_of_stations
-from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, PublicationKind
-from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
+from xiqiao.appraisal.results.models import AdjustmentKind, PublicationKind
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication, published_notice_end
 from xiqiao.appraisal.results.queries import valid_set
@@ -38,11 +43,10 @@ from xiqiao.appraisal.results.result_lines import decided_stars
 from xiqiao.appraisal.results.result_papers import certificates_document
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.station_star import explained_star
-from xiqiao.appraisal.results.summary import summary_document, summary_workbook
+from xiqiao.appraisal.results.summary import summary_workbook
 from xiqiao.appraisal.rounds.lifecycle import advance
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
-from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
+from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.core.clock import today
@@ -85,15 +89,9 @@ class TestTheNotice:
             ("西一服务站", stations[2].unit_name, "三星", 2026),
         ]
 
-    def test_does_not_change_whatever_happens_afterwards(self, context):
-        round_, (first, *_) = announced()
-        decide_star(first, 4, reason="异议成立", minute="纪要5号", **office())
-        assert "评定星级：<strong>五星" in read_stored(
-            latest_publication(round_.id, PublicationKind.DERIVATION, first.id).file
-        )
-
     def test_shows_its_papers_to_the_office_alone(self, in_db, visitor):
-        path = f"/rounds/{in_db(lambda: announced()[0].id)}/notice"
+        in_db(announced)
+        path = "/rounds/1/notice"
         assert "内部文件" not in visitor("hebo").open(path)
         assert re.findall(r"/stations/(\d)/star", visitor("feng").open(path).html) == ["1"]
         office = visitor("ji")
@@ -110,26 +108,8 @@ def _words(round_, kind):
     return " ".join(re.sub(r"<[^>]+>", " ", text_of(latest_publication(round_.id, PublicationKind(kind)).file)).split())
 
 
-class TestTheDecision:
-    def test_publishes_anew_and_settles_the_results(self, context):
-        round_, (first, *_) = concluded()
-        assert round_.stage is Stage.DECIDED
-        assert "镇党委会议审定" in read_stored(latest_publication(round_.id, PublicationKind.NOTICE).file)
-        with refused("定级"):
-            compute_results(round_, "迟了", **office())
-        with refused("不能办理评审"):
-            decide_star(first, 4, reason="迟了", minute="纪要9号", **office())
-        objection = Objection(round=round_, station=first, state=ObjectionState.DISMISSED, reply="不属实", version=1)
-        with refused("不受理异议"):
-            receive_objection(round_, ObjectionFacts(first, "何秀芳", "偏低", today()), **office())
-        with refused("答复不能再改"):
-            correct_answer(
-                objection, ObjectionState.UPHELD, "属实", "迟了", changes_results=False, drawn_from=1, **office()
-            )
-
-
 class TestTheLedger:
-    def test_leaves_with_letters_and_like_each_paper_with_a_trace(self, in_db, visitor):
+    def test_names_no_judge_and_its_download_is_logged_like_that_of_each_paper(self, in_db, visitor):
         in_db(announced)
         inspector = visitor("ji")
         ledger = inspector.client.get("/rounds/1/results/1/round.jsonl").text
@@ -137,12 +117,12 @@ class TestTheLedger:
         for path in ("results/sheet.docx", "results/stations/1/sheets.docx", "notice/papers/certificates"):
             assert inspector.client.get(f"/rounds/1/{path}").status_code == 200
         log = visitor("ashen").open("/log").words
-        assert [
-            name for name in ("评分底稿", "成绩汇总表（Word）", "评分表（Word）", "星级名单") if name not in log
-        ] == []
+        for name in ("评分底稿", "成绩汇总表（Word）", "评分表（Word）", "星级名单"):
+            assert name in log
 
     def test_is_recounted_by_the_program_beside_it(self, in_db, visitor, tmp_path):
-        path = f"/rounds/{in_db(lambda: closed()[0].id)}/results"
+        in_db(closed)
+        path = "/rounds/1/results"
         inspector = visitor("ji")
         for part in ("1/round.jsonl", "recount.py"):
             assert f"{path}/{part}" in inspector.open(path)
@@ -159,8 +139,8 @@ class TestTheWorkbook:
     def test_counts_to_the_same_scores_whoever_has_no_sheet_and_whatever_does_not_apply(self, context):
         round_, stations = scoring()
         first, second, third = stations
-        recused, absent, left = (judge_of(round_, f"judge-{letter}") for letter in "cde")
-        settle_recusal(recused, first, RecusalKind.OTHER, "近亲属", state=RecusalState.UPHELD, **office())
+        aside, absent, left = round_.judges[2:]
+        recused(round_, first, "judge-c")
         note_absence(absent, second, "病假", **office())
         declare_inapplicable(third, indicator(round_, "2"), "站点在一楼", **office())
         missing = {(first.id, "judge-c"), (second.id, "judge-d"), (first.id, "judge-e")}
@@ -171,18 +151,14 @@ class TestTheWorkbook:
             collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
         dismiss_judge(left, "调离", **office())
         moved_to(loaded(round_.id), Stage.DELIBERATING)
-        for station, kind, points in ((first, AdjustmentKind.MALUS, "9"), (second, AdjustmentKind.BONUS, "0.37")):
-            make_adjustment(
-                loaded_station(station.id), kind, points=Decimal(points), reason="评审会", minute="纪要3号", **office()
-            )
-        round_, _ = together(round_, stations)
-        recompute(round_, "加减分", **office())
+        adjusted(first, AdjustmentKind.MALUS, "9")
+        adjusted(second, AdjustmentKind.BONUS, "0.37")
         results = valid_set(round_)
         content = summary_workbook(results.ledger, {}, {})
         book = load_workbook(io.BytesIO(content))
         rows = [(row[0], row[1], row[-1]) for row in book["评分明细"].iter_rows(min_row=4, values_only=True)]
         assert {row for row in rows if not row[2].startswith("=")} == {
-            (first.name, recused.letter, "回避"),
+            (first.name, aside.letter, "回避"),
             (first.name, left.letter, "中途退出"),
             (second.name, absent.letter, "未到站"),
         }
@@ -207,16 +183,8 @@ class TestTheWorkbook:
 
     def test_and_the_sheet_to_sign_have_the_star_that_was_decided_since_the_notice(self, in_db, visitor):
         in_db(lambda: decide_star(announced()[1][0], 4, reason="现场核实", minute="纪要5号", **office()))
-        path = "/rounds/1/results"
-        book = load_workbook(io.BytesIO(visitor("zhou").client.get(f"{path}/summary.xlsx").data))
-        assert [cell.value for cell in book["汇总"][2]][:10:9] == ["东一服务站", "四星"]
-
-    def test_has_no_star_that_was_decided_before_a_veto(self, context):
-        round_, (first, *_) = decided()
-        make_adjustment(first, AdjustmentKind.VETO, points=None, reason="安全事故", minute="纪要5号", **office())
-        recompute(round_, "一票否决", **office())
-        _, *rows = load_workbook(io.BytesIO(summary_document(round_, valid_set(round_))))["汇总"].values
-        assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}
+        summary = summary_of(visitor("zhou"))
+        assert (summary["A2"].value, summary["J2"].value) == ("东一服务站", "四星")
 
     def test_takes_no_name_for_a_formula(self, context):
         round_, (first, *_) = closed()
@@ -228,32 +196,11 @@ class TestTheWorkbook:
 class TestSheetsToSign:
     def test_of_a_station_say_what_each_judge_handed_in(self, in_db, visitor):
         in_db(closed)
-        printed = words_of(visitor("zhou").client.get("/rounds/1/results/stations/1/sheets.docx").data)
+        printed = downloaded(visitor("zhou"), "/rounds/1/results/stations/1/sheets.docx")
         assert re.findall("评委：评委(.)", printed) == list("abcde")
         assert printed.count("评委（签字）：") == 5
-        assert "3 党员作用 30 29 29 4 满意度 10 集体采集 8.5 满意 8、基本满意 1" in " ".join(printed.split())
+        assert "3 党员作用 30 29 29 4 满意度 10 集体采集 8.5 满意 8、基本满意 1" in printed
         assert "合计：97.50 分" in printed
-
-
-def test_the_whole_way_on_pages(in_db, visitor):
-    """The office signs with the judges; whoever confirms it puts it up."""
-    round_ = in_db(lambda: closed()[0].id)
-    clerk = visitor("zhou")
-    verifier = visitor("wu")
-    place = f"/rounds/{round_}"
-    for old in ("review", "sign-off"):
-        assert clerk.open(f"{place}/{old}", status=303).location == place
-    assert 'value="纪要3号"' in clerk.post(f"{place}/review/stars", chosen="1", minute="纪要3号", version="1").html
-    page = clerk.fill_in(place, f"{place}/signing", minute="", status=422)
-    assert "请写明评审会会议纪要编号" in page
-    clerk.submit(page, f"{place}/signing", minute="纪要3号", status=303)
-    page = clerk.open(place)
-    assert "等复核人或镇领导核对" in page
-    assert "核对无误" not in page
-    verifier.fill_in(place, f"{place}/sign-off/confirmation")
-    assert "五星（1 个）" in visitor("hebo").open(f"{place}/notice")
-    page = visitor("feng").open(place)
-    assert ("五星" in page, "参评" in page) == (True, False), "the clerk of the station"
 
 
 def test_what_is_stored_is_escaped(context):

@@ -1,68 +1,55 @@
 """更正公告: a published star was decided otherwise during the 公示; two sign what everybody is told, beside the original."""
 
-from datetime import timedelta
-
-from tests.appraisal.results import adjustment, announced, signed, text_of, together
-from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, loaded, office, refused
+from tests.appraisal.results import (
+    DECIDED,
+    MINUTE,
+    adjustment,
+    announced,
+    conclude,
+    recomputed,
+    survey_corrected,
+    text_of,
+    together,
+)
+from tests.appraisal.rounds import FIGURES, at_hand, loaded, office, refused
 from tests.once import told_once
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment, waiting_amendment
-from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.published import latest_publication, published_amendments, published_notice_end
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.sign_offs import sign_offs_of
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rounds.lifecycle import advance
-from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.shared_marks import correct_mark
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
-
-MINUTE = "纪要〔2026〕5号"
 
 
 @told_once(at_hand, FIGURES)
 def lowered():
     """An upheld objection: nobody at 东一 was satisfied, so it has four stars and no more five."""
     round_, (first, *_) = announced({"东一": ["24"] * 5, "东二": ["15"] * 5, "西一": ["5"] * 5})
-    correct_mark(
-        first,
-        indicator(round_, "4"),
-        "0,0",
-        reason="答卷有假",
-        minute=MINUTE,
-        second_name="周小敏",
-        drawn_from=1,
-        **office(),
-    )
-    recompute(round_, "异议成立", **office())
+    survey_corrected()
+    recomputed()
     decide_star(first, 4, minute=MINUTE, **office())
     db.session.commit()
     return together(round_, [first])
 
 
-def prepared(round_, station, **more):
-    arguments = {"reasons": {station.id: "满意度有误"}, "minute": MINUTE, "met_on": today(), **more}
-    return prepare_amendment(round_, **arguments, **office())
+def prepared(round_, station):
+    return prepare_amendment(round_, {station.id: "满意度有误"}, MINUTE, today(), **office())
 
 
 class TestAnAmendment:
     def test_is_needed_before_the_decision_and_the_dates_of_the_notice_stand(self, context):
         round_, (first,) = lowered()
         until = published_notice_end(round_.id)
-        later_moment = now() + timedelta(days=21)
-        assert "东一服务站的星级和公布的不同，还没有发布更正公告。" in blockers(round_, later_moment.date())
+        assert "东一服务站的星级和公布的不同，还没有发布更正公告。" in blockers(round_, DECIDED)
         confirm_amendment(prepared(round_, first), **office("wu"))
         assert published_notice_end(round_.id) == until
-        assert blockers(round_, later_moment.date()) == ["还没有登记镇党委会议纪要。"]
-        signed(round_, later_moment)
-        assert advance(round_, drawn_from=round_.version, by=account("lin"), at=later_moment) is Stage.DECIDED
+        conclude(round_)
         assert [label for label, _ in sign_offs_of(round_.id)] == ["定级", "更正公告", "公示"]
-        with refused("只有公示期间"):
-            prepared(round_, first)
 
     def test_is_signed_by_two_on_what_holds_then(self, context):
         round_, (first,) = lowered()
@@ -101,7 +88,7 @@ class TestAnAmendment:
             assert (valid_set(round_).digest[:12] in text) is (paper is amendment.copy), "on the office's copy alone"
 
 
-def papers(clerk):
+def internal_papers(clerk):
     """Address → bytes of the internal papers of the 公示."""
     links = clerk.open("/rounds/1/notice").document.all("a")
     found = [link["href"] for link in links if "/notice/papers/" in link["href"]]
@@ -114,9 +101,8 @@ def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
     verifier = visitor("wu")
     member = visitor("hebo")
     path = "/rounds/1/amendments"
-    page = clerk.open(path)
-    clerk.submit(page, path, status=422)
-    clerk.submit(page, path, reason_1="满意度有误", minute=MINUTE, status=303)
+    clerk.fill_in(path, status=422)
+    clerk.fill_in(path, reason_1="满意度有误")
     assert "满意度有误" not in member.open(path)
     assert "满意度有误" not in member.open("/rounds/1/notice")
     member.open(f"{path}/1", status=404)
@@ -127,9 +113,9 @@ def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
     page = verifier.open(path)
     assert "更正公告等您确认" in verifier.open("/")
     assert waits not in page
-    old_papers = papers(clerk)
+    old_papers = internal_papers(clerk)
     verifier.submit(page, f"{path}/1/confirmation", status=303)
-    new_papers = papers(clerk)
+    new_papers = internal_papers(clerk)
     assert {name: new_papers[name] for name in old_papers} == old_papers
     assert len(new_papers) > len(old_papers)
     notice = member.open("/rounds/1/notice")
@@ -141,7 +127,5 @@ def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
     assert verifier.client.get(f"{path}/1/copy").status_code == 200
     assert "更正公告存档件" in visitor("ashen").open("/log")
     assert "评定星级：<strong>四星" in visitor("feng").open("/stations/1/star")
-    with in_db:
-        signed(loaded(1), now() + timedelta(days=21))
-        advance(loaded(1), drawn_from=loaded(1).version, **office(at=now() + timedelta(days=21)))
+    in_db(lambda: conclude(loaded(1)))
     assert ["更正为" in member.open(f"/rounds/1/notice{step}") for step in ("", "?step=notice")] == [False, True]

@@ -1,18 +1,13 @@
 """The list of results and what it costs; how one star came about, and who may see which of it."""
 
-import io
 import re
 from decimal import Decimal
-from zipfile import ZipFile
 
 import pytest
-from openpyxl import load_workbook
 
-from tests.appraisal.results import announced, closed
+from tests.appraisal.results import announced, closed, downloaded, recomputed, summary_of
 from tests.appraisal.rounds import FIGURES, JUDGES, RULES, indicator, office, scoring, submitted
-from tests.meetings.test_papers import words_of
 from xiqiao.appraisal.models import StationState
-from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_papers import signed_list
 from xiqiao.appraisal.rounds.panel import dismiss_judge
@@ -38,10 +33,8 @@ class TestTheList:
         in_db(lambda: closed(points=points, rules=RULES if is_ranked else by_score))
         office = visitor("lin")
         path = "/rounds/1/results"
-        with office.client.get(f"{path}/summary.xlsx") as answer:
-            heads, *rows = load_workbook(io.BytesIO(answer.data))["汇总"].values
-        with office.client.get(f"{path}/sheet.docx") as answer:
-            paper = ZipFile(io.BytesIO(answer.data)).read("word/document.xml").decode()
+        heads, *rows = summary_of(office).values
+        paper = downloaded(office, f"{path}/sheet.docx")
         assert ["名次" in each for each in (office.open(path), heads, paper)] == [is_ranked] * 3
         order = ["东二", "西一", "东一"] if is_ranked else ["东一", "东二", "西一"]
         assert [name[:2] for name, *_ in rows] == re.findall(r"(..)服务站 ", office.open(path).words) == order
@@ -67,15 +60,14 @@ def test_a_station_with_too_few_judges_has_no_score_and_who_never_scored_does_no
         for judge in round_.judges[2:]:
             dismiss_judge(judge, "调离", **office())
         round_.stage = Stage.DELIBERATING
-        recompute(round_, "计算", **office())
+        recomputed()
         assert "评委c" not in "".join(block.text for block in signed_list(round_, valid_set(round_)).blocks)
     lin = visitor("lin")
     assert "评委不足，原来的星级不变" in lin.open("/stations/1/star")
-    assert "2 未评上星级 评委不足" in " ".join(words_of(lin.client.get("/rounds/1/results/sheet.docx").data).split())
+    assert "2 未评上星级 评委不足" in downloaded(lin, "/rounds/1/results/sheet.docx")
     assert "还没有结果" in lin.open("/stations/2/star"), "it has left"
     assert "没有已经提交的评分表" in lin.open("/rounds/1/results/stations/2/sheets.docx", status=409)
-    book = load_workbook(io.BytesIO(lin.client.get("/rounds/1/results/summary.xlsx").data))
-    assert book["汇总"]["F2"].value == "评委不足"
+    assert summary_of(lin)["F2"].value == "评委不足"
 
 
 def test_the_list_to_sign_names_only_conditions_that_count(context):
@@ -106,19 +98,11 @@ class TestHowAStarCameAbout:
             (visitor("feng").open("/stations/1/star"), False),
         ):
             assert ("评委a" in page, "by-judge" in page) == (is_office, is_office)
-        assert "评委 A" in page
+        assert re.findall(r"评委 ([A-E]) ([\d.]+)", page.words) == [
+            ("A", "98.50"), ("B", "98.50"), ("C", "97.50"), ("D", "96.50"), ("E", "78.50")
+        ], "letters go by total, so that they follow no judge from one station to the next"  # fmt: skip
         for old in ("derivation", "derivation/marks"):
             assert lin.open(f"/stations/1/{old}", status=303).location == "/stations/1/star"
-
-    def test_has_letters_that_follow_no_judge_from_one_station_to_the_next(self, in_db, visitor):
-        """The first judge gave most here and least there; the secretary of both reads A for the highest at both."""
-        marks = {"东一": ["28", "26", "24", "22", "20"], "东二": ["5", "6", "7", "8", "9"]}
-        keys = in_db(lambda: [station.id for station in announced(marks)[1]])
-        pages = [visitor("wen").open(f"/stations/{key}/star") for key in keys]
-        told = [re.findall(r"评委 ([A-E])</th>\s*<td[^>]*><span>(\d\d\.\d\d)", page.html) for page in pages]
-        for lines in told:
-            assert [letter for letter, _ in lines] == list("ABCDE")
-            assert lines == sorted(lines, key=lambda line: -float(line[1]))
 
     def test_shows_what_figures_were_counted_from(self, in_db, visitor):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
@@ -130,8 +114,8 @@ class TestHowAStarCameAbout:
 
 def test_the_office_sees_how_far_judges_agree_and_what_hangs_on_one(visitor, in_db):
     """judge-e gave 10 of 30 where the others gave 28 to 30."""
-    key = in_db(lambda: closed()[0].id)
-    page = visitor("wu").open(f"/rounds/{key}/diagnostics")
+    in_db(closed)
+    page = visitor("wu").open("/rounds/1/diagnostics")
     assert "所有站点都稳定。 分差较大的评分" in page.words
     assert "站点 评委 总分 中位数 相差 东一服务站 评委e 78.50 97.50 19.00 宽严" in page.words
     matches = re.findall(r"评委(\w) (. \S+) 3", page.words)

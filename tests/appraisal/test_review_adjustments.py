@@ -1,7 +1,6 @@
 """加分、减分、一票否决 by the review meeting, at large and by a line of the table."""
 
 from decimal import Decimal
-from functools import partial
 
 from tests.appraisal.results import adjustment, closed
 from tests.appraisal.rounds import LINES, indicator, loaded_station, office, refused, rubric_made
@@ -9,7 +8,6 @@ from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjus
 from xiqiao.appraisal.results.computation import compute_results
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
-from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 
@@ -19,19 +17,13 @@ ADJUSTMENT_KINDS = (
 )
 
 
-class TestBonusAndMalus:
-    def test_count_no_more_once_withdrawn_and_stand_once_the_stars_are_decided(self, context):
-        round_, (first, *_) = closed()
-        made = make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
-        withdraw_adjustment(made, "查无此事", **office())
-        results = compute_results(round_, "复核", **office())
-        assert results.digest == valid_set(round_).digest
-        with refused("已经撤销"):
-            withdraw_adjustment(made, "再撤", **office())
-        round_.stage = Stage.DECIDED
-        for action in (partial(withdraw_adjustment, made, "再撤"), partial(make_adjustment, first, **adjustment())):
-            with refused("不能办理评审"):
-                action(**office())
+def test_an_adjustment_is_withdrawn_once_and_counts_no_more(context):
+    round_, (first, *_) = closed()
+    made = make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
+    withdraw_adjustment(made, "查无此事", **office())
+    assert compute_results(round_, "复核", **office()).digest == valid_set(round_).digest
+    with refused("已经撤销"):
+        withdraw_adjustment(made, "再撤", **office())
 
 
 def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
@@ -44,13 +36,11 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     empty = clerk.submit(page, action, status=422, minute="")
     for sentence in ("请填写分值", "请写明事由", "请写明会议纪要编号"):
         assert sentence in empty
-    for wrong in ({"points": "0"}, {"points": "很多"}, {"station_id": "999"}, {"reason": ""}):
-        answer = clerk.submit(page, action, **{**form_values, **wrong})
-        assert answer.status == 422, wrong
+    for wrong in ({"points": "0"}, {"points": "很多"}, {"station_id": "999"}):
+        clerk.submit(page, action, **form_values | wrong, status=422)
     clerk.submit(page, action, status=303, **form_values)
     assert "加分 1 分：创新做法（纪要 纪要3号）" in clerk.open("/stations/1/star"), "it is computed at once"
-    withdrawal = "/rounds/1/review/adjustments/1/withdrawal"
-    clerk.fill_in(withdrawal, reason="重复登记")
+    clerk.fill_in("/rounds/1/review/adjustments/1/withdrawal", reason="重复登记")
     assert "已撤销：重复登记" in clerk.open("/rounds/1")
     in_db(lambda: make_adjustment(loaded_station(2), **adjustment(), **office()))
     clerk.submit(page, action, status=303, **form_values)

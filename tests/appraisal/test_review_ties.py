@@ -4,10 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
+from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjusted, closed, decided, recomputed
 from tests.appraisal.rounds import office, refused
-from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import changes_between, recompute
+from xiqiao.appraisal.results.computation import changes_between
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_lines import lines_of
@@ -28,7 +27,7 @@ def offered(round_):
 def voted(round_, votes):
     """Place and star of each station, in the order of their ids, once these votes are counted."""
     record_votes(round_, votes, "纪要3号", **office())
-    recompute(round_, "表决", **office())
+    recomputed()
     changes = sorted(changes_between(None, valid_set(round_).id), key=lambda change: change.station_id)
     return [(change.new.place, change.new.computed_star) for change in changes]
 
@@ -43,15 +42,9 @@ class TestEqualStations:
         assert "请重新计算" in "".join(blockers(round_))
         with refused("不是最新"):
             record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
-        recompute(round_, "表决", **office())
-        assert [(line.name[:2], line.place, line.star) for line in lines_of(valid_set(round_))] == [
-            ("东二", "1", 5),
-            ("东一", "2", 4),
-            ("西一", "3", 3),
-        ]
+        recomputed()
         for kind in (AdjustmentKind.MALUS, AdjustmentKind.VETO):
-            make_adjustment(first, **adjustment(kind), **office())
-            recompute(round_, "复核", **office())
+            adjusted(first, kind)
             assert offered(round_) == [], "they are equal no more"
         round_.stage = Stage.STOPPED
         with refused("不能办理评审"):
@@ -88,24 +81,19 @@ class TestEqualStations:
     def test_are_not_settled_by_a_star_that_was_decided_before_they_were_equal(self, context):
         almost = {**EQUAL, "东二": ["19"] * 5}
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
-        make_adjustment(second, **adjustment(AdjustmentKind.BONUS, "1"), **office())
-        recompute(round_, "加分", **office())
+        adjusted(second, AdjustmentKind.BONUS, "1")
         assert "东一服务站、东二服务站在名额边缘并列" in "".join(blockers(round_))
 
 
 def test_a_fault_in_the_votes_stands_at_its_field_and_what_was_typed_stays(in_db, visitor):
-    round_ = in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE)[0].id)
+    in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE))
     clerk = visitor("lin")
-    action = f"/rounds/{round_}/review/votes"
-    page = clerk.open(f"/rounds/{round_}")
-    first, second = (name for name in page.form(action)["fields"] if name.startswith("votes-"))
-    keys = [name.removeprefix("votes-") for name in (first, second)]
+    action = "/rounds/1/review/votes"
     for typed, fault in (("", "请填写得票"), ("1000", "0 到 999"), ("6", "请写明会议纪要编号")):
-        page = clerk.post(action, station=keys, minute="", **{first: "3", second: typed})
-        assert page.status == 422
+        page = clerk.post(action, station=[1, 2], status=422, **{"votes-1": "3", "votes-2": typed})
         assert fault in page
-        assert page.form(action)["fields"][first] == "3"
-    clerk.post(action, station=keys, minute="纪要3号", status=303, **{first: "3", second: "6"})
-    page = clerk.open(f"/rounds/{round_}")
+        assert page.form(action)["fields"]["votes-1"] == "3"
+    clerk.post(action, station=[1, 2], minute="纪要3号", status=303, **{"votes-1": "3", "votes-2": "6"})
+    page = clerk.open("/rounds/1")
     assert "东二服务站 88.50 五星" in page.words
-    assert page.form(action)["fields"][second] == "6"
+    assert page.form(action)["fields"]["votes-2"] == "6"

@@ -79,7 +79,7 @@ class TestVotes:
         ],
     )
     def test_count_from_the_last_ballot_on_all_equal_stations(self, ballots, places):
-        ranking = placed(dict.fromkeys("ABC", [80, 80, 80]), ballots)
+        ranking = placed(dict.fromkeys("ABC", (80, 80, 80)), ballots)
         assert {place.station: place.place for place in ranking} == places
         assert all(place.decided_by == (None if place.is_joint else VOTE) for place in ranking)
 

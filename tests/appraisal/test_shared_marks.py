@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy.orm.attributes import set_committed_value
 
-from tests.appraisal.results import closed, concluded
+from tests.appraisal.results import MINUTE, closed, recomputed
 from tests.appraisal.rounds import (
     FIGURES,
     account,
@@ -19,24 +19,20 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from xiqiao.appraisal.models import Inapplicable
-from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.data_sources import DataSource
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
-from xiqiao.appraisal.sheets.queries import indicators_to_mark
+from xiqiao.appraisal.sheets.queries import indicators_to_mark, shared_marks
 from xiqiao.appraisal.sheets.shared_marks import collect_mark, correct_mark, other_collectors
 from xiqiao.appraisal.sheets.system_figures import changed_figures
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
-MINUTE = "纪要〔2026〕5号"
-
-
-def correct(station, item, entry, login="lin"):
-    return correct_mark(station, item, entry, reason="记录齐全", drawn_from=1, **office(login))
+CORRECTION = "/stations/1/collecting/5/correction"
+FULL_POINTS = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}
 
 
 @pytest.fixture
@@ -52,11 +48,9 @@ class TestAFigure:
     def test_is_corrected_by_a_judge_and_the_drawn_one_stays_beside_it(self, figure, visitor):
         judge, path = visitor("judge-b"), "/stations/1/collecting"
         assert f"{path}#m5" in judge.open("/sheets/1")
-        assert f"{path}/5/correction" in judge.open(path)
-        form = judge.open(f"{path}/5/correction")
-        judge.submit(form, f"{path}/5/correction", **{"m5-entry": "20"}, status=422)
-        given = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}
-        judge.submit(form, f"{path}/5/correction", **given, status=303)
+        assert CORRECTION in judge.open(path)
+        judge.fill_in(CORRECTION, **{"m5-entry": "20"}, status=422)
+        judge.fill_in(CORRECTION, **FULL_POINTS)
         page = visitor("judge-c").open(path)
         for words in ("20 分", "评委b更正为 20 分：纸质记录齐全", "三会一课完成率 6/12", "10 分", "四月党课"):
             assert words in page
@@ -75,9 +69,7 @@ class TestAFigure:
         for words in ("十一月支委会", "完成率 9/12", "15 分"):
             assert words in told
         assert told.html.count("系统提取") == 2, "twice is once"
-        correction = "/stations/1/collecting/5/correction"
-        given = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}
-        lin.fill_in(correction, **given)
+        lin.fill_in(CORRECTION, **FULL_POINTS)
         FIGURES["东一"] = (12, 12, ())
         assert "重新提取" not in lin.open(path), "what was corrected stands"
 
@@ -95,26 +87,41 @@ class TestAFigure:
         assert lin.post("/rounds/1/collecting/figures").status == 409
 
     def test_that_another_corrected_meanwhile_shows_both(self, figure, visitor):
-        path = "/stations/1/collecting/5/correction"
-        one, other = visitor("judge-b"), visitor("lin")
-        drawn = other.open(path)
-        one.fill_in(path, **{"m5-entry": "18", "m5-reason": "漏录两次"})
-        given = {"m5-entry": "20", "m5-reason": "记录齐全"}
-        answer = other.submit(drawn, path, **given, status=409)
+        lin = visitor("lin")
+        drawn = lin.open(CORRECTION)
+        visitor("judge-b").fill_in(CORRECTION, **{"m5-entry": "18.37", "m5-reason": "漏录两次"})
+        answer = lin.submit(drawn, CORRECTION, **FULL_POINTS, status=409)
         assert "漏录两次" in answer
         assert 'value="20"' in answer
-        other.submit(answer, path, **given, status=303)
+        lin.submit(answer, CORRECTION, status=303)
 
     def test_is_not_corrected_by_a_judge_who_stands_aside_nor_without_data(self, context):
         round_, (station, *_) = scoring()
         recused(round_, station, "judge-b")
-        with refused("回避"):
-            correct(station, indicator(round_, "5"), "20", login="judge-b")
-        with refused("没有系统数据"):
-            correct(station, indicator(round_, "5"), "20")
+        for login, refusal in (("judge-b", "回避"), ("lin", "没有系统数据")):
+            with refused(refusal):
+                correct_mark(station, indicator(round_, "5"), "20", reason="记录齐全", drawn_from=1, **office(login))
 
 
 class TestACollectedMark:
+    def test_is_entered_once_by_two_and_stands_on_every_sheet(self, figure, app, visitor):
+        path = "/stations/1/collecting"
+        office, judge, action = visitor("lin"), visitor("judge-c"), f"{path}/4"
+        page, old_page = office.open(path), judge.open(path)
+        assert {"周小敏", "评委a"} <= {each.get("value") for each in page.document.all("option")}
+        given = {"m4-entry": ["8", "1"], "m4-note": "在村口访问"}
+        assert "请写明另一位采集人" in office.submit(page, action, **given, status=422)
+        office.submit(page, action, **given, **{"m4-second_name": "周小敏"}, status=303)
+        with app.app_context():
+            assert (shared_marks(1)[4].entry, shared_marks(1)[4].note) == ("8,1", "在村口访问")
+        assert "周小敏" in visitor("judge-b").open("/sheets/1")
+        other = {"m4-entry": ["6", "3"], "m4-second_name": "周小敏"}
+        late = judge.submit(old_page, action, **other, status=422)
+        assert "已由林素芬、周小敏录入" in late
+        assert 'value="6"' in late
+        assert f"{action}/correction" in late
+        assert f'action="{action}"' not in judge.open(path)
+
     def test_needs_a_second_person_of_the_office_or_of_this_panel(self, context):
         round_, (station, *_) = scoring()
         appoint_judge(planned(title="另一轮"), account("gu"), background="", is_chair=False, **office())
@@ -136,27 +143,17 @@ class TestACollectedMark:
         with refused("0.5 分一档"):
             correct_mark(station, item, "3.37", reason="录错了", second_name="周小敏", drawn_from=1, **office())
 
-    def test_is_settled_with_the_decision(self, context):
-        round_, (first, *_) = concluded()
-        with refused("现在不能打分"):
-            correct(first, indicator(round_, "4"), "9,1")
-        with refused("现在不能打分"):
-            collect_mark(first, indicator(round_, "4"), "9,1", second_name="周小敏", **office())
-
 
 def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_db, visitor):
     in_db(closed)
     clerk, path = visitor("zhou"), "/stations/1/collecting"
-    page = clerk.open(path)
-    assert "/rounds/1/results/recalculation" in page
+    assert "/rounds/1/results/recalculation" in clerk.open(path)
     assert "更正</a>" not in visitor("judge-b").open(path)
     visitor("judge-b").open(f"{path}/4/correction", status=403)
-    form = clerk.open(f"{path}/4/correction")
-    given = {"reason": "漏计一人", "second_name": "林素芬", "minute": MINUTE}
-    given = {"m4-entry": ["9", "1"], **{f"m4-{name}": words for name, words in given.items()}}
-    clerk.submit(form, f"{path}/4/correction", **given, status=303)
+    given = {"m4-entry": ["9", "1"], "m4-reason": "漏计一人", "m4-second_name": "林素芬", "m4-minute": MINUTE}
+    clerk.fill_in(f"{path}/4/correction", **given)
     assert f"漏计一人（纪要 {MINUTE}）" in clerk.open(path)
-    in_db(lambda: recompute(loaded(1), "更正", **office()))
+    in_db(recomputed)
     assert "漏计一人" in clerk.open("/stations/1/star")
 
 

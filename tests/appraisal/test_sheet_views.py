@@ -2,14 +2,13 @@
 
 import pytest
 
+from tests.appraisal.papers import FULL, fields, saved
+from tests.appraisal.results import downloaded
 from tests.appraisal.rounds import FIGURES, loaded, office, scoring
-from tests.meetings.test_papers import words_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.queries import current_marks
 
 A, B = "judge-a", "judge-b"
-FULL = {"1": "0", "2": "A", "3": "30", "5": "20"}
 
 
 @pytest.fixture(autouse=True)
@@ -26,17 +25,6 @@ def sheet_page(visitor):
     path = "/sheets/1"
     judge.fill_in(path, f"{path}/beginning")
     return judge, path, judge.open(path)
-
-
-def fields(entries, reasons=None):
-    """The fields of the plain form for these entries."""
-    given = {f"m{number}-entry": entry for number, entry in entries.items()}
-    return given | {f"m{number}-reason": reason for number, reason in (reasons or {}).items()}
-
-
-def entries(app):
-    with app.app_context():
-        return {str(key): mark.entry for key, mark in current_marks(1).items()}
 
 
 def send(sheet_page, number, **more):
@@ -64,7 +52,7 @@ class TestTheSheet:
     def test_shows_what_is_not_the_judges_to_mark(self, visitor):
         judge = visitor(A)
         path = "/sheets/2"
-        judge.submit(judge.open(path), f"{path}/beginning")
+        judge.fill_in(path, f"{path}/beginning")
         page = judge.open(path)
         assert "三月党员大会" in page
         assert "集体采集还没有录入" in page
@@ -73,13 +61,13 @@ class TestTheSheet:
     def test_is_saved_whole_by_the_plain_form(self, app, sheet_page):
         judge, path, page = sheet_page
         assert "三会一课完成率：无数据，请按纸质资料评分。" in page
-        given = fields({**FULL, "1": "1.5"}, {"1": "门牌缺失"})
+        given = fields({**FULL, "1": "1.5"}) | {"m1-reason": "门牌缺失"}
         judge.submit(page, path, **given, status=303)
-        assert entries(app) == {**FULL, "1": "1.5"}
+        assert saved(app) == {**FULL, "1": "1.5"}
         again = judge.open(path)
         assert ">4</span> / 4" in again
         assert "门牌缺失" in again
-        judge.submit(again, path, **fields({}, {"1": "门牌破损"}), status=303)
+        judge.submit(again, path, **{"m1-reason": "门牌破损"}, status=303)
         assert "门牌破损" in judge.open(path), "the reason alone was changed"
 
     def test_keeps_nothing_of_a_form_that_is_refused_and_all_of_what_was_typed(self, app, sheet_page):
@@ -88,7 +76,7 @@ class TestTheSheet:
         assert "满分 30 分" in answer
         assert answer.form(path)["fields"]["m3-entry"] == "30.5"
         assert answer.form(path)["fields"]["m2-entry"] == "B"
-        assert entries(app) == {}
+        assert saved(app) == {}
 
     def test_drawn_before_another_save_shows_both_and_saves_nothing(self, app, sheet_page):
         judge, path, page = sheet_page
@@ -97,16 +85,16 @@ class TestTheSheet:
         answer = judge.submit(page, path, **fields({"3": "25", "2": "A"}), status=409)
         assert "您填的：25" in answer
         assert "已保存的：20" in answer
-        assert entries(app) == {"3": "20"}
+        assert saved(app) == {"3": "20"}
         judge.submit(answer, path, status=303)  # in sight of both
-        assert entries(app) == {"3": "25", "2": "A"}
+        assert saved(app) == {"3": "25", "2": "A"}
 
     def test_with_a_forged_token_is_refused_in_words(self, app, sheet_page):
         judge, path, page = sheet_page
         for token in ("", "0" * 30, "假"):
             answer = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)
             assert "不是从您现在的这张评分表" in answer, token
-        assert entries(app) == {}
+        assert saved(app) == {}
 
     @pytest.mark.parametrize("why", ["您已不在这一轮的评审组里", "阶段，不能再改"])
     def test_that_is_locked_is_no_form_and_is_not_on_the_phone(self, sheet_page, in_db, why):
@@ -126,27 +114,23 @@ class TestTheSheet:
 
     def test_of_another_judge_is_nobodys_business(self, sheet_page, visitor):
         _, path, page = sheet_page
-        other = visitor(B)
         token = page.form(path)["fields"]["token"]
-        answer = other.post(path, token=token, **fields({"3": "20"}))
-        assert answer.status == 409
-        assert "您还没有开始" in answer
+        assert "您还没有开始" in visitor(B).post(path, token=token, status=409)
         visitor("lin").open(path, status=404)
-        assert visitor("lin").post(path, token=token).status == 404
+        visitor("lin").post(path, token=token, status=404)
 
 
 class TestOneMark:
     def test_is_saved_by_itself_and_answers_what_is_stored(self, sheet_page):
         answer = send(sheet_page, "3", entry="２5.5")
-        assert answer.status_code == 200
         assert answer.json["sentence"].startswith("已保存 ")
         stored = {"number": 1, "entry": "25.5", "reason": "", "points": "25.5", "attempt": ""}
         assert answer.json == {"sentence": answer.json["sentence"], **stored}
 
     def test_drawn_from_another_version_answers_the_stored_one_and_its_attempt(self, sheet_page):
         assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
-        for _ in range(2):  # sent again it is one mark
-            assert send(sheet_page, "3", attempt="123").json["number"] == 1
+        for drawn_from in ("0", "0", "1"):  # sent again or unchanged, it is one mark
+            assert send(sheet_page, "3", drawn_from=drawn_from, attempt="123").json["number"] == 1
         answer = send(sheet_page, "3", entry="25", attempt="456")
         assert answer.status_code == 409
         assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")
@@ -158,7 +142,7 @@ class TestOneMark:
         late = send(sheet_page, "3", entry="25", drawn_from="1", attempt="2")
         assert [each.json["number"] for each in back] == [2, 2]
         assert late.status_code == 409
-        assert entries(app) == {"3": "20"}
+        assert saved(app) == {"3": "20"}
 
     def test_that_is_none_is_refused_in_words(self, app, sheet_page):
         for number, more, word in (
@@ -175,7 +159,7 @@ class TestOneMark:
             assert answer.status_code == 422, more
             assert word in answer.json["refusal"], more
             assert not answer.json.get("closed"), f"phones send again what only a closed sheet refused: {more}"
-        assert entries(app) == {}
+        assert saved(app) == {}
 
 
 class TestHandingIn:
@@ -187,19 +171,20 @@ class TestHandingIn:
         assert "2 无障碍" in asked
         assert "扣分没有写原因" in asked
         assert 'aria-disabled="true"' in asked
-        answer = judge.post(f"{path}/submission", token=page.form(path)["fields"]["token"], version="1")
-        assert answer.status == 422
-        assert "还有 2 项没评" in answer
+        token = page.form(path)["fields"]["token"]
+        assert "还有 2 项没评" in judge.post(f"{path}/submission", token=token, status=422)
+        judge.fill_in(path, **fields({"2": "A", "5": "20"}))
+        assert "扣分要写明原因" in judge.post(f"{path}/submission", token=token, status=422)
 
     def test_locks_the_sheet_until_it_is_taken_back(self, app, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields(FULL, {"3": "资料齐全"}), act="submit", status=303)
+        answer = judge.submit(page, path, **fields(FULL), **{"m3-reason": "资料齐全"}, act="submit", status=303)
         assert answer.location == f"{path}/submission"
         assert "不是从您现在的这张评分表" in judge.fill_in(answer.location, token="0", status=422)
         judge.fill_in(answer.location)
         locked = judge.open(path)
         assert "当天之内可以自己撤回" in locked
-        assert "3 党员作用 30 30 30 资料齐全" in " ".join(words_of(judge.client.get(f"{path}/document").data).split())
+        assert "3 党员作用 30 30 30 资料齐全" in downloaded(judge, f"{path}/document")
         assert "不能再改" not in locked, "until tomorrow it can be taken back"
         assert "撤回重评" in locked
         assert 'input type="radio"' not in locked.html
@@ -209,7 +194,7 @@ class TestHandingIn:
         judge.post(f"{path}/withdrawal", token="0", status=409)
         for _ in range(2):  # a finger that taps twice
             assert judge.submit(locked, f"{path}/withdrawal", status=303).location == path
-        assert entries(app) == FULL
+        assert saved(app) == FULL
         assert "资料齐全" in judge.open(path)
         late = judge.post(f"{path}/marks/3", entry="1", drawn_from="1", token=old).response
         assert "不是从您现在的这张评分表" in late.json["refusal"]

@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 
-from tests.appraisal.results import POINTS, closed, concluded, scored
+from tests.appraisal.results import POINTS, closed, marked_again, scored, sheet_of
 from tests.appraisal.rounds import indicator, judge_of, moved_to, office, recused, refused
 from xiqiao.appraisal.results.computation import changes_between, compute_results
 from xiqiao.appraisal.results.queries import valid_set
@@ -12,22 +12,19 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.sheet_versions import versions_of
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
     def test_is_filled_in_again_and_computed_anew(self, context):
         round_, (first, *_) = closed()
-        sheet = effective_sheet(first, judge_of(round_, "judge-a"))
-        again = reopen_sheet(sheet, "第 3 项看错了", **office())
+        again = reopen_sheet(sheet_of(first, "judge-a"), "第 3 项看错了", **office())
         assert (again.number, again.why_again, again.again_by_name) == (2, "第 3 项看错了", "林素芬")
         with refused("还有评分表没有提交：评委a"):
             compute_results(round_, "异议成立", **office())
         with refused("请先撤销退回"):
             recused(round_, first, "judge-a", is_pinned=True)
-        item = indicator(round_, "3")
-        enter_mark(again, item, MarkEntry("26", "", 1), **office("judge-a"))
-        submit_sheet(again, drawn_from=again.version, **office("judge-a"))
+        marked_again("judge-a", "26")
         changes = [(old.entry, new.entry) for version in versions_of(again) for _, old, new in version.changes]
         assert changes == [("30", "26")]
         assert "请重新计算" in "".join(blockers(round_))
@@ -37,29 +34,18 @@ class TestASheetThatIsGivenBackAfterTheClose:
 
     def test_stands_as_it_was_once_the_chair_withdraws_that(self, context):
         round_, (first, *_) = closed()
-        sheet = effective_sheet(first, judge_of(round_, "judge-a"))
-        again = reopen_sheet(sheet, "第 3 项看错了", **office())
-        enter_mark(again, indicator(round_, "3"), MarkEntry("26", "", 1), **office("judge-a"))
-        withdraw_reopening(again, "评委住院", **office())
-        assert effective_sheet(first, judge_of(round_, "judge-a")) is sheet
-        assert "请重新计算" not in "".join(blockers(round_))
-        assert compute_results(round_, "核对", **office()).digest == valid_set(round_).digest
-        with refused("还没有再提交"):
-            withdraw_reopening(again, "再撤", **office())
-
-    def test_is_compared_with_the_submitted_one_and_not_with_an_abandoned_draft(self, context):
-        round_, (first, *_) = closed()
-        sheet = effective_sheet(first, judge_of(round_, "judge-a"))
+        sheet = sheet_of(first, "judge-a")
         for _ in range(2):
             again = reopen_sheet(sheet, "第 3 项看错了", **office())
             enter_mark(again, indicator(round_, "3"), MarkEntry("26", "", 1), **office("judge-a"))
             withdraw_reopening(again, "评委住院", **office())
-        assert [(old.entry, new.entry) for _, old, new in versions_of(sheet)[2].changes] == [("30", "26")]
-
-    def test_is_not_given_back_once_stars_are_decided(self, context):
-        round_, (first, *_) = concluded()
-        with refused("现在不能打分"):
-            reopen_sheet(effective_sheet(first, judge_of(round_, "judge-a")), "迟了", **office())
+        ((_, old, new),) = versions_of(sheet)[2].changes
+        assert (old.entry, new.entry) == ("30", "26"), "it is not compared with the abandoned draft"
+        assert sheet_of(first, "judge-a") is sheet
+        assert "请重新计算" not in "".join(blockers(round_))
+        assert compute_results(round_, "核对", **office()).digest == valid_set(round_).digest
+        with refused("还没有再提交"):
+            withdraw_reopening(again, "再撤", **office())
 
 
 def test_a_sheet_that_the_results_left_out_is_not_restored(context):

@@ -1,20 +1,17 @@
-"""A whole round, from the office's workbook of indicators to the list of plaques, and recounted by the tool."""
+"""A whole round, with the shipped table of indicators, on PostgreSQL, and recounted by the tool."""
 
-import csv
 import io
 import subprocess
 import sys
-from datetime import timedelta
 
 import openpyxl
 import pytest
-from openpyxl import Workbook
 
-from tests.appraisal.results import signed
+from tests.appraisal.results import conclude, signed
 from tests.appraisal.rounds import (
     JUDGES,
-    account,
     at_hand,
+    draft_received,
     entered,
     judge_of,
     loaded_station,
@@ -31,10 +28,9 @@ from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.data_sources import registered_sources
-from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
-from xiqiao.appraisal.rubrics.importer import read_rubric
+from xiqiao.appraisal.rubrics.drafts import finish_draft
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
-from xiqiao.appraisal.rubrics.models import Category, RubricVersion
+from xiqiao.appraisal.rubrics.models import RubricVersion
 from xiqiao.appraisal.sheets.marks import begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
@@ -43,7 +39,7 @@ from xiqiao.config import ROOT
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import rules_for
-from xiqiao.demo.round_maker import RUBRICS_FOLDER, answered_draft, entry_for
+from xiqiao.demo.round_maker import answered_draft, entry_for
 from xiqiao.files.store import path_of
 
 #: All other rounds of these tests are told on SQLite.
@@ -52,30 +48,15 @@ pytestmark = pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
 RECOUNT = ROOT / "tools/recount.py"
 
 
-def workbook() -> bytes:
-    """The office's table as it comes: a title above, then the rows."""
-    workbook = Workbook()
-    workbook.active.append(["党群服务站评分表（试行）"])
-    for row in csv.reader((RUBRICS_FOLDER / "station.csv").read_text("utf-8-sig").splitlines()):
-        workbook.active.append(row)
-    file = io.BytesIO()
-    workbook.save(file)
-    return file.getvalue()
-
-
 def rubric_imported() -> RubricVersion:
-    source_labels = {key: source.label for key, source in registered_sources().items()}
-    read = read_rubric(workbook(), "指标表.xlsx", source_labels)
-    draft = store_draft(
-        read, category=Category.STATION, name="站点指标表（导入）", source="党建办〔2026〕2号", **office()
-    )
-    lines = [answered_draft(line, list(source_labels)).as_stored for line in draft.lines]
+    draft = draft_received()
+    lines = [answered_draft(line, list(registered_sources())).as_stored for line in draft.lines]
     name = finish_draft(draft, lines, drawn_from=draft.version, **office()).name
     db.session.commit()
     return rubric_made(name=name)
 
 
-def test_a_round_from_the_workbook_to_the_list_of_plaques(context, tmp_path):
+def test_a_round_from_the_draft_of_its_table_to_the_list_of_plaques(context, tmp_path):
     rubric = rubric_imported()
     round_ = moved_to(planned(rubric=rubric, rules=rules_for(1, 2, 100)), Stage.APPLYING)
     keys = [station.id for station in entered(round_, "东一", "东二", "西一")]
@@ -93,19 +74,12 @@ def test_a_round_from_the_workbook_to_the_list_of_plaques(context, tmp_path):
     decide_as_computed(round_, stations, minute="纪要〔2026〕3号", **office())
     signed(round_)
     advance(round_, drawn_from=round_.version, **office())
-    later_moment = now() + timedelta(days=21)
-    signed(round_, later_moment)
-    advance(round_, drawn_from=round_.version, by=account("lin"), at=later_moment)
+    conclude(round_)
     db.session.commit()
-    assert round_.stage is Stage.DECIDED
 
     plaques = path_of(latest_publication(round_.id, PublicationKind.CERTIFICATES).file.digest).read_bytes()
     sheet = openpyxl.load_workbook(io.BytesIO(plaques)).active
-    rows = {
-        row[0]: row[2]
-        for row in sheet.iter_rows(values_only=True)
-        if row[0] in ("东一服务站", "东二服务站", "西一服务站")
-    }
+    rows = {row[0]: row[2] for row in sheet.values if row[3] == 2026}
     stars = {loaded_station(key).name: decided.decided_star for key, decided in decisions_of(round_.id).items()}
     assert rows == {name: STARS[star] for name, star in stars.items() if star}
     assert len(set(rows.values())) >= 2
