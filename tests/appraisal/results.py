@@ -163,9 +163,9 @@ def recomputed(round_id: int = 1) -> None:
     recompute(loaded(round_id), "重新计算", **office())
 
 
-def adjusted(station: Station, *args, **more) -> None:
-    """Make an `adjustment` and compute the results with it."""
-    make_adjustment(station, **adjustment(*args, **more), **office())
+def adjusted(station: Station, kind=AdjustmentKind.MALUS, points="2") -> None:
+    """Make an adjustment and compute the results with it."""
+    make_adjustment(station, **adjustment(kind, points), **office())
     recomputed(station.round_id)
 
 

@@ -15,6 +15,7 @@ from tests.appraisal.results import (
     decided,
     recomputed,
     sheet_of,
+    signed,
     summary_of,
     survey_corrected,
     text_of,
@@ -46,6 +47,7 @@ def test_a_veto_voids_the_decided_star(in_db, visitor):
     path = "/rounds/1/review/adjustments/new"
     lin.fill_in(f"{path}?kind=veto", path, station_id="1", reason="安全事故")
     assert 'class="star-now">97.50 分' in lin.open("/stations/1/star").html
+    assert "东一服务站 — 樵东村 97.50" in lin.open("/rounds/1/results").words, "it has no place"
     _, *rows = summary_of(lin).values
     assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}
     action = "/rounds/1/review/stars/1"
@@ -110,6 +112,7 @@ def test_nothing_changes_after_the_final_decision(context):
         ("不能办理评审", lambda: adjusted(first)),
         ("不能办理评审", lambda: withdraw_adjustment(Adjustment(station=first), "迟了", **office())),
         ("只有公示期间", lambda: prepare_amendment(round_, {}, MINUTE, today(), **office())),
+        ("不用会签", lambda: signed(round_)),
         ("答复不能再改", lambda: answer_corrected(objection)),
         ("不受理异议", lambda: upheld(1)),
         ("现在不能打分", lambda: reopen_sheet(sheet_of(first, "judge-a"), "迟了", **office())),

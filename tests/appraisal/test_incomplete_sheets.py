@@ -73,6 +73,10 @@ def test_a_judge_who_scores_after_all_completes_the_sheet_before_the_close(stati
     for login in others:
         complete(station, login)
     assert blockers(loaded(1)) == [], "a sheet that does not count holds nothing up"
+    station.round.stage = Stage.DELIBERATING
+    with refused("有没评的指标，不能计入"):
+        recused(loaded(1), station, first, RecusalState.DISMISSED, is_pinned=True)
+    station.round.stage = Stage.SCORING
     recused(loaded(1), station, first, RecusalState.DISMISSED, is_pinned=True)
     assert "没有评“无障碍”" in "".join(blockers(loaded(1)))
     station.state = StationState.LEFT

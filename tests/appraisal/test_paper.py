@@ -32,7 +32,7 @@ def station(context):
     return scoring()[1][0]
 
 
-class TestEnteredTwiceWithADifference:
+class TestAPaperEnteredTwice:
     def test_is_not_handed_in_by_one_person_however_often_they_try(self, station):
         copied(station, A, "lin", {"3": "26"})
         for figure in ("25", "20", "20"):

@@ -5,8 +5,9 @@ from decimal import Decimal
 
 import pytest
 
-from tests.appraisal.results import announced, closed, downloaded, recomputed, summary_of
+from tests.appraisal.results import MINUTE, announced, closed, downloaded, recomputed, summary_of
 from tests.appraisal.rounds import FIGURES, JUDGES, RULES, indicator, office, scoring, submitted
+from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_papers import signed_list
@@ -104,10 +105,14 @@ class TestHowAStarCameAbout:
         for old in ("derivation", "derivation/marks"):
             assert lin.open(f"/stations/1/{old}", status=303).location == "/stations/1/star"
 
-    def test_shows_what_figures_were_counted_from(self, in_db, visitor):
+    def test_says_what_figures_were_counted_from_and_what_did_not_apply(self, in_db, visitor):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
-        in_db(closed)
+        with in_db:
+            round_, (first, *_) = closed()
+            declare_inapplicable(first, indicator(round_, "2"), "在一楼", minute=MINUTE, **office())
+            recomputed()
         page = visitor("lin").open("/stations/1/star")
+        assert "不适用的指标：2 无障碍。" in page
         assert "三会一课完成率 11/12" in page
         assert "三月党员大会；四月党课" in page
 

@@ -73,7 +73,7 @@ class TestVotes:
         ("ballots", "places"),
         [
             ([FIRST_BALLOT, {"B": 2, "C": 5}], {"A": 1, "C": 2, "B": 3}),  # a run-off counts among its stations
-            ([{"A": 9, "B": 1, "C": 1}, {"B": 1, "C": 9}, FIRST_BALLOT], {"A": 1, "B": 2, "C": 2}),  # corrected
+            ([{"A": 1, "B": 9, "C": 9}, {"B": 1, "C": 9}, FIRST_BALLOT], {"A": 1, "B": 2, "C": 2}),  # corrected
             ([{"A": 3, "B": 2}], {"A": 1, "B": 1, "C": 1}),  # C became equal later
             ([{"A": 1, "B": 3, "C": 2, "D": 9}], {"B": 1, "C": 2, "A": 3}),  # D is equal no more
         ],
