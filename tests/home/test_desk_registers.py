@@ -3,14 +3,14 @@
 import re
 from datetime import timedelta
 
-from sqlalchemy import delete, select, update
-from sqlalchemy.orm import joinedload
+from sqlalchemy import delete, update
 
 from tests import cast
 from tests.accounts.test_role_grants import give
 from tests.calendar.conftest import published
 from tests.cast import account, unit
-from tests.members.people import enter
+from tests.home.handing_over import die, member, without_password
+from tests.matters.telling import ago, soon
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import ADMINISTRATORS, Role
@@ -23,26 +23,19 @@ from xiqiao.home.desk import waiting_for
 from xiqiao.home.desk_panels import coming_lines, event_panels
 from xiqiao.jobs.models import Job, JobState, Worker
 from xiqiao.members.affiliations import transfer_member
-from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts import take_post
 from xiqiao.organisation.models import Unit
 
 
-def member(login):
-    statement = select(Member).join(Account, Account.member_id == Member.id).where(Account.login == login)
-    return db.session.scalars(statement.options(joinedload(Member.branch))).one()
-
-
-def move(to="东二", days_ago=0):
-    since = today() - timedelta(days=days_ago)
-    transfer_member(member("mai"), unit(to), since=since, basis="介绍信", by=None, at=now())
+def move(to="东二", days_ago=0, login="mai"):
+    transfer_member(member(login), unit(to), since=ago(days_ago), basis="介绍信", by=None, at=now())
 
 
 def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administrators(visitor, in_db):
     people = [visitor(login) for login in ("axi", "aan")]
     old_lines = [lines(person) for person in people]
-    for leaves in (move, lambda: enter(member("mai"), FactKind.DIED, str(today()))):
+    for leaves in (move, lambda: die("mai")):
         in_db(leaves)
         assert [lines(person) for person in people] == old_lines
 
@@ -60,7 +53,7 @@ def test_the_account_follows_a_member_to_another_branch_and_back(context):
     db.session.refresh(mai)
     assert mai.unit_id == unit("东一").id
     grants("zhou", role="member")
-    transfer_member(member("zhou"), unit("东二"), since=today(), basis="介绍信", by=None, at=now())
+    move(login="zhou")
     db.session.commit()
     assert (account("zhou").unit_id, cast.one(Grant, account_id=3).unit_id) == (2, 1), "neither is at a branch"
 
@@ -73,7 +66,7 @@ def test_the_clerk_is_reminded_of_the_post_of_who_left_the_town(visitor, in_db):
     assert "何炳坤已转出本镇，还登记着组织委员" in visitor("feng").open("/")
 
 
-def test_a_house_that_is_just_beginning_says_what_comes_next(visitor, in_db):
+def test_a_new_installation_says_what_to_set_up_next(visitor, in_db):
     assert "建档下一步" not in visitor("lin").open("/")
     in_db(lambda: db.session.execute(update(Unit).values(enabled_on=None)))
     assert "单位填了启用日期" in visitor("lin").open("/"), "or all boards stay empty"
@@ -86,11 +79,6 @@ def test_a_house_that_is_just_beginning_says_what_comes_next(visitor, in_db):
 
 def grants(login, **values):
     db.session.execute(update(Grant).where(Grant.account_id == account(login).id).values(**values))
-
-
-def without_password(login):
-    values = {"password_hash": None, "password_changed_at": None}
-    db.session.execute(update(Account).where(Account.login == login).values(**values))
 
 
 def head_of_village(name, kind=PostKind.SECRETARY):
@@ -110,7 +98,7 @@ def worker_with_a_failed_job():
     db.session.add(Job(kind="backup", state=JobState.FAILED, due_at=now(), finished_at=now()))
 
 
-ENDS = today() + timedelta(days=14)
+ENDS = soon(14)
 ENDED = {"ended_at": now(), "ended_reason": "换届"}
 NO_WORKER = "0 后台任务没有运行；导入、通知和夜间备份都在等，请在服务器上重新启动本系统 /system"
 CHEN = "0 陈立民的授权和任职不一致；任机关一支部书记，还没有授权 /grants/review"
@@ -140,12 +128,12 @@ DESKS = (
     (lambda: without_password("ashen"), {"axi": [NO_AUDIT, NO_WORKER, INACTIVE], "aan": [NO_AUDIT, CHEN]}),
     (lambda: grants("ashen", since=ENDS), {"aan": [NO_AUDIT, CHEN]}),
     (worker_with_a_failed_job, {"axi": ["0 1 个后台任务失败；例如夜间备份没有完成 /system"]}),
-    (lambda: (grants("feng", until=ENDS), grants("mai", until=ENDS - timedelta(days=5))), {
+    (lambda: (grants("feng", until=ENDS), grants("mai", until=soon(9))), {
         "aan": [CHEN, "9 2 项授权两周内到期；请确认是否续期 /grants/review"],
         "feng": ["14 您的“支部文书”权限即将到期；需要继续的，请联系安全管理员 /me"],
     }),
-    (lambda: grants("feng", until=ENDS + timedelta(days=1)), {"aan": [CHEN], "feng": []}),
-    (lambda: (grants("feng", until=ENDS), give("feng", Role.RECORDER, "东一", since=ENDS + timedelta(days=1))), {
+    (lambda: grants("feng", until=soon(15)), {"aan": [CHEN], "feng": []}),
+    (lambda: (grants("feng", until=ENDS), give("feng", Role.RECORDER, "东一", since=soon(15))), {
         "aan": [CHEN], "feng": [],
     }),
     (lambda: head_of_village("潘秀珍"), {
@@ -166,16 +154,18 @@ DESKS = (
 )  # fmt: skip
 
 
+def line_text(line):
+    days = f"{(line.due - today()).days} " if line.due else ""
+    return f"{days}{line.title}；{line.detail} {line.url}"
+
+
 def test_desks_say_all_that_accounts_and_roles_need(app, person):
     with app.test_request_context():
         for number, (happens, desks) in enumerate(DESKS):
             happens()
             for login, told in desks.items():
                 found = [line for line in waiting_for(person(login), []) if line.area is WorkArea.ADMINISTRATION]
-                days = [f"{(line.due - today()).days} " if line.due else "" for line in found]
-                assert [
-                    f"{day}{line.title}；{line.detail} {line.url}" for day, line in zip(days, found, strict=True)
-                ] == told, (number, login)
+                assert list(map(line_text, found)) == told, (number, login)
             db.session.rollback()
         detail = f"共 {head().seq} 条，链头 {head().hash[:16]}，请抄录或与离线留存的核对"
         assert [(line.detail, line.due) for line in waiting_for(person("ashen"), [])] == [(detail, today())]

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.appraisal.rounds import JUDGES, judge_of, loaded, planned, scoring, submitted
-from tests.home.test_handovers import confirmed, handed_over, leaver_of, sent_for, withdraw
+from tests.home.handing_over import confirmed, handed_over, leaver_of, sent_for, withdraw
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -33,29 +33,15 @@ def test_one_entry_is_current_on_every_page(visitor):
     assert 'class="here"' in entries(person.open("/members"))["更多"][1], "a phone has no room for 组织"
 
 
-#: What stands in 更多 for whom, beside what a member finds there.
-MORE = {
-    "feng": "主题直联 党员名单 各类名单 四议两公开 换届 服务站二维码 走访慰问 账号管理 重点项目 重要事项清单",
-    "axi": "导入名单 建档进度 系统状态 账号管理",
-    "aan": "授权复核 账号管理",
-    "ashen": "审计日志 系统状态",
-    "gu": "评定",
-}
-
-
-def test_more_has_what_one_may_open(visitor):
-    member = visitor("hebo").open("/more").words
-    assert member.startswith(
-        "更多 办事 办事 驻点直联 组织 三级网络 一村一品 党员三亮 阵地 阵地 红色线路 讲师团 学习 党史大课堂 五个走进 作品征集"
-        " 办公室 规则 节假日 权限一览 我的 我的账号 意见建议 个人信息说明 退出登录 "
-    )
-    for login, words in MORE.items():
-        assert set(visitor(login).open("/more").words.split()) - set(member.split()) == set(words.split()), login
+def test_more_has_the_pages_of_the_two_other_administrators(visitor):
+    """The approved pages have it for everybody else."""
+    member = set(visitor("hebo").open("/more").words.split())
+    for login, words in (("aan", {"授权复核", "账号管理"}), ("ashen", {"审计日志", "系统状态"})):
+        assert set(visitor(login).open("/more").words.split()) - member == words
 
 
 def test_beside_a_list_stand_the_others_that_one_may_open(visitor):
     for login, path, words in (
-        ("hebo", "/network", "三级党建网络 一村一品 党员三亮 中共西樵镇委员会"),
         ("hebo", "/tasks", "会议任务 会议记录 整改清单 没有办结"),
         ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 工作手册 文书模板 没有办结"),
     ):

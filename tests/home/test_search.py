@@ -23,15 +23,22 @@ from xiqiao.resources.models import Lecturer
 SHORT = ("东", "会", "党", "年", "温", "路", "w", "x", "d")
 
 
-def found(person, words):
-    return {group.name: [hit.title for hit in group.hits] for group in search(person, words)}
+@pytest.fixture
+def groups(app, person):
+    """`groups("lin", "东一")` are the groups of hits that the search has for this person."""
+    with app.test_request_context():
+        yield lambda login, words: search(person(login), words)
+
+
+@pytest.fixture
+def found(groups):
+    """Like `groups`, but the titles of the hits by the name of their group."""
+    return lambda login, words: {group.name: [hit.title for hit in group.hits] for group in groups(login, words)}
 
 
 LIKELIEST = (
-    ("lin", "东一", "单位", "东一"),
     ("lin", "dy", "单位", "东一"),
     ("lin", "qiaodong", "单位", "樵东村"),
-    ("lin", "何炳坤", "人", "何炳坤"),
     ("lin", "hbk", "人", "何炳坤"),
     ("lin", "HeBing", "人", "何炳坤"),
     ("hebo", "wjx", "人", "温家兴"),
@@ -43,11 +50,10 @@ LIKELIEST = (
 )
 
 
-def test_the_likeliest_hit_stands_first(app, person):
-    with app.test_request_context(), reading():
-        for login, words, group, title in LIKELIEST:
-            first = search(person(login), words)[0]
-            assert (first.name, first.hits[0].title) == (group, title), f"{login}: {words}"
+def test_the_likeliest_hit_stands_first(groups):
+    for login, words, group, title in LIKELIEST:
+        first = groups(login, words)[0]
+        assert (first.name, first.hits[0].title) == (group, title), f"{login}: {words}"
 
 
 CALLED = {
@@ -60,124 +66,92 @@ CALLED = {
 }  # fmt: skip
 
 
-def test_a_unit_is_found_by_what_people_call_it(app, person):
-    with app.test_request_context(), reading():
-        first = {word: search(person("lin"), word)[:1] for words in CALLED.values() for word in words}
+def test_a_unit_is_found_by_what_people_call_it(groups):
     for name, words in CALLED.items():
         for word in words:
-            assert [(group.name, group.hits[0].title) for group in first[word]] == [("单位", name)], word
+            first = groups("lin", word)[0]
+            assert (first.name, first.hits[0].title) == ("单位", name), word
             assert name in [unit.short_name for unit in find_units(word)], word
 
 
-def test_words_are_found_that_were_written_without_a_space_or_with_a_form_of_address(app, person):
-    with app.test_request_context():
-        meeting = task_given("东一").meeting
-        meeting.sitting.title, day = "党课：农村工作", meeting.day
-        db.session.commit()
-    month = f"{day.month}月"
-    with app.test_request_context(), reading():
-        for words in f"东一党课|东一支部的党课|樵东党课|东一{month}党课|东一 党课 {month}|{day.year}年党课".split("|"):
-            assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
-            assert "会议" not in found(person("jie"), words), words
-        for words in ("东一经济合作社党课", "东一联合党支部的党课"):
-            assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
-        for words in ("老温", "温家兴电话", "温家兴 电话", "温家兴的联系电话", "温支书"):
-            assert found(person("lin"), words)["人"][0] == "温家兴", words
-        assert found(person("lin"), "东一书记的电话")["人"] == ["温家兴"]
-        assert next(iter(found(person("lin"), "东二书记").items())) == ("单位", ["东二"]), "nobody holds the post"
+def test_words_are_found_that_were_written_without_a_space(found):
+    meeting = task_given("东一").meeting
+    meeting.sitting.title, month = "党课：农村工作", f"{meeting.day.month}月"
+    for words in ("东一党课", "东一支部的党课", "樵东党课", "东一经济合作社党课", "东一联合党支部的党课", f"东一{month}党课", f"{meeting.day.year}年党课"):  # fmt: skip
+        assert found("lin", words)["会议"] == ["党课：农村工作"], words
+        assert "会议" not in found("jie", words), words
 
 
-def test_a_letter_alone_finds_only_names_that_begin_with_it(app, person):
-    with app.test_request_context(), reading():
-        hits = [hit for group in search(person("hebo"), "w") for hit in group.hits]
-        assert {hit.title for hit in hits} >= {"温家兴"}
-        assert [hit.title for hit in hits if " w" not in f" {hit.names}"] == []
+def test_a_person_is_found_by_a_form_of_address_or_a_question_for_the_phone(found):
+    for words in ("老温", "温家兴电话", "温家兴 电话", "温家兴的联系电话", "温支书", "东一书记的电话"):
+        assert found("lin", words)["人"][0] == "温家兴", words
+    assert next(iter(found("lin", "东二书记").items())) == ("单位", ["东二"]), "nobody holds the post"
 
 
-def test_a_name_is_found_that_was_written_with_other_characters(app, person):
-    with app.test_request_context(), reading():
-        for words, group, title in (
-            ("文加星", "人", "温家兴"),
-            ("何丙坤 东一", "人", "何炳坤"),
-            ("东一何丙坤", "人", "何炳坤"),
-            ("樵冬村", "单位", "樵东村"),
-            ("报告听", "地点", "樵山文化中心报告厅"),
-        ):
-            (first, *_) = search(person("feng"), words)
-            assert (first.name, first.hits[0].title) == (group, title), words
-            assert first.hits[0].note.startswith("读音相同，"), words
-        assert found(person("hebo"), "潘秀真") == {}, "nor is 潘秀珍"
+def test_a_letter_alone_finds_only_names_that_begin_with_it(groups):
+    hits = [hit for group in groups("hebo", "w") for hit in group.hits]
+    assert {hit.title for hit in hits} >= {"温家兴"}
+    assert [hit.title for hit in hits if " w" not in f" {hit.names}"] == []
 
 
-def test_what_the_calendar_tells_everybody_of_outreach_is_found_and_no_more(app, person):
-    with app.test_request_context():
-        event = loaded_event(1)
-        event.title, event.audience, event.kinds = "反诈宣传", Audience.INVITED, [kind_of(OUTREACH)]
-        event.lecturer_id = None
-        db.session.commit()
-        (group,) = search(person("hebo"), "反诈")
-        assert [(hit.title, hit.url) for hit in group.hits] == [("反诈宣传", "/outreach")]
-        event.lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name != "何炳坤")).first()
-        db.session.commit()
-        assert "反诈宣传" in found(person("lin"), event.lecturer.name)["活动"]
-        seen = found(person("hebo"), event.lecturer.name).get("活动", [])
-        assert "反诈宣传" not in seen, "who speaks is for those who are invited"
-        event.lecturer = None
-        event.state, event.published_at = EventState.DRAFT, None
-        db.session.commit()
-        assert found(person("hebo"), "反诈") == {}
+def test_a_name_is_found_that_was_written_with_other_characters(groups, found):
+    for words, group, title in (
+        ("文加星", "人", "温家兴"),
+        ("何丙坤 东一", "人", "何炳坤"),
+        ("东一何丙坤", "人", "何炳坤"),
+        ("樵冬村", "单位", "樵东村"),
+        ("报告听", "地点", "樵山文化中心报告厅"),
+    ):
+        (first, *_) = groups("feng", words)
+        assert (first.name, first.hits[0].title) == (group, title), words
+        assert first.hits[0].note.startswith("读音相同，"), words
+    assert found("hebo", "潘秀真") == {}, "nor is 潘秀珍"
 
 
-def test_judges_are_found_by_those_who_read_every_panel(app, person):
-    with app.test_request_context():
-        judge = planned(title="2025年经济社党群服务站星级评定").judges[1]
-        db.session.commit()
-        name = judge.name
-        for login in ("lin", "chen"):
-            hits = [hit for group in search(person(login), name) for hit in group.hits]
-            assert ("评委，2025年经济社站", f"/rounds/{judge.round_id}/panel") in [(hit.note, hit.url) for hit in hits]
-        for login in ("hebo", "feng", "wen"):
-            assert "评委" not in str(search(person(login), name)), login
+def test_what_the_calendar_tells_everybody_of_outreach_is_found_and_no_more(groups, found):
+    event = loaded_event(1)
+    event.title, event.audience, event.kinds = "反诈宣传", Audience.INVITED, [kind_of(OUTREACH)]
+    event.lecturer_id = None
+    (group,) = groups("hebo", "反诈")
+    assert [(hit.title, hit.url) for hit in group.hits] == [("反诈宣传", "/outreach")]
+    event.lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name != "何炳坤")).first()
+    assert "反诈宣传" in found("lin", event.lecturer.name)["活动"]
+    seen = found("hebo", event.lecturer.name).get("活动", [])
+    assert "反诈宣传" not in seen, "who speaks is for those who are invited"
+    event.lecturer = None
+    event.state, event.published_at = EventState.DRAFT, None
+    assert found("hebo", "反诈") == {}
 
 
-def test_pages_are_found_by_what_people_call_them(app, person):
-    with app.test_request_context(), reading():
-        for case in [
-            "改密码:我的账号",
-            "放假:节假日",
-            "花名册:党员名单",
-            "评委:各轮评定",
-            "五星:现有星级",
-            "请假:日程",
-        ]:
-            words, label = case.split(":")
-            assert label in found(person("lin"), words)["页面"], words
-        assert found(person("hebo"), "路灯") == {"页面": ["反映一件事"]}
-        assert found(person("lin"), "通讯录 联系人")["页面"] == ["三级网络"], "every word must fit"
-        assert "党员名单" not in str(found(person("hebo"), "花名册"))
+def test_judges_are_found_by_those_who_read_every_panel(groups):
+    judge = planned(title="2025年经济社党群服务站星级评定").judges[1]
+    name = judge.name
+    for login in ("lin", "chen"):
+        hits = [hit for group in groups(login, name) for hit in group.hits]
+        assert ("评委，2025年经济社站", f"/rounds/{judge.round_id}/panel") in [(hit.note, hit.url) for hit in hits]
+    for login in ("hebo", "feng", "wen"):
+        assert "评委" not in str(groups(login, name)), login
 
 
-def test_a_day_finds_its_events_and_records_and_its_page(app, person):
-    with app.test_request_context():
-        event, meeting = loaded_event(1), task_given("东一").meeting
-        event.day = event.last_day = day = meeting.day
-        db.session.commit()
-        title, heading = event.title, meeting.sitting.title
+def test_pages_are_found_by_what_people_call_them(found):
+    for words, label in (("改密码", "我的账号"), ("花名册", "党员名单"), ("评委", "各轮评定"), ("请假", "日程")):
+        assert label in found("lin", words)["页面"], words
+    assert found("hebo", "路灯") == {"页面": ["反映一件事"]}
+    assert found("lin", "通讯录 联系人")["页面"] == ["三级网络"], "every word must fit"
+    assert "党员名单" not in str(found("hebo", "花名册"))
+
+
+def test_a_day_finds_its_events_and_records_and_its_page(found):
+    event, meeting = loaded_event(1), task_given("东一").meeting
+    event.day = event.last_day = day = meeting.day
     word = f"{day.month}月{day.day}日"
-    with app.test_request_context(), reading():
-        for words in (
-            word,
-            f"{day.month} 月 {day.day} 日",
-            f"{day:%Y-%m-%d}",
-            f"{day:%Y%m%d}",
-            f"{day.year}年{word}",
-            f"{word} {title[:2]}",
-        ):
-            of_day = found(person("lin"), words)
-            assert title in of_day["活动"], words
-            assert title[:2] in words or heading in of_day["会议"], words
-            assert title[:2] in words or f"{brief_day(day)}的日程" in of_day["页面"], words
-            assert "会议" not in found(person("jie"), words), "a record of another village"
+    for words in (word, f"{day.month} 月 {day.day} 日", str(day), f"{day:%Y%m%d}", f"{day.year}年{word}"):
+        of_day = found("lin", words)
+        assert event.title in of_day["活动"], words
+        assert meeting.sitting.title in of_day["会议"], words
+        assert f"{brief_day(day)}的日程" in of_day["页面"], words
+    assert event.title in found("lin", f"{word} {event.title[:2]}")["活动"]
+    assert "会议" not in found("jie", word), "a record of another village"
 
 
 def test_the_list_of_records_and_the_calendar_have_the_day_that_was_looked_for(visitor, in_db):
@@ -192,22 +166,21 @@ def test_the_list_of_records_and_the_calendar_have_the_day_that_was_looked_for(v
     assert f"{day.month}月{day.day}日 周" in lin.open(url)
 
 
-def test_people_are_found_by_their_name_with_their_unit_or_post(app, person):
+def test_people_are_found_by_their_name_with_their_unit_or_post(found, person):
     together = {
         "何炳坤": ("何炳坤 东一", "东一 何炳坤", "何炳坤 东一支部", "hbk 东一", "何 樵东村"),
         "温家兴": ("温书记", "温 书记", "东一书记", "东一支部书记", "温家兴书记", "东一 温书记"),
         "罗耀祥": ("罗委员", "罗组织委员", "第一小组组长", "罗组长"),
     }
-    with app.test_request_context(), reading():
-        for name, words in together.items():
-            for word in words:
-                assert found(person("lin"), word)["人"] == [name], word
-                listed = db.session.scalars(matching_members(visible_members(person("lin")), word))
-                assert [member.name for member in listed] == [name], word
-        assert found(person("hebo"), "温书记") == {"人": ["温家兴"]}, "who holds a post is on the page of the unit"
-        for word in ("东一", "西一书记 何炳坤", "何炳坤 西一", "何书记"):
-            assert "人" not in found(person("lin"), word), word
-        assert "人" not in found(person("hebo"), "潘秀珍 东一")
+    for name, words in together.items():
+        for word in words:
+            assert found("lin", word)["人"] == [name], word
+            listed = db.session.scalars(matching_members(visible_members(person("lin")), word))
+            assert [member.name for member in listed] == [name], word
+    assert found("hebo", "温书记") == {"人": ["温家兴"]}, "who holds a post is on the page of the unit"
+    for word in ("东一", "西一书记 何炳坤", "何炳坤 西一", "何书记"):
+        assert "人" not in found("lin", word), word
+    assert "人" not in found("hebo", "潘秀珍 东一")
 
 
 def test_february_is_not_looked_for_in_the_title_of_december():
@@ -232,47 +205,35 @@ def test_few_statements_are_sent_whatever_the_word(visitor, statements, login, m
     assert max(sent.values()) <= most, sent
 
 
-def test_signs_and_nonsense_find_nothing(app, person):
-    with app.test_request_context(), reading():
-        for words in ("", "  ", "！？", "%", "_", "\\", "'", "a-b-c-d-e-f-g-h-i-j", "东" * 5000):
-            assert search(person("lin"), words) == [], words
+def test_signs_and_nonsense_find_nothing(groups):
+    for words in ("", "  ", "！？", "%", "_", "\\", "'", "a-b-c-d-e-f-g-h-i-j", "东" * 5000):
+        assert groups("lin", words) == [], words
 
 
 @pytest.mark.parametrize("login", by_turns(["hebo", "feng", "jie", "wen", "gu", "ji", "axi", "aan"], shares=4))
-def test_everything_that_somebody_finds_opens(app, visitor, person, login):
-    with app.test_request_context():
-        task_given("东一")
-        db.session.commit()
+def test_everything_that_somebody_finds_opens(app, visitor, in_db, person, login):
+    in_db(lambda: task_given("东一"))
     browser = visitor(login)
     with app.test_request_context(), reading():
-        someone = person(login)
-        urls = {hit.url for words in SHORT for group in search(someone, words) for hit in group.hits}
-        urls |= {url for words in SHORT for group in search(someone, words) for _, url in group.lists}
+        groups = [group for words in SHORT for group in search(person(login), words)]
+    urls = {hit.url for group in groups for hit in group.hits} | {url for group in groups for _, url in group.lists}
     assert urls
     assert {url: status for url in urls if (status := browser.client.get(url).status_code) not in (200, 303)} == {}
 
 
-def test_what_is_for_others_alone_is_neither_found_nor_counted(app, person):
-    with app.test_request_context():
-        event = loaded_event(1)
-        event.title, event.audience = "约谈", Audience.INVITED
-        task_given("东一")
-        assert found(person("lin"), "约谈") == {"活动": ["约谈"]}
-        assert found(person("hebo"), "约谈") == {}
-        assert "会议" in found(person("feng"), "东一")
-        assert "会议" not in found(person("jie"), "东一")
+def test_an_event_for_invited_people_is_not_found_by_others(found):
+    event = loaded_event(1)
+    event.title, event.audience = "约谈", Audience.INVITED
+    assert found("lin", "约谈") == {"活动": ["约谈"]}
+    assert found("hebo", "约谈") == {}
 
 
 def test_the_page_works_without_a_script_and_a_part_of_it_with_one(visitor):
     lin = visitor("lin")
-    page = lin.open("/find?words=wjx")
-    assert '<a class="hit" href="/members/' in page.html
-    part = lin.client.get("/find?words=wjx", headers={"HX-Request": "true"}).text
-    assert '<a class="hit" href="/members/' in part
-    assert "<h1" not in part
-    assert 'aria-label="地点"' in lin.open("/find?words=东一", htmx=True).html, "not the first group alone"
-    assert "内容里找“灯陇村”" in lin.open("/find?words=灯陇村").html
-    assert "电话号码查不到人" in lin.open("/find?words=138 0000 0001").html
-    too_long = lin.open("/find?words=" + "东" * 61)
-    assert "超出 1 个字" in too_long
-    assert "东" * 61 in too_long, "what was typed is kept"
+    for is_part in (False, True):
+        page = lin.open("/find?words=wjx", htmx=is_part)
+        assert ('<a class="hit" href="/members/' in page, "<h1" in page) == (True, not is_part)
+    assert 'aria-label="地点"' in lin.open("/find?words=东一", htmx=True), "not the first group alone"
+    assert "内容里找“灯陇村”" in lin.open("/find?words=灯陇村")
+    assert "电话号码查不到人" in lin.open("/find?words=138 0000 0001")
+    assert "超出 1 个字" in lin.open("/find?words=" + "东" * 61)

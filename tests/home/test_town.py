@@ -7,8 +7,9 @@ from sqlalchemy import select, update
 
 from tests.accounts.test_role_grants import give
 from tests.appraisal.results import announced, closed
-from tests.appraisal.rounds import account, at_hand, office, scoring, submitted
-from tests.matters import telling
+from tests.appraisal.rounds import at_hand, office, scoring, submitted
+from tests.cast import account
+from tests.matters.telling import accepted, ago, done, rated, reported, soon
 from tests.meetings.conftest import task_given
 from tests.meetings.duties import bare, enable, final
 from xiqiao.accounts.roles import Role
@@ -21,12 +22,13 @@ from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
 from xiqiao.home.town import duties_due, month_of, records_by_month, round_items, weeks_of
-from xiqiao.matters.closing import rate
-from xiqiao.matters.models import Satisfaction, Step
-from xiqiao.matters.queries import read_whole
+from xiqiao.matters.models import Step
 from xiqiao.meetings.duty_queries import board_of
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.votes.models import Method, Outcome, Vote
+
+PAST_MONTH = month_of(today()).before
+PAST_PAGE = f"/town/{PAST_MONTH.since.year}/{PAST_MONTH.since.month}"
 
 
 def section(page, heading):
@@ -39,14 +41,13 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
         round_, _ = closed(days={Stage.DELIBERATING: 2})
         round_.stage_since = now() - timedelta(days=30)
         for text, days in (("修灯", -1), ("修路", -2), ("扫地", 7), ("种树", 8), ("开会", 0)):
-            task_given("东一", due=today() + timedelta(days=days)).text = text
-        task_given("东一", due=today() - timedelta(days=1), problem="台账不全")
+            task_given("东一", due=soon(days)).text = text
+        task_given("东一", due=ago(1), problem="台账不全")
         ended = planned_end(round_)
         assert not [*round_items(running_rounds(), ended)], "its last day is not late"
-    two_ago, yesterday = (brief_day(today() - timedelta(days=days)) for days in (2, 1))
     assert (
         f"卡住了 3 评 签字还没有结束 2026年星级评定 逾期 {brief_day(ended)} 看进度"
-        f" 会 2 项会议任务没办结 修路、修灯 逾期 {two_ago} 看任务 会 1 项整改任务没办结 逾期 {yesterday} 看任务"
+        f" 会 2 项会议任务没办结 修路、修灯 逾期 {brief_day(ago(2))} 看任务 会 1 项整改任务没办结 逾期 {brief_day(ago(1))} 看任务"
         f" 7 天内到期 1 会 2 项会议任务到期 开会、扫地 {brief_day(today())} 看任务 本月定下的 0"
     ) in visitor("chen").open("/town").words
 
@@ -89,46 +90,31 @@ def test_counts_matters_of_the_town_that_are_late_due_or_closed(in_db, visitor):
 
     with in_db:
         for text, days in (("路灯不亮", -3), ("井盖松了", -1), ("水沟堵了", 7), ("公交站没有凳子", 8)):
-            telling.accepted(telling.reported(), title=text).due_on = today() + timedelta(days=days)
-        telling.reported(text="账目没有公开", is_direct=True).due_on = today() - timedelta(days=2)
-        telling.done(telling.accepted(telling.reported(), title="树枝挡路")).due_on = today() - timedelta(days=1)
-        done = telling.done(telling.accepted(telling.reported(), title="球场积水"))
-        telling.done(done, satisfaction=Satisfaction.SATISFIED)
+            accepted(reported(), title=text).due_on = soon(days)
+        reported(text="账目没有公开", is_direct=True).due_on = ago(2)
+        done(accepted(reported(), title="树枝挡路")).due_on = ago(1)
+        rated(done(accepted(reported(), title="球场积水")))
         for step in db.session.scalars(select(Step).where(Step.entered_at.is_not(None))):
             step.entered_at -= timedelta(days=10)
-    first, last = (brief_day(today() + timedelta(days=days)) for days in (-3, 7))
     assert (
-        f"卡住了 1 办 3 件事逾期没有办 路灯不亮、直接交镇的事项、井盖松了 逾期 {first} 看事项"
-        f" 7 天内到期 1 办 到期：水沟堵了 {last} 看事项 本月定下的 1 办 办结：球场积水 {brief_day(today())} 看结果 "
+        f"卡住了 1 办 3 件事逾期没有办 路灯不亮、直接交镇的事项、井盖松了 逾期 {brief_day(ago(3))} 看事项"
+        f" 7 天内到期 1 办 到期：水沟堵了 {brief_day(soon(7))} 看事项 本月定下的 1 办 办结：球场积水 {brief_day(today())} 看结果 "
     ) in visitor("chen").open("/town").words
-    before = month_of(today()).before
-    assert "球场积水" not in visitor("chen").open(f"/town/{before.since.year}/{before.since.month}")
+    assert "球场积水" not in visitor("chen").open(PAST_PAGE)
 
 
 def test_says_how_many_matters_of_the_month_were_answered_in_time(in_db, visitor):
-    """The office comes here from 更多. What was answered late is late, also once it was answered again."""
-    yesterday = today() - timedelta(days=1)
-
-    def make():
-        late = telling.accepted(telling.reported())
-        late.due_on = yesterday
-        late = telling.done(late)
-        rate(late, Satisfaction.DISSATISFIED, "又不亮了", edit=telling.edit(late, None))
-        telling.done(read_whole(late))
-
-    office, path = visitor("lin"), f"/town/{yesterday.year}/{yesterday.month}"
-    assert 'href="/town"' in office.open("/more")
+    office, path = visitor("lin"), f"/town/{ago(1).year}/{ago(1).month}"
     assert "按时办结率" not in office.open(path), "none was due"
-    in_db(make)
+    with in_db:
+        accepted(reported()).due_on = ago(1)
     figures = section(office.open(path), "微实事")
     assert "按时办结率</b>" in figures
     assert "0 / 1</span>" in figures
 
 
 def test_tells_published_stars_by_their_number_and_objections_to_them(in_db, visitor):
-    first_day = month_of(today()).since
-    due = today() + timedelta(days=7)
-
+    first_day, due = month_of(today()).since, soon(7)
     with in_db:
         round_, (first, *_) = announced()
         db.session.execute(update(Publication).values(at=start_of_day(first_day)))
@@ -139,16 +125,14 @@ def test_tells_published_stars_by_their_number_and_objections_to_them(in_db, vis
     ) in visitor("chen").open("/town").words
     in_db(lambda: db.session.execute(update(Publication).values(step=Stage.DECIDED)))
     assert "3 个经济社站定了星级" in visitor("chen").open("/town").words
-    past_month = month_of(today()).before.since
-    assert "定了星级" not in visitor("chen").open(f"/town/{past_month.year}/{past_month.month}")
+    assert "定了星级" not in visitor("chen").open(PAST_PAGE)
 
 
 def test_of_a_past_month_shows_what_it_left_and_no_present_work(in_db, visitor, monkeypatch):
-    past_month = month_of(today()).before
-    in_db(lambda: (passed("东一", "修路方案", past_month.since), passed("东二", "修桥方案", past_month.until)))
+    in_db(lambda: (passed("东一", "修路方案", PAST_MONTH.since), passed("东二", "修桥方案", PAST_MONTH.until)))
     reader = visitor("chen")
-    page = reader.open(f"/town/{past_month.since.year}/{past_month.since.month}")
-    decided = section(page, f"{past_month.since.month}月定下的")
+    page = reader.open(PAST_PAGE)
+    decided = section(page, f"{PAST_MONTH.since.month}月定下的")
     assert decided.index("东二通过修桥方案") < decided.index("东一通过修路方案"), "the latest first"
     assert "修路方案" not in reader.open("/town")
     assert "卡住了" not in page
@@ -175,7 +159,7 @@ def test_is_the_same_whatever_judges_enter(in_db, visitor):
     assert about_rounds() == old_sections
 
 
-def test_is_the_desk_of_a_leader_with_what_waits_for_their_signature(in_db, visitor):
+def test_is_the_desk_of_a_leader_unless_they_work_in_the_office(in_db, visitor):
     assert "全镇一页" in visitor("chen").open("/")
     in_db(lambda: give("lin", Role.APPROVER, "西樵镇"))
     assert "卡住了" not in visitor("lin").open("/"), "who works in the office has its desk"

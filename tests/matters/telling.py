@@ -1,23 +1,35 @@
-"""Matters for tests, told in the actions that everybody uses."""
+"""Matters for tests, prepared by the actions of the product."""
 
 import re
 from datetime import timedelta
 from decimal import Decimal
 
 import pytest
+from sqlalchemy import func, select
 
-from tests.cast import account, unit
+from tests.cast import account, one, unit
+from tests.database import InDatabase
+from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.accepting import accept
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
-from xiqiao.matters.closing import drop, rate
+from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
+from xiqiao.matters.joining import join
 from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction, Track
+from xiqiao.matters.notices import post_notice
 from xiqiao.matters.project_changes import plan_project
+from xiqiao.matters.projects import project_snapshot
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports import report_matter
+from xiqiao.matters.settings import PUBLIC_FORM
+from xiqiao.matters.stations import station_code
 from xiqiao.matters.steps import decision_list, next_step
+from xiqiao.matters.taking_back import take_back
+from xiqiao.resources.models import Place
+from xiqiao.rulebook.actions import change_rule
+from xiqiao.rulebook.models import RuleRow
 
 LAMP = "村口第二盏路灯不亮，晚上看不见路。"
 
@@ -34,16 +46,14 @@ def reported(text=LAMP, at="东一", name="陈大妈", phone="13800009999", plac
 LINE = "村口的路灯不亮"
 
 
-def accepted(matter, to=None, by="wen", title=LINE, **more):
-    step = next_step(matter.steps)
-    accept(matter, step, to=to, theme="环境", title=title, **more, edit=edit(matter, by))
+def accepted(matter, to=None, by="wen", title=LINE):
+    accept(matter, next_step(matter.steps), to=to, theme="环境", title=title, edit=edit(matter, by))
     return matter
 
 
 def done(matter, text="换好了。", by="wen", **entered):
     """Finish the next step with a text."""
-    step = next_step(matter.steps)
-    finish_step(matter, step, text, **entered, edit=edit(matter, by))
+    finish_step(matter, next_step(matter.steps), text, **entered, edit=edit(matter, by))
     return matter
 
 
@@ -89,14 +99,8 @@ def chosen(title="穗丰市场停车场", at="西樵镇"):
 def planned(milestones=((30, "完成设计"), (90, "完工验收")), to="樵东村", **more):
     """Return a project with milestones, each that many days from today."""
     project = chosen(**more)
-    until = [(today() + timedelta(days=days), name) for days, name in milestones]
-    facts = {
-        "starts_on": today(),
-        "ends_on": today() + timedelta(days=100),
-        "planned": Decimal(250_000),
-        "goal": "新增 80 个车位",
-    }
-    plan_project(project, unit(to), facts, until, reason="就近", edit=edit(project, "lin"))
+    until = [(soon(days), name) for days, name in milestones]
+    plan(project, until, reason="就近", to=to, planned=Decimal(250_000), goal="新增 80 个车位")
     return read_whole(project)
 
 
@@ -108,9 +112,7 @@ def step_url(in_db, key):
 
 def enter(person, key, **fields):
     """Send the form of the next step."""
-    with person.app.app_context():
-        step = next_step(load(key).steps).id
-    return person.fill_in(f"/matters/{key}", f"/matters/{key}/steps/{step}", **fields)
+    return person.fill_in(f"/matters/{key}", step_url(InDatabase(person.app), key), **fields)
 
 
 def ago(days):
@@ -119,7 +121,7 @@ def ago(days):
 
 def edit(matter, by="wen"):
     """Return the edit of somebody who has just opened the page of the matter. `by` None: a villager."""
-    return Edit(by and account(by), now(), matter.version)
+    return Edit(by and with_grants(account(by), today()), now(), matter.version)
 
 
 def refusal(act, *arguments, **keywords):
@@ -131,3 +133,72 @@ def refusal(act, *arguments, **keywords):
 def unfolded(page):
     """Return the page without its folded parts."""
     return re.sub(r"<details(?! open).*?</details>", "", page.html, flags=re.DOTALL)
+
+
+def rejected(matter):
+    return rated(matter, Satisfaction.DISSATISFIED, None)
+
+
+def joined(matter, into):
+    join(matter, into, edit(matter))
+    return read_whole(matter)
+
+
+def objected(matter):
+    object_to_dropping(matter, matter, "还是要办", edit(matter, None))
+    return read_whole(matter)
+
+
+def taken_up_again(matter):
+    reopen(matter, "还是要办", edit(matter))
+    return read_whole(matter)
+
+
+def soon(days):
+    return today() + timedelta(days=days)
+
+
+def plan(project, milestones, last=100, reason="雨季", to="樵东村", **facts):
+    """Plan a project as the office. It ends `last` days from today."""
+    facts = {"starts_on": today(), "ends_on": soon(last), **facts}
+    plan_project(project, unit(to), facts, milestones, reason=reason, edit=edit(project, "lin"))
+
+
+def switch(is_on):
+    """Open or close the public form."""
+    lin = account("lin")
+    seen = db.session.scalar(select(func.max(RuleRow.id))) or 0
+    change_rule(PUBLIC_FORM, is_on, today(), source="镇办会议", reason="试运行", drawn_from=seen, by=lin, at=now())
+
+
+def code_of(name="东一经济社党群服务站"):
+    return station_code(one(Place, name=name))
+
+
+def receipt_url(matter):
+    return f"/m/{matter.report.receipt}"
+
+
+def funded(days_ago=0):
+    """Return a 民生微实事 whose next step is its notice."""
+    matter = begun(Track.FUNDED)
+    for _ in range(3):
+        done(matter, on=ago(days_ago))
+    return matter
+
+
+def posted(matter, text="拟修文化楼", days_ago=0):
+    """Post the notice that is the next step."""
+    post_notice(matter, next_step(matter.steps), text=text, place="公开栏", on=ago(days_ago), edit=edit(matter))
+    return read_whole(matter)
+
+
+def taken_back(matter, name="", by="wen"):
+    """Take back the last step, or the one with this name."""
+    step_id = next(step.id for step in matter.steps if step.name == name) if name else None
+    take_back(matter, "日期写错了", step_id, edit=edit(matter, by))
+    return read_whole(matter)
+
+
+def snapshot_today(project):
+    return project_snapshot(project, today(), today())

@@ -1,18 +1,17 @@
-"""受理: what others read of a report is proposed without the words of whoever brought it."""
+"""受理, 交办 and 退回, and the titles under which others read a report."""
 
 from datetime import date
 
 import pytest
 
-from tests.matters.telling import LINE, accepted, begun, done, edit, load, rated, refusal, reported, unit
+from tests.cast import unit
+from tests.matters.telling import LAMP, LINE, accepted, begun, done, edit, load, rated, refusal, reported
 from xiqiao.core.clock import today
-from xiqiao.matters.accepting import reword, send_back
+from xiqiao.matters.accepting import hand_over, reword, send_back
 from xiqiao.matters.models import NO_LIMIT, Matter, Satisfaction
+from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.steps import steps_now
 from xiqiao.matters.wording import forwarding_text, proposed_title
-
-pytestmark = pytest.mark.usefixtures("context")
-
 
 #: The place and the words of a report, and what others read of it.
 LINES = [
@@ -43,12 +42,12 @@ LINES = [
 ]
 
 
-def test_the_line_is_proposed_in_words_of_the_offices_lists_alone():
+def test_the_proposed_title_has_only_words_of_the_offices_lists(context):
     for place, text, line in LINES:
         assert proposed_title(Matter(unit=unit("东一"), text=text, place=place)) == line, (place, text)
 
 
-def test_the_text_for_others_has_none_of_the_reporters_words():
+def test_the_text_for_others_has_none_of_the_reporters_words(context):
     matter = reported(place="陈大文家门口，１３８ 0000 9999")
     assert forwarding_text(matter) == "", "nobody has put it into words for others"
     matter = accepted(matter)
@@ -62,7 +61,7 @@ def test_the_text_for_others_has_none_of_the_reporters_words():
     assert forwarding_text(done(matter)) == ""
 
 
-def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
+def test_rewording_keeps_the_former_words_of_a_decision_but_not_of_a_report(context):
     for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案\n旧厂房改造成科创园。"])):
         for text in ("换灯", ""):
             reword(matter, "村口的路灯", text=text, edit=edit(matter))
@@ -70,12 +69,49 @@ def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
         assert [step.text for step in matter.steps if step.name == "更正"] == kept
 
 
-def test_a_typed_title_is_never_taken_for_a_provisional_one():
+def test_a_typed_title_is_never_taken_for_a_provisional_one(context):
     assert "日期" in refusal(accepted, reported(), title="路灯不亮，12月22日")
     assert begun(title="召开村民大会，3月5日").has_title
 
 
-def test_a_report_sent_back_in_its_second_round_is_handed_over_once():
+def test_a_report_sent_back_in_its_second_round_is_handed_over_once(context):
     matter = rated(done(accepted(reported(), unit("樵西村")), by="lin"), Satisfaction.DISSATISFIED, by="lin")
     send_back(matter, "不归我们管", edit(matter, "lin"))
     assert [step.name for step in steps_now(matter.steps)] == ["交办", "办理", "答复"]
+
+
+def test_a_matter_is_sent_back_once(context):
+    matter = accepted(reported(), to=unit("东一"))
+    due = matter.due_on
+    send_back(matter, "不归我们管", edit(matter, "feng"))
+    assert (matter.holder, matter.due_on, matter.steps[-2].text) == (unit("樵东村"), due, "不归我们管")
+    assert matter.steps[1].sentence == "交东一办"
+    for other in (matter, accepted(reported(), unit("樵东村")), done(accepted(reported(), unit("樵西村")))):
+        assert "只有交办来、还没有答复" in refusal(send_back, other, "不归我们管", edit(other))
+    hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
+    assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
+
+
+def test_a_direct_report_is_not_handed_to_its_village(context):
+    matter = reported(is_direct=True)
+    assert "直接交镇" in refusal(accepted, matter, unit("东一"), "lin")
+    assert not reported(at="西樵镇", is_direct=True).is_hidden_from(unit("西樵镇"))
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        (LAMP, "村口第二盏路灯不亮，晚上看不见路"),
+        ("请打13800009999找我。路灯不亮", "请打138****9999找我"),
+        ("路" * 24, "路" * 24),
+        ("路" * 25, "路" * 23 + "…"),
+        ("！井盖松了\n很危险", "井盖松了"),
+        ("？？", "？？"),
+        ("1、校门口没地方停车\n2、饭太硬", "校门口没地方停车"),
+        ("一、二队的路灯不亮", "一、二队的路灯不亮"),
+        ("1、十字路口的灯坏了", "十字路口的灯坏了"),
+        ("1.5米高的墙要倒了", "1.5米高的墙要倒了"),
+    ],
+)
+def test_a_title_is_the_first_sentence_without_phones(text, title):
+    assert title_of(text) == title

@@ -6,12 +6,12 @@ from threading import Barrier
 
 import pytest
 
-from tests.matters.telling import accepted, account, load, reported
+from tests.cast import account
+from tests.matters.telling import accepted, load, reported
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated
 from xiqiao.matters.actions import Edit, finish_step
-from xiqiao.matters.steps import next_step
 
 pytestmark = pytest.mark.both_engines
 
@@ -40,21 +40,13 @@ def test_no_number_is_given_out_twice(app):
     assert sorted(at_once(app, [lambda: reported().serial] * 5)) == [1, 2, 3, 4, 5]
 
 
-def test_of_two_who_answer_one_is_taken_and_the_other_is_told(app, in_db):
-    def make():
-        matter = accepted(reported())
-        return matter.id, matter.version
-
-    key, drawn_from = in_db(make)
+def test_of_two_who_answer_one_is_taken_and_the_other_is_told(app, in_db, matter):
+    drawn_from = in_db(lambda: accepted(load(matter)).version)
 
     def answer(login):
-        matter = load(key)
-        step = next(step for step in matter.steps if step.name == "答复")
-        finish_step(matter, step, login, edit=Edit(account(login), now(), drawn_from))
+        lamp = load(matter)
+        finish_step(lamp, lamp.steps[3], login, edit=Edit(account(login), now(), drawn_from))
         return login
 
-    first, second = at_once(app, [partial(answer, login) for login in ("wen", "liang")])
-    assert (first == "told") != (second == "told")
-    taken = first if second == "told" else second
-    assert in_db(lambda: [step.text for step in load(key).steps if step.name == "答复"]) == [taken]
-    assert in_db(lambda: next_step(load(key).steps).name) == "回访"
+    results = at_once(app, [partial(answer, login) for login in ("wen", "liang")])
+    assert sorted(results) == sorted(["told", in_db(lambda: load(matter).steps[3].text)])

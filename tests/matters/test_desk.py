@@ -1,48 +1,44 @@
 """Lines of 办事 on the desk, for whoever holds a matter, whoever brought it, and the office once it is late."""
 
-import pytest
-
+from tests.cast import account, unit
 from tests.matters.telling import (
     LINE,
     accepted,
-    account,
     ago,
     answered,
     begun,
     done,
     dropped,
     enter,
+    joined,
     load,
+    rejected,
     reported,
-    unit,
 )
-from tests.matters.test_figures import joined, rejected
 from xiqiao.core.text import brief_day
 from xiqiao.matters.models import Track
 
 
-def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_db):
-    matter = in_db(lambda: reported().id)
-    title = in_db(lambda: load(matter).title)
-    desk = visitor("wen").open("/")
+def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_db, matter):
+    wen, title = visitor("wen"), in_db(lambda: load(matter).title)
+    desk = wen.open("/")
     assert f"待受理：{title}" in desk
     assert f'href="/matters/{matter}"' in desk
     assert title not in visitor("feng").open("/")
-    in_db(lambda: reported())
-    desk = visitor("wen").open("/")
-    assert "办事：2 件在您手上 新反映 2 件" in desk.words
+    in_db(reported)
+    assert "办事：2 件在您手上 新反映 2 件" in wen.open("/").words
     in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
-    assert "新反映 1 件，不满意 1 件" in visitor("wen").open("/")
+    assert "新反映 1 件，不满意 1 件" in wen.open("/")
     in_db(lambda: dropped(load(matter + 1)))
-    assert "反映人不满意" in visitor("wen").open("/")
+    assert "反映人不满意" in wen.open("/")
     in_db(lambda: begun(Track.FUNDED, at="西一", listed_as=""))
     assert "没有期限" in visitor("jie").open("/")
 
 
-def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, in_db):
+def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
-    in_db(lambda: answered(phone="").id)
+    in_db(lambda: answered(phone=""))
     assert f"请打电话：{LINE}" in wen.open("/")
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
@@ -57,43 +53,34 @@ def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, 
     assert "请打电话" not in wen.open("/")
 
 
-def test_whoever_left_a_phone_is_called_for_a_week_where_nothing_will_be_done(visitor, in_db):
-    key, wen = in_db(lambda: dropped(accepted(reported())).id), visitor("wen")
-    in_db(reported)
-    for days in (8, 7):
+def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db, matter):
+    lin = visitor("lin")
+    for days in (1, 30):
         with in_db:
-            load(key).ended_on = ago(days)
-        assert (f"请打电话：{LINE}" in wen.open("/")) is (days == 7)
-    wen.fill_in(f"/matters/{key}/note", text="打过电话了")
-    assert "请打电话" not in wen.open("/")
-
-
-def test_what_is_late_comes_to_the_office_some_days_after_it_came_to_the_holder(visitor, in_db):
-    matter = in_db(lambda: reported().id)
-
-    def due(days):
-        load(matter).due_on = ago(days)
-
-    in_db(lambda: due(1))
-    assert "逾期没有办" not in visitor("lin").open("/")
-    in_db(lambda: due(30))
-    desk = visitor("lin").open("/")
-    assert "逾期没有办：" in desk
-    assert f"逾期 {brief_day(ago(30))}" in desk  # so it stands among what is late
+            load(matter).due_on = ago(days)
+        assert ("逾期没有办：" in lin.open("/")) is (days == 30)
     with in_db:
         for number in range(5):
             accepted(reported(), title=f"灯{number}").due_on = ago(40 - number)
-    assert "6 件事逾期没有办 灯0、灯1、灯2、灯3、灯4等" in visitor("lin").open("/").words
+    assert f"6 件事逾期没有办 灯0、灯1、灯2、灯3、灯4等 逾期 {brief_day(ago(40))}" in lin.open("/").words
 
 
-@pytest.mark.parametrize("is_joined", [False, True])
-def test_whoever_brought_it_is_told_for_a_week_that_nothing_will_be_done(visitor, in_db, is_joined):
+def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_week(visitor, in_db):
     with in_db:
-        matter = reported("公交站没有凳子", account=account("hebo"))
-        key = dropped(load(joined(matter, reported()).joined_to_id) if is_joined else matter).id
-    hebo = visitor("hebo")
+        matter = accepted(reported())
+        joined(reported("公交站没有凳子", account=account("hebo")), matter)
+        keys = [dropped(each).id for each in (load(matter.id), reported("井盖松了", account=account("mai")))]
+    wen, hebo, mai = visitor("wen"), visitor("hebo"), visitor("mai")
     assert "没有办理，请看原因" in hebo.open("/matters")
     for days in (8, 7):
         with in_db:
-            load(key).ended_on = ago(days)
-        assert ("没有办理：公交站没有凳子" in hebo.open("/")) is (days == 7)
+            for key in keys:
+                load(key).ended_on = ago(days)
+        for reader, line in (
+            (wen, f"请打电话：{LINE}"),
+            (hebo, "没有办理：公交站没有凳子"),
+            (mai, "没有办理：井盖松了"),
+        ):
+            assert (line in reader.open("/")) is (days == 7), line
+    wen.fill_in(f"/matters/{keys[0]}/note", text="打过电话了")
+    assert "请打电话" not in wen.open("/")

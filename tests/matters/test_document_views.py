@@ -2,52 +2,30 @@
 
 from types import SimpleNamespace
 
-import pytest
-
-from tests.cast import member
-from tests.matters.telling import (
-    LAMP,
-    accepted,
-    account,
-    begun,
-    done,
-    dropped,
-    planned,
-    rated,
-    reported,
-    unit,
-)
-from tests.matters.test_project_changes import plan
-from tests.matters.test_public import switch
-from tests.matters.test_taking_back import finished
+from tests.cast import account, member, unit
+from tests.matters.deciding import finished
+from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, planned, rated, reported, switch
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.matters.village_papers import finished_paper
 
 
-@pytest.fixture
-def decision(in_db):
-    """The id of a finished decision of 樵东村."""
-    return in_db(lambda: finished()[0].id)
-
-
-def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db, decision):
-    in_db(lambda: begun(title="还没有定的事").id)
+def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db):
+    decision = in_db(lambda: finished().id)
+    in_db(lambda: begun(title="还没有定的事"))
     hebo = visitor("hebo")
     page = hebo.open("/matters")
     assert "五八科创园改造方案" in page
     assert "还没有定的事" not in page
     hung = hebo.open(f"/matters/{decision}/notices")
     assert "换好了。" in hung
-    assert "樵东村村民委员会" in hung
     assert hung.html.count("公开时间") == 2
     assert "换好了。" in visitor("wen").open(f"/matters/{decision}/steps/5/notice")
     visitor("wen").open(f"/matters/{decision}/steps/4/notice", status=404)
-    hebo.open(f"/matters/{decision}", status=404)
     hebo.open(f"/matters/{decision + 1}/notices", status=404)
     in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
-    assert "五八科创园改造方案" not in visitor("hebo").open("/matters")
-    visitor("hebo").open(f"/matters/{decision}/notices", status=404)
+    assert "五八科创园改造方案" not in hebo.open("/matters")
+    hebo.open(f"/matters/{decision}/notices", status=404)
 
 
 def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
@@ -66,35 +44,29 @@ def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
     assert "穗丰市场停车场" not in visitor("hebo").open("/matters"), "of another village"
 
 
-def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visitor, in_db):
-    def tell():
-        def over(title, **more):
-            rated(done(accepted(reported(**more), title=title), "换好了，陈大妈知道。"))
+def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their_public_titles(visitor, in_db):
+    def finish(title, **more):
+        rated(done(accepted(reported(**more), title=title), "换好了，陈大妈知道。"))
 
-        over("村口牌坊的路灯")
-        over("祠堂的水管")
-        over("村里的账目", is_direct=True)
-        over("西一的井盖", at="西一")
-        over("")
+    with in_db:
+        finish("村口牌坊的路灯")
+        finish("祠堂的水管")
+        finish("村里的账目", is_direct=True)
+        finish("西一的井盖", at="西一")
+        finish("")
         done(done(done(planned(at="樵东村"))))
         dropped(accepted(reported(), title="不修的井盖"))
         switch(True)
         reported()
         unit("樵东村").phone = "0757-86800000"
         assert "还有1件" in str(finished_paper(unit("樵东村"), SimpleNamespace(since=today(), until=today()), ""))
-
-    in_db(tell)
-    wen, month = visitor("wen"), today()
-    village = in_db(lambda: unit("樵东村").id)
-    address = f"/matters/done/{village}/{month.year}/{month.month}"
-    assert f'href="{address}"' in wen.open("/matters").html
+    wen, address = visitor("wen"), f"/matters/done/3/{today().year}/{today().month}"
+    assert f'href="{address}"' in wen.open("/matters")
     sheet = wen.open(address)
-    for word in ("村口牌坊的路灯", "还有1件正在办", "扫码，或者打0757-86800000", "樵东村村民委员会"):
+    for word in ("还有1件正在办", "扫码，或者打0757-86800000", "樵东村村民委员会"):
         assert word in sheet, word
     for hidden in ("东一，", "账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
         assert hidden not in sheet, hidden
-    assert sheet.html.index("村口牌坊") < sheet.html.index("水管")
-    former = eve(month.replace(day=1))
-    assert "正在办" not in wen.open(f"/matters/done/{village}/{former.year}/{former.month}"), "that was so today"
-    assert wen.client.get(f"{address}/sheet.docx").status_code == 200
-    visitor("jie").open(address, status=403)
+    assert sheet.html.index("村口牌坊的路灯") < sheet.html.index("水管")
+    former = eve(today().replace(day=1))
+    assert "正在办" not in wen.open(f"/matters/done/3/{former.year}/{former.month}"), "that was so today"

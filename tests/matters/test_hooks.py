@@ -2,32 +2,20 @@
 
 import pytest
 
-from tests.matters.telling import (
-    accepted,
-    account,
-    ago,
-    done,
-    dropped,
-    edit,
-    load,
-    planned,
-    rated,
-    refusal,
-    reported,
-    unit,
-)
+from tests.cast import account, unit
+from tests.matters.telling import accepted, ago, done, dropped, load, planned, rated, refusal, reported, taken_up_again
 from tests.organisation.conftest import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.closing import reopen
 from xiqiao.matters.hooks import MattersOnUnits
 from xiqiao.matters.models import MatterState
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.queries import town
 
-pytestmark = [pytest.mark.both_engines, pytest.mark.usefixtures("context")]
+pytestmark = pytest.mark.usefixtures("context")
 
 
+@pytest.mark.both_engines
 def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     old, new = branch("西二"), unit("西一")
     own = reported(at="西二").id
@@ -40,7 +28,7 @@ def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     assert (load(own).unit, load(own).holder) == (new, unit("樵西村"))
     assert (load(held).unit, load(held).holder) == (new, new)
     assert (load(closed.id).state, load(closed.id).unit) == (MatterState.DONE, old)
-    reopen(paused, "再办", edit(paused))
+    taken_up_again(paused)
     assert paused.unit == paused.holder == paused.responsible == new
 
 
@@ -56,6 +44,7 @@ def test_what_went_past_a_village_to_the_town_does_not_come_to_it_by_a_merger():
     assert [load(key).holder for key in (held, over.id, elsewhere)] == [town(), town(), neighbours]
 
 
+@pytest.mark.both_engines
 def test_a_unit_is_not_dissolved_while_something_is_open_there():
     old = branch("西二")
     matter = done(done(planned(to="西二", at="樵东村"), ""), "")  # the office has it now, and they answer for it

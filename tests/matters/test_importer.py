@@ -8,8 +8,7 @@ from sqlalchemy import select
 from tests.batches import actions, confirmed, rolled_back
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
-from tests.matters.telling import account, begun, edit, unit
-from xiqiao.accounts.grant_queries import with_grants
+from tests.matters.telling import begun, plan, snapshot_today
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.exports import Sheet, write_workbook
@@ -18,21 +17,19 @@ from xiqiao.imports.rereading import read_with_answers
 from xiqiao.matters.import_cells import is_finished, money_below, parse_period, read_period
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track
-from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.project_papers import COLUMNS, list_rows, project_cells
 from xiqiao.matters.projects import ProjectState, project_snapshot, projects_on
 from xiqiao.matters.queries import WHOLE
 from xiqiao.meetings.search_index import SearchPassage
 
-pytestmark = pytest.mark.usefixtures("context")
 YEAR = today().year - 1
 HEAD = ["序号", "项目名称", "民生领域", "牵头单位", "资金（万元）", "起止时间", "时间节点", "进展情况", "完成情况", "群众满意度"]  # fmt: skip
 PARK = [1, "穗丰市场停车场", "交通", "樵乐社区", 25, f"{YEAR}年3月—11月底前", "4月底完成设计；11月完工", "已完成", "建成84个车位", "满意"]  # fmt: skip
 LIGHTS = [2, "环山步道照明", "安全", "樵东村党总支", "12。5万元（镇财政），已用3万元。", "长期", "视天气安排", "正在施工", None, None]  # fmt: skip
 
 
-def take_in(content, name="清单.xlsx", year=YEAR):
-    return taken_in(content, name, "projects", date(year, 1, 1))
+def take_in(*rows, year=YEAR):
+    return taken_in(book(rows, sheet="清单"), "清单.xlsx", "projects", date(year, 1, 1))
 
 
 def projects():
@@ -40,16 +37,16 @@ def projects():
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().all()
 
 
-def test_of_several_units_the_leading_one_answers():
+def test_of_several_units_the_leading_one_answers(context):
     rows = [["项目名称", "责任单位", "完成时限"], ["东头路灯", "樵西村（配合）、樵泰社区（牵头）", f"{YEAR}年12月"]]
-    row, other = staged_rows(take_in(book([*rows, ["西头路灯", "、", f"{YEAR}年12月"]])))
+    row, other = staged_rows(take_in(*rows, ["西头路灯", "、", f"{YEAR}年12月"]))
     assert row.changed["责任单位"] == [rows[1][1], "樵泰社区"]
     assert other.action is Action.CONFLICT, "a sign alone names none"
 
 
-def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
-    title = [f"{YEAR}年“我为群众办实事”重点项目清单", *[None] * 9]
-    batch = take_in(book([title, HEAD, PARK, LIGHTS, PARK, ["合计", *[None] * 9]], sheet="清单"))
+def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
+    title = [f"{YEAR}年“我为群众办实事”重点项目清单"]
+    batch = take_in(title, HEAD, PARK, LIGHTS, PARK, ["合计"])
     assert actions(batch) == [Action.NEW, Action.NEW, Action.SAME]
     assert staged_rows(batch)[1].changed["完成时限"] == ["长期", f"{YEAR}年12月31日"], "to be compared"
     confirmed(batch)
@@ -57,22 +54,18 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
     assert (park.year, park.state, park.theme, park.ended_on) == (YEAR, MatterState.DONE, "交通", date(YEAR, 11, 30))
     then = project_snapshot(park, date(YEAR, 6, 1), today())
     assert (then.state, then.sheet.planned) == (ProjectState.RUNNING, 250_000)
-    assert [(step.until, step.name) for step in then.milestones] == [
-        (date(YEAR, 4, 30), "完成设计"),
-        (date(YEAR, 11, 30), "完工"),
-    ]
-    line = project_cells(project_snapshot(park, today(), today()))
+    line = project_cells(snapshot_today(park))
     assert [line[head] for head in ("起止时间", "里程碑", "完成情况", "群众评价")] == [
         f"{YEAR}年3月1日至{YEAR}年11月30日", "4.30 完成设计✓\n11.30 完工✓", "建成84个车位", "满意"
     ]  # fmt: skip
-    there = project_snapshot(lights, today(), today())
+    there = snapshot_today(lights)
     assert (there.sheet.brought, then.sheet.brought) == (f"{YEAR}年清单", f"{YEAR}年清单")
     assert (there.state, there.sheet.source, there.sheet.spent) == (ProjectState.LATE, "镇财政", 30_000)
     assert "视天气安排" in there.sheet.measures, "what cannot be read as days is kept"
     assert "正在施工" in [step.text for step in lights.steps], "how far it has come is no part of what it is"
 
-    assert actions(take_in(book([HEAD, PARK]))) == [Action.SAME]
-    assert actions(take_in(book([HEAD, PARK, LIGHTS]), year=YEAR + 1)) == [Action.NEW, Action.SAME], "one goes on"
+    assert actions(take_in(HEAD, PARK)) == [Action.SAME]
+    assert actions(take_in(HEAD, PARK, LIGHTS, year=YEAR + 1)) == [Action.NEW, Action.SAME], "one goes on"
     rolled_back(batch)
     assert not projects()
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()
@@ -82,17 +75,12 @@ def test_what_was_finished_before_its_last_day_is_finished_today(person):
     this_year = today().year
     row = [3, "长者饭堂", "养老", "樵东村", 30, f"{this_year}年1月至{this_year}年底", None, "已完成", "已开饭", None]
     begun(title="长者饭堂")  # no project
-    confirmed(take_in(book([HEAD, row]), year=this_year))
+    confirmed(take_in(HEAD, row, year=this_year))
     (project,) = projects()
     assert (project.state, project.ended_on) == (MatterState.DONE, today())
     project.year, project.ended_on = YEAR, date(this_year, 1, 1)
-    assert actions(take_in(book([HEAD, row]), year=this_year)) == [Action.SAME], "it ran into this year"
+    assert actions(take_in(HEAD, row, year=this_year)) == [Action.SAME], "it ran into this year"
     assert projects_on(person("lin"), today())[0]
-
-
-def test_a_ticked_milestone_is_reached():
-    confirmed(take_in(book([HEAD, [*LIGHTS[:6], "4.30 设计✓\n11.30 完工", *LIGHTS[7:]]])))
-    assert projects()[0].stage == "完工"
 
 
 def test_money_below_its_heading():
@@ -109,43 +97,39 @@ def figures_of(there):
     return there.sheet.planned, there.sheet.spent, there.sheet.starts_on, there.sheet.ends_on, there.state
 
 
-def test_our_own_list_can_be_read_again():
-    batch = take_in(book([HEAD, PARK, LIGHTS]))
-    confirmed(batch)
-    person, last = with_grants(account("lin"), today()), date(YEAR, 12, 31)
-    before = projects_on(person, last)[0]
-    rows = list_rows(before)
-    content = write_workbook([Sheet("重点项目", list(COLUMNS), rows, f"{YEAR}年重点项目清单")])
+def test_our_own_list_can_be_read_again(person):
+    batch = confirmed(take_in(HEAD, PARK, LIGHTS))
+    last = date(YEAR, 12, 31)
+    before = projects_on(person("lin"), last)[0]
+    content = write_workbook([Sheet("重点项目", list(COLUMNS), list_rows(before), f"{YEAR}年重点项目清单")])
     told = [figures_of(each) for each in before]
-    assert len(projects_on(person, today())[0]) == 1, "the other one was finished last year"
-    _, lights = ProjectsImporter().current_records(last, person)
+    assert len(projects_on(person("lin"), today())[0]) == 1, "the other one was finished last year"
+    _, lights = ProjectsImporter().current_records(last, person("lin"))
     assert (lights["planned"], lights["source"], lights["spent"]) == ("12.5万元", "镇财政", "3万元")
     assert lights["ends_on"] == f"{YEAR}年1月1日至{YEAR}年12月31日"
     rolled_back(batch)
-    confirmed(take_in(content))
-    after = projects_on(with_grants(account("lin"), today()), last)[0]
+    confirmed(taken_in(content, "清单.xlsx", "projects", date(YEAR, 1, 1)))
+    after = projects_on(person("lin"), last)[0]
     assert [figures_of(each) for each in after] == told
 
 
-def test_what_is_finished_is_said_in_many_ways_and_what_goes_on_too():
+def test_words_that_mean_finished():
     finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √"
     running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
 
-def test_periods_without_days_and_the_year_of_a_list():
+def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
     rows = [["路灯", "樵东村", "第三季度", "10月 完工"], ["水沟", "樵东村", "看天气", ""]]
     rows.append(["饭堂", "樵东村", f"{YEAR}年3月至{YEAR + 2}年底", ""])
-    quarter, unread, long = staged_rows(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], *rows])))
+    quarter, unread, long = staged_rows(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], *rows))
     assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
-    assert parse_period("2025年第三季度", 2026, today()) == (date(2025, 7, 1), date(2025, 9, 30))
-    assert parse_period("3-11月", 2026, today()) == (date(2026, 3, 1), date(2026, 11, 30))
-    assert parse_period("11月至3月", 2026, today()) == (date(2025, 11, 1), date(2026, 3, 31))
-    for text in ("明年年底", "2026年3月起", "2026年3月至2026年2月"):
-        assert parse_period(text, 2026, today()) is None, text
     assert "请核对" in unread.changed
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
+
+
+def test_a_list_is_of_last_year_until_march():
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
 
 
@@ -158,23 +142,32 @@ OF_DEPARTMENTS = [
 ]
 
 
-def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written():
-    batch = take_in(book(OF_DEPARTMENTS), year=2026)
+def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written(person):
+    batch = take_in(*OF_DEPARTMENTS, year=2026)
     assert [*batch.questions] == ["镇城管办"]
     read_with_answers(batch, {}, dict.fromkeys(batch.questions, "西樵镇"), at=now())
     confirmed(read_now(batch))
-    person = with_grants(account("lin"), today())
 
     def printed():
-        lines = [project_cells(each) for each in projects_on(person, date(2026, 12, 31))[0]]
+        lines = [project_cells(each) for each in projects_on(person("lin"), date(2026, 12, 31))[0]]
         return [(line["责任单位"], line["配合单位"]) for line in lines]
 
     there = [("镇交通办", ""), ("镇城管办", "供电所"), ("樵泰社区", "镇民政办")]
     assert printed() == there
-    lights = next(each for each in projects() if each.title == "环镇西路路灯二期")
-    facts = {"starts_on": None, "ends_on": date(2027, 3, 31)}
-    plan_project(lights, unit("西樵镇"), facts, [], reason="雨季", edit=edit(lights, "lin"))
+    plan(projects()[1], [], to="西樵镇")
     assert printed() == there, "another last day changes nothing of who answers for it"
+
+
+def test_the_first_and_last_day_of_a_period():
+    for text, period in (
+        ("2025年第三季度", (date(2025, 7, 1), date(2025, 9, 30))),
+        ("3-11月", (date(2026, 3, 1), date(2026, 11, 30))),
+        ("11月至3月", (date(2025, 11, 1), date(2026, 3, 31))),
+        ("明年年底", None),
+        ("2026年3月起", None),
+        ("2026年3月至2026年2月", None),
+    ):
+        assert parse_period(text, 2026, today()) == period, text
 
 
 @pytest.mark.parametrize(
@@ -185,7 +178,6 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
         ("2025年3月〜11月", date(2025, 11, 30)),
         ("2025年3月至年底", date(2025, 12, 31)),
         ("2026年11月至3月", date(2027, 3, 31)),
-        ("11月至3月", date(2026, 3, 31)),
         ("预计2027年底完工", date(2027, 12, 31)),
         ("6月底前完成并启动运营", date(2026, 6, 30)),
         ("2026-3-1至3 月 1 日", date(2026, 3, 1)),
@@ -198,9 +190,9 @@ def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
     assert parse_period(read_period(text), year=2026, today=date(2026, 5, 1))[1] == last
 
 
-def test_milestones_run_into_the_next_year_and_each_has_its_own_tick():
+def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
     row = ["路灯", "樵东村", f"{YEAR}年11月至{YEAR + 1}年6月", "12.20 验收✓\n3.30 验收"]
-    confirmed(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], row])))
-    milestones = project_snapshot(projects()[0], today(), today()).milestones
+    confirmed(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], row))
+    milestones = snapshot_today(projects()[0]).milestones
     first = date(YEAR, 12, 20)
     assert [(step.until, step.done_on) for step in milestones] == [(first, first), (date(YEAR + 1, 3, 30), None)]

@@ -1,7 +1,8 @@
 """Who reports, reads and handles matters: each cell by hand."""
 
 from tests import policy
-from tests.matters.telling import accepted, done, dropped, planned, reported, unit
+from tests.cast import unit
+from tests.matters.telling import accepted, done, dropped, planned, reported
 from tests.organisation.conftest import BASIS
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today

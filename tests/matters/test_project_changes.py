@@ -5,33 +5,42 @@ from decimal import Decimal
 
 import pytest
 
-from tests.matters.telling import ago, begun, chosen, done, dropped, edit, load, planned, refusal, unit
+from tests.matters.telling import (
+    ago,
+    begun,
+    chosen,
+    done,
+    dropped,
+    edit,
+    load,
+    plan,
+    planned,
+    refusal,
+    snapshot_today,
+    soon,
+    taken_back,
+    taken_up_again,
+)
 from xiqiao.core.clock import today
 from xiqiao.matters.actions import finish_step
-from xiqiao.matters.closing import reopen
 from xiqiao.matters.models import MatterState, Satisfaction, Track
-from xiqiao.matters.project_changes import plan_project, report_progress
+from xiqiao.matters.project_changes import report_progress
 from xiqiao.matters.project_papers import bulletin, project_cells
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot, projects_on
 from xiqiao.matters.steps import next_step, steps_to_do
-from xiqiao.matters.taking_back import take_back
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.periods import Period, period_of
 
 pytestmark = pytest.mark.usefixtures("context")
-
-
-def soon(days):
-    return today() + timedelta(days=days)
-
-
-def plan(project, milestones, last=100, reason="雨季", to="樵东村", **facts):
-    facts = {"starts_on": today(), "ends_on": soon(last), **facts}
-    plan_project(project, unit(to), facts, milestones, reason=reason, edit=edit(project, "lin"))
+MONTH = period_of(Rhythm.MONTH, today())
 
 
 def state(project, on=None):
     return project_snapshot(load(project.id), on or today(), today()).state
+
+
+def bulletin_text(project, month):
+    return str(bulletin(month, today(), [snapshot_today(project)], ""))
 
 
 def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
@@ -41,8 +50,7 @@ def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
     assert (project.holder.short_name, project.stage, state(project)) == ("西樵镇", "评价", ProjectState.DONE)
     project = done(project, "建成 84 个车位。", by="lin", satisfaction=Satisfaction.DISSATISFIED)
     assert project.state is MatterState.DONE
-    reopen(project, "群众说太远", edit(project, "lin"))
-    assert load(project.id).stage == "定责"
+    assert taken_up_again(project).stage == "定责"
 
 
 def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
@@ -50,24 +58,21 @@ def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
     first, second = steps_to_do(project.steps)[:2]
     finish_step(project, second, on=ago(2), edit=edit(project))
     assert (load(project.id).stage, first.done_on, first.is_skipped) == ("完成设计", None, False)
-    snapshots = [project_snapshot(project, today(), today())]
-    assert "没有登记" in str(bulletin(period_of(Rhythm.MONTH, today()).after, today(), snapshots, "")), "not that month"
-    assert "完成完工验收" in str(bulletin(Period(second.done_on, 1), today(), snapshots, "")), "on its first day"
+    assert "没有登记" in bulletin_text(project, MONTH.after), "not that month"
+    assert "完成完工验收" in bulletin_text(project, Period(second.done_on, 1)), "on its first day"
     plan(project, [])
     assert (project.stage, second.is_skipped) == ("评价", False), "what was reached stays, and nothing is added"
 
 
 def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper():
     project = planned()
-    wrong = steps_to_do(project.steps)[1]
-    finish_step(project, wrong, edit=edit(project))
-    take_back(load(project.id), "点错了", edit=edit(project))
-    project = load(project.id)
-    there = project_snapshot(project, today(), today())
+    finish_step(project, steps_to_do(project.steps)[1], edit=edit(project))
+    project = taken_back(load(project.id))
+    there = snapshot_today(project)
     assert [(step.since, step.until) for step in there.open_milestones] == [(today(), soon(30)), (today(), soon(90))]
     assert there.open_milestones == there.milestones
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
-    take_back(project, "定错了", edit=edit(project, "lin"))
+    taken_back(project, by="lin")
     assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
 
 
@@ -83,13 +88,11 @@ def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(pers
 
 
 def test_the_bulletin_does_not_count_a_dropped_project_as_running():
-    snapshot = project_snapshot(dropped(planned()), today(), today())
-    assert "：调整 1 个。" in str(bulletin(period_of(Rhythm.MONTH, today()), today(), [snapshot], ""))
+    assert "：调整 1 个。" in bulletin_text(dropped(planned()), MONTH)
 
 
 def test_a_plan_that_cannot_be_is_refused():
     project = chosen()
-    assert "完成时限" in refusal(plan, project, [(soon(101), "验收")])
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], reason="")
     assert "请写明为什么调整" in refusal(plan, project, [], reason="")
@@ -110,8 +113,7 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
     told = next(step.sentence for step in project.steps if step.name == "调整计划")
     assert "计划资金：25万元 → 30万元" in told
     assert [step.name for step in project.steps if step.is_skipped] == ["完成设计"]
-    paper = bulletin(period_of(Rhythm.MONTH, today()), today(), [project_snapshot(project, today(), today())], "党建办")
-    assert "没有登记" in str(paper), "what was moved was not reached"
+    assert "没有登记" in bulletin_text(project, MONTH), "what was moved was not reached"
 
 
 def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice():

@@ -5,12 +5,11 @@ import io
 import re
 import zipfile
 
-import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.conventions.routes import filled, rows
-from tests.matters.telling import reported, step_url, unit
+from tests.matters.telling import enter, reported, step_url
 from tests.meetings.conftest import task_given
 from tests.outreach import telling as telling_outreach
 from tests.turns import by_turns
@@ -90,8 +89,8 @@ def press_everything(visitor, in_db, keys, receipt):
     press(wen, **step(in_db, one))  # 答复
     villager, code = visitor(), f"/m/{receipt}"
     press(villager, f"{code}/rating", code, satisfaction="dissatisfied", text="电工打人")
-    for act in ("note", "extension"):
-        press(wen, f"/matters/{one}/{act}", **({"days": "1"} if act == "extension" else {}))
+    press(wen, f"/matters/{one}/note")
+    press(wen, f"/matters/{one}/extension", days="1")
     return [*keys, *projects]
 
 
@@ -132,14 +131,10 @@ def leaks(visitor, pages, logins):
     return found
 
 
-@pytest.fixture
-def pressed(visitor, in_db):
+def test_after_every_button_was_pressed_each_word_is_read_by_whom_it_is_for(visitor, in_db):
     keys, village, receipt = in_db(tell)
-    return list(dict.fromkeys(addresses(press_everything(visitor, in_db, keys, receipt), village)))
-
-
-def test_after_every_button_was_pressed_each_word_is_read_by_whom_it_is_for(visitor, in_db, pressed):
-    assert leaks(visitor, pressed, by_turns(LOOKING)) == set()
+    pages = dict.fromkeys(addresses(press_everything(visitor, in_db, keys, receipt), village))
+    assert leaks(visitor, pages, by_turns(LOOKING)) == set()
 
 
 #: Words that stand nowhere but in who brought the matter.
@@ -168,13 +163,12 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
                 assert PHONE not in html, (login, path)
         book = person.client.get("/matters/list.xlsx?state=all")
         if book.status_code == 200:
-            cells = [str(cell.value) for row in load_workbook(io.BytesIO(book.data)).active for cell in row]
-            assert any("东一，" in cell for cell in cells) or login == "jie"
-            assert not any(NAME in cell or PHONE in cell or "井盖" in cell for cell in cells)
+            cells = str(list(load_workbook(io.BytesIO(book.data)).active.values))
+            assert "东一，" in cells or login == "jie"
+            assert not any(word in cells for word in (NAME, PHONE, "井盖"))
     log = in_db(lambda: "".join(entry.details + entry.ref_title for entry in db.session.scalars(select(Entry))))
     assert (NAME in log, PHONE in log) == (False, False)
-    wen = visitor("wen")
-    shown = wen.submit(wen.open(f"/matters/{key}"), f"/matters/{key}/reporter")
+    shown = visitor("wen").fill_in(f"/matters/{key}", f"/matters/{key}/reporter", status=200)
     assert NAME in shown
     assert PHONE in shown
     assert "matter.reporter_read" in in_db(lambda: [entry.act for entry in db.session.scalars(select(Entry))])
@@ -189,6 +183,5 @@ def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in
     page = zhou.open(f"/matters/{key}")
     assert "直接交镇" in page
     assert "/proposal" not in page, "the village reads the list of projects"
-    village = in_db(lambda: unit("樵东村").id)
-    assert f'<option value="{village}"' not in page
-    assert zhou.submit(page, step_url(in_db, key), to=str(village)).status == 422
+    assert '<option value="3"' not in page, "樵东村"
+    enter(zhou, key, status=422, to=3)

@@ -1,17 +1,22 @@
 """Matters in the one search: the likeliest first, by words that one may read, and all of them in the list."""
 
-import pytest
-from sqlalchemy import insert, select
+import re
 
-from tests.matters.telling import LAMP, accepted, account, answered, done, dropped, load, reported, unit
+import pytest
+from flask import current_app
+from sqlalchemy import delete, insert, select
+
+from tests.cast import account, unit
+from tests.matters.telling import LINE, accepted, answered, done, dropped, load, rated, reported, taken_back
 from xiqiao.core.authority import verdict
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.search import search
-from xiqiao.matters.models import MatterOrigin
+from xiqiao.matters.models import Satisfaction
 from xiqiao.matters.queries import visible_matters
-from xiqiao.matters.reports import report_matter
 from xiqiao.matters.search import matters_with_words, own_reports, with_words
+from xiqiao.matters.search_index import index_rows
+from xiqiao.meetings.search_index import SearchRow
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units
@@ -20,69 +25,47 @@ pytestmark = pytest.mark.both_engines
 
 
 def found(person, words):
-    """Matters and one's own reports, as the one search asks for them."""
-    return [hit.title for find in (matters_with_words, own_reports) for hit in find(person, [words])]
+    """Return the titles of matters and of one's own reports that the search finds."""
+    with current_app.test_request_context():
+        return [hit.title for find in (matters_with_words, own_reports) for hit in find(person, [words])]
 
 
-def test_one_finds_what_one_reported_oneself(app, person):
-    with app.test_request_context():
-        hebo = account("hebo")
-        report_matter(
-            unit("东一"),
-            text=LAMP,
-            place="祠堂",
-            origin=MatterOrigin.ACCOUNT,
-            name=hebo.name,
-            account=hebo,
-            by=hebo,
-            at=now(),
-        )
-        db.session.commit()
-        assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
-        assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
-        assert not list(own_reports(person("hebo"), ["路灯", "井盖"])), "every word must fit"
-        assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
-        reported("井盖松了", account=account("wen"))
-        assert found(person("wen"), "井盖") == ["井盖松了"], "once"
+def listed(person, words):
+    return db.session.scalars(with_words(visible_matters(person), person, words)).all()
 
 
-def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(app, person):
-    """Before 受理 and after it, answered, handed on to a branch, and held by a unit that has ended since."""
-    logins = ("lin", "wen", "jie", "feng", "chen", "gu", "hebo")  # others have the rights of one of these
-    steps = {
-        "上报": lambda: reported("祠堂后面下雨就淹", at="东二"),
-        "受理": lambda: accepted(reported("祠堂后面下雨就淹", at="东二")),
-        "答复": lambda: answered(text="祠堂后面下雨就淹", at="东二"),
-        "交办": lambda: accepted(reported("祠堂后面下雨就淹"), to=unit("东一")),
-        "没有人能登录": lambda: accepted(reported("祠堂后面下雨就淹"), to=unit("东二")),
-        "并入": lambda: ended(accepted(reported("祠堂后面下雨就淹", at="东二"), to=unit("东二")), "东二", "东一"),
-    }
-    with app.test_request_context():
-        if db.engine.dialect.name == "postgresql":  # it is sent the same statements at each step
-            steps = {"并入": steps["并入"]}
-        for name, tell in steps.items():
-            matter = tell()
-            db.session.commit()
-            people = {login: person(login) for login in logins}
-            read = {login for login, each in people.items() if verdict("read_reporter", each, load(matter.id))}
-            assert ("lin" in read, "feng" in read) == (True, name in ("交办", "并入")), name
-            assert {login for login, each in people.items() if found(each, "下雨就淹")} == read, name
-            listed = {
-                login
-                for login, each in people.items()
-                if db.session.scalars(with_words(visible_matters(each), each, "下雨就淹")).all()
-            }
-            assert listed == read, name
-            assert not any(found(each, words) for each in people.values() for words in ("陈大妈", "13800009999")), name
-            matter = load(matter.id)
-            matter.text = matter.place = ""
-            db.session.commit()
+def test_one_finds_what_one_reported_oneself(person):
+    reported(account=account("hebo"))
+    assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
+    assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
+    assert not list(own_reports(person("hebo"), ["路灯", "井盖"])), "every word must fit"
+    assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
+    reported("井盖松了", account=account("wen"))
+    assert found(person("wen"), "井盖") == ["井盖松了"], "once"
 
 
-def ended(matter, old, new):
-    """Past records stay with the unit that has ended."""
-    dropped(matter)
-    end_unit(unit(old), unit(new), on=today(), basis="镇党委会议", by=account("lin"))
+def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(person):
+    """The report is new, answered, handed to a branch with or without accounts, and held by one that has ended."""
+    for prepare, at_branch in (
+        (lambda: reported(at="东二"), False),
+        (lambda: answered(at="东二"), False),
+        (lambda: accepted(reported(), to=unit("东一")), True),
+        (lambda: accepted(reported(), to=unit("东二")), False),
+        (held_by_an_ended_branch, True),
+    ):
+        matter = load(prepare().id)
+        for login in ("lin", "wen", "jie", "feng", "chen", "gu", "hebo"):  # others have the rights of one of these
+            reader = person(login)
+            may_read = login in ("lin", "feng" if at_branch else "wen")
+            assert bool(verdict("read_reporter", reader, matter)) is may_read, (matter.id, login)
+            assert bool(found(reader, "看不见路")) == bool(listed(reader, "看不见路")) == may_read, (matter.id, login)
+            assert found(reader, "陈大妈") == found(reader, "13800009999") == []
+        matter.text = ""
+
+
+def held_by_an_ended_branch():
+    matter = dropped(accepted(reported(at="东二"), to=unit("东二")))
+    end_unit(unit("东二"), unit("东一"), on=today(), basis="镇党委会议", by=account("lin"))
     return matter
 
 
@@ -92,13 +75,12 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
         dropped(over)
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
         assert "state=all" in str(search(person("lin"), "路灯")), "the list of all has those that are over too"
-        assert found(person("jie"), "路灯") == []
 
 
 def test_the_list_finds_by_holder_and_answer_but_not_by_punctuation(context, person):
-    matter, office = done(accepted(reported()), "换了灯泡"), person("lin")
+    matter = done(accepted(reported()), "换了灯泡")
     for words, expected in (("樵东村", [matter]), ("灯泡", [matter]), ("？？", [])):
-        assert db.session.scalars(with_words(visible_matters(office), office, words)).all() == expected, words
+        assert listed(person("lin"), words) == expected, words
 
 
 def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
@@ -111,3 +93,27 @@ def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
     ]
     db.session.execute(insert(Unit), copies)
     assert set(db.session.scalars(select(Unit.id).where(of_units(Unit.id, "同名")))) == set(ids)
+
+
+def test_phones_and_the_words_of_a_rating_are_not_indexed_even_after_taking_back(context):
+    matter = rated(done(accepted(reported()), "报给供电所 13800008888"), Satisfaction.DISSATISFIED)
+    rows = index_rows(matter) + index_rows(taken_back(matter))
+    assert not re.search("13800008888|又不", "".join(rows).replace(" ", ""))
+
+
+def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
+    with in_db:
+        db.session.execute(delete(SearchRow).where(SearchRow.passage_id == reported().passage_id))
+        reported().title = "别的"
+    command = app.test_cli_runner().invoke
+    answer = command(args="search verify")
+    assert answer.exit_code == 1
+    for serial in (1, 2):
+        assert f"微实事 {today().year}-{serial}收录的内容与事项不一致。" in answer.output
+    assert command(args="search rebuild").exit_code == command(args="search verify").exit_code == 0
+
+
+def test_the_search_finds_matters_within_what_one_may_read(visitor, matter, in_db):
+    in_db(lambda: accepted(load(matter)))
+    assert LINE in visitor("wen").open("/search?words=路灯")
+    assert LINE not in visitor("jie").open("/search?words=路灯")

@@ -4,11 +4,11 @@ import pytest
 from flask_migrate import downgrade, upgrade
 from sqlalchemy import text, update
 
-from tests.matters.telling import accepted, answered, edit, load, reported, unit
+from tests.cast import unit
+from tests.matters.telling import accepted, answered, dropped, edit, load, reported
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.actions import add_event
-from xiqiao.matters.closing import drop
 from xiqiao.matters.models import Matter, MatterState, provisional_title
 from xiqiao.matters.project_changes import propose
 from xiqiao.matters.steps import MatterEvent
@@ -28,9 +28,7 @@ def old(matter, title=SAID):
 def test_what_the_first_program_stored_is_told_after_the_upgrade_as_it_is_told_today():
     """All ways at once, since each upgrade takes as long as ten tests."""
     new, taken = old(reported(SAID)), old(accepted(reported(SAID)), "祠堂后面的井盖松了")
-    dropped = reported(SAID)
-    drop(dropped, "归物业管", edit(dropped))
-    dropped = old(dropped)
+    given_up = old(dropped(reported(SAID)))
     need = accepted(reported(SAID))
     candidate = old(propose(need, SAID, edit=edit(need)))
     village, direct = reported(), reported(is_direct=True)
@@ -45,7 +43,7 @@ def test_what_the_first_program_stored_is_told_after_the_upgrade_as_it_is_told_t
     upgrade(directory=str(MIGRATIONS), revision="head")
 
     plain = provisional_title(unit("东一"), today())
-    titles = [load(key).title for key in (new, taken, dropped, candidate)]
+    titles = [load(key).title for key in (new, taken, given_up, candidate)]
     assert titles == [plain, "祠堂后面的井盖松了", plain, plain], "what nobody had taken up loses the villager's words"
     assert (load(new).text, load(candidate).text) == (SAID, ""), "the need has them still"
     assert not load(taken).report.shows_files

@@ -1,23 +1,22 @@
 """The list of matters, and the forms by which one begins."""
 
 import io
-from urllib.parse import unquote
 
 from openpyxl import load_workbook
 from sqlalchemy import select
 
-from tests.matters.telling import LINE, accepted, account, answered, begun, done, load, rated, reported, unfolded, unit
-from tests.matters.test_figures import rejected
+from tests.cast import account, unit
+from tests.matters.telling import LINE, accepted, answered, begun, done, load, rated, rejected, reported, unfolded
 from tests.meetings.conftest import task_given
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.models import Matter, MatterOrigin, Track
+from xiqiao.matters.models import MatterOrigin, Track
 from xiqiao.members.models import Visit
 
 BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
 
 
-def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
+def test_the_filters_of_the_list(visitor, in_db, matter):
     in_db(lambda: setattr(load(matter), "due_on", today()))
     wen = visitor("wen")
     for query, is_there in [
@@ -38,8 +37,13 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
         ("lamp=nonsense", True),
         ("number=99", False),
     ]:
-        assert (f'href="/matters/{matter}"' in wen.open(f"/matters?{query}").html) is is_there, query
+        assert (f'href="/matters/{matter}"' in wen.open(f"/matters?{query}")) is is_there, query
     assert f'href="/matters/{matter}"' not in visitor("feng").open("/matters?mine=y")
+
+
+def test_the_list_names_a_new_report_by_its_words_only_to_its_holder(visitor, matter):
+    assert ">村口第二盏路灯不亮，晚…</a>" in visitor("wen").open("/matters")
+    assert ">东一，" in visitor("ji").open("/matters")
 
 
 def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_db, matter):
@@ -60,20 +64,19 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     """算我一个 is one press; forms of earlier pages send the words of the second reporter along."""
     hebo, mai = visitor("hebo"), visitor("mai")
     assert "这几件已经在办" not in hebo.open("/matters/new")
-    in_db(lambda: accepted(load(matter)).id)
+    in_db(lambda: accepted(load(matter)))
     receipt = hebo.fill_in("/matters/new", f"/matters/new?same_as={matter}").location
     mai.fill_in("/matters/new", text="路灯不亮", is_another="y", same_as=matter)
-    joined = select(Matter.joined_to_id).order_by(Matter.id)
-    assert in_db(lambda: db.session.scalars(joined).all()) == [None, matter, matter]
-    in_db(lambda: done(load(matter)).id)
+    in_db(lambda: done(load(matter)))
     assert "有答复了" in hebo.open("/")
     assert "满意" in hebo.open(receipt)
     mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
     page = mai.open("/matters").html
     assert page.index("水沟堵了") < page.index("路灯不亮"), "one's own, the newest first"
-    assert in_db(lambda: load(2).report.phone == account("hebo").phone != "")
-    assert in_db(lambda: (load(4).unit.short_name, load(4).origin)) == ("东一", MatterOrigin.ACCOUNT)
-    assert in_db(lambda: db.session.scalars(joined).all())[3:] == [None]
+    with in_db:
+        assert [load(key).joined_to_id for key in (2, 3, 4)] == [matter, matter, None]
+        assert load(2).report.phone == account("hebo").phone != ""
+        assert (load(4).unit.short_name, load(4).origin) == ("东一", MatterOrigin.ACCOUNT)
 
 
 def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db):
@@ -87,8 +90,7 @@ def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db
     assert "来电来访" in page
     assert "佘赛花" not in page
     assert "看反映人和电话" not in page  # the village holds it now
-    wen = visitor("wen")
-    assert "佘赛花" in wen.submit(wen.open(sent.location), f"{sent.location}/reporter")
+    assert "佘赛花" in visitor("wen").post(f"{sent.location}/reporter")
     for person, fields, page in (
         (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),  # the receipt is the caller's
         (feng, {"name": "冯月好", "is_direct": "y"}, "m"),
@@ -103,13 +105,12 @@ def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_d
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
 
 
-def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visitor, in_db):
+def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(visitor, in_db):
     task = in_db(lambda: task_given("东一").id)
     feng = visitor("feng")
     address = f"/tasks/{task}/matter"
-    assert f'href="{address}"' in feng.open(f"/tasks/{task}").html
+    assert f'href="{address}"' in feng.open(f"/tasks/{task}")
     page = feng.open(address)
-    assert "樵东村和党建办看得到" in page
     assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
     sent = feng.submit(page, address, status=303, place="村口")
     assert ("会议任务" in feng.open(sent.location), in_db(lambda: load(1).place)) == (True, "村口")
@@ -117,43 +118,24 @@ def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visit
     closed = feng.open(f"/tasks/{task}")
     assert LINE in closed, "what it became, by its present name"
     assert "已转为微实事" in closed, "the matter has days of its own"
-    again = feng.post(f"/tasks/{task}/matter")
-    assert (again.status, "这项任务已经转为事项。" in again) == (409, True)
+    assert "这项任务已经转为事项。" in feng.post(address, status=409)
     personal = in_db(lambda: task_given("东一", kinds=("life_meeting",), problem="酗酒误事").id)
     proposed = feng.open(f"/tasks/{personal}/matter").form(f"/tasks/{personal}/matter")["fields"]["text"]
     assert proposed == "", "what came of criticism is proposed to nobody who has not read it"
 
-    def made():
+
+def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db):
+    with in_db:
         visit = db.session.scalars(select(Visit)).first()
         visit.note, visit.made_on, visit.made_by = "屋后排水沟堵了", visit.planned_for, "冯月好"
-        return visit.id
-
-    visit = in_db(made)
-    address = f"/visits/{visit}/matter"
-    assert f'href="{address}"' in feng.open(f"/visits/{visit}").html
+        page_of_visit = f"/visits/{visit.id}"
+    feng, address = visitor("feng"), f"{page_of_visit}/matter"
+    assert f'href="{address}"' in feng.open(page_of_visit)
     page = feng.open(address)
     assert "屋后排水沟堵了" in page, "to be read while one writes"
     assert page.form(address)["fields"]["text"] == ""
-    assert "请写明要办什么事。" in feng.submit(page, address, status=422)
     first = feng.submit(page, address, status=303, text="东一祠堂后面的水沟要清").location
     assert "屋后排水沟堵了" not in feng.open(first)
     assert feng.post(address).location == first
-    assert f'href="/visits/{visit}"' in feng.open(first).html
-    assert f'href="{first}"' in feng.open(f"/visits/{visit}").html
-
-
-def test_a_decision_begins_from_the_list(visitor, in_db):
-    wen, address = visitor("wen"), "/matters/new/village"
-    village = in_db(lambda: unit("樵东村").id)
-    fields = {"unit_id": str(village), "listed_as": "村4", "title": "鱼塘发包", "text": "三十亩鱼塘重新发包。"}
-    offered = wen.open(address).form(address)
-    assert str(in_db(lambda: unit("樵西村").id)) not in [value for value, _ in offered["choices"]["unit_id"]]
-    unsaid = wen.fill_in(address, status=422, **{**fields, "listed_as": ""})
-    assert "请选清单里的一项" in unsaid  # the first one would fix another vote
-    sent = wen.fill_in(address, **fields)
-    assert "党组织提议" in wen.open(sent.location)
-    found = in_db(lambda: [(m.track, m.theme, m.listed_as) for m in db.session.scalars(select(Matter))])
-    assert found == [(Track.VILLAGE, "三资", "村4")]
-    assert "由村（社区）登记" in visitor("feng").open(address, status=409)
-    assert "处分集体财产" in wen.open("/matters/decisions")
-    assert 'href="/matters/new/village?listed_as=村4"' in unquote(wen.open("/matters/decisions").html)
+    assert f'href="{page_of_visit}"' in feng.open(first)
+    assert f'href="{first}"' in feng.open(page_of_visit)

@@ -1,55 +1,63 @@
-"""Votes in the record of a members' meeting: offered there, and taken over once."""
+"""Votes in the record of a members' meeting: offered there, taken over once, and valid as long as their record."""
 
 import re
-from datetime import timedelta
 
 import pytest
 from flask import current_app
 
-from tests.matters.telling import account, ago, dropped, edit, load, refusal, step_url
-from tests.matters.test_decisions import consulted, decided
-from tests.matters.test_taking_back import taken_back
-from tests.matters.test_vote_records import voided
+from tests.actions import confirm, reopen, void
+from tests.cast import one
+from tests.matters.deciding import (
+    all_there,
+    consulted,
+    meeting_held,
+    record_begun,
+    reviewed,
+    taken_over,
+    vote_in,
+    voted,
+)
+from tests.matters.telling import ago, dropped, enter, load, refusal, soon, step_url, taken_back, taken_up_again
 from tests.meetings.conftest import loaded as record_loaded
-from tests.meetings.ready import made_ready
-from xiqiao.core.clock import now, today
-from xiqiao.matters.closing import reopen
+from xiqiao.core.clock import today
+from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import next_step
+from xiqiao.matters.village_papers import without_spaces
 from xiqiao.matters.vote_forms import RecordForm
 from xiqiao.matters.vote_records import invalid_votes
-from xiqiao.matters.votes import begin_record, take_over_vote
-from xiqiao.meetings.minutes import write_item
-from xiqiao.meetings.models import Confirmation
-from xiqiao.meetings.transitions import confirm
-from xiqiao.meetings.votes.deciding import take_vote, withdraw_vote
+from xiqiao.matters.votes import recorded_votes
+from xiqiao.meetings.votes.deciding import correct_vote, withdraw_vote
 from xiqiao.meetings.votes.models import Method, Vote
+from xiqiao.meetings.votes.voting import Figures
 
 
-def all_there(record):
-    """Let everybody come to the meeting, and return the number of votes."""
-    meeting = made_ready(record_loaded(int(record.rsplit("/", 1)[1])), absent=0)
-    return sum(line.is_entitled for line in meeting.attendance)
-
-
-def settled(record):
-    """Fill in and finalise a record."""
-    meeting = record_loaded(int(record.rsplit("/", 1)[1]))
-    meeting.sitting.place = "村委会二楼会议室"
-    for item in meeting.sitting.items:
-        write_item(meeting, item, {"text": "逐条讨论。"}, drawn_from=item.version, by=None, at=now())
-    confirm(record_loaded(meeting.id), Confirmation.CHAIR, by=None, at=now())
-    return record_loaded(meeting.id)
-
-
-def test_the_record_begun_from_a_step_offers_its_vote_until_it_is_taken(visitor, in_db):
+def test_a_vote_is_taken_in_the_record_begun_from_its_step_and_taken_over_from_there(visitor, in_db):
     key, wen = in_db(lambda: consulted().id), visitor("wen")
-    record = wen.fill_in(f"/matters/{key}", f"{step_url(in_db, key)}/record", on=today().isoformat()).location
-    assert "打开会议记录" in wen.open(f"/matters/{key}")
-    there = in_db(lambda: all_there(record))
+    page = f"/matters/{key}"
+    record = wen.fill_in(page, f"{step_url(in_db, key)}/record", on=ago(1)).location
+    assert "打开会议记录" in wen.open(page)
+    voters = in_db(lambda: all_there(1))
     vote = f"{record}/votes/new?decision=voting.village_members"
     assert vote in wen.open(f"{record}/minutes")
-    wen.fill_in(f"{vote}&subject=五八科创园改造方案", vote, method="hands", in_favour=there)
+    wen.fill_in(f"{vote}&subject=五八科创园改造方案", vote, method="hands", in_favour=voters)
     assert vote not in wen.open(f"{record}/minutes")
+    in_db(lambda: confirm(record_loaded(1)))
+    assert f'href="{page}">回去办' in wen.open(record)
+    assert wen.fill_in(page, f"{step_url(in_db, key)}/record", on=ago(1)).location == page, "the record is final"
+    enter(wen, key)  # the vote is chosen already
+    assert in_db(lambda: load(key).steps[2].done_on) == ago(1)
+
+
+def test_a_failed_vote_holds_up_the_next_step_and_stays_on_record(context):
+    figures = Figures(40, 30, in_favour=15, against=15)
+    matter = voted(reviewed()[0], figures, 1)
+    assert matter.stage == "村民（代表）会议决议"
+    (failed,) = [step for step in matter.steps if step.name == "村民（代表）会议决议未通过"]
+    assert "未超过实到 30 人的半数（需 16 票）" in failed.sentence
+    assert failed.done_on == ago(1), "not the day on which it was typed"
+    assert "表决方法是" in refusal(voted, matter, method=Method.VOICE)
+    for days, why in ((-1, "今天以后"), (3661, "十年以内"), (3660, "早于上一步")):
+        assert why in refusal(voted, matter, figures, days)
 
 
 def test_a_vote_of_the_members_is_entered_from_paper_also_after_one_that_failed(visitor, in_db):
@@ -67,19 +75,6 @@ def test_a_vote_of_the_members_is_entered_from_paper_also_after_one_that_failed(
     assert "现在不作数" in wen.open(page)
 
 
-def recorded(title, **figures):
-    """Return a matter, and a vote on it in the final record of yesterday's members' meeting."""
-    matter, meeting = decided(title=title, is_final=False)
-    record = record_loaded(meeting.id)
-    if figures:
-        own = record.votes[0]
-        withdraw_vote(record, own, drawn_from=own.version, by=None)
-        said = {"decision_key": next_step(matter.steps).entry, "subject": title, "method": Method.HANDS, **figures}
-        take_vote(record_loaded(meeting.id), Vote(**said), by=None)
-    confirm(record_loaded(meeting.id), Confirmation.CHAIR, by=None, at=now())
-    return load(matter.id), record_loaded(meeting.id).votes[0]
-
-
 def drawn(matter):
     """Return the vote that the form proposes, and all that it offers."""
     with current_app.test_request_context():
@@ -87,68 +82,113 @@ def drawn(matter):
     return form.vote.data, [each.value for each in form.vote.choices]
 
 
-@pytest.mark.usefixtures("context")
-def test_a_vote_that_failed_is_refused():
-    matter, vote = recorded("鱼塘承包方案", in_favour=0, against=11)
+def test_only_a_vote_that_passed_in_a_final_record_is_taken_over(context):
+    matter, meeting = meeting_held(consulted(), is_final=False, against=9)
+    (vote,) = meeting.votes
+    assert "定稿以后才能办下一步" in refusal(taken_over, matter, vote)
+    again = record_begun(matter)
+    assert (again.id, [item.title for item in again.sitting.items].count(matter.title)) == (meeting.id, 1)
+    confirm(record_loaded(meeting.id))
     assert drawn(matter) == (vote.id, [0, vote.id])
-    assert "表决未通过，不能办下一步" in refusal(take_over_vote, matter, next_step(matter.steps), vote, edit(matter))
+    assert "表决未通过，不能办下一步" in refusal(taken_over, matter, vote)
 
 
-@pytest.mark.usefixtures("context")
-def test_one_vote_serves_one_matter_and_is_chosen_by_its_name_alone():
-    pond, vote = recorded("鱼塘承包方案")
+def test_one_vote_serves_one_matter_and_is_proposed_by_its_exact_title(context):
+    pond, meeting = meeting_held(consulted(title="鱼塘承包方案"))
+    (vote,) = meeting.votes
     second = consulted(title="鱼塘承包方案二期")
-    assert drawn(pond) == (vote.id, [0, vote.id])
-    assert drawn(second) == (0, [0, vote.id])
     assert drawn(consulted(at="樵西村")) == (0, [])
     for days, offered in ((90, []), (89, [0, vote.id])):  # the meeting was yesterday
-        second.begun_on = today() + timedelta(days=days)
+        second.begun_on = soon(days)
         assert drawn(second) == (0, offered)
-    take_over_vote(pond, next_step(pond.steps), vote, edit(pond))
-    pond.steps[2].facts = ""  # as older releases stored it
+    taken_over(pond, vote).steps[2].facts = ""  # as older releases stored it
     assert drawn(second) == (0, [])
-    again = refusal(take_over_vote, second, next_step(second.steps), vote, edit(second))
-    assert again == "这次表决已经用于“鱼塘承包方案”，一次表决只能用于一件事。"
+    assert "已经用于“鱼塘承包方案”" in refusal(taken_over, second, vote)
     taken_back(pond, "党员大会审议")
     assert drawn(second) == (0, [0, vote.id])
 
 
-@pytest.mark.usefixtures("context")
-def test_a_dropped_matter_goes_on_unless_another_has_its_vote_by_now():
-    pond, vote = recorded("鱼塘承包方案")
-    take_over_vote(pond, next_step(pond.steps), vote, edit(pond))
-    dropped(pond)
-    reopen(pond, "还是要包", edit(pond))
-    assert next_step(load(pond.id).steps).entry == "voting.representatives"
-    dropped(pond)
-    shrine = consulted(title="旧祠堂出租")
-    take_over_vote(shrine, next_step(shrine.steps), vote, edit(shrine))
-    assert "已经用于“旧祠堂出租”" in refusal(reopen, pond, "还是要包", edit(pond))
+def test_a_dropped_matter_goes_on_unless_another_has_its_vote_by_now(context):
+    matter, _ = reviewed()
+    assert taken_up_again(dropped(matter)).stage == "村民（代表）会议决议"
+    dropped(matter)
+    taken_over(consulted(title="旧祠堂出租"), one(Vote))
+    assert "已经用于“旧祠堂出租”" in refusal(taken_up_again, matter)
 
 
 def test_of_two_matters_at_one_meeting_each_has_its_own_button_and_vote(visitor, in_db):
-    def told():
-        matters = [consulted(title=title) for title in ("鱼塘承包方案", "旧祠堂出租")]
-        for each in matters:
-            meeting = begin_record(each, next_step(each.steps), ago(1), "村委会", by=account("wen"), at=now())
-        return meeting.id
-
-    key = in_db(told)
-    page = visitor("wen").open(f"/meetings/{key}/minutes")
-    for title in ("鱼塘承包方案", "旧祠堂出租"):
-        assert f">党员大会审议：{title}</a>" in page.html
+    titles = "鱼塘承包方案", "旧祠堂出租"
     with in_db:
-        figures = {"method": Method.HANDS, "in_favour": all_there(f"/{key}"), "against": 0}
-        for rule, subject in (
-            ("village_members", "鱼塘承包方案"),
-            ("village_members", "旧祠堂出租"),
-            ("resolution", "别的"),
-        ):
-            take_vote(record_loaded(key), Vote(decision_key=f"voting.{rule}", subject=subject, **figures), by=None)
-        first, second, _ = settled(f"/{key}").votes
-        shrine = load(2)
-        take_over_vote(shrine, next_step(shrine.steps), second, edit(shrine))
-        assert (drawn(load(1)), list(invalid_votes(shrine.steps))) == ((first.id, [0, first.id]), [])
-        third = consulted().id
-    wen, page = visitor("wen"), f"/matters/{third}"
-    assert wen.fill_in(page, f"{step_url(in_db, third)}/record", on=ago(1)).location == page, "the record is final"
+        for title in titles:
+            key = record_begun(consulted(title=title)).id
+    page = visitor("wen").open(f"/meetings/{key}/minutes")
+    with in_db:
+        for title in titles:
+            assert f">党员大会审议：{title}</a>" in page
+            vote_in(key, title)
+        vote_in(key, "别的", rule="voting.resolution")
+        confirm(record_loaded(key))
+        first, second, _ = record_loaded(key).votes
+        assert not list(invalid_votes(taken_over(load(2), second).steps))
+        assert drawn(load(1)) == (first.id, [0, first.id])
+
+
+def opened(key):
+    reopen(record_loaded(key), "记错了")
+    return record_loaded(key)
+
+
+def voided(key):
+    void(record_loaded(key), "重复")
+
+
+def withdrawn(key):
+    meeting = opened(key)
+    withdraw_vote(meeting, meeting.votes[0], drawn_from=meeting.votes[0].version, by=None)
+
+
+def corrected(key, against, subject=None):
+    meeting = opened(key)
+    vote = meeting.votes[0]
+    figures = {"in_favour": vote.in_favour - against, "against": against}
+    said = Vote(decision_key=vote.decision_key, subject=subject or vote.subject, method=vote.method, **figures)
+    correct_vote(meeting, vote, said, recounts=False, drawn_from=vote.version, by=None)
+    confirm(record_loaded(key))
+    return record_loaded(key)
+
+
+def failed(key):
+    corrected(key, 9)
+
+
+def renamed(key):
+    corrected(key, 0, "别的事")
+
+
+@pytest.mark.parametrize("happens", [voided, withdrawn, failed, renamed, opened])
+def test_nothing_goes_on_from_a_vote_whose_record_says_otherwise_by_now(context, happens):
+    matter, meeting = reviewed()
+    happens(meeting.id)
+    matter = read_whole(matter)
+    assert "“党员大会审议”的表决现在不作数" in refusal(voted, matter)
+    matter = voted(taken_back(matter, "两委商议"), days_ago=2)  # an earlier step does not rest on it
+    matter = taken_back(matter, "党员大会审议")
+    assert (matter.stage, next_step(matter.steps).meeting_id) == ("党员大会审议", meeting.id)
+    assert bool(recorded_votes(matter, next_step(matter.steps))) is (happens not in (voided, withdrawn))
+    assert not list(invalid_votes(voted(matter, days_ago=1).steps)), "figures from paper count again"
+
+
+def test_a_corrected_vote_leaves_the_form_until_it_is_taken_over_anew(visitor, in_db):
+    with in_db:
+        matter, meeting = reviewed()
+        key, step, meeting_id = matter.id, matter.steps[2].id, meeting.id
+    wen, page = visitor("wen"), f"/matters/{key}"
+    assert "用了这里的表决" in wen.open(f"/meetings/{meeting_id}/void")
+    sentence = in_db(lambda: corrected(meeting_id, 1).votes[0].sentence)
+    assert "现在不作数" in wen.open(page)
+    assert "达到三分之二" not in wen.open(f"{page}/form")
+    assert "撤回一步" in wen.open(f"{page}/record"), "a former address"
+    wen.fill_in(f"{page}/taking-back", step=step, text="记录更正了")
+    enter(wen, key)
+    assert "现在不作数" not in wen.open(page)
+    assert without_spaces(sentence) in wen.open(f"{page}/form")

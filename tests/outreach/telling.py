@@ -1,9 +1,7 @@
-"""Teams, themes and visits for tests, told in the actions that everybody uses."""
+"""Teams, themes and visits for tests, prepared by the actions of the product."""
 
-from datetime import timedelta
-
-from tests.cast import member
-from tests.matters.telling import account, unit
+from tests.cast import account, member, unit
+from tests.matters.telling import soon
 from tests.once import told_once
 from xiqiao.calendar.series import Series
 from xiqiao.core.clock import now, today
@@ -15,7 +13,7 @@ HEARD = "晚班车下来没有路灯，张婶摔过一次。"
 
 
 @told_once(lambda series: db.session.get_one(Series, series), from_second=True)
-def arranged(village="樵东村", names=("陈立民",), on=None, **more):
+def arranged(village="樵东村", names=("陈立民",), **more):
     """chen is on the team of 樵东村, and no more than a reader elsewhere."""
     values = {
         "weekday": 1,
@@ -28,7 +26,7 @@ def arranged(village="樵东村", names=("陈立民",), on=None, **more):
         "drawn_from": max((series.id for series in arrangements(unit(village))), default=0),
     } | more
     return arrange(
-        unit(village), [member(name) for name in names], **values, by=account("zhou"), at=now(), today=on or today()
+        unit(village), [member(name) for name in names], **values, by=account("zhou"), at=now(), today=today()
     )
 
 
@@ -36,12 +34,12 @@ def heard(village="樵东村", by="chen", note=HEARD):
     return write_visit(unit(village), None, note, today(), drawn_from=None, by=account(by))
 
 
-def themed(days=10):
+def themed():
     return begin_campaign(
         unit("西樵镇"),
         "反诈宣传",
         today(),
-        today() + timedelta(days=days),
+        soon(10),
         "上门讲三句话。",
         by=account("zhou"),
         at=now(),

@@ -4,7 +4,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from tests import policy
-from tests.outreach import telling
+from tests.cast import unit
+from tests.matters.telling import ago
+from tests.outreach.telling import arranged, heard
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.queries import visible_events
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
@@ -21,18 +26,32 @@ read_themed_outreach         o    o   o    .  .   .   .     .  o     o   o   o  
 
 
 def test_each_cell_of_the_table(context, person):
-    telling.arranged()
-    db.session.flush()
-    arguments = {"village": lambda: (telling.unit("樵东村"),), "other": lambda: (telling.unit("樵西村"),)}
+    arranged()
+    arguments = {"village": lambda: (unit("樵东村"),), "other": lambda: (unit("樵西村"),)}
     policy.check(TABLE, arguments, person)
 
 
 def test_lists_hold_what_the_rule_allows(context, person):
-    telling.arranged()
+    arranged()
     for village in ("樵东村", "樵西村"):
-        telling.heard(village, by="zhou")
+        heard(village, by="zhou")
     visits = db.session.scalars(select(Visit).where(Visit.unit_id.is_not(None)).options(joinedload(Visit.unit))).all()
     for character in CAST:
         somebody = person(character.login)
         allowed = {visit.id for visit in visits if verdict("keep_outreach", somebody, visit.unit)}
         assert {visit.id for visit in db.session.scalars(visible_notes(somebody))} == allowed, character.login
+
+
+def test_the_days_of_a_team_are_in_its_own_calendar_and_hidden_from_members(context, person):
+    is_of_team = Event.series_id == arranged().id
+    for login in ("chen", "wen"):
+        assert bool(db.session.scalar(select(Event.id).where(is_of_team, viewer_of(person(login)).is_own()))) is (
+            login == "chen"
+        )
+    assert not db.session.scalar(visible_events(viewer_of(person("mai"))).where(is_of_team))
+
+
+def test_a_former_team_reads_no_more(context, person):
+    series = arranged()
+    series.since, series.until = ago(30), ago(1)
+    assert not verdict("keep_outreach", person("chen"), unit("樵东村"))

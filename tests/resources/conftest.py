@@ -3,16 +3,10 @@
 import pytest
 from sqlalchemy import func, select
 
-from tests import cast
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.resources.queries import all_lecturers, all_places
-
-
-@pytest.fixture
-def unit(context):
-    return cast.unit
 
 
 @pytest.fixture

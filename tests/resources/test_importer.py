@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
+from tests.cast import unit
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.core.clock import today
@@ -24,15 +25,15 @@ NEW = ["东三服务站", "服务站", "东一", "榕树旁", "约60人", "否",
 KNOWN = ["东一经济社党群服务站", "党群服务站", "中共西樵镇樵东村东一经济社支部委员会", None, 45, None, None, None]
 
 
-@pytest.fixture
-def take_in(context):
-    def make(*rows):
-        return taken_in(book([HEAD, *rows], sheet="阵地"), "阵地.xlsx", "places")
-
-    return make
+def take_in(*rows):
+    return taken_in(book([HEAD, *rows], sheet="阵地"), "阵地.xlsx", "places")
 
 
-def test_new_places_come_in_and_known_ones_are_corrected(take_in, place):
+def take_in_lecturers(*rows):
+    return taken_in(book(rows), "讲师团.xlsx", "lecturers")
+
+
+def test_new_places_come_in_and_known_ones_are_corrected(place):
     batch = take_in(NEW, KNOWN)
     assert actions(batch) == [Action.NEW, Action.UPDATE]
     assert staged_rows(batch)[1].changed == {"容纳人数": ["40", "45"]}
@@ -52,69 +53,60 @@ def test_new_places_come_in_and_known_ones_are_corrected(take_in, place):
     assert place("东一经济社党群服务站").capacity == 40
 
 
-def test_a_list_without_kinds_leaves_those_of_known_places(take_in, place):
-    confirmed(take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"]))
+def test_a_missing_or_ambiguous_kind_leaves_that_of_a_known_place(place):
+    confirmed(
+        take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"], ["东一之家", "党群服务中心", "东一"])
+    )
     assert place("东二会议室").kind is PlaceKind.MEETING_ROOM
-    assert actions(take_in(["东一会议室", None, "东一"])) == [Action.SAME]
+    assert actions(take_in(["东一会议室", None, "东一"], ["东一之家", "党群服务", "东一"])) == [
+        Action.SAME,
+        Action.SAME,
+    ]
 
 
-@pytest.mark.parametrize(
-    ("row", "sentence"),
-    [
-        (["甲站", "服务站", "没有这个村", *NEW[3:]], "没有找到单位“没有这个村”"),
-        (["甲站", "不知道", *NEW[2:]], ""),
-    ],
-)
-def test_what_cannot_be_read_or_placed_is_left_out(take_in, row, sentence):
-    batch = take_in(row)
-    assert actions(batch) in ([Action.CONFLICT], [Action.ERROR])
-    assert sentence in reasons(batch)
+def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
+    batch = take_in(["甲站", "服务站", "没有这个村"], ["乙站", "不知道", "东一"])
+    assert actions(batch) == [Action.CONFLICT, Action.CONFLICT]
+    assert "没有找到单位“没有这个村”" in reasons(batch)
 
 
-@pytest.mark.parametrize(
-    "row", [[*NEW[:4], "很多", *NEW[5:]], [*NEW[:4], "0", *NEW[5:]], [*NEW[:6], "电话本上有", NEW[7]]]
-)
-def test_a_number_that_is_none_leaves_out_its_cell_and_not_the_place(take_in, row):
-    batch = take_in(row)
-    assert actions(batch) == [Action.NEW]
-    assert "这一格没有读入" in staged_rows(batch)[0].row_findings[0].sentence
+def test_an_unreadable_number_leaves_out_its_cell_and_not_the_place(context):
+    (row,) = staged_rows(take_in([*NEW[:4], "0", None, "电话本上有"]))
+    assert row.action is Action.NEW
+    assert ["这一格没有读入" in finding.sentence for finding in row.row_findings] == [True, True]
 
 
 LISTS = Path(__file__).parents[1] / "imports" / "lists"
 
 
-def test_a_list_by_village_finds_the_places_of_its_branches(app, person, context):
+def test_a_list_by_village_finds_the_places_of_its_branches(context):
     batch = taken_in((LISTS / "places-by-village.xlsx").read_bytes(), "阵地.xlsx", "places")
     assert actions(batch) == [Action.SAME, Action.SAME]
 
 
-@pytest.mark.parametrize(
-    ("name", "unit"),
-    [
-        ("东一经济社党群服务站", "樵东村党总支"),
+def test_a_place_is_found_as_people_write_it(context):
+    for name, short in (
         ("东一党群服务站", "樵东村"),
         ("樵东村东一经济社党群服务站", "樵东"),
         ("党群服务站", "东一经济社党支部"),
         ("东一 经济社党群服务站", "东一"),
-    ],
-)
-def test_a_place_is_found_as_people_write_it(take_in, name, unit):
-    assert actions(take_in([name, "服务站", unit, None, 40, None, None, None])) == [Action.SAME]
+    ):
+        assert actions(take_in([name, "服务站", short])) == [Action.SAME], name
 
 
-def test_a_name_that_several_places_below_a_village_have_is_a_question(take_in):
-    confirmed(take_in(["活动室", "其他", "东一", *[None] * 5], ["活动室", "其他", "东二", *[None] * 5]))
-    batch = take_in(["活动室", "其他", "樵东村", *[None] * 5])
+def test_a_name_that_several_places_below_a_village_have_is_a_question(context):
+    confirmed(take_in(["活动室", "其他", "东一"], ["活动室", "其他", "东二"]))
+    batch = take_in(["活动室", "其他", "樵东村"])
     assert actions(batch) == [Action.CONFLICT]
     assert "有 2 处阵地叫“活动室”（东一、东二）" in reasons(batch)
 
 
-def test_a_place_that_stands_twice_in_a_workbook_is_read_once(take_in):
+def test_a_place_that_stands_twice_in_a_workbook_is_read_once(context):
     assert actions(take_in(NEW, NEW)) == [Action.NEW, Action.CONFLICT]
     assert actions(take_in(KNOWN, [*KNOWN[:2], "樵东村", *KNOWN[3:]])) == [Action.UPDATE, Action.CONFLICT]
 
 
-def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(take_in, place):
+def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(place):
     passed, changed = (confirmed(take_in([name, *NEW[1:]])) for name in ("甲站", "乙站"))
     add_stop(add_resource(Route(name="新线", theme="乡村振兴", stops=[]), by=None), Stop(place=place("甲站")), by=None)
     edit_resource(place("乙站"), {"name": "丙站"}, drawn_from=1, by=None)
@@ -142,7 +134,7 @@ def test_a_topic_that_is_too_long_is_refused():
         read_topics("长" * 61)
 
 
-def test_a_short_name_finds_a_place_within_the_unit_alone(place, unit):
+def test_a_short_name_finds_a_place_within_the_unit_alone(place):
     station = place("东一经济社党群服务站")
     finder = PlaceFinder([station], UnitFinder([station.unit]))
     assert [finder.find_similar("东一经济社", unit(name)) for name in ("樵东村", "樵西村")] == [[station], []]
@@ -166,8 +158,7 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
         ["郑小荷", "东一党支部书记"],
         ["关中年", "樵冬村"],  # a typing error, and no outsider
     ]
-    workbook = book([["西樵镇讲师团名单", *[None] * 5], LECTURERS, *rows], sheet="讲师团")
-    batch = taken_in(workbook, "讲师团.xlsx", "lecturers")
+    batch = take_in_lecturers(LECTURERS, *rows)
     assert " ".join(action.name for action in actions(batch)) == "NEW UPDATE CONFLICT CONFLICT NEW NEW CONFLICT"
     assert "学校、农村、公园" in staged_rows(batch)[0].changed["请核对"][1]
     confirmed(batch)
@@ -190,46 +181,23 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
 
 
 def test_a_post_in_the_cell_of_the_unit_leaves_a_known_introduction(context):
-    batch = taken_in(book([LECTURERS, ["何炳坤", "东一党支部书记"]]), "讲师团.xlsx", "lecturers")
+    batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记"])
     assert actions(batch) == [Action.SAME]
-    batch = taken_in(book([LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"]]), "讲师团.xlsx", "lecturers")
+    batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"])
     assert "是同一个人吗" in staged_rows(batch)[0].changed["请核对"][1]
 
 
-def test_two_lecturers_in_one_cell_are_two_people(context, person):
+def test_two_lecturers_in_one_cell_are_two_people(context):
     """One phone beside both is nobody's for sure; names that a narrow column may have broken stay a question."""
-    head, east = ["姓名", "单位", "职务", "手机"], "东一"
-    first_phone, second_phone = "13900000041", "13900000042"
+    head, first, second = ["姓名", "单位", "职务", "手机"], "13900000041", "13900000042"
     for names, post, phone, expected in [
-        (
-            "郑小荷、关大年",
-            "党员",
-            f"{first_phone}、{second_phone}",
-            [("郑小荷", "党员", first_phone), ("关大年", "党员", second_phone)],
-        ),
-        (
-            "郑小荷\n关大年",
-            "教师\n医生",
-            f"{first_phone}\n{second_phone}",
-            [("郑小荷", "教师", first_phone), ("关大年", "医生", second_phone)],
-        ),
-        (
-            "郑小荷/关大年",
-            None,
-            f"{first_phone}/{second_phone}",
-            [("郑小荷", None, first_phone), ("关大年", None, second_phone)],
-        ),
-        ("郑小荷、关大年", None, first_phone, [("郑小荷", None, None), ("关大年", None, None)]),
-        ("郑小荷", None, f"{first_phone}、{second_phone}", [("郑小荷", None, first_phone)]),
-    ]:
-        rows = staged_rows(taken_in(book([head, [names, east, post, phone]]), "名单.xlsx", "lecturers"))
-        people = [(row.title, row.cells["introduction"], row.cells["phone"]) for row in rows]
-        assert people == expected, (names, phone)
+        ("郑小荷、关大年", "党员", f"{first}/{second}", [("郑小荷", "党员", first), ("关大年", "党员", second)]),
+        ("郑小荷\n关大年", "教师\n医生", f"{first}\n{second}", [("郑小荷", "教师", first), ("关大年", "医生", second)]),
+        ("郑小荷/关大年", None, first, [("郑小荷", None, None), ("关大年", None, None)]),
+        ("郑小荷", None, f"{first}、{second}", [("郑小荷", None, first)]),
+    ]:  # fmt: skip
+        rows = staged_rows(take_in_lecturers(head, [names, "东一", post, phone]))
+        assert [(row.title, row.cells["introduction"], row.cells["phone"]) for row in rows] == expected
         assert {row.action for row in rows} == {Action.NEW}
-    (row,) = staged_rows(taken_in(book([head, ["郑荷\n关宁", east, None, None]]), "名单.xlsx", "lecturers"))
+    (row,) = staged_rows(take_in_lecturers(head, ["郑荷\n关宁", "东一"]))
     assert (row.action, "请给每个人单独一行" in str(row.row_findings)) == (Action.ERROR, True)
-
-
-def test_a_word_that_fits_several_kinds_leaves_the_kind_of_a_known_place(take_in):
-    confirmed(take_in(["东一之家", "党群服务中心", "东一"]))
-    assert actions(take_in(["东一之家", "党群服务", "东一"])) == [Action.SAME]

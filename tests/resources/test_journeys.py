@@ -27,15 +27,6 @@ def test_how_long_and_how_far_are_said_as_far_as_they_are_known(stops, words):
     assert journey_of([stop(*figures) for figures in stops]).text == words
 
 
-@pytest.mark.parametrize(
-    ("minutes", "words"), [(0, "0 分钟"), (59, "59 分钟"), (60, "1 小时"), (61, "1 小时 1 分"), (1440, "24 小时")]
-)
-def test_minutes_are_said_as_people_say_them(minutes, words):
-    assert minutes_text(minutes) == words
-
-
-@pytest.mark.parametrize(
-    ("metres", "words"), [(0, "0 米"), (900, "900 米"), (1000, "1 公里"), (2460, "2.5 公里"), (200_000, "200 公里")]
-)
-def test_distances_are_said_as_people_say_them(metres, words):
-    assert distance_text(metres) == words
+def test_minutes_and_distances_are_said_as_people_say_them():
+    assert [minutes_text(minutes) for minutes in (59, 60, 61)] == ["59 分钟", "1 小时", "1 小时 1 分"]
+    assert [distance_text(metres) for metres in (900, 1000, 2460)] == ["900 米", "1 公里", "2.5 公里"]

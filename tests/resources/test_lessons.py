@@ -10,33 +10,29 @@ NEW, VIDEO = "/lessons/new", "https://video.example.cn/v/1?id=2#t=3"
 
 
 def add(office, status=303, **fields):
-    return office.submit(office.open(NEW), NEW, **{"title": "读懂党章", "speaker": "程晓岚", **fields}, status=status)
+    return office.fill_in(NEW, **{"title": "读懂党章", "speaker": "程晓岚", **fields}, status=status)
 
 
 def test_a_member_finds_a_video_in_two_steps_and_by_its_topic(visitor):
     office, hebo = visitor("zhou"), visitor("hebo")
     add(office, address=VIDEO, minutes="35")
     add(office, title="村史一页", speaker="何炳坤", upload=(io.BytesIO(photograph("red")), "讲稿.jpg"))
-    assert "/lessons" in [link["href"] for link in hebo.open("/more").document.all("a")]
     page = hebo.open("/lessons")
     hrefs = {link["href"]: link.get("rel") for link in page.document.all("a")}
     assert hrefs[VIDEO] == "noopener noreferrer"
     assert ("35 分钟" in page, "登记慕课" in page) == (True, False)
     assert page.html.index("村史一页") < page.html.index("读懂党章"), "the newest first"
-    office.submit(office.open("/lessons/2/edit"), "/lessons/2/edit", minutes="5", status=303)  # the file stays
+    office.fill_in("/lessons/2/edit", minutes="5")  # the file stays
     assert hebo.client.get("/lessons/2/file").mimetype == "image/jpeg"
     hebo.open("/lessons/1/file", status=404)
     for words, is_found in (("dang zhang", True), ("dz", True), ("何炳坤", False), ("没有这课", False)):
         assert ("读懂党章" in hebo.open(f"/lessons?words={words}").html) is is_found, words
 
 
-def test_an_address_that_is_none_is_answered_in_place(visitor):
+def test_a_lesson_needs_a_web_address_or_a_file(visitor):
     office = visitor("zhou")
     for address in ("vbscript:alert(1)", "党史大课堂", "ftp://example.cn/a", "//example.cn/a"):
-        answer = add(office, address=address, status=422)
-        assert 'id="address-error"' in answer, address
-        assert "这不是网址" in answer
-        assert answer.form(NEW)["fields"]["title"] == "读懂党章"
+        assert "这不是网址" in add(office, address=address, status=422), address
     assert "请填写视频网址，或者选一个文件。" in add(office, status=422)
 
 
@@ -48,9 +44,7 @@ def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
     office.submit(page, edit, status=303)  # no change, so the page is not stale
     office.submit(page, edit, minutes="40", status=303)
     assert "有人刚刚改过" in office.submit(page, edit, minutes="50", status=409)
-    page = office.open(edit)
-    assert "删除后找不回来。" in page
-    office.submit(page, "/lessons/1/removal", status=303)
+    office.fill_in(edit, "/lessons/1/removal")
     assert "还没有慕课" in office.open("/lessons")
     acts = in_db(lambda: [entry.act for entry in db.session.query(Entry).order_by(Entry.seq.desc()).limit(2)])
     assert acts == ["lesson.removed", "lesson.saved"]

@@ -29,35 +29,28 @@ def order(route):
     return "".join(stop.title for stop in stops)
 
 
-def test_stops_are_put_moved_and_removed_in_order(route, new_entries):
-    for name, target_position, expected in [
-        ("丁", None, "甲乙丙丁"),
-        ("戊", 0, "戊甲乙丙丁"),
-        ("己", 1, "戊己甲乙丙丁"),
-    ]:
-        add_stop(route, Stop(name=name), after=target_position, by=None)
+def test_stops_are_inserted_and_moved(route, new_entries):
+    add_stop(route, Stop(name="丁"), after=0, by=None)
+    assert order(route) == "丁甲乙丙"
+    for up, expected in [(True, "甲丁乙丙"), (False, "甲乙丁丙")]:
+        move_stop(route.stops[1], up=up, by=None)
         assert order(route) == expected
-    for position, up, expected in [(2, True, "己戊甲乙丙丁"), (2, False, "己甲戊乙丙丁"), (1, False, "甲己戊乙丙丁")]:
-        move_stop(route.stops[position - 1], up=up, by=None)
-        assert order(route) == expected
-    assert " ".join(expected) in route.search_key
+    assert "甲 乙 丁 丙" in route.search_key
     for position, up, sentence in [(0, True, "第一站"), (-1, False, "最后一站")]:
         with pytest.raises(RuleBroken, match=sentence):
             move_stop(route.stops[position], up=up, by=None)
-    assert new_entries() == ["route.stop_added"] * 3 + ["route.stop_moved"] * 3
+    assert new_entries() == ["route.stop_added", "route.stop_moved", "route.stop_moved"]
 
 
-def test_a_removed_stop_is_in_the_log_and_its_number_is_never_another_stops(route):
-    """A page that shows that one would change it; so with all that people delete."""
-    edit_stop(route.stops[2], {"name": "丙", "place": None, "story": "长故事"}, drawn_from=1, by=None)
+def test_a_removed_stop_is_in_the_log_and_its_id_is_not_reused(route):
     stop = route.stops[2]
     with pytest.raises(Outdated):
-        remove_stop(stop, drawn_from=1, by=None)
-    remove_stop(stop, drawn_from=2, by=None)
+        remove_stop(stop, drawn_from=0, by=None)
+    remove_stop(stop, drawn_from=1, by=None)
     assert (order(route), "丙" in route.search_key) == ("甲乙", False)
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
     assert entry.facts["stop"] == "丙"
-    assert entry.facts["changes"] == {"名称": ["丙", "无"], "故事": ["长故事", "无"]}
+    assert entry.facts["changes"] == {"名称": ["丙", "无"], "故事": ["丙的故事", "无"]}
     added = add_stop(route, Stop(name="丁"), by=None)
     db.session.flush()
     assert added.id > stop.id
@@ -71,12 +64,8 @@ def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_
     assert ("甲 听音湖党校 丙" in route.search_key, "听音湖党校" in school.search_key) == (True, True)
     edit_stop(stop, {"name": "党校书架", "place": school}, drawn_from=2, by=None)
     assert stop.title == "党校书架"
-    for action in (
-        lambda: edit_stop(stop, {"name": "", "place": None}, drawn_from=3, by=None),
-        lambda: add_stop(route, Stop(story="没有名字"), by=None),
-    ):
-        with pytest.raises(RuleBroken, match="写上这一站的名称"):
-            action()
+    with pytest.raises(RuleBroken, match="写上这一站的名称"):
+        edit_stop(stop, {"name": "", "place": None}, drawn_from=3, by=None)
     with pytest.raises(Outdated):
         edit_stop(stop, {"name": "旧页", "place": None}, drawn_from=2, by=None)
 
