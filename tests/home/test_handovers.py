@@ -138,31 +138,32 @@ def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(
         sent = feng.fill_in(path, heir_id="12", basis="住院", since="2020-1-1").location
     assert "已办好" in feng.open(sent)
     assert "您接手了 2 件事" in feng.open("/")
-    in_db(lambda: task_given("东一", owner="潘秀珍"))
-    later = feng.fill_in(path, heir_id="12", basis="住院").location
     paper = feng.open(f"{sent}/list")
-    assert [words in paper for words in ("潘秀珍的事", "罗耀祥的事", "把路量好", "授权确认")] == [
-        True,
-        False,
-        False,
-        False,
-    ]
-    feng.fill_in(later, f"{later}/withdrawal")
+    assert [words in paper for words in ("潘秀珍的事", "罗耀祥的事", "授权确认")] == [True, False, False]
+    feng.fill_in(sent, f"{sent}/withdrawal")
     waiting = feng.fill_in(path, heir_id="12", basis="住院", since="明天").location
     assert feng.open(path, status=303).location == waiting
 
 
 def test_the_list_keeps_a_task_that_went_on_or_left_the_branch(visitor, in_db):
     in_db(lambda: task_given("东一", owner="冯月好"))
-    for key in [in_db(lambda pair=pair: handed_over(*pair).id) for pair in (("feng", "mai"), ("mai", "gu"))]:
+    for key in in_db(lambda: (handed_over("feng", "mai").id, handed_over("mai", "gu").id)):
         assert "把路量好" in visitor("lin").open(f"/handovers/{key}/list")
+
+
+def test_the_list_gains_no_task_of_a_later_handover(visitor, in_db):
+    feng, path = visitor("feng"), in_db(lambda: f"/members/{member('潘秀珍').id}/handover")
+    for _ in range(2):
+        in_db(lambda: task_given("东一", owner="潘秀珍"))
+        feng.fill_in(path, heir_id="12", basis="住院")
+    assert feng.open("/handovers/1/list").html.count("把路量好") == 1
 
 
 def test_the_list_gains_no_task_that_stayed_and_went_on_a_later_day(visitor, in_db):
     with in_db:
         task = task_given("东一", owner="麦小苗")
         key = handed_over("feng", "mai").id
-        task.owners_before = [((soon(1)).isoformat(), "冯月好")]
+        task.owners_before = [(soon(1).isoformat(), "冯月好")]
     assert "把路量好" not in visitor("lin").open(f"/handovers/{key}/list")
 
 
@@ -267,7 +268,7 @@ def test_the_successor_has_a_role_once_and_for_the_longer_time(context, ends, be
 
 def test_a_role_that_begins_later_neither_begins_early_nor_is_lost(context):
     later = soon(21)
-    held(Role.RECORDER, "feng").until = later - timedelta(days=1)
+    held(Role.RECORDER, "feng").until = soon(20)
     give("feng", Role.RECORDER, "东二", since=later)
     give("mai", Role.RECORDER, "东一", since=later)
     handed_over("feng", "mai")
@@ -373,7 +374,7 @@ NOT_BACK = {
 
 
 @pytest.mark.parametrize("case", NOT_BACK)
-def test_authority_does_not_go_back_to_who_can_no_longer_have_it(context, case):
+def test_a_handover_is_not_undone_if_the_leaver_can_no_longer_have_the_role(context, case):
     leaver, heir, happens, sentence = NOT_BACK[case]
     handover = handed_over(leaver, heir)
     happens(leaver)
@@ -389,8 +390,8 @@ def test_without_a_successor_by_the_register_nobody_is_proposed(visitor, in_db):
     lin, post = visitor("lin"), in_db(lambda: posts_held(EAST, today())[0].id)
     path = lin.fill_in(f"/posts/{post}/end", until=ago(2), basis="免职").location
     assert elect(lin, "罗耀祥", ago(1)) == path
-    assert lin.open(path).form(path)["fields"]["since"] == str(today()), "no work is handed on for days gone by"
     page, role = lin.open(path), in_db(lambda: f"grant-{held(Role.SECRETARY, 'wen').id}")
+    assert page.form(path)["fields"]["since"] == str(today()), "no work is handed on for days gone by"
     assert "要移交的，请选择接手的人" in lin.submit(page, path, status=422)
     assert "没有选择要移交或终止的事" in lin.submit(page, path, status=422, **{role: "stays"})
     sent = lin.submit(page, path, status=303, **{role: "end"}).location
@@ -417,7 +418,7 @@ def test_a_successor_who_died_takes_nothing_over(visitor, in_db, roles):
     assert "麦小苗" not in lin.open(FENG)
 
 
-def test_a_handover_whose_role_ended_while_it_waited_is_refused_whole(visitor, in_db, roles):
+def test_a_handover_whose_role_ended_while_it_waited_is_refused_whole(visitor, in_db):
     """The branch was merged before anybody confirmed: 冯月好 is clerk of the successor by another grant."""
     with in_db:
         path = f"/handovers/{handover_sent().id}"
@@ -431,7 +432,7 @@ def test_a_handover_whose_role_ended_while_it_waited_is_refused_whole(visitor, i
 
 
 def test_a_task_whose_owner_died_is_given_to_somebody_else(visitor, in_db):
-    """Also of who had no account, and of whom nobody sent a 交接."""
+    """The owner had no account, and nobody sent a 交接."""
     path = in_db(lambda: f"/tasks/{task_given('东一', owner='潘秀珍', due=today()).id}/owner")
     feng = visitor("feng")
     in_db(lambda: enter(member("潘秀珍"), FactKind.DIED, today().isoformat()))

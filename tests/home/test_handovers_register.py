@@ -56,6 +56,7 @@ def test_a_withdrawn_election_takes_its_handover_along(visitor, in_db, monday_co
     sent = lin.fill_in(elect(lin, "何炳坤", MONDAY)).location
     in_db(lambda: confirmed(sent))
     assert lin.fill_in(WITHDRAWAL).location == "/units/3/term"
+    assert "已撤回" in lin.open(sent)
     assert "送出交接" in lin.open(elect(lin, "罗耀祥", MONDAY))
     monday_comes()
     assert in_db(lambda: (roles_of("wen"), roles_of("hebo"))) == ({"书记（樵东村）"}, set())

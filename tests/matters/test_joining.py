@@ -2,7 +2,6 @@
 
 from tests.cast import unit
 from tests.matters.telling import (
-    LAMP,
     accepted,
     answered,
     begun,
@@ -99,7 +98,7 @@ def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, i
 
 def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
     own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
-    assert f"{LAMP[:-1]}（在办" in wen.open(f"/matters/{in_db(lambda: reported().id)}"), "a third is shown its like"
+    assert "村口的路灯不亮（在办" in wen.open(f"/matters/{matter}"), "it is proposed as the same"
     visitor("feng").fill_in(f"/matters/{own}/joining", into=matter, status=403)  # the village holds the other
     assert "之后改过" in wen.fill_in(f"/matters/{own}/joining", into=matter, version=1, status=422)
     wen.fill_in(f"/matters/{own}/joining", into=matter)

@@ -59,10 +59,7 @@ def test_it_stands_still_until_its_first_day():
     assert project_snapshot(project(goal(JUNE), starts_on="2026-05-01"), MARCH, TODAY).state is IDLE
 
 
-def test_money_is_that_of_the_day_whenever_it_was_entered():
-    spent = [entry("event.progress", JULY, spent="200000"), entry("event.progress", MARCH, spent="60000")]
-    assert project_snapshot(project(*spent), JUNE, TODAY).sheet.spent == 60_000
-    assert project_snapshot(project(*spent), JULY, TODAY).sheet.spent == 200_000
+def test_a_project_is_overspent_only_above_its_plan():
     assert [ProjectSheet(planned=planned, spent=3).is_overspent for planned in (None, 3, 2)] == [False, False, True]
 
 

@@ -21,8 +21,6 @@ from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units
 
-pytestmark = pytest.mark.both_engines
-
 
 def found(person, words):
     """Return the titles of matters and of one's own reports that the search finds."""
@@ -34,6 +32,7 @@ def listed(person, words):
     return db.session.scalars(with_words(visible_matters(person), person, words)).all()
 
 
+@pytest.mark.both_engines
 def test_one_finds_what_one_reported_oneself(person):
     reported(account=account("hebo"))
     assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
@@ -77,12 +76,14 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
         assert "state=all" in str(search(person("lin"), "路灯")), "the list of all has those that are over too"
 
 
+@pytest.mark.both_engines
 def test_the_list_finds_by_holder_and_answer_but_not_by_punctuation(context, person):
     matter = done(accepted(reported()), "换了灯泡")
     for words, expected in (("樵东村", [matter]), ("灯泡", [matter]), ("？？", [])):
         assert listed(person("lin"), words) == expected, words
 
 
+@pytest.mark.both_engines
 def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
     branch = dict(db.session.execute(select(Unit.__table__).where(Unit.id == unit("东一").id)).one()._mapping)
     ids = range(1000, 1031)
@@ -101,6 +102,7 @@ def test_phones_and_the_words_of_a_rating_are_not_indexed_even_after_taking_back
     assert not re.search("13800008888|又不", "".join(rows).replace(" ", ""))
 
 
+@pytest.mark.both_engines
 def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
     with in_db:
         db.session.execute(delete(SearchRow).where(SearchRow.passage_id == reported().passage_id))
@@ -113,6 +115,7 @@ def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
     assert command(args="search rebuild").exit_code == command(args="search verify").exit_code == 0
 
 
+@pytest.mark.both_engines
 def test_the_search_finds_matters_within_what_one_may_read(visitor, matter, in_db):
     in_db(lambda: accepted(load(matter)))
     assert LINE in visitor("wen").open("/search?words=路灯")

@@ -57,7 +57,7 @@ def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_aga
 
 def test_the_village_acts_for_a_branch_in_which_nobody_can_sign_in(visitor, in_db, matter):
     wen = visitor("wen")
-    enter(wen, matter, status=422, to=in_db(lambda: unit("东二").id))
+    enter(wen, matter, status=422, to=5)  # 东二
     in_db(lambda: accepted(load(matter), to=unit("东二")))  # where somebody was until now
     for path in ("/", "/matters?mine=y"):
         assert f'href="/matters/{matter}"' in wen.open(path), path
@@ -76,7 +76,7 @@ def test_a_corrected_title_leaves_the_name_in_it_nowhere(visitor, in_db):
     assert "文化楼后面的臭水沟" in listed
     assert "李秀英" not in listed
     assert "没有符合条件的事项" in visitor("feng").open("/matters?words=李秀英"), "she reads the line, not the report"
-    assert not in_db(lambda: [each for each in db.session.scalars(select(Entry.details)) if "李秀英" in each])
+    assert "李秀英" not in in_db(lambda: "".join(db.session.scalars(select(Entry.details))))
 
 
 def test_a_matter_dropped_at_any_step_has_no_form_and_quotes_what_an_old_page_sent(visitor, in_db):
@@ -117,13 +117,8 @@ def test_another_village_sends_a_report_back_and_gets_it_again_with_a_reason(vis
     wen.fill_in(f"{address}?step={hand}", f"{address}/steps/{hand}", to=6, text="在交介处")
     visitor("lin").fill_in(f"{address}/rewriting", step=hand, text="在交界处")
     page = wen.open(address)
-    assert [text in page for text in ("交介", "交界", "不在本村", "，交通", "交樵西村办")] == [
-        False,
-        True,
-        True,
-        True,
-        True,
-    ]
+    assert [text in page for text in ("交介", "交界", "不在本村", "，交通")] == [False, True, True, True]
+    assert in_db(lambda: load(matter).holder_id) == 6
 
 
 def test_another_village_that_holds_a_report_reads_and_calls_its_reporter(visitor, in_db, matter):

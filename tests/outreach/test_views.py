@@ -165,6 +165,7 @@ def test_a_note_belongs_to_the_theme_of_its_day_unless_it_is_kept_apart(visitor,
     ):
         chen.fill_in(path, **fields)
         assert (HEARD in chen.open("/outreach/themes")) is belongs, fields
+    assert "陈立民，反诈宣传" in chen.open(VILLAGE)
 
 
 def test_the_office_makes_a_theme_known_in_one_form(visitor, team):

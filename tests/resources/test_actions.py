@@ -16,7 +16,7 @@ from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.importer import PlacesImporter
-from xiqiao.resources.models import Lecturer, Place, PlaceKind, attribute_labels
+from xiqiao.resources.models import Lecturer, LecturerTopic, Place, PlaceKind, attribute_labels
 from xiqiao.resources.place_views import PlaceForm
 from xiqiao.resources.queries import lecturers, members_to_link, places, routes_through
 
@@ -56,6 +56,7 @@ def test_the_log_has_the_topics_of_a_lecturer_but_no_whole_phone(lecturer):
     speaker = lecturer("程晓岚")
     change(speaker, topics=("一", "二", "三"))
     change(speaker, topics=("三", "一"), phone="13900000001")
+    assert [*db.session.scalars(select(LecturerTopic.words).filter_by(lecturer_id=speaker.id))] == ["三", "一"]
     assert speaker.search_key.endswith("三 一")
     changes = db.session.scalar(select(Entry).order_by(Entry.seq.desc())).facts["changes"]
     assert (changes["课题"], changes["手机"][1]) == (["一、二、三", "三、一"], "139****0001")

@@ -175,6 +175,7 @@ def test_a_route_has_thirty_stops_at_most(visitor, in_db, read_row):
     in_db(lambda: db.session.add_all(Stop(route_id=1, position=number, name="站") for number in range(5, 30)))
     lin.fill_in(path, name="第一站", after="0")
     assert read_row(Stop, name="第一站").position == 1
+    assert "30 站" in lin.open("/routes/1")
     assert "最多 30 站" in lin.fill_in(path, name="多", status=422)
 
 
