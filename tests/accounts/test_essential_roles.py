@@ -9,7 +9,7 @@ from tests.accounts.test_account_admin import CODE, activate
 from tests.accounts.test_role_grants import give, grant_of
 from tests.accounts.test_sign_in_views import sign_in
 from tests.cast import account, unit
-from tests.home.test_desk_registers import member
+from tests.home.handing_over import member
 from tests.members.people import enrol, enter
 from xiqiao.accounts.actions import disable_account
 from xiqiao.accounts.essential_roles import is_shut_out, vacancies

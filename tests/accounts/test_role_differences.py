@@ -7,7 +7,7 @@ import pytest
 from tests.accounts.test_essential_roles import disable, end
 from tests.accounts.test_role_grants import give, grant_of
 from tests.cast import account, one, unit
-from tests.home.test_desk_registers import member
+from tests.home.handing_over import member
 from tests.members.people import enter
 from xiqiao.accounts.role_differences import differences, heads_without_account
 from xiqiao.accounts.role_review import ReviewQuestion, accept_difference, open_questions

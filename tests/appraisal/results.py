@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     office,
     scoring,
 )
-from tests.meetings.test_papers import words_of
+from tests.meetings.papers import words_of
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.adjustments import make_adjustment

@@ -17,8 +17,7 @@ from tests import engines
 from tests.appraisal.crawls import LEAK, Crawls, differing
 from tests.appraisal.papers import another_clerk, copied, paper_of
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, filled, indicator, office, scoring, submitted
-from tests.appraisal.test_site_visits import day_planned
+from tests.appraisal.rounds import account, day_planned, filled, indicator, office, scoring, submitted
 from tests.meetings.ready import photograph
 from tests.turns import by_turns
 from xiqiao.accounts.cards import issue_card

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from tests.appraisal.applications import applying
-from tests.appraisal.results import announced, closed, concluded, decided
+from tests.appraisal.results import DECIDED, announced, change, closed, concluded, decided, settled
 from tests.appraisal.rounds import (
     account,
     day_planned,
@@ -25,7 +25,6 @@ from tests.appraisal.rounds import (
     set_stage,
     submitted,
 )
-from tests.appraisal.test_star_management import DECIDED, change, settled
 from tests.cast import one
 from xiqiao.appraisal import desk
 from xiqiao.appraisal.desk_queries import rounds_with_news

@@ -10,6 +10,7 @@ from tests.appraisal.papers import copied
 from tests.appraisal.rounds import (
     all_submitted,
     at_hand,
+    divided,
     filled,
     indicator,
     judge_of,
@@ -20,7 +21,6 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
-from tests.appraisal.test_teams import divided
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage

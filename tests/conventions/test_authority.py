@@ -13,7 +13,7 @@ from tests.calendar.conftest import act_begun
 from tests.calendar.conftest import loaded as loaded_event
 from tests.conventions.routes import LOGINS, filled, rows
 from tests.database import digests
-from tests.home.test_handovers import handover_sent
+from tests.home.handing_over import handover_sent
 from tests.matters.telling import begun, reported
 from tests.meetings.conftest import task_given, unit_named
 from tests.meetings.templates import template_added

@@ -18,7 +18,7 @@ from tests.actions import reopen
 from tests.appraisal.rounds import account, draft_received
 from tests.journeys.browser_user import DESKTOP, PHONE, measures
 from tests.journeys.server import Server
-from tests.matters.test_public import code_of, switch
+from tests.matters.telling import code_of, switch
 from tests.turns import TURNS, by_turns, turn
 from xiqiao.accounts.actions import issue_slip
 from xiqiao.accounts.cards import Card

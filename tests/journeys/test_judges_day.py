@@ -7,9 +7,8 @@ from contextlib import contextmanager
 from playwright.sync_api import BrowserContext, Page, expect
 from sqlalchemy import select
 
-from tests.appraisal.results import announced
+from tests.appraisal.results import announced, upheld
 from tests.appraisal.rounds import JUDGES, judge_account
-from tests.appraisal.test_station_star import upheld
 from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, let_in
 from tests.journeys.conftest import ARGUMENTS

@@ -6,7 +6,7 @@ from tests.appraisal.rounds import at_hand, judge_of
 from tests.journeys.browser_user import PHOTOGRAPHS, photograph_of
 from tests.journeys.judging import LINES, judged_by_two
 from tests.matters import telling
-from tests.matters.test_decisions import consulted, meeting_held
+from tests.matters.deciding import consulted, meeting_held
 from tests.meetings.conftest import unit_named
 from tests.meetings.ready import a_vote, finalised, ready
 from tests.office_suite import sheets_of

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import photograph
 from tests.matters import telling
-from tests.matters.test_public import code_of, switch
+from tests.matters.telling import code_of, switch
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

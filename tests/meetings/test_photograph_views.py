@@ -10,8 +10,8 @@ from sqlalchemy import update
 
 from tests.files.test_store import pdf
 from tests.meetings.conftest import ago, loaded
+from tests.meetings.papers import words_of
 from tests.meetings.ready import photograph, ready
-from tests.meetings.test_papers import words_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.taking_back import RememberedAct

@@ -10,8 +10,8 @@ from sqlalchemy.exc import DBAPIError
 
 from tests.actions import reopen
 from tests.meetings.conftest import loaded
+from tests.meetings.papers import words_of
 from tests.meetings.ready import finalised, newest, ready
-from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
