@@ -11,12 +11,14 @@ from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from docx import Document
+from hypothesis import strategies as st
 from openpyxl import Workbook
 from openpyxl.utils import get_column_letter, range_boundaries
 from openpyxl.worksheet.worksheet import Worksheet
 
 from xiqiao.imports.raw_sheets import RawSheet
 
+LISTS = Path(__file__).with_name("lists")
 Rows = Sequence[Sequence[Any]]
 HEAD = ["姓名", "性别", "出生年月", "入党日期", "转正日期", "手机"]
 HE = ["陆阿金", "女", "1980-05", "2005-7-1", "2006-7-1", "13900000001"]
@@ -29,12 +31,14 @@ TYPES = "http://schemas.openxmlformats.org/package/2006/content-types"
 OF_SHEETS = "application/vnd.openxmlformats-officedocument.spreadsheetml"
 
 
-def book(rows: Rows, sheet: str = "东一", arrange: Callable[[Worksheet], None] | None = None, **more: Rows) -> bytes:
-    """Return a workbook with one sheet, or several (`more`: name=rows).
+def book(
+    rows: Rows | str, sheet: str = "东一", arrange: Callable[[Worksheet], None] | None = None, **more: Rows
+) -> bytes:
+    """Return a workbook with one sheet, or several (`more`: name=rows). `rows` may be the text of a `table`.
 
     If it has only texts and numbers, it is written without openpyxl, which takes twenty times as long.
     """
-    sheets = {sheet: rows, **more}
+    sheets = {sheet: table(rows) if isinstance(rows, str) else rows, **more}
     if arrange is None and all(_is_plain(cell) for content in sheets.values() for row in content for cell in row):
         return archive(
             parts_of({name: f"<sheetData>{_lines(content)}</sheetData>" for name, content in sheets.items()})
@@ -47,14 +51,17 @@ def book(rows: Rows, sheet: str = "东一", arrange: Callable[[Worksheet], None]
             page.append(list(row))
         if arrange is not None:
             arrange(page)
-    stream = io.BytesIO()
-    made.save(stream)
-    return stream.getvalue()
+    return saved(made)
 
 
 def table(*texts: str) -> list[list[Any]]:
     """Return the rows of a sheet, one for each text or divided by |. A space ends a cell, and _ is an empty cell."""
     return [[cell.strip("_") or None for cell in line.split(" ")] for line in "|".join(texts).split("|")]
+
+
+def roster(*rows: Sequence[Any] | str, sheet: str = "东二", more: str = "") -> bytes:
+    """Return a workbook with the headers `HEAD` and `more`. A row is its cells, or a line of a `table`."""
+    return book([HEAD + more.split(), *(table(row)[0] if isinstance(row, str) else row for row in rows)], sheet)
 
 
 def raw_sheet(text: str, merged: str = "", name: str = "东一", **marks: Any) -> RawSheet:
@@ -147,6 +154,23 @@ def word_file(
                     made.cell(number - 1, place).merge(made.cell(number, place))
                 else:
                     made.cell(number, place).text = words
+    return saved(document)
+
+
+def saved(document: Any) -> bytes:
+    """Return the file of a Word document or a workbook."""
     stream = io.BytesIO()
     document.save(stream)
     return stream.getvalue()
+
+
+#: Strategy for any cell of a sheet.
+anything = st.one_of(
+    st.none(),
+    st.text(),
+    st.integers(),
+    st.floats(allow_nan=False, allow_infinity=False),
+    st.booleans(),
+    st.dates().map(lambda day: {"d": day.isoformat()}),
+    st.sampled_from([{"e": "#N/A"}]),
+)

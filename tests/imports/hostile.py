@@ -1,6 +1,6 @@
-"""Workbooks that somebody made to do harm, or that a broken program wrote: one for each throw of the dice.
+"""Workbooks that somebody made to do harm, or that a broken program wrote: made at random.
 
-Each maker takes the dice and gives the bytes; what it makes is told by its name.
+Each maker takes a random generator and returns a file; its name says what kind.
 """
 
 from __future__ import annotations
@@ -8,12 +8,11 @@ from __future__ import annotations
 import os
 import random
 import zipfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import cache
 from xml.sax.saxutils import escape, quoteattr
 
-from tests.imports import books
-from tests.imports.books import HE, HEAD, LU, MAIN, PACKAGE, RELS, TYPES, archive, book
+from tests.imports.books import HE, HEAD, LU, MAIN, PACKAGE, RELS, TYPES, archive, book, parts_of
 
 Maker = Callable[[random.Random], bytes]
 MAKERS: list[Maker] = []
@@ -66,13 +65,13 @@ def hostile(chance: random.Random) -> tuple[str, str, bytes]:
     return chosen.__name__, chance.choice(NAMES), chosen(chance)
 
 
-# -- the bricks
+# -- parts of a workbook
 
 
-def parts_of(sheet: str, **others: bytes) -> dict[str, bytes]:
+def sheet_parts(sheet: str) -> dict[str, bytes]:
     """Return the parts of a workbook with one sheet, and one text that cells may share."""
     shared = {"xl/sharedStrings.xml": f'<sst xmlns="{MAIN}"><si><t>何秀英</t></si></sst>'.encode()}
-    return {**books.parts_of({"东一": sheet}), **shared, **others}
+    return {**parts_of({"东一": sheet}), **shared}
 
 
 def text_cell(text: str, reference: str = "") -> str:
@@ -84,12 +83,16 @@ def row(cells: str, number: object = "") -> str:
     return f'<row r="{number}">{cells}</row>' if number != "" else f"<row>{cells}</row>"
 
 
-def header() -> str:
-    return row("".join(text_cell(word) for word in HEAD))
+def text_row(texts: Iterable[str]) -> str:
+    return row("".join(map(text_cell, texts)))
 
 
 def data(inside: str) -> str:
-    return f"<sheetData>{header()}{inside}</sheetData>"
+    return f"<sheetData>{text_row(HEAD)}{inside}</sheetData>"
+
+
+def with_rows(inside: str) -> bytes:
+    return archive(sheet_parts(data(inside)))
 
 
 @cache
@@ -108,7 +111,7 @@ def sound() -> bytes:
 def flood(part: str, head: str, each: str, tail: str, size: int) -> bytes:
     """Return a workbook with one huge repetitive part, and a picture that hides its ratio."""
     content = head + each * (size // len(each)) + tail
-    return archive({**parts_of(data("")), part: content.encode(), "xl/media/image1.png": noise(size // 100)})
+    return archive({**sheet_parts(data("")), part: content.encode(), "xl/media/image1.png": noise(size // 100)})
 
 
 # -- too much of something
@@ -138,23 +141,18 @@ def padded_flood(chance: random.Random) -> bytes:
 
 
 @maker
-def many_columns(chance: random.Random) -> bytes:
-    return archive(
-        parts_of(f"<sheetData>{row(''.join(text_cell(chance.choice(HEAD)) for _ in range(5_000)))}</sheetData>")
-    )
-
-
-@maker
 def the_same_row(chance: random.Random) -> bytes:
-    line = row("".join(text_cell(str(value)) for value in chance.choice([HE, LU, HEAD])))
-    return archive(parts_of(data(line * chance.choice([10, 3_000]))))
+    line = text_row(chance.choice([HE, LU, HEAD]))
+    return with_rows(line * chance.choice([10, 3_000]))
 
 
 @maker
 def deep_nesting(chance: random.Random) -> bytes:
     depth = chance.choice([1_000, 100_000])
     return archive(
-        parts_of(data(row("<c>" * depth + "</c>" * depth)) if chance.random() < 0.5 else "<a>" * depth + "</a>" * depth)
+        sheet_parts(
+            data(row("<c>" * depth + "</c>" * depth)) if chance.random() < 0.5 else "<a>" * depth + "</a>" * depth
+        )
     )
 
 
@@ -162,7 +160,7 @@ def deep_nesting(chance: random.Random) -> bytes:
 def huge_dimensions(chance: random.Random) -> bytes:
     far = row(text_cell("x", "XFD1048576"), 1048576)
     where = chance.choice(["A1:XFD1048576", "A1", "XFD1048576:A1", "nonsense", "A1:A" + "9" * 30])
-    return archive(parts_of(f'<dimension ref="{where}"/>{data(far * chance.choice([0, 1, 50]))}'))
+    return archive(sheet_parts(f'<dimension ref="{where}"/>{data(far * chance.choice([0, 1, 50]))}'))
 
 
 # -- absurd contents
@@ -170,7 +168,7 @@ def huge_dimensions(chance: random.Random) -> bytes:
 
 @maker
 def absurd_cells(chance: random.Random) -> bytes:
-    return archive(parts_of(data("".join(row(absurd_row(chance)) for _ in range(chance.randrange(1, 30))))))
+    return with_rows("".join(row(absurd_row(chance)) for _ in range(chance.randrange(1, 30))))
 
 
 def absurd_row(chance: random.Random) -> str:
@@ -202,23 +200,7 @@ def absurd_references(chance: random.Random) -> bytes:
         )
         for _ in range(10)
     )
-    return archive(parts_of(data(rows)))
-
-
-@maker
-def texts_without_end(chance: random.Random) -> bytes:
-    lines = [[chance.choice(TEXTS).replace("\x00", "") or None for _ in HEAD] for _ in range(20)]
-    return book([[word * chance.choice([1, 1, 1, 3]) for word in HEAD], *lines])
-
-
-@maker
-def formulas(chance: random.Random) -> bytes:
-    return book([HEAD, *[[chance.choice(["=A1", "=1/0", "=cmd|' /C calc'!A0", '=HYPERLINK("http://x")'])] * 6] * 5])
-
-
-@maker
-def doubled_headers(chance: random.Random) -> bytes:
-    return book([[*HEAD, *HEAD, "身份证号"], *[[*HE, *LU, "440682198005011234"]] * chance.randrange(5)])
+    return with_rows(rows)
 
 
 @maker
@@ -226,7 +208,7 @@ def odd_sheet_names(chance: random.Random) -> bytes:
     name = chance.choice(["😀" * 40, "", " ", "\u202e东一", "x" * 5_000, "东一'!A1", "a/b\\c?*[]:", "\t", "𠮷", "合计"])
     state = chance.choice(['state="hidden"', 'state="veryHidden"', 'state="x"', ""])
     sheets = f'<sheet name={quoteattr(name)} sheetId="1" {state} r:id="r1"/>' * chance.choice([1, 2, 30])
-    parts = parts_of(data(row("".join(text_cell(str(value)) for value in HE))))
+    parts = sheet_parts(data(text_row(HE)))
     parts["xl/workbook.xml"] = (
         f'<workbook xmlns="{MAIN}" xmlns:r="{RELS}"><sheets>{sheets}</sheets></workbook>'.encode()
     )
@@ -248,17 +230,8 @@ def merged_everything(chance: random.Random) -> bytes:
         "",
     ]
     merged = "".join(f'<mergeCell ref="{chance.choice(kinds)}"/>' for _ in range(chance.choice([1, 50, 5_000])))
-    lines = row("".join(text_cell(str(value)) for value in HE)) * 20
-    return archive(parts_of(f"{data(lines)}<mergeCells>{merged}</mergeCells>"))
-
-
-@maker
-def hidden_everything(chance: random.Random) -> bytes:
-    lines = "".join(
-        f'<row hidden="{chance.choice(["1", "true", "x", ""])}">{text_cell("何秀英")}</row>' for _ in range(50)
-    )
-    columns = f'<cols><col min="{chance.choice(NUMBERS)[:20]}" max="{chance.choice(NUMBERS)[:20]}" hidden="1"/></cols>'
-    return archive(parts_of(columns + data(lines)))
+    lines = text_row(HE) * 20
+    return archive(sheet_parts(f"{data(lines)}<mergeCells>{merged}</mergeCells>"))
 
 
 # -- not well-formed, or no workbook at all
@@ -275,14 +248,14 @@ def entities(chance: random.Random) -> bytes:
         '<!DOCTYPE x [<!ENTITY i SYSTEM "file:///etc/passwd">]>',
         '<!DOCTYPE x PUBLIC "x" "http://127.0.0.1:9/x">',
     ]
-    part = chance.choice(list(parts_of("")))
-    parts = parts_of(data(row(text_cell("x").replace("x<", "&i;<"))))
+    part = chance.choice(list(sheet_parts("")))
+    parts = sheet_parts(data(row(text_cell("x").replace("x<", "&i;<"))))
     return archive({**parts, part: chance.choice(kinds).encode() + parts[part]})
 
 
 @maker
 def other_encodings(chance: random.Random) -> bytes:
-    parts = parts_of(data(row("".join(text_cell(str(value)) for value in HE))))
+    parts = sheet_parts(data(text_row(HE)))
     encoding = chance.choice(["utf-16", "utf-32", "gbk", "utf-8-sig", "utf-7"])
     declared = chance.choice([encoding, "utf-8", "nonsense"])
     text = f'<?xml version="1.0" encoding="{declared}"?>' + parts[SHEET].decode()
@@ -291,7 +264,7 @@ def other_encodings(chance: random.Random) -> bytes:
 
 @maker
 def missing_parts(chance: random.Random) -> bytes:
-    parts = parts_of(data(""))
+    parts = sheet_parts(data(""))
     for name in chance.sample(list(parts), chance.randrange(1, 4)):
         parts[name] = chance.choice([b"", b"<x/>", b"<", b"\x00" * 100, b"<x></y>"])
         if chance.random() < 0.5:
@@ -316,12 +289,7 @@ def targets_elsewhere(chance: random.Random) -> bytes:
     )
     mode = chance.choice(["", 'TargetMode="External"'])
     link = f'<Relationships xmlns="{PACKAGE}"><Relationship Id="r1" Type="{RELS}/worksheet" Target="{target}" {mode}/></Relationships>'
-    return archive({**parts_of(data("")), "xl/_rels/workbook.xml.rels": link.encode()})
-
-
-@maker
-def truncated(chance: random.Random) -> bytes:
-    return sound()[: chance.randrange(len(sound()))]
+    return archive({**sheet_parts(data("")), "xl/_rels/workbook.xml.rels": link.encode()})
 
 
 @maker
@@ -336,10 +304,10 @@ def flipped_bytes(chance: random.Random) -> bytes:
 def odd_archives(chance: random.Random) -> bytes:
     kind = chance.randrange(5)
     if kind == 0:
-        return archive(parts_of(data("")), chance.choice([zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, zipfile.ZIP_STORED]))
+        return archive(sheet_parts(data("")), chance.choice([zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, zipfile.ZIP_STORED]))
     if kind == 1:  # said to be encrypted
         return (
-            archive(parts_of(data("")))
+            with_rows("")
             .replace(b"PK\x03\x04\x14\x00\x00", b"PK\x03\x04\x14\x00\x01")
             .replace(b"PK\x01\x02\x14\x03\x14\x00\x00", b"PK\x01\x02\x14\x03\x14\x00\x01")
         )
@@ -347,4 +315,4 @@ def odd_archives(chance: random.Random) -> bytes:
         return sound() + sound()
     if kind == 3:
         return noise(500) + sound()
-    return archive({**parts_of(data("")), "xl/vbaProject.bin": b"x", "../../evil.py": b"x", "C:\\x.exe": b"MZ"})
+    return archive({**sheet_parts(data("")), "xl/vbaProject.bin": b"x", "../../evil.py": b"x", "C:\\x.exe": b"MZ"})

@@ -1,9 +1,15 @@
 """A list is taken in and read, as the worker does it; and what was read, for tests of what becomes of it."""
 
+import io
+import json
 from datetime import date
+
+from sqlalchemy import select
+from werkzeug.datastructures import FileStorage
 
 from tests.cast import account
 from tests.imports.books import raw_sheet
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports import batch_queries, batches
@@ -72,3 +78,48 @@ def stored_batch(**fields):
     db.session.add(batch)
     db.session.flush()
     return batch
+
+
+def last_entry():
+    """Return the act, the person and the details of the latest entry in the audit log."""
+    entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
+    return entry.act, entry.actor_name, json.loads(entry.details)
+
+
+def attempt(reader, cell):
+    """Return the value that is read from a cell, and the sentence that refuses it; one of them is None."""
+    try:
+        return reader(cell), None
+    except ValueError as error:
+        return None, str(error)
+
+
+def post_file(person, kind, content, name="名册.xlsx", **fields):
+    page = person.open(f"/imports/{kind}/new").form(f"/imports/{kind}/new")
+    data = {**page["fields"], **fields, "file": FileStorage(io.BytesIO(content), filename=name)}
+    return person.client.post(f"/imports/{kind}/new", data=data, content_type="multipart/form-data")
+
+
+def read(app, path):
+    """Read the batch at this address, as the worker does."""
+    with app.app_context():
+        read_batch(int(path.rsplit("/", 1)[1]))
+
+
+def uploaded(person, content, kind="members", **fields):
+    """Upload a list on its page, have it read, and return the address of its batch."""
+    path = post_file(person, kind, content, **fields).location
+    read(person.app, path)
+    return path
+
+
+def answered_page(person, path, **values):
+    """Answer the questions on the page of a batch, and return the page after it was read again."""
+    person.fill_in(path, f"{path}/answers", **values)
+    read(person.app, path)
+    return person.open(path)
+
+
+def confirmed_page(person, path):
+    person.fill_in(path, f"{path}/confirm")
+    return person.open(path)

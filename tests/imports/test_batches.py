@@ -1,4 +1,4 @@
-"""A workbook's way: received, read by the worker, previewed, confirmed once; nothing half-written."""
+"""A batch is received, confirmed or discarded."""
 
 import hashlib
 import os
@@ -8,11 +8,12 @@ from datetime import UTC, date, datetime, timedelta
 from functools import partial
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
-from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import YEAR, import_all, last_entry, member, only, outcome_of
-from tests.imports.staged import read_now, reasons, staged_rows, stored_batch
+from tests.batches import confirmed, outcomes
+from tests.cast import account, member
+from tests.imports.books import HE, LU, roster
+from tests.imports.staged import last_entry, read_now, staged_rows, stored_batch
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -27,25 +28,23 @@ from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.models import Standing
 
 
-def test_a_roster_is_previewed_and_confirmed(take_in, office):
-    batch = take_in(only([HE, LU]))
-    assert outcome_of(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
-    assert import_all(batch, office) == {Action.NEW: 2, Action.UPDATE: 0}
+def test_a_roster_is_previewed_and_confirmed(take_in):
+    batch = take_in(roster(HE, LU))
+    assert outcomes(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
+    confirmed(batch)
     assert last_entry() == ("import.confirmed", "林素芬", {"kind": "党员", "new": 2, "updated": 0})
     assert not [*folder().iterdir()]
     enrolled = member("陆阿金")
     assert (enrolled.standing, enrolled.branch.short_name) == (Standing.FULL, "东二")
-    assert [fact.since for fact in facts_of(enrolled.id) if fact.unit_id] == [YEAR]
-    again = take_in(only([HE, LU]))
-    assert {action for _, action in outcome_of(again)} == {Action.SAME, Action.ABSENT}
+    assert [fact.since for fact in facts_of(enrolled.id) if fact.unit_id] == [batch.day]
     with pytest.raises(RuleBroken, match="没有要新增或更新"):
-        import_all(again, office)
+        confirmed(take_in(roster(HE, LU)))
 
 
-def test_a_list_is_confirmed_with_the_unit_of_its_file_name_or_of_an_earlier_answer(take_in, office):
+def test_a_list_is_confirmed_with_the_unit_of_its_file_name_or_of_an_earlier_answer(take_in):
     stored_batch(answers={"units": {"南村": "西一"}})
-    import_all(take_in(only([[*HE, "南村"]], head=[*HEAD, "支部"])), office)
-    import_all(take_in(only([LU], "Sheet1"), name="东一名册.xlsx"), office)
+    confirmed(take_in(roster([*HE, "南村"], more="支部")))
+    confirmed(take_in(roster(LU, sheet="Sheet1"), name="东一名册.xlsx"))
     assert [member(name).branch.short_name for name in ("陆阿金", "卢阿银")] == ["西一", "东一"]
 
 
@@ -56,17 +55,12 @@ def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
     assert read_now(batch).state is BatchState.READY
 
 
-def test_an_unsound_row_shows_that_somebody_is_not_missing(take_in):
-    batch = take_in(only(table("谭永福 男 不详 _ _ _")))
-    assert [title for title, action in outcome_of(batch) if action is Action.ABSENT] == ["苏雪梅"]
-
-
-def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
-    import_all(take_in(only([HE])), office)
-    batch = take_in(only([[*HE[:3], "2005-7-2", None, "13900000009"]]))
+def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in):
+    confirmed(take_in(roster(HE)))
+    batch = take_in(roster([*HE[:3], "2005-7-2", None, "13900000009"]))
     (row,) = [row for row in staged_rows(batch) if row.action is Action.UPDATE]
     assert row.changed == {"入党日期": ["2005-07-01", "2005-07-02"], "手机": ["139****0001", "13900000009"]}
-    import_all(batch, office)
+    confirmed(batch)
     changed = member("陆阿金")
     assert (changed.joined.iso, changed.confirmed.iso, changed.phone) == ("2005-07-02", "2006-07-01", "13900000009")
     assert [fact.superseded_reason for fact in facts_of(changed.id) if fact.superseded_at] == [
@@ -74,51 +68,36 @@ def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
     ]
 
 
-def test_what_contradicts_the_register_is_a_conflict_with_its_reason(take_in):
-    for row, sheet, sentence in [
-        ("陆阿金 女 _ _ 2006-7", "没有这个支部", "没有找到支部“没有这个支部”"),
-        ("陆阿金 女 _ _ 2006-7", "樵东村", "没有找到支部"),
-        ("谭永福 男 1970-03", "西一", "系统里这个人在中共西樵镇樵东村东二经济社支部委员会"),
-        ("陆阿金 女 2012-01 2011-7-1", "东二", "早于出生"),
-    ]:
-        batch = take_in(only(table(row), sheet))
-        assert sentence in reasons(batch)
-        assert Action.NEW not in dict(outcome_of(batch)).values()
-
-
-def test_a_discarded_batch_leaves_no_row(take_in, office):
-    batch = take_in(only([HE]))
-    discard(batch, by=office())
-    db.session.commit()
-    assert not list(folder().glob("*")), "nor what was read"
-    assert last_entry()[:2] == ("import.discarded", office().name)
-    assert db.session.scalar(select(func.count(StagedRow.id)).where(StagedRow.batch_id == batch.id)) == 0
-    with pytest.raises(RuleBroken, match="已经办理过"):
-        import_all(batch, office)
-    waiting = receive(book([HEAD, HE]), "名册.xlsx", importers()["members"], YEAR, by=office(), at=now())
-    read_again(waiting, {}, at=now())
+def test_a_discarded_batch_leaves_no_row_and_no_file(take_in):
+    batch, other = take_in(roster(HE)), take_in(roster(LU))
+    discard(batch, by=account("lin"))
+    assert last_entry()[:2] == ("import.discarded", "林素芬")
+    assert ({*db.session.scalars(select(StagedRow.batch_id))}, [*folder().iterdir()]) == (
+        {other.id},
+        [sheets_path(other.id)],
+    )
     assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
-    assert [path.name for path in folder().iterdir()] == [f"{waiting.id}.xlsx"]
 
 
-def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(office):
-    content, at = only([HE]), datetime(2026, 3, 1, 16, tzinfo=UTC)  # 2 March in China
-    send = partial(receive, content, importer=importers()["members"], day=date(2026, 3, 2), by=office(), at=at)
+def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(context):
+    content, at = roster(HE), datetime(2026, 3, 1, 16, tzinfo=UTC)  # 2 March in China
+    send = partial(receive, content, importer=importers()["members"], day=date(2026, 3, 2), by=account("lin"), at=at)
     assert [send(name).name for name in (" 名\u200b册 \n 甲.xlsx", "", "长" * 120 + ".xlsx")] == [
         "名册 甲.xlsx",
         "未命名.xlsx",
         "长" * 115 + ".xlsx",
     ]
     batch, digest = send("名册.xlsx"), hashlib.sha256(content).hexdigest()
-    assert (batch.by_id, batch.by_name, batch.received_at) == (office().id, office().name, at)
-    assert last_entry() == ("import.received", office().name, {"kind": "党员", "digest": digest})
+    read_again(batch, {}, at=now())  # also before its first reading
+    assert (batch.by_id, batch.by_name, batch.received_at) == (account("lin").id, "林素芬", at)
+    assert last_entry() == ("import.received", "林素芬", {"kind": "党员", "digest": digest})
     with pytest.raises(RuleBroken, match="名册日期不能在今天以后"):
         send("名册.xlsx", day=date(2026, 3, 3))
     assert send("假期.xlsx", importer=importers()["days"], day=date(2027, 1, 1))
 
 
 def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
-    content = book([HEAD, HE])
+    content = roster(HE)
     batch = take_in(content[:-400] + content[-400:].replace(b"xl/worksheets", b"xl/workshoots"))
     assert batch.state is BatchState.FAILED
     assert "打不开" in batch.fault
@@ -126,7 +105,7 @@ def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
 
 
 def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
-    old, young = take_in(only([HE])), take_in(only([HE]))
+    old, young = take_in(roster(HE)), take_in(roster(HE))
     upload_path(0).touch()
     for path, days in ((sheets_path(old.id), 30.1), (sheets_path(young.id), 29.9), (upload_path(0), 31)):
         os.utime(path, (0, time.time() - days * 24 * 3600))

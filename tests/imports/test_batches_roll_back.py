@@ -3,10 +3,10 @@
 import pytest
 from sqlalchemy import select
 
-from tests.cast import unit
-from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import import_all, last_entry, member, only, undo
-from tests.imports.staged import stored_batch
+from tests.batches import confirmed, rolled_back
+from tests.cast import account, member, unit
+from tests.imports.books import HE, LU, book, roster
+from tests.imports.staged import last_entry, stored_batch
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -14,78 +14,68 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import KEYS_AT_ONCE, Confirmed, importers
 from xiqiao.imports.models import BatchState, StagedRow
 from xiqiao.imports.roll_backs import roll_back_obstacles, traces_of
-from xiqiao.members.enrolment import edit_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, PostKind
 from xiqiao.members.posts import take_post
 
 
-def test_a_batch_is_taken_back_whole(take_in, office):
-    import_all(take_in(only([HE])), office)
-    batch = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU]))
-    import_all(batch, office)
-    undo(batch)
+def test_a_batch_is_taken_back_whole(take_in):
+    confirmed(take_in(roster(HE)))
+    batch = confirmed(take_in(roster([*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU)))
+    rolled_back(batch)
     assert db.session.scalar(select(Member.id).where(Member.name == "卢阿银")) is None
     back = member("陆阿金")
     assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
     assert batch.received_at <= batch.confirmed_at <= batch.rolled_back_at
-    assert last_entry() == ("import.rolled_back", office().name, {"kind": "党员"})
+    assert last_entry() == ("import.rolled_back", "林素芬", {"kind": "党员"})
     assert [trace["title"] for trace in traces_of(batch)] == ["陆阿金", "卢阿银"]
     assert roll_back_obstacles(batch, []) == ["这份名单没有导入，或者已经撤回。"]
     assert f"撤回导入（第 {batch.id} 批）" in str([(fact.basis, fact.superseded_reason) for fact in facts_of(back.id)])
     with pytest.raises(RuleBroken, match="只有已导入"):
-        undo(batch)
+        rolled_back(batch)
 
 
-def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office, read_again):
-    import_all(take_in(only([[*HE, "木工"]], head=[*HEAD, "备注"])), office)
+def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, read_again):
+    confirmed(take_in(roster([*HE, "木工"], more="备注")))
     assert member("陆阿金").note == "木工"
-    import_all(take_in(book(table("单位 姓名 职务|东一 黄国权 委员")), "posts"), office)
-    second = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]]))
-    first = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"]]))
-    import_all(first, office)
-    second = read_again(second)
-    import_all(second, office)  # uploaded earlier, and confirmed later
+    confirmed(take_in(book("单位 姓名 职务|东一 黄国权 委员"), "posts"))
+    second = take_in(roster([*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]))
+    first = confirmed(take_in(roster([*HE[:3], "2005-7-2", "2006-7-1", "13900000009"])))
+    second = confirmed(read_again(second))  # uploaded earlier, and confirmed later
     with pytest.raises(RuleBroken, match="1 处"):
-        undo(first)
+        rolled_back(first)
     for _ in range(2):
-        third = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]]))
-        import_all(third, office)
-        undo(third)
+        rolled_back(confirmed(take_in(roster([*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]))))
     for batch, joined, phone in ((second, "2005-07-02", "13900000009"), (first, "2005-07-01", "13900000001")):
-        undo(batch)
+        rolled_back(batch)
         back = member("陆阿金")
         assert (back.joined.iso, back.phone) == (joined, phone)
         assert sum(fact.kind is FactKind.JOINED and fact.superseded_at is None for fact in facts_of(back.id)) == 1
 
 
-def test_an_edit_between_two_batches_still_keeps_the_first(take_in, office):
-    first = take_in(only([HE]))
-    import_all(first, office)
-    someone = member("陆阿金")
-    values = {"name": "陆阿金", "sex": someone.sex, "birth": someone.birth, "phone": "13900000007", "note": ""}
-    edit_member(someone, **values, drawn_from=1, by=office(), at=now())
+def test_an_edit_between_two_batches_still_keeps_the_first(take_in):
+    first = confirmed(take_in(roster(HE)))
+    member("陆阿金").bump()
     db.session.commit()
-    second = take_in(only([[*HE[:5], "13900000009"]]))
-    import_all(second, office)
-    undo(second)
+    rolled_back(confirmed(take_in(roster([*HE[:5], "13900000009"]))))
     with pytest.raises(RuleBroken, match="1 处"):
-        undo(first)
+        rolled_back(first)
 
 
-def test_a_batch_that_other_records_use_stays(take_in, office):
-    batch = take_in(only([HE, LU]))
-    import_all(batch, office)
+def test_a_batch_stays_if_one_of_its_members_has_an_account_or_a_post(take_in):
+    with_account, with_post = confirmed(take_in(roster(LU))), confirmed(take_in(roster(HE)))
     someone = member("卢阿银")
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
+    take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
     db.session.commit()
-    with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        undo(batch)
-    assert member("陆阿金")
+    for batch, name in ((with_account, "卢阿银"), (with_post, "陆阿金")):
+        with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
+            rolled_back(batch)
+        assert member(name)
 
 
-def test_a_batch_of_any_size_can_be_taken_back(context, office, statements):
+def test_a_batch_of_any_size_can_be_taken_back(context, statements):
     """No statement names more of its rows than a database takes at once."""
     traces = [{"id": 10**6 + number, "title": "某某", "version": 1} for number in range(2 * KEYS_AT_ONCE + 1)]
     for kind in ("members", "posts", "accounts", "units"):
@@ -93,26 +83,14 @@ def test_a_batch_of_any_size_can_be_taken_back(context, office, statements):
         with statements() as seen:
             assert len(importer.why_not_undo(traces)) == len(traces), kind
             if kind not in ("units", "accounts"):  # of these each is read
-                importer.undo(traces, Confirmed(1, office(), now(), "撤回"))
+                importer.undo(traces, Confirmed(1, account("lin"), now(), "撤回"))
         assert max(each.count("?") for each in seen) <= KEYS_AT_ONCE, kind
 
 
-def test_a_member_who_has_a_post_stays(take_in, office):
-    batch = take_in(only([HE]))
-    import_all(batch, office)
-    take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
-    db.session.commit()
-    with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        undo(batch)
-    assert member("陆阿金")
-
-
-def test_a_roll_back_renews_only_the_traces_of_imported_lists_of_its_kind(take_in, office):
-    import_all(take_in(only([HE])), office)
+def test_a_roll_back_renews_only_the_traces_of_imported_lists_of_its_kind(take_in):
+    confirmed(take_in(roster(HE)))
     trace = {"id": member("陆阿金").id, "version": 1}
     others = [stored_batch(kind="posts", state=BatchState.CONFIRMED), stored_batch(state=BatchState.ROLLED_BACK)]
     db.session.add_all(StagedRow(batch_id=other.id, sheet="表", number=2, title="", trace=trace) for other in others)
-    batch = take_in(only([[*HE[:5], "13900000009"]]))
-    import_all(batch, office)
-    undo(batch)
+    rolled_back(confirmed(take_in(roster([*HE[:5], "13900000009"]))))
     assert [*map(traces_of, others)] == [[trace]] * 2

@@ -1,13 +1,13 @@
 """One cell as a value: what is read, what is refused and how it is said. Nothing is guessed."""
 
-from datetime import date
 from functools import partial
 
 from hypothesis import given
-from hypothesis import strategies as st
 
+from tests.imports.books import anything
+from tests.imports.staged import attempt
 from xiqiao.imports.cells import choice, paragraphs, person_name, phone, shown_text, text, title, yes_no
-from xiqiao.imports.date_cells import SERIAL_START, Of1904, birth, date_or_year, first_day, partial_date, whole_date
+from xiqiao.imports.date_cells import Of1904, birth, date_or_year, first_day, partial_date, whole_date
 from xiqiao.imports.day_cells import (
     day_and_hours,
     day_by_weekday,
@@ -67,6 +67,7 @@ READ = [
         "1986年7月1日 星期二",
         "1986年7月1日（支部大会）",
         Of1904(30132),
+        31594,
         "1986-7-1 9:30",
     ),
     (partial_date, "1985-07", "85.7", 85.7),
@@ -209,17 +210,6 @@ def test_what_cannot_be_read_for_certain_is_refused_with_what_to_do():
             assert words in str(attempt(reader, cell)[1]), cell
 
 
-anything = st.one_of(
-    st.none(),
-    st.text(),
-    st.integers(),
-    st.floats(allow_nan=False, allow_infinity=False),
-    st.booleans(),
-    st.dates().map(lambda day: {"d": day.isoformat()}),
-    st.sampled_from([{"e": "#N/A"}]),
-)
-
-
 @given(anything)
 def test_a_reader_answers_a_plain_value_or_a_sentence_and_nothing_else(cell):
     for reader in (
@@ -233,20 +223,6 @@ def test_a_reader_answers_a_plain_value_or_a_sentence_and_nothing_else(cell):
         value, sentence = attempt(reader, cell)
         assert sentence is None or sentence.endswith("。")
         assert value is None or isinstance(value, str | int | bool)
-
-
-def attempt(reader, cell):
-    try:
-        return reader(cell), None
-    except ValueError as error:
-        return None, str(error)
-
-
-@given(st.dates(date(1930, 1, 1), date(2100, 1, 1)))
-def test_a_day_reads_the_same_however_it_is_written(day):
-    serial = (day - SERIAL_START).days
-    written = [day.isoformat(), f"{day.year}.{day.month}.{day.day}", f"{day.year}年{day.month}月{day.day}日", serial]
-    assert {partial_date(each) for each in written} == {day.isoformat()}
 
 
 def test_a_value_that_reading_changes_says_what_stands_there():

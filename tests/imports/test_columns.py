@@ -53,37 +53,24 @@ def test_headers_on_several_levels_are_joined():
     assert len(tables_of(MembersImporter, raw_sheet(f"{header}|陆金 女|{header}", "C1:D1 C4:D4")).rows) == 1, "repeated"
 
 
+#: A list with the headers that offices give it, and its row as it is read.
+USUAL_HEADERS = [
+    (PostsImporter, "党组织名称 姓名 现任党内职务 任职时间|东一 陆金 书记 2026-3-1", "2 unit=东一 name=陆金 post=secretary since=2026-03-01"),
+    (PlacesImporter, "阵地名称 阵地类型 所属党组织名称 详细地址|东一站 服务站 东一 榕树旁", "2 name=东一站 kind=服务站 unit=东一 address=榕树旁"),
+    (PlacesImporter, "名称 所属村居 是否需要预约 联系人姓名|东一讲堂 东一 是 陆金", "2 name=东一讲堂 unit=东一 access=booking contact=陆金"),
+    (PlacesImporter, "名称 类型 所属单位 是否对外开放|东一讲堂 站 东一 是", "2 name=东一讲堂 kind=站 unit=东一 access=open"),
+    (StationsImporter, "站点名称 所属村居 自评得分|东一站 樵东村 90", "2 name=东一站 unit=樵东村 self_total=90"),
+    (AccountsImporter, "姓名 所在单位 手机号码|陆金 东一 13900000001", "2 name=陆金 unit=东一 phone=13900000001"),
+    (RegisterImporter, "所属党支部 会议时间 会议种类|东一 2025年9月5日（周五）上午9:00 党课", "2 unit=东一 day=2025-09-05 kinds=党课"),
+    (UnitsImporter, "简称 组织类型 上级党组织|东三 经济社 樵东村", "2 short_name=东三 kind=cooperative_branch parent=樵东村"),
+    (LecturersImporter, "姓名 单位 职务/职称 授课专题|陆金 东一 书记 家风", "2 name=陆金 unit=东一 introduction=书记 topics=家风"),
+    (LessonsImporter, "微党课名称 主讲人 视频链接|荔枝树下 陆金 v.qq.com/1", "2 title=荔枝树下 speaker=陆金 address=http://v.qq.com/1"),
+]  # fmt: skip
+
+
 def test_every_list_knows_its_headers_by_the_words_around_them():
-    assert reading(PostsImporter, "党组织名称 姓名 现任党内职务 任职时间|东一 陆金 书记 2026-3-1") == [
-        "2 unit=东一 name=陆金 post=secretary since=2026-03-01"
-    ]
-    assert reading(PlacesImporter, "阵地名称 阵地类型 所属党组织名称 详细地址|东一站 服务站 东一 榕树旁") == [
-        "2 name=东一站 kind=服务站 unit=东一 address=榕树旁"
-    ]
-    assert reading(PlacesImporter, "名称 所属村居 是否需要预约 联系人姓名|东一讲堂 东一 是 陆金") == [
-        "2 name=东一讲堂 unit=东一 access=booking contact=陆金"
-    ]
-    assert reading(PlacesImporter, "名称 类型 所属单位 是否对外开放|东一讲堂 站 东一 是") == [
-        "2 name=东一讲堂 kind=站 unit=东一 access=open"
-    ]
-    assert reading(StationsImporter, "站点名称 所属村居 自评得分|东一站 樵东村 90") == [
-        "2 name=东一站 unit=樵东村 self_total=90"
-    ]
-    assert reading(AccountsImporter, "姓名 所在单位 手机号码|陆金 东一 13900000001") == [
-        "2 name=陆金 unit=东一 phone=13900000001"
-    ]
-    assert reading(RegisterImporter, "所属党支部 会议时间 会议种类|东一 2025年9月5日（周五）上午9:00 党课") == [
-        "2 unit=东一 day=2025-09-05 kinds=党课"
-    ]
-    assert reading(UnitsImporter, "简称 组织类型 上级党组织|东三 经济社 樵东村") == [
-        "2 short_name=东三 kind=cooperative_branch parent=樵东村"
-    ]
-    assert reading(LecturersImporter, "姓名 单位 职务/职称 授课专题|陆金 东一 书记 家风") == [
-        "2 name=陆金 unit=东一 introduction=书记 topics=家风"
-    ]
-    assert reading(LessonsImporter, "微党课名称 主讲人 视频链接|荔枝树下 陆金 v.qq.com/1") == [
-        "2 title=荔枝树下 speaker=陆金 address=http://v.qq.com/1"
-    ]
+    for importer, rows, line in USUAL_HEADERS:
+        assert reading(importer, rows) == [line]
 
 
 def test_a_column_knows_its_choices_and_values():

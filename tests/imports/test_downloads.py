@@ -5,19 +5,17 @@ from datetime import date
 from urllib.parse import unquote
 
 from openpyxl import load_workbook
-from sqlalchemy import delete, select
 
 from tests.appraisal.applications import applying
-from tests.cast import account
+from tests.batches import actions, confirmed
 from tests.imports.books import book
-from tests.imports.conftest import import_all, last_entry
-from tests.imports.staged import staged_rows
+from tests.imports.staged import last_entry
 from xiqiao.appraisal.models import PastStar, StationState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.models import StagedRow
+from xiqiao.imports.preview import sheet_findings
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.queries import members_of
 from xiqiao.members.roster import roster_workbook
@@ -25,12 +23,11 @@ from xiqiao.organisation.queries import town
 from xiqiao.resources.queries import all_lecturers
 
 
-def test_every_list_comes_back_as_it_left(take_in, office, person):
-    """Each that is registered, so that no new one is forgotten. Where nothing is there, its own example comes first."""
+def test_every_list_comes_back_as_it_left(take_in, person):
+    """Of a kind that has no records yet, the example of its template is imported first."""
     applying("东一", state=StationState.APPLIED)
     db.session.scalars(all_lecturers()).unique().first().audiences = ("校园", "企业")  # ticked in no order
     db.session.commit()
-    changed = {}
     for kind, importer in importers().items():
         last = importer.likely_year(today())
         days = [date(last, 1, 1), date(2025, 1, 1)] if last else [today()]  # the year of the examples
@@ -40,27 +37,19 @@ def test_every_list_comes_back_as_it_left(take_in, office, person):
         else:
             if not any(list(importer.current_records(day, person("lin"))) for day in days):
                 words = [[column.label for column in importer.columns], [column.example for column in importer.columns]]
-                import_all(take_in(book(words), kind, days[0]), office)
+                confirmed(take_in(book(words), kind, days[0]))
             day = next(day for day in days if list(importer.current_records(day, person("lin"))))
             content = list_workbook(importer, importer.current_records(day, person("lin")))
         batch = take_in(content, kind, day if importer.day_label else today())
-        rows = [*staged_rows(batch), *db.session.scalars(select(StagedRow).where(StagedRow.action.is_(None)))]
-        assert rows, kind
-        said = [(row.title, row.action, row.changed, row.row_findings) for row in rows if row.action is not Action.SAME]
-        changed |= {kind: said} if said else {}
-        db.session.execute(delete(StagedRow))
-    assert changed == {}
+        assert ({*actions(batch)}, sheet_findings(batch)) == ({Action.SAME}, []), kind
 
 
 def test_a_template_is_no_list_and_gives_no_warning(take_in):
     """Its second sheet, which says how to fill it in, names the columns too."""
-    said = {}
     for kind, importer in importers().items():
         assert all(column.example for column in importer.columns if column.is_required), kind
         batch = take_in(list_workbook(importer), kind, today())
-        rows = db.session.scalars(select(StagedRow).where(StagedRow.batch_id == batch.id)).all()
-        said |= {kind: [row.row_findings for row in rows if row.findings]}
-    assert {kind: found for kind, found in said.items() if found} == {}
+        assert (Action.ERROR in actions(batch), sheet_findings(batch)) == (False, []), kind
 
 
 def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor, in_db):
@@ -84,7 +73,7 @@ def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor,
     assert (name, count > 0) == (f"讲师团 {today()}.xlsx", True)
     assert in_db(last_entry) == (
         "access.list_exported",
-        in_db(lambda: account("lin").name),
+        "林素芬",
         {"kind": "讲师团", "count": count},
     )
     assert office.client.get("/imports/members/list").headers["Location"].endswith("/roster"), "where a reason is asked"

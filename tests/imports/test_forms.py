@@ -87,7 +87,7 @@ def grids_of(app, batch):
 
 def test_the_grid_has_the_header_and_four_rows_of_each_sheet_that_is_read(app, take_in, read_again):
     rows = table(f"名册|_|姓名 _ 性别|陆金 {'长' * 41} 女|陆银|陆铜|陆铁|陆锡 _ _ 甲|陆铝")
-    batch = read_again(take_in(book(table("请如实填写"), "说明", 东二=rows)), {header_question("东二"): "3"})
+    batch = read_again(take_in(book("请如实填写", "说明", 东二=rows)), {header_question("东二"): "3"})
     form, (grid,) = grids_of(app, batch)
     assert (grid.name, grid.header_field, grid.omitted_rows) == ("东二", "header_1", 2)
     assert [(row.number, row.is_header) for row in grid.rows] == [

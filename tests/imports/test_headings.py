@@ -29,8 +29,6 @@ def test_a_heading_says_where_its_column_is_and_what_it_may_be():
         "东一",
         2,
     )
-    tables = tables_of(MembersImporter, "名册|陆金 女", columns={header_question("东一"): NO_HEADER_ROW})
-    assert [(heading.word, heading.row) for heading in tables.headings.values()] == [("A列", 0), ("B列", 0)]
 
 
 def test_what_may_decide_a_vote_is_asked_once():
@@ -61,3 +59,8 @@ def test_a_column_is_not_looked_for_if_its_value_is_known_or_can_be_asked():
     assert doubts(PostsImporter, "姓名 职务 甲栏|东一党支部|陆金 书记 丙") == {}
     assert doubts(MembersImporter, "姓名 手机 主持人|陆金 1 丙") == {}
     assert doubts(MembersImporter, "性别 手机 主持人|女 1 丙") == {"主持人": "name"}
+
+
+def test_a_list_without_a_header_has_the_letters_of_its_filled_columns_as_headings():
+    tables = tables_of(MembersImporter, "_ _ _ 陆金 女", columns={header_question("东一"): NO_HEADER_ROW})
+    assert [(heading.word, heading.row) for heading in tables.headings.values()] == [("D列", 0), ("E列", 0)]

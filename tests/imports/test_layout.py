@@ -1,9 +1,7 @@
 """Layouts that are not read are refused with one sentence, which names the form that works."""
 
-from tests.imports.books import raw_sheet
 from tests.imports.staged import tables_of
 from xiqiao.calendar.importer import EventsImporter
-from xiqiao.imports.raw_sheets import without_dittos
 from xiqiao.imports.rows import WARNING
 from xiqiao.imports.sentences import FindingKind
 from xiqiao.meetings.register_import import RegisterImporter
@@ -47,8 +45,3 @@ def test_a_list_that_only_resembles_such_a_layout_is_read():
         assert tables_of(importer, text).rows, text
     for importer, text in {EventsImporter: "活动 姓名|植树 陆金", PostsImporter: "姓名 性别|陆金 女"}.items():
         assert tables_of(importer, text).findings[0].kind != FindingKind.LAYOUT
-
-
-def test_a_ditto_is_the_last_value_above_it():
-    sheet = without_dittos(raw_sheet("同上 甲|乙 丙|_ 丁|〃 同上\u3000|同前 戊同上"))
-    assert sheet == raw_sheet("_ 甲|乙 丙|_ 丁|乙 丁|乙 戊同上")

@@ -1,17 +1,18 @@
-"""The rows of a batch in groups by outcome."""
+"""The rows of a batch in groups by outcome, and the next steps after it."""
 
 import io
 from collections import Counter
+from functools import partial
 
 import pytest
 from openpyxl import load_workbook
 
-from tests.imports.books import HE, book, table
-from tests.imports.conftest import only
+from tests.imports.books import HE, book, roster, table
 from tests.imports.staged import staged_rows, stored_batch
 from xiqiao.core.db import db
 from xiqiao.imports.importers import ASKS, DOUBT, Action
 from xiqiao.imports.models import Batch, BatchState, StagedRow
+from xiqiao.imports.next_steps import next_steps
 from xiqiao.imports.preview import (
     count_groups,
     count_to_write,
@@ -45,7 +46,7 @@ ROSTER = table(
 @pytest.fixture
 def batch(take_in):
     """A roster with a row of each outcome, beside another batch that must not show."""
-    take_in(book(table("姓名 性别 民族|卢金 不详 汉")))
+    take_in(book("姓名 性别 民族|卢金 不详 汉"))
     return take_in(book(ROSTER, "表"))
 
 
@@ -144,7 +145,7 @@ def test_a_line_shows_what_the_list_said_and_a_cell_that_was_dropped():
 def test_new_rows_are_open_only_if_they_are_few_and_a_group_shows_fifty(take_in):
     people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(51)]
     for count, is_open in ((15, True), (16, False), (51, False)):
-        batch = take_in(only([*people[:count], ["谭永福", "男"]]))
+        batch = take_in(roster(*people[:count], ["谭永福", "男"]))
         new, _, absent = groups(batch, count_groups(batch))
         assert (new.size, len(new.lines), new.is_open, absent.is_open) == (count, min(count, 50), is_open, False)
     assert len(first_lines(batch, "new")) == 50
@@ -154,3 +155,23 @@ def test_a_batch_is_done_when_it_is_imported_or_nothing_is_left_to_do():
     keys = ["look", "new", "update", "asked", "wrong", "same", "absent", "out"]
     for state, expected in {BatchState.READY: keys[5:], BatchState.CONFIRMED: keys, BatchState.READING: []}.items():
         assert [key for key in keys if is_done(Batch(state=state), Counter([key]))] == expected
+
+
+def test_units_lead_to_the_five_newest_own_lists_that_lacked_units(app, context):
+    lacking = partial(stored_batch, unclear={"units": ["东九"]})
+    for name in "甲乙丙丁":
+        lacking(name=name)
+    lacking(name="戊", state=BatchState.READING)
+    lacking(name="己")  # replaced by the next
+    last = stored_batch(name="己", unclear={"units_before": ["东九"]})
+    lacking(name="别人的", by_id=2)
+    lacking(name="单位", kind="units")
+    lacking(name="导入了", state=BatchState.CONFIRMED)
+    stored_batch(name="不缺")
+    units = stored_batch(kind="units")
+    with app.test_request_context():
+        steps = next_steps(units)
+        assert [step.title for step in next_steps(stored_batch(kind="lessons"))] == ["看党史大课堂"]
+    assert [step.title for step in steps if step.action == "继续"] == [f"接着导入{name}" for name in "己戊丁丙乙"]
+    assert steps[0].url == f"/imports/batches/{last.id}"
+    assert "查看" not in [step.action for step in steps]

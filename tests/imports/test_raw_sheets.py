@@ -1,6 +1,7 @@
-"""Samples of a column, and cells that hold for the rows below them."""
+"""Samples of a column, and cells that hold for the rows below them: merged, left empty, or dittos."""
 
 from tests.imports.books import raw_sheet
+from xiqiao.imports.raw_sheets import without_dittos
 
 
 def test_samples_are_the_first_two_texts_below_the_header():
@@ -25,3 +26,8 @@ def test_empty_cells_repeat_the_one_above_if_they_are_many_and_no_value_occurs_t
     }.items():
         cells = raw_sheet(f"支部 姓名|{text}").carried_down(0, [1, 3], header_row=1)
         assert {number: value for (number, _), value in cells} == expected, text
+
+
+def test_a_ditto_is_the_last_value_above_it():
+    sheet = without_dittos(raw_sheet("同上 甲|乙 丙|_ 丁|〃 同上\u3000|同前 戊同上"))
+    assert sheet == raw_sheet("_ 甲|乙 丙|_ 丁|乙 丁|乙 戊同上")

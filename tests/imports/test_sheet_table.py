@@ -118,3 +118,7 @@ def test_numbers_of_a_workbook_from_a_mac_are_days_from_1904():
     assert reading(MembersImporter, raw_sheet("", rows=rows, is_of_1904=True)) == [
         "2 name=陆金 sex=female birth=1986-07-01 joined=1986-07-02 confirmed=2006-07-01"
     ]
+
+
+def test_a_dash_is_no_value():
+    assert reading(ProjectsImporter, "项目名称 责任单位 完成时限|路灯 东一 —") == ["2 name=路灯 unit=东一"]

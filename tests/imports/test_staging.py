@@ -1,15 +1,18 @@
 """A job reads a list and stores the result; it reads it again after each answer."""
 
+from unittest.mock import Mock
+
 import pytest
 from sqlalchemy import delete, select
 
-from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import import_all, member, only
-from tests.imports.staged import staged_rows
+from tests.batches import confirmed
+from tests.cast import member
+from tests.imports.books import HE, HEAD, LU, book, roster, table
+from tests.imports.staged import last_entry, staged_rows
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken
-from xiqiao.imports.batch_files import folder
+from xiqiao.imports.batch_files import folder, stored_sheets
 from xiqiao.imports.headings import SECTIONS
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import Batch, BatchState
@@ -21,7 +24,7 @@ from xiqiao.members.importer import MembersImporter
 
 
 def test_only_a_changed_or_doubtful_meaning_is_stored_as_an_answer_beside_the_earlier_ones(take_in, read_again):
-    batch = take_in(book(table("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉")))
+    batch = take_in(book("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉"))
     assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
     batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
     assert batch.answers_about("columns") == {"组织": "", "学历": "note"}
@@ -37,7 +40,7 @@ def test_two_columns_may_mean_the_same_only_on_different_sheets():
         refuse_duplicates(MembersImporter.columns, keys)
 
 
-def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_in, read_again):
+def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_in):
     rows = [[*HE, f"南{number}村"] for number in range(21)]
     batch = take_in(book([[*HEAD, "支部"], *rows], "乙", 甲=[HEAD, [*LU[:2], "不详"]]))
     assert [*batch.questions] == batch.unclear["units"] == [row[-1] for row in rows[:20]]
@@ -45,38 +48,33 @@ def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_i
 
 
 def test_a_list_remembers_for_one_reading_that_it_lacked_units(take_in, read_again):
-    batch = take_in(only([[*HE, "东九"]], head=[*HEAD, "支部"]))
+    batch = take_in(roster([*HE, "东九"], more="支部"))
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
         assert batch.lacked_units is has_lacked
 
 
-def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_imported(take_in, read_again, office):
-    content = only([[*HE, "东九"], [*LU, "东二"]], head=[*HEAD, "支部"])
+def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_imported(take_in, read_again):
+    content = roster([*HE, "东九"], [*LU, "东二"], more="支部")
     read_again(take_in(content), units={"东九": "东二"})
     batch = take_in(content)
     assert not batch.questions
     batch = read_again(batch, units={"东九": ""})
     assert [*batch.questions] == ["东九"]
-    assert import_all(batch, office) == {Action.NEW: 1, Action.UPDATE: 0}
+    confirmed(batch)
+    assert last_entry()[2] == {"kind": "党员", "new": 1, "updated": 0}
 
 
 def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take_in, monkeypatch):
-    def reading_ends_with(error):
-        def compare(*_):
-            raise error
-
-        monkeypatch.setattr(MembersImporter, "compare", compare)
-        return take_in(only([HE]))
-
-    batch = reading_ends_with(KeyError())
+    monkeypatch.setattr(MembersImporter, "compare", Mock(side_effect=[KeyError(), Busy()]))
+    batch = take_in(roster(HE))
     assert (batch.state, batch.fault[:5], [*folder().iterdir()]) == (BatchState.FAILED, "读取时出错", [])
     with pytest.raises(Busy):
-        reading_ends_with(Busy())
+        take_in(roster(HE))
 
 
 def test_the_worker_reads_a_list_again_whose_sheets_name_one_column_differently(take_in):
-    batch = take_in(book(table("姓名 性别|陆金 女"), 东二=table("名字 性别|陆银 女")))
+    batch = take_in(book("姓名 性别|陆金 女", 东二=table("名字 性别|陆银 女")))
     db.session.execute(delete(Job))
     read_with_answers(batch, {"姓名": "name", "名字": "name"}, {}, at=now())
     db.session.commit()
@@ -84,6 +82,11 @@ def test_the_worker_reads_a_list_again_whose_sheets_name_one_column_differently(
     assert db.session.scalar(select(Batch.state)) is BatchState.READY
 
 
-def test_a_row_names_its_member_even_if_it_is_left_out(take_in):
-    rows = staged_rows(take_in(book(table("姓名 性别 备注|谭永福 男 已转出|苏雪梅 女"), "东二")))
-    assert [row.target_id for row in rows] == [member("谭永福").id, member("苏雪梅").id]
+def test_a_member_whose_row_is_left_out_or_faulty_is_not_missing(take_in):
+    rows = staged_rows(take_in(book("姓名 性别 出生年月 备注|谭永福 男 _ 已转出|苏雪梅 女 不详", "东二")))
+    assert ([row.action for row in rows], rows[0].target_id) == ([Action.ERROR] * 2, member("谭永福").id)
+
+
+def test_the_stored_sheets_have_no_dittos_id_numbers_or_addresses(take_in):
+    batch = take_in(book("姓名 性别 家庭住址 备注|陆金 女 3巷 代表44068219800501123X|陆银 〃"))
+    assert [cells for _, _, cells in stored_sheets(batch.id)[0].rows[1:]] == table("陆金 女 _ 代表|陆银 女")

@@ -2,7 +2,7 @@
 
 from openpyxl.styles import Font
 
-from tests.imports.books import book, on_disk, raw_sheet, table
+from tests.imports.books import book, on_disk, raw_sheet, roster
 from tests.imports.staged import reading, tables_of
 from xiqiao.imports.rows import NOTE, WARNING
 from xiqiao.imports.workbook import unpack
@@ -64,7 +64,7 @@ def test_hidden_and_struck_cells_of_a_workbook_are_read_and_said(tmp_path):
         for cell in page[3]:
             cell.font = Font(strike=True)
 
-    content = book(table("姓名 性别 支部|陆金 女|陆银 女"), arrange=mark)
+    content = book("姓名 性别 支部|陆金 女|陆银 女", arrange=mark)
     assert reading(MembersImporter, *unpack(on_disk(content, tmp_path), "名册.xlsx")) == [
         "2 name=陆金 sex=female",
         "请核对 A2 这一行在表格里是隐藏的（常见于已转出的人），请核对是否该导入。",
@@ -78,4 +78,14 @@ def test_hidden_and_struck_cells_of_a_workbook_are_read_and_said(tmp_path):
 def test_more_rows_than_a_list_has_are_said():
     assert reading(MembersImporter, raw_sheet("姓名 性别", is_cut=True)) == [
         "东一：请核对 第 20000 行以后的没有读入；名单更长的请分几份导入。"
+    ]
+
+
+def test_what_other_programs_write_around_a_value_or_for_none_is_no_part_of_it(tmp_path):
+    content = roster(
+        "陆金_x000D_\n \u00a0女 '1980-05-01 nan / '13900000001", "陆银 女 — NULL _ 13900000002.0 —", more="备注"
+    )
+    assert reading(MembersImporter, *unpack(on_disk(content, tmp_path), "名册.xlsx")) == [
+        "2 name=陆金 sex=female birth=1980-05-01 phone=13900000001",
+        "3 name=陆银 sex=female phone=13900000002",
     ]

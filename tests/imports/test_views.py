@@ -3,47 +3,24 @@
 import io
 import re
 from datetime import date
-from pathlib import Path
 from urllib.parse import unquote
 
 import pytest
-from sqlalchemy import func, select, update
-from werkzeug.datastructures import FileStorage
+from sqlalchemy import select, update
 
-from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import only
-from tests.imports.staged import stored_batch
+from tests.cast import one
+from tests.imports.books import HE, HEAD, LISTS, LU, book, roster
+from tests.imports.staged import answered_page, confirmed_page, post_file, read, stored_batch, uploaded
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
-from xiqiao.imports.header_rows import header_question
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
-from xiqiao.imports.staging import read_batch
 from xiqiao.members.models import Member
 
-#: kind, who may import it, a sound row of it
-KINDS = {
-    "units": ({"lin", "zhou"}, table("简称 类别 上级|东九 经济社 樵东村")),
-    "members": ({"lin", "zhou"}, [HEAD, HE, LU, ["潘小玉", "女", "不详", None, None, None]]),
-    "posts": ({"lin", "zhou"}, table("单位 姓名 职务 任职日期|东二 谭永福 书记 2026-3-1")),
-    "accounts": ({"axi"}, table("姓名 单位|谭永福 东二")),
-}
-PAGES = ("", "/columns", "/progress", "/findings", "/roll-back")
-ACTIONS = ("/confirm", "/compare", "/discard", "/roll-back", "/answers", "/rows")
-
-
-@pytest.fixture
-def upload(app, visitor):
-    """Return a function that sends a workbook as somebody who may, has it read, and returns the address of the batch."""
-
-    def send(kind="members", content=b"", **more):
-        path = post_file(visitor(min(KINDS[kind][0])), kind, content or book(KINDS[kind][1], "东二"), **more).location
-        read(app, path)
-        return path
-
-    return send
+UNIT = book("简称 类别 上级|东九 经济社 樵东村")
+ACCOUNT = book("姓名 单位|谭永福 东二")
 
 
 @pytest.fixture
@@ -51,53 +28,23 @@ def lin(visitor):
     return visitor("lin")
 
 
-def answer(person, path, **values):
-    """Answer the questions on the page of a batch, and return the page after it was read again."""
-    person.fill_in(path, f"{path}/answers", **values)
-    read(person.app, path)
-    return person.open(path)
+def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(lin, visitor):
+    accounts = uploaded(visitor("axi"), ACCOUNT, "accounts")
+    readers = {uploaded(lin, UNIT, kind): {"lin", "zhou"} for kind in ("units", "members", "posts")}
+    readers[accounts] = {"axi"}
+    for character in CAST:
+        person = visitor(character.login)
+        for path, logins in readers.items():
+            person.open(f"{path}/progress", 303 if character.login in logins else 404)
+    for page in ("", "/columns", "/findings", "/roll-back"):
+        lin.open(accounts + page, 404)
+    for action in ("confirm", "compare", "discard", "roll-back", "answers", "rows"):
+        lin.post(f"{accounts}/{action}", status=404)
 
 
-def confirmed(person, path):
-    person.fill_in(path, f"{path}/confirm")
-    return person.open(path)
-
-
-def post_file(person, kind, content, name="名册.xlsx", **fields):
-    page = person.open(f"/imports/{kind}/new").form(f"/imports/{kind}/new")
-    data = {**page["fields"], **fields, "file": FileStorage(io.BytesIO(content), filename=name)}
-    return person.client.post(f"/imports/{kind}/new", data=data, content_type="multipart/form-data")
-
-
-def read(app, path):
-    with app.app_context():
-        read_batch(int(path.rsplit("/", 1)[1]))
-
-
-def members(app):
-    with app.app_context():
-        return db.session.scalar(select(func.count(Member.id)))
-
-
-def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(app, visitor, upload):
-    paths = {kind: upload(kind) for kind in KINDS}
-    for login in (character.login for character in CAST):
-        person = visitor(login)
-        for kind, path in paths.items():
-            expected = 303 if login in KINDS[kind][0] else 404
-            assert person.client.get(f"{path}/progress").status_code == expected, f"{login} {kind}"
-    office, path = visitor("lin"), paths["accounts"]
-    for page in PAGES:
-        assert office.client.get(path + page).status_code == 404, page
-    for action in ACTIONS:
-        assert office.post(path + action, reason="x").status == 404, action
-    with app.app_context():
-        assert set(db.session.scalars(select(Batch.state))) == {BatchState.READY}
-
-
-def test_each_list_of_batches_shows_the_own_kinds_only(visitor, upload):
-    upload("members", name="党员名册.xlsx")
-    upload("accounts", name="账号清单.xlsx")
+def test_each_list_of_batches_shows_the_own_kinds_only(lin, visitor):
+    uploaded(lin, roster(HE), name="党员名册.xlsx")
+    uploaded(visitor("axi"), ACCOUNT, "accounts", name="账号清单.xlsx")
     words = ["党员名册.xlsx", "/imports/members/new", "账号清单.xlsx", "/imports/accounts/new"]
     for login, expected in {"zhou": words[:2], "axi": words[2:]}.items():
         page = visitor(login).open("/imports")
@@ -106,11 +53,10 @@ def test_each_list_of_batches_shows_the_own_kinds_only(visitor, upload):
     assert "/imports/accounts/new" in visitor("axi").open("/accounts")
 
 
-def test_a_file_that_is_no_workbook_is_answered_in_place(lin, in_db):
+def test_a_file_that_is_no_workbook_is_answered_in_place(lin):
     for name, sentence in {"": "请选择表格文件。", "名册.xlsx": "文件是空的"}.items():
         refused = post_file(lin, "members", b"", name)
         assert (refused.status_code, sentence in refused.text) == (422, True)
-    assert not in_db(lambda: db.session.scalar(select(Batch.id)))
 
 
 def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptied(lin, in_db):
@@ -120,10 +66,10 @@ def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptie
     assert "名册日期" in lin.open("/imports/members/new").document.text("label")
     assert "名册是哪一天的" not in lin.open("/imports/star_history/new")
     assert '.docx,.ics"' in lin.open("/imports/events/new")
-    assert "请填写日期。" in post_file(lin, "members", only([HE]), day="").text
-    lin.post("/imports/members/new", status=303, file=(io.BytesIO(only([HE])), "名册.xlsx"))  # without the field
-    post_file(lin, "members", only([HE]), day="2025-3-5")
-    post_file(lin, "units", only([HE]))
+    assert "请填写日期。" in post_file(lin, "members", roster(HE), day="").text
+    lin.post("/imports/members/new", status=303, file=(io.BytesIO(roster(HE)), "名册.xlsx"))  # without the field
+    post_file(lin, "members", roster(HE), day="2025-3-5")
+    post_file(lin, "units", roster(HE))
     assert in_db(lambda: db.session.scalars(select(Batch.day).order_by(Batch.id)).all())[1:] == [
         date(2025, 3, 5),
         today(),
@@ -131,7 +77,7 @@ def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptie
 
 
 def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, lin):
-    path = post_file(lin, "members", only([HE])).location
+    path = post_file(lin, "members", roster(HE)).location
     assert "正在读取" in lin.open(path)
     assert "every 2s" in lin.open(f"{path}/progress", htmx=True)
     read(app, path)
@@ -139,9 +85,9 @@ def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_
     assert "every 2s" not in lin.open(path)
 
 
-def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin, upload):
+def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin):
     text = "姓名 性别 转正日期 支部 学历 住址|陆金 女 2006-7 东二 本科|陆银 不详 2006-7 东二|陆铜 女 2006-7 东九|陆铁 女 2006-7 东二 已转出|合计"
-    path = upload(content=book(table(text)), name="东.xlsx")
+    path = uploaded(lin, book(text), name="东.xlsx")
     words = lin.open(path).words
     for part in (
         "表里要改的 1 人 3 陆银",
@@ -157,27 +103,26 @@ def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin, up
     for nonsense in ("action=x", "number=0", "action=new&number=99999", "number=x"):
         lin.open(f"{path}?{nonsense}")
     assert unquote(lin.open(f"{path}/findings").response.headers["Content-Disposition"]).endswith("要改的地方 东.xlsx")
-    assert "陆铜" in confirmed(lin, path).words.partition("没有导入的 2 人")[2], "who waits for an answer"
+    assert "陆铜" in confirmed_page(lin, path).words.partition("没有导入的 2 人")[2], "who waits for an answer"
 
 
-def test_it_is_confirmed_once_and_rolled_back(app, lin, upload):
-    before, path = members(app), upload()
-    assert "导入了 2 人" in confirmed(lin, path)
-    assert members(app) == before + 2
+def test_a_batch_is_confirmed_once_and_rolled_back_once(lin, in_db):
+    path = uploaded(lin, roster(HE, LU, "潘小玉 女 不详"))
+    assert "导入了 2 人" in confirmed_page(lin, path)
     for action in ("confirm", "discard", "compare"):
         assert "已经办理过" in lin.post(f"{path}/{action}"), action
     assert lin.open(f"{path}/columns", status=303).location == path
     back = lin.open(f"{path}/roll-back")
     assert "撤回这 2 人？" in back
     assert lin.submit(back, f"{path}/roll-back").location == path
-    assert members(app) == before
+    assert in_db(lambda: one(Batch).state) is BatchState.ROLLED_BACK
     lin.post(f"{path}/roll-back", status=422)
 
 
-def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, lin, upload):
-    first, path = upload(), upload()
+def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, lin):
+    first, path = uploaded(lin, roster(HE)), uploaded(lin, roster(HE))
     old_page = lin.open(path)
-    confirmed(lin, first)
+    confirmed_page(lin, first)
     for action in ("confirm", "compare"):
         assert lin.post(f"{path}/{action}").location == path
         assert "正在读取" in lin.open(path), action
@@ -188,11 +133,11 @@ def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_but
     lin.post(f"{path}/confirm", status=409)
 
 
-def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, upload, in_db):
+def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, in_db):
     names = [f"陆{chr(0x4E00 + number)}" for number in range(52)]
-    path = upload(content=only([name, *HE[1:]] for name in names))
+    path = uploaded(lin, roster(*([name, *HE[1:]] for name in names)))
     assert names[-1] in lin.open(f"{path}?action=new&number=2")
-    confirmed(lin, path)
+    confirmed_page(lin, path)
     before = lin.open(f"{path}/roll-back")
     in_db(lambda: db.session.execute(update(Member).where(Member.name != names[0]).values(version=9)))
     page = lin.submit(before, f"{path}/roll-back", status=422)
@@ -200,47 +145,46 @@ def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, 
     assert "还有 1 处" in page
 
 
-def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(lin, upload):
-    path = upload(content=book([[*HEAD, "组织"], [*HE, "东二"], [*LU, "樵西村东一"]]))
+def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(lin):
+    path = uploaded(lin, roster([*HE, "东二"], [*LU, "樵西村东一"], more="组织"))
     page = lin.open(path)
     assert ("“组织”是什么？" in page, f"{path}/confirm" in page) == (True, False)
-    page = answer(lin, path)
+    page = answered_page(lin, path)
     assert ("导入 1 人" in page, "先说明这 1 处" in page) == (True, True)
     assert page.form(f"{path}/answers")["fields"]["unit_0"] == "", "it names another village"
     assert 'id="unit_0-names"><option' in page, "what is proposed need not be typed"
-    assert "导入 2 人" in answer(lin, path, unit_0="东一")
+    assert "导入 2 人" in answered_page(lin, path, unit_0="东一")
 
-    other = upload(content=book([[*HEAD, "支部"], [*LU, "机一"]]))
+    other = uploaded(lin, roster([*LU, "机一"], more="支部"))
     assert lin.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "中共西樵镇机关第一支部委员会"
-    path = upload(content=book([[*HEAD, "支部"], [*LU, "樵西村东一"]]))
+    path = uploaded(lin, roster([*LU, "樵西村东一"], more="支部"))
     page = lin.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)
-    assert "先说明这 1 处" in answer(lin, path, again_0="y"), "the earlier answer counts no more"
+    assert "先说明这 1 处" in answered_page(lin, path, again_0="y"), "the earlier answer counts no more"
 
 
-def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload):
-    rows = [[*HEAD, "备注"], [*HE, "2024年转出"], [*LU, "2024年转出"]]
-    path, person = upload(content=book(rows, "东二")), visitor("zhou")
-    page = person.open(path)
-    assert person.submit(page, f"{path}/rows").location == path
-    assert "请先勾选" in person.open(path)
+def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, lin):
+    path = uploaded(lin, roster([*HE, "2024年转出"], [*LU, "2024年转出"], more="备注"))
+    page = lin.open(path)
+    assert lin.submit(page, f"{path}/rows").location == path
+    assert "请先勾选" in lin.open(path)
     for taken in ("导入 1 人", "导入 2 人"):
         box = next(each for each in page.document.all("input") if each.get("name") == "chosen")
-        person.submit(page, f"{path}/rows", status=303, chosen=box["value"])
-        person.submit(page, f"{path}/rows", status=409, chosen=box["value"])
+        lin.submit(page, f"{path}/rows", status=303, chosen=box["value"])
+        lin.submit(page, f"{path}/rows", status=409, chosen=box["value"])
         read(app, path)
-        page = person.open(path)
+        page = lin.open(path)
         assert taken in page
 
 
-def test_a_list_of_which_nothing_comes_says_why(lin, upload):
-    path = upload(content=book(table("说明|本表由支部填写")))
+def test_a_list_of_which_nothing_comes_says_why(lin):
+    path = uploaded(lin, book("说明|本表由支部填写"))
     assert "没有找到表头（要有：姓名、性别）" in lin.open(path)
     assert lin.open(f"{path}/columns", 303).location == path
 
 
-def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(lin, upload):
-    path = upload(content=only([["东二党支部"], HE, LU]))
+def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(lin):
+    path = uploaded(lin, roster(["东二党支部"], HE, LU))
     page = lin.open(f"{path}/columns")
     assert [each["name"] for each in page.document.all("select")] == [f"column_{number}" for number in range(7)]
     lin.submit(page, f"{path}/answers", status=409, drawn_from="x")
@@ -259,16 +203,14 @@ def test_lists_that_were_replaced_stand_apart(lin, in_db):
     assert [re.findall(r">(\w+)\.xlsx<", part) for part in parts] == [["甲", "乙"], ["甲"]]
 
 
-def test_an_answer_is_changed_by_asking_the_question_again(lin, upload):
-    content = Path(__file__).with_name("lists").joinpath("remarks-in-names.xlsx").read_bytes()
-    path = upload(content=content, day="2026-1-1")
-    page = answer(lin, path, unit_0="不读入")
-    assert ("导入 4 人" in page, 'name="unit_0"' in page) == (True, False)
-    assert "先说明这 1 处" in answer(lin, path, again_0="y")
-    assert "导入 5 人" in answer(lin, path, unit_0="读入")
+def test_an_answer_is_changed_by_asking_the_question_again(lin):
+    path = uploaded(lin, (LISTS / "remarks-in-names.xlsx").read_bytes(), day="2026-1-1")
+    assert "导入 4 人" in answered_page(lin, path, unit_0="不读入")
+    assert 'type="radio" name="unit_0"' in answered_page(lin, path, again_0="y")
+    assert "导入 5 人" in answered_page(lin, path, unit_0="读入")
 
 
-def test_a_batch_leads_on_to_what_came_of_it(app, lin):
+def test_a_batch_leads_on_to_what_came_of_it(lin):
     year = today().year - 1
     for kind, rows, title in [
         ("projects", "项目名称 责任单位|东头停车场 樵东村", "看重点项目清单"),
@@ -278,71 +220,57 @@ def test_a_batch_leads_on_to_what_came_of_it(app, lin):
         ("lecturers", "姓名 单位 课题|陆阿金 东二 家风", "看讲师团"),
         ("lessons", "课题 主讲 视频网址|家风 陆阿金 https://example.cn/1", "看党史大课堂"),
     ]:
-        path = post_file(lin, kind, book(table(f"{year}年", rows), sheet="表")).location
-        read(app, path)
-        page = confirmed(lin, path)
+        page = confirmed_page(lin, uploaded(lin, book(f"{year}年|{rows}", "表"), kind))
         steps = page.html.split('<ul class="jobs in-row">')[1].split("</ul>")[0]
         assert title in steps, kind
         for link in re.findall('href="(.*?)"', steps):
             lin.open(link)
 
 
-def test_all_drafts_of_a_plan_are_published_together(app, lin):
+def test_a_plan_is_asked_for_its_year_and_leads_to_its_drafts(lin, in_db):
     year = today().year + 1
-    rows = table(f"标题 日期|植树 3月12日|读书会 {year}年4月")
-    path = post_file(lin, "events", book(rows)).location
-    read(app, path)
-    lin.submit(lin.open(f"{path}/columns"), f"{path}/answers", status=303)  # which does not ask for the year
-    read(app, path)
-    page = lin.open(path)
+    path = uploaded(lin, book(f"标题 日期|植树 3月12日|读书会 {year}年4月"), "events")
+    lin.fill_in(f"{path}/columns", f"{path}/answers")  # which does not ask for the year
+    read(lin.app, path)
     likely = importers()["events"].likely_year(today())
-    assert page.form(f"{path}/answers")["fields"]["unit_0"] == str(likely), "in autumn it is next year's plan"
-    answer(lin, path, unit_0=str(year))
-    page = confirmed(lin, path)
-    assert "去发布这 2 项草稿" in page
-    assert "1 项的日子还没有定" in page
+    assert lin.open(path).form(f"{path}/answers")["fields"]["unit_0"] == str(likely), "in autumn it is next year's plan"
+    answered_page(lin, path, unit_0=str(year))
+    page = confirmed_page(lin, path)
+    assert ("去发布这 2 项草稿" in page, "1 项的日子还没有定" in page) == (True, True)
     drafts = lin.open(f"/calendar/manage?batch={path.rsplit('/', 1)[1]}")
-    assert ("植树" in drafts, "读书会" in drafts) == (True, True)
-    with app.app_context():
-        reading = db.session.scalars(select(Event.id).where(Event.title == "读书会")).one()
-    assert "具体日子还没有定" in lin.open(f"/calendar/events/{reading}")
-    assert [box for box in drafts.document.all("input") if box.get("name") == "chosen" and "checked" not in box] == []
+    assert ["checked" in box for box in drafts.document.all("input") if box.get("name") == "chosen"] == [True, True]
+    assert "具体日子还没有定" in lin.open(in_db(lambda: f"/calendar/events/{one(Event, title='读书会').id}"))
 
 
-def test_units_lead_back_to_the_list_that_lacked_them(app, upload, lin):
-    roster = upload("members", only([HE], "东九"))
-    assert "就回到这份名单" in lin.open(roster)
-    units = upload("units")
+def test_units_lead_back_to_the_list_that_lacked_them(app, lin):
+    members = uploaded(lin, roster(HE, sheet="东九"))
+    assert "就回到这份名单" in lin.open(members)
+    units = uploaded(lin, UNIT, "units")
     assert "接着导入" not in lin.open(units)
-    assert "接着导入名册.xlsx" in confirmed(lin, units)
-    read(app, roster)
-    assert "1 人都读好了" in lin.open(roster)
+    assert "接着导入名册.xlsx" in confirmed_page(lin, units)
+    read(app, members)
+    assert "1 人都读好了" in lin.open(members)
 
 
-def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(upload, visitor):
-    path = upload("members", book([*zip(HEAD, HE, LU, strict=True)], "东二"))
-    page = visitor("lin").open(path)
-    assert "<h1>像是一张卡片，或者一列写一个</h1>" in page.html
-    assert 'href="/imports/members/template"' in page.html
+def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(lin):
+    path = uploaded(lin, book([*zip(HEAD, HE, LU, strict=True)]))
+    page = lin.open(path)
+    assert "<h1>像是一张卡片，或者一列写一个</h1>" in page
+    assert 'href="/imports/members/template"' in page
     assert [form["action"] for form in page.document.forms if path in form["action"]] == [f"{path}/discard"]
 
 
-def test_a_value_for_all_rows_is_checked_in_its_field(upload, lin):
-    path = upload("posts", book(table("单位 姓名 职务|东二 谭永福 书记|东九 陆金 书记")))
+def test_a_value_for_all_rows_is_checked_in_its_field(lin):
+    path = uploaded(lin, book("单位 姓名 职务|东二 谭永福 书记|东九 陆金 书记"), "posts")
     for values in ({"unit_0": "去年"}, {"unit_1": "长" * 101}):
         page = lin.fill_in(path, f"{path}/answers", status=422, **values)
         assert re.findall(r'id="(unit_\d)-error"', page.html) == [*values]
 
 
-def test_a_person_says_which_row_is_the_header(upload, lin):
-    rows = table("必填1 必填2 必填3 选填|大名 男或女 哪天期满 归哪里|陆金 女 2006-7-1 东二支部")
-    path = upload(content=book(rows, "Sheet1"))
+def test_a_person_says_which_row_is_the_header(lin):
+    path = uploaded(lin, book("必填1 必填2 必填3 选填|大名 男或女 哪天期满 归哪里|陆金 女 2006-7-1 东二支部", "Sheet1"))
     assert "这一行是表头" in lin.open(path)
-    answer(lin, path, header_0="2")
-    assert "导入 1 人" in answer(lin, path, column_0="name", column_1="sex", column_2="confirmed", column_3="branch")
-
-
-def test_a_list_without_a_header_may_begin_with_empty_columns(take_in, read_again):
-    batch = take_in(book(table("_ _ _ 何秀英 女"), "东二"))
-    batch = read_again(batch, columns={header_question("东二"): "0"})
-    assert [heading.word for heading in batch.columns_read] == ["D列", "E列"]
+    answered_page(lin, path, header_0="2")
+    assert "导入 1 人" in answered_page(
+        lin, path, column_0="name", column_1="sex", column_2="confirmed", column_3="branch"
+    )

@@ -1,19 +1,17 @@
-"""What is refused at the door, cheaply and with what to do."""
+"""Files of each format are unpacked into sheets, or refused with what to do."""
 
 import io
-import re
 import subprocess
 import time
 import zipfile
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
 
-from tests.imports.books import HE, HEAD, archive, book, on_disk, parts_of
+from tests.imports.books import HE, LISTS, archive, book, on_disk, parts_of, roster, word_file
 from tests.imports.hostile import FLOODS, flood
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports import unpacking
@@ -56,19 +54,20 @@ def changed(name, change):
     return archive(parts | {name: change(parts[name])})
 
 
-LISTS = Path(__file__).with_name("lists")
-GOOD = book([HEAD, HE])
+GOOD = roster(HE)
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 #: The end of a part; whoever reads as far finds the workbook damaged instead of too large.
 BROKEN = "</nonsense>"
 BOMB = b'<!DOCTYPE w [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;">]>'
+#: Files that look sound from outside, and words of the sentence that refuses them.
 INSIDE = [
-    ("entities in a sheet", changed("xl/worksheets/sheet1.xml", lambda part: BOMB + part), "不应有"),
-    ("entities behind a long remark", changed("xl/workbook.xml", lambda part: b"<!--" + b"x" * 10**6 + b"-->" + BOMB + part), "不应有"),
-    ("a strict workbook", changed("xl/workbook.xml", lambda part: part.replace(b"http://schemas.openxmlformats.org/spreadsheetml/2006", b"http://purl.oclc.org/ooxml/spreadsheetml")), "另存为普通的"),
-    ("broken markup", changed("xl/worksheets/sheet1.xml", lambda part: part[:-20]), "打不开"),
-    ("entities in an .ods", open_document("spreadsheet", BOMB + b"<x/>"), "不应有"),
-    ("no sheet", changed("xl/_rels/workbook.xml.rels", lambda _: b"<x/>"), "打不开"),
+    (changed("xl/worksheets/sheet1.xml", lambda part: BOMB + part), "不应有"),  # entities in a sheet
+    (changed("xl/workbook.xml", lambda part: b"<!--" + b"x" * 10**6 + b"-->" + BOMB + part), "不应有"),  # entities behind a long remark
+    (changed("xl/workbook.xml", lambda part: part.replace(b"http://schemas.openxmlformats.org/spreadsheetml/2006", b"http://purl.oclc.org/ooxml/spreadsheetml")), "另存为普通的"),  # a strict workbook
+    (changed("xl/worksheets/sheet1.xml", lambda part: part[:-20]), "打不开"),  # broken markup
+    (open_document("spreadsheet", BOMB + b"<x/>"), "不应有"),  # entities in an .ods
+    (changed("xl/_rels/workbook.xml.rels", lambda _: b"<x/>"), "打不开"),  # no sheet
+    (word_file(), "没有表格"),
 ]  # fmt: skip
 
 
@@ -98,11 +97,6 @@ def test_what_is_no_workbook_of_ours_is_refused_at_once():
             "名册.xlsx",
             "解压后过大",
         ),
-        (
-            padded(map(str, range(5_100))),
-            "名册.xlsx",
-            "解压后过大",
-        ),
         (b"%PDF-".ljust(LARGEST), "名册.pdf", "原件"),
         (b"PK" + b"\x00" * LARGEST, "名册.xlsx", "超过 10 MB（现为 10.0 MB）"),
     ]
@@ -115,28 +109,25 @@ def test_what_is_no_workbook_of_ours_is_refused_at_once():
     refuse_unsuitable_file(b"a,b", "名册.TXT")
 
 
-@pytest.mark.parametrize(("content", "sentence"), [row[1:] for row in INSIDE], ids=[row[0] for row in INSIDE])
-def test_what_only_unpacking_shows_is_refused_there(sheets_of, content, sentence):
-    refuse_unsuitable_file(content, "名册.xlsx")
-    with pytest.raises(RuleBroken, match=sentence):
-        sheets_of(content)
+def test_what_only_unpacking_shows_is_refused_there(sheets_of):
+    for content, sentence in INSIDE:
+        refuse_unsuitable_file(content, "名册.xlsx")
+        with pytest.raises(RuleBroken, match=sentence):
+            sheets_of(content)
 
 
 def test_a_part_that_repeats_itself_without_end_is_not_read_to_its_end(sheets_of, monkeypatch):
-    """Sheets and their texts in full size; and each kind of part, with a thirtieth of what is read of one."""
+    """The shared texts are tried with the real limits, and each kind of part with a thirtieth of them."""
 
-    def refuse(flooded, size):
-        content = flood(*flooded[:-1], BROKEN, size)
-        refuse_unsuitable_file(content, "名册.xlsx")
-        with pytest.raises(RuleBroken) as refused:
-            sheets_of(content)
-        assert re.search("请只保留名单|分几次导入", refused.value.sentence), flooded
+    def refuse(part, head, each, _tail, size=1_000_000):
+        with pytest.raises(RuleBroken, match=r"请只保留名单|分几次导入"):
+            sheets_of(flood(part, head, each, BROKEN, size))
 
-    refuse(FLOODS[0], 30_000_000)
+    refuse(*FLOODS[0], size=30_000_000)
     monkeypatch.setattr(unpacking, "SHEET_ELEMENTS_MOST", 50_000)
     monkeypatch.setattr(unpacking, "OTHER_ELEMENTS_MOST", 3_000)
     for each in FLOODS:
-        refuse(each, 1_000_000)
+        refuse(*each)
 
 
 @pytest.mark.usefixtures("programs_started")
@@ -256,3 +247,26 @@ def test_each_format_has_the_limits_of_rows_sheets_and_size(monkeypatch, name):
     if not name.endswith(".xls"):
         with pytest.raises(RuleBroken, match=r"内容过多|解压后过大"):
             read()
+
+
+WORD = """<body><p><t>名</t><tab/><t>册 </t></p><p/><tbl><tblGrid><gridCol/><gridCol/></tblGrid>
+<tr><tc><tcPr><gridSpan val="2"/></tcPr><r><rPr><dstrike/></rPr><t>甲</t></r><r/></tc></tr><tr><tc/></tr>
+<tr><trPr><gridBefore val="1"/></trPr><tc><r><rPr><strike/></rPr><t>乙</t></r><r><br/><t>丙</t></r></tc></tr></tbl>
+<p><t>续</t></p><tbl><tblGrid><gridCol/><gridCol/></tblGrid>
+<tr><tc><tcPr><vMerge/></tcPr><r><rPr><strike val="0"/></rPr><t>丁</t></r></tc></tr>
+<tr><tc><tcPr><vMerge/></tcPr></tc><tc><r><rPr><strike/></rPr><t>戊</t></r></tc></tr></tbl>
+<tbl><tr><tc><t>己</t></tc></tr></tbl></body>"""
+
+
+def test_word_tables_of_one_width_are_one_sheet_with_their_titles_and_marks(sheets_of):
+    first, second = sheets_of(archive({"word/document.xml": WORD}))
+    assert first.rows == [
+        [1, False, ["名 册"]],
+        [2, False, ["甲", None]],
+        [4, False, [None, "乙\n丙"]],
+        [5, False, ["续"]],
+        [6, False, ["丁"]],
+        [7, False, [None, "戊"]],
+    ]
+    assert (first.merged, first.struck) == ([[1, 1, 1, 2], [2, 1, 2, 2], [5, 1, 5, 2], [6, 1, 7, 1]], [[2, 0], [7, 1]])
+    assert (first.name, second.name, second.rows) == ("表1", "表2", [[1, False, ["己"]]])

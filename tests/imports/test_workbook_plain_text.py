@@ -9,8 +9,7 @@ from hypothesis import strategies as st
 
 from tests.imports.books import raw_sheet
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.text_sheets import LARGEST_TEXT as LARGEST
-from xiqiao.imports.text_sheets import is_plain_text, text_sheet
+from xiqiao.imports.text_sheets import LARGEST_TEXT, is_plain_text, text_sheet
 
 LINES = '标题\n序号,名称\n1,"每处扣 0.5,扣完为止"\n ,\n2,'
 READ = [(1, ["标题"]), (2, ["序号", "名称"]), (3, ["1", "每处扣 0.5,扣完为止"]), (5, ["2", None])]
@@ -49,19 +48,15 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
     ]
 
 
-@pytest.mark.parametrize(
-    ("content", "word"),
-    [
-        (b"a," * LARGEST, "超过 2 MB"),
-        (b"\xff\x80\x81,\xfe\xff\xff", "编码读不出来"),
-        (b'1,"' + b"x" * 200_000, "没有配对的引号"),
-        (b'1,"x\n2,y\n', "没有配对的引号"),
-        (b'1,"x\n2,y\n3,"z"\n4,w\n', "没有配对的引号"),
-    ],
-)
-def test_what_cannot_be_read_is_refused_in_words(content, word):
-    with pytest.raises(RuleBroken, match=word):
-        text_sheet(content, "表.csv")
+def test_what_cannot_be_read_is_refused_in_words():
+    for content, words in {
+        b"a," * LARGEST_TEXT: "超过 2 MB",
+        b'1,"' + b"x" * 200_000: "没有配对的引号",
+        b'1,"x\n2,y\n': "没有配对的引号",
+        b'1,"x\n2,y\n3,"z"\n4,w\n': "没有配对的引号",
+    }.items():
+        with pytest.raises(RuleBroken, match=words):
+            rows(content)
 
 
 def test_a_workbook_is_no_text():
