@@ -1,13 +1,40 @@
-import pytest
+"""Waiting for workers in other threads and processes."""
 
-from xiqiao.audit.record import record
-from xiqiao.jobs.queue import handlers
+from __future__ import annotations
 
-KIND = "test.note"
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from sqlalchemy import select
+
+from tests.forked import forked
+from xiqiao.core.db import first_then_rollback
+from xiqiao.jobs.models import Worker
 
 
-@pytest.fixture
-def kind(monkeypatch) -> str:
-    """A kind of job that leaves an entry in the log."""
-    monkeypatch.setitem(handlers, KIND, lambda **facts: record("backup.made", by=None, **facts))
-    return KIND
+def until(condition, seconds: float = 180.0) -> None:
+    deadline = time.monotonic() + seconds
+    while not condition():
+        assert time.monotonic() < deadline, "it did not happen"
+        time.sleep(0.02)
+
+
+def killed_while(act: Callable[[], object], sign: Path) -> None:
+    """Run the action in another process, and kill it as soon as the file `sign` exists."""
+    process = forked(act, sign.with_name("said"))
+    try:
+        until(sign.exists)
+    finally:
+        process.kill()
+        process.join()
+
+
+def worker_lock() -> Worker | None:
+    return first_then_rollback(select(Worker))
+
+
+def never_ends(sign: Path) -> None:
+    """Create the file that `killed_while` waits for, and hang."""
+    sign.touch()
+    time.sleep(600)

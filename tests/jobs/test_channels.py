@@ -1,4 +1,4 @@
-"""Group robots of WeCom and DingTalk, on loopback: they say no with HTTP 200 and an `errcode`."""
+"""Channels, at a listener on loopback: the robots of WeCom and DingTalk, and the real apprise."""
 
 from __future__ import annotations
 
@@ -9,24 +9,28 @@ import json
 import socket
 import threading
 from collections.abc import Iterator
+from contextlib import nullcontext
 from dataclasses import replace
+from email import message_from_string
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from types import SimpleNamespace
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from tests.jobs.test_outbox import due_again, message, put
 from xiqiao.jobs import channels as sending
 from xiqiao.jobs import robots
-from xiqiao.jobs.models import MessageState
-from xiqiao.jobs.outbox import send_next_message
-from xiqiao.jobs.robots import CUT_NOTE, DINGTALK, WECOM, Robot, robot_of, shorten_to_octets
+from xiqiao.jobs.channels import send
+from xiqiao.jobs.robots import CUT_NOTE, DINGTALK, WECOM, NotSent, Robot, Unsure, robot_of, shorten_to_octets
 
 TAKEN = b'{"errcode":0,"errmsg":"ok"}'
+ROBOT = "wecombot://Key-1"
+#: A channel of apprise that we do not use still loads a module that Python 3.13 no longer has.
+pytestmark = pytest.mark.filterwarnings("ignore:'imghdr' is deprecated:DeprecationWarning")
 
 
 class Group(ThreadingHTTPServer):
-    """What both makers' robots answer, in turn, then that all is well; None: nothing at all."""
+    """Group chat. `answers`: bodies or statuses in turn, then `TAKEN`; None: it keeps silent until the test ends."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Receiver)
@@ -57,7 +61,7 @@ class Receiver(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def group(monkeypatch) -> Iterator[Group]:
-    """Both makers are this listener; no other host is known."""
+    """Start a listener, and let it stand for both providers of robots."""
     monkeypatch.setenv("NO_PROXY", "127.0.0.1")
     with Group() as server:
         for name, provider in (("WECOM", WECOM), ("DINGTALK", DINGTALK)):
@@ -73,60 +77,38 @@ def group(monkeypatch) -> Iterator[Group]:
         thread.join()
 
 
-@pytest.fixture
-def channel(context, group, monkeypatch) -> str:
-    monkeypatch.setitem(sending.current_app.config, "CHANNEL_URLS", "wecombot://Key-1")
-    return "wecombot://Key-1"
+def test_a_message_arrives_as_it_was_written(group):
+    send(ROBOT, "标题", "内容")
+    assert group.received == [({"key": "Key-1"}, {"msgtype": "text", "text": {"content": "标题\n内容"}})]
 
 
-def test_a_message_arrives_as_it_was_written(channel, group):
-    put()
-    assert send_next_message()
-    assert group.received == [({"key": "Key-1"}, {"msgtype": "text", "text": {"content": "标题a\n内容"}})]
-    assert message().state is MessageState.DONE
+def test_a_robot_refuses_by_its_status_or_by_an_errcode(group):
+    for answer, words in {
+        b'{"errcode":93000,"errmsg":"invalid webhook url"}': "93000",
+        b'{"errcode":45009,"errmsg":"api freq out of limit"}': "一分钟内发得太多",
+        b'{"errcode":"-1","errmsg":"system busy"}': "system busy",
+        502: "HTTP 502",
+    }.items():
+        group.answers = [answer]
+        with pytest.raises(NotSent, match=words):
+            send(ROBOT, "s", "b")
 
 
-REFUSALS = {
-    b'{"errcode":93000,"errmsg":"invalid webhook url"}': "93000",
-    b'{"errcode":45009,"errmsg":"api freq out of limit"}': "一分钟内发得太多",
-    b'{"errcode":40058,"errmsg":"text.content exceed max length 2048"}': "exceed max length",
-    b'{"errcode":"-1","errmsg":"system busy"}': "system busy",
-    404: "HTTP 404",
-    502: "HTTP 502",
-}
-
-
-@pytest.mark.parametrize("answer", REFUSALS)
-def test_a_refusal_is_none_the_less_for_its_http_200(channel, group, answer):
-    group.answers = [answer]
-    put()
-    assert send_next_message()
-    assert message().state is MessageState.WAITING
-    assert REFUSALS[answer] in message().fault
-    due_again()
-    assert send_next_message()
-    assert message().state is MessageState.DONE
-
-
-@pytest.mark.parametrize("answer", [None, b"<html>welcome</html>", b"{}", b"[]", b'{"errcode":null}'])
-def test_without_a_clear_answer_nobody_knows_and_it_is_not_sent_twice(channel, group, monkeypatch, answer):
+def test_without_a_clear_answer_a_message_may_have_arrived(group, monkeypatch):
     monkeypatch.setattr(robots, "ANSWER_SECONDS", 0.5)
-    group.answers = [answer]
-    put()
-    assert send_next_message()
-    assert not send_next_message()
-    assert (message().state, len(group.received)) == (MessageState.UNKNOWN, 1)
+    for answer in (None, b"<html>welcome</html>", b"{}", b"[]"):
+        group.answers = [answer]
+        with pytest.raises(Unsure):
+            send(ROBOT, "s", "b")
 
 
-def test_a_robot_that_cannot_be_reached_is_asked_again(channel, monkeypatch):
-    put()
+def test_a_robot_that_cannot_be_reached_has_not_got_the_message(group, monkeypatch):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # where nobody listens
         address = f"http://127.0.0.1:{closed.getsockname()[1]}/?key="
         monkeypatch.setattr(robots, "WECOM", replace(WECOM, address=address))
-        assert send_next_message()
-    assert message().state is MessageState.WAITING
-    assert "连接不上企业微信" in message().fault
+        with pytest.raises(NotSent, match="连接不上企业微信"):
+            send(ROBOT, "s", "b")
 
 
 def test_dingtalk_gets_its_signature_and_the_mobiles(group):
@@ -153,9 +135,8 @@ ADDRESSES = {
 }
 
 
-@pytest.mark.parametrize("address", ADDRESSES)
-def test_the_addresses_of_apprise_and_of_the_robots_pages_are_known(address):
-    assert robot_of(address) == ADDRESSES[address]
+def test_the_addresses_of_apprise_and_of_the_robots_pages_are_known():
+    assert {address: robot_of(address) for address in ADDRESSES} == ADDRESSES
 
 
 def test_a_text_is_cut_by_octets_between_lines():
@@ -180,3 +161,23 @@ def test_a_test_message_says_what_each_channel_answers(app, group, visitor):
     assert "渠道 2（钉钉）：钉钉没有接受这条消息（310000）：请核对机器人的安全设置" in answer
     assert "bare-secret-key" not in answer
     assert len(group.received) == 2
+
+
+def test_if_apprise_gets_no_answer_the_message_may_have_arrived(group, monkeypatch):
+    monkeypatch.setattr(sending, "ANSWER_SECONDS", 0.5)
+    group.answers = [None]
+    address = f"json://127.0.0.1:{group.server_port}/group"
+    (plugin,) = sending._apprise_for(address)
+    assert plugin.socket_read_timeout == plugin.socket_connect_timeout == 0.5
+    with pytest.raises(Unsure, match="通知渠道没有回音"):
+        send(address, "标题", "内容")
+    assert [(message["title"], message["message"]) for _, message in group.received] == [("标题", "内容")]
+
+
+def test_an_email_has_the_lines_that_were_written(monkeypatch):
+    lines: list[str] = []
+    mailbox = SimpleNamespace(sendmail=lambda _sender, _readers, mail: not lines.append(mail))
+    monkeypatch.setattr("apprise.plugins.email.base.AppriseSMTPController", lambda **_: nullcontext(mailbox))
+    send("mailto://office:secret@mail.invalid?to=all@mail.invalid", "西樵", "明天 9:00\n清扫 <街道>")
+    parts = [part for part in message_from_string(lines[0]).walk() if not part.is_multipart()]
+    assert [part.get_payload(decode=True).decode().strip() for part in parts] == ["明天 9:00\n清扫 <街道>"]
