@@ -1,6 +1,7 @@
 """Templates that somebody hands in: hostile files refused by what they are, hostile templates by what they say."""
 
 import io
+import re
 import time
 
 import pytest
@@ -8,7 +9,8 @@ from docx import Document
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from tests.files.words import changed, hostile, related, word
+from tests.files.words import SIMPLE_FIELD, hostile, related, with_fields, with_part, word
+from tests.imports.books import saved
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files import filler
 from xiqiao.files import word_templates as templates
@@ -28,13 +30,6 @@ def filled(template: bytes, mark: str = "", **values) -> list[str]:
     return [paragraph.text for holder in (document, *cells) for paragraph in holder.paragraphs]
 
 
-def refusal(*paragraphs: str) -> str:
-    with pytest.raises(RuleBroken) as refused:
-        filled(word(*paragraphs))
-    assert refused.value.sentence.endswith("。")
-    return refused.value.sentence
-
-
 def test_a_hostile_file_is_refused_with_what_to_do():
     for fault, (content, sentence) in hostile().items():
         with pytest.raises(RuleBroken, match=sentence) as refused:
@@ -43,13 +38,9 @@ def test_a_hostile_file_is_refused_with_what_to_do():
         assert refused.value.field == "file", fault
 
 
-def test_an_ordinary_file_passes_also_with_a_web_address_and_a_page_number():
-    template = word("西樵镇")
-    refuse_unsafe_template(template)
-    refuse_unsafe_template(changed(template, rels=related("hyperlink", "https://www.12371.cn/")))
-    refuse_unsafe_template(
-        changed(template, document=("<w:body>", '<w:body><w:p><w:fldSimple w:instr=" PAGE \\* MERGEFORMAT "/></w:p>'))
-    )
+def test_a_web_address_and_a_page_number_pass():
+    refuse_unsafe_template(related("hyperlink", "https://www.12371.cn/"))
+    refuse_unsafe_template(with_fields(SIMPLE_FIELD, " PAGE \\* MERGEFORMAT "))
 
 
 @pytest.mark.usefixtures("programs_started")
@@ -63,8 +54,7 @@ def test_fields_loops_and_conditions_are_filled_in_text_tables_and_headers():
         rows=[["议题"], ["{%tr for 项 in 议程 %}"], ["{{ 项.标题 }}"], ["{%tr endfor %}"]],
         header="{{ 会议名称 }}",
     )
-    text = filled(template)
-    assert text == ['修路 & <桥> "一"', "1. 甲：通过", "2. 乙：没有表决", "乙", "议题", "甲", "乙"]
+    assert filled(template) == ['修路 & <桥> "一"', "1. 甲：通过", "2. 乙：没有表决", "乙", "议题", "甲", "乙"]
     header = Document(io.BytesIO(fill(template, FIELDS, VALUES))).sections[0].header
     assert header.paragraphs[0].text == '修路 & <桥> "一"'
 
@@ -83,15 +73,12 @@ def test_several_lines_become_paragraphs_of_the_same_form():
 
 
 def test_a_cell_that_a_loop_left_empty_still_opens():
-    template = word(rows=[["议题"], ["x"]])
-    document = Document(io.BytesIO(template))
+    document = Document(io.BytesIO(word(rows=[["议题"], ["x"]])))
     cell = document.tables[0].rows[1].cells[0]
     for text in ("{%p for 项 in 议程 %}", "{{ 项.标题 }}", "{%p endfor %}"):
         cell.add_paragraph(text)
     cell._tc.remove(cell.paragraphs[0]._p)
-    content = io.BytesIO()
-    document.save(content)
-    assert filled(content.getvalue(), 议程=[]) == ["议题", ""]
+    assert filled(saved(document), 议程=[]) == ["议题", ""]
 
 
 def test_a_draft_is_marked_above_all_whatever_the_template_says():
@@ -133,7 +120,8 @@ def test_a_draft_is_marked_above_all_whatever_the_template_says():
     ],
 )
 def test_whatever_is_no_listed_field_is_refused_and_named(text, sentence):
-    assert sentence in refusal(text)
+    with pytest.raises(RuleBroken, match=re.escape(sentence)):
+        filled(word(text))
 
 
 def test_a_wrong_field_is_found_in_a_branch_that_no_record_reaches_and_in_headers_and_properties():
@@ -141,10 +129,8 @@ def test_a_wrong_field_is_found_in_a_branch_that_no_record_reaches_and_in_header
         filled(word("好", header="{{ 甲 }}"))
     document = Document(io.BytesIO(word("西樵镇")))
     document.core_properties.title = "{{ cycler }}"
-    content = io.BytesIO()
-    document.save(content)
     with pytest.raises(RuleBroken, match="cycler"):
-        filled(content.getvalue())
+        filled(saved(document))
 
 
 def test_a_loop_that_cuts_through_a_table_is_said_and_not_mended_in_silence():
@@ -164,7 +150,7 @@ def test_what_takes_too_long_is_stopped(monkeypatch):
 
 def test_a_template_that_is_no_word_inside_is_answered_with_a_sentence():
     with pytest.raises(RuleBroken, match="损坏"):
-        fill(changed(word("西樵镇"), document=("<w:body>.*</w:body>", "")), FIELDS, VALUES)
+        fill(with_part("word/document.xml", lambda part: re.sub(b"<w:body>.*</w:body>", b"", part)), FIELDS, VALUES)
 
 
 PARTS = "{{ }} {% %} for in if endfor endif 会议名称 议程 项 . 标题 loop ' ( ) | [ ] range __class__ * 9 set = raw {# #} p tr"

@@ -1,16 +1,15 @@
 """Word templates as an office makes them, and as somebody makes them to do harm."""
 
 import io
-import re
 import zipfile
+from collections.abc import Callable
 from functools import cache
 
 from docx import Document
 from docx.oxml.ns import qn
 
+from tests.imports.books import RELS, archive, saved
 from xiqiao.files.settings import DOCX
-
-RELATIONSHIPS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 
 
 @cache
@@ -23,9 +22,7 @@ def _empty() -> bytes:
     for links in (document.part.rels, document.part.package.rels):
         for key in [key for key, link in links.items() if link.reltype.rpartition("/")[2] in UNUSED]:
             del links[key]
-    content = io.BytesIO()
-    document.save(content)
-    return content.getvalue()
+    return saved(document)
 
 
 UNUSED = ("stylesWithEffects", "thumbnail", "theme", "customXml", "webSettings", "fontTable", "numbering")
@@ -49,35 +46,35 @@ def word(*paragraphs: str | list[str], rows=(), header="") -> bytes:
                 cell.text = text
     if header:
         document.sections[0].header.paragraphs[0].text = header
-    content = io.BytesIO()
-    document.save(content)
-    return content.getvalue()
+    return saved(document)
 
 
-def changed(content: bytes, add=(), **replaced: tuple[str, str]) -> bytes:
-    """Return the archive with members added, and (pattern, text) replaced in `document`, `types` or `rels`."""
-    names = {"word/document.xml": "document", "[Content_Types].xml": "types", "word/_rels/document.xml.rels": "rels"}
-    file = io.BytesIO()
-    with zipfile.ZipFile(io.BytesIO(content)) as old, zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as new:
-        for member in old.infolist():
-            data = old.read(member)
-            if (change := replaced.get(names.get(member.filename, ""))) is not None:
-                data = re.sub(change[0], lambda _: change[1], data.decode(), count=1).encode()  # used at once
-            new.writestr(member.filename, data)
-        for name, data in add:
-            new.writestr(name, data)
-    return file.getvalue()
+def with_part(name: str, change: Callable[[bytes], bytes]) -> bytes:
+    """Return a sound template in which one part is changed, or added."""
+    with zipfile.ZipFile(io.BytesIO(word("西樵镇"))) as template:
+        parts = {part: template.read(part) for part in template.namelist()}
+    return archive(parts | {name: change(parts.get(name))})
 
 
-def related(kind: str, target: str, mode: str = ' TargetMode="External"') -> tuple[str, str]:
-    """Return the replacement that adds a relationship to a document."""
-    return (
-        "</Relationships>",
-        f'<Relationship Id="rId900" Type="{RELATIONSHIPS}/{kind}" Target="{target}"{mode}/></Relationships>',
-    )
+def replaced(old: str, new: str, part: str = "word/document.xml") -> bytes:
+    return with_part(part, lambda content: content.replace(old.encode(), new.encode(), 1))
 
 
+def added(name: str, content: bytes = b"x") -> bytes:
+    return with_part(name, lambda _: content)
+
+
+def related(kind: str, target: str, mode: str = ' TargetMode="External"', schema: str = RELS) -> bytes:
+    link = f'<Relationship Id="rId900" Type="{schema}/{kind}" Target="{target}"{mode}/>'
+    return replaced("</Relationships>", f"{link}</Relationships>", "word/_rels/document.xml.rels")
+
+
+SIMPLE_FIELD = '<w:p><w:fldSimple w:instr="{}"/></w:p>'
 FIELD = '<w:p><w:r><w:instrText xml:space="preserve">{}</w:instrText></w:r></w:p>'
+
+
+def with_fields(field: str, *codes: str) -> bytes:
+    return replaced("<w:body>", "<w:body>" + "".join(map(field.format, codes)))
 
 
 @cache
@@ -91,61 +88,26 @@ def hostile() -> dict[str, tuple[bytes, str]]:
         "an old .doc": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"x" * 600, "旧版"),
         "cut off": (template[:900], "损坏"),
         "a damaged byte": (template[:packed_at] + b"\xff" + template[packed_at + 1 :], "损坏"),
-        "macros": (changed(template, add=[("word/vbaProject.bin", b"x")]), "宏"),
-        "a .docm": (
-            changed(
-                template,
-                types=(re.escape(f"{DOCX}.main+xml"), "application/vnd.ms-word.document.macroEnabled.main+xml"),
-            ),
-            "宏",
-        ),
+        "macros": (added("word/vbaProject.bin"), "宏"),
+        "a .docm": (replaced(DOCX, "application/vnd.ms-word.document.macroEnabled", "[Content_Types].xml"), "宏"),
         "macros by a relationship": (
-            changed(
-                template,
-                rels=(
-                    "</Relationships>",
-                    '<Relationship Id="rId9" Type="http://schemas.microsoft.com/office/2006/relationships/vbaProject" Target="x.bin"/></Relationships>',
-                ),
-            ),
+            related("vbaProject", "x.bin", "", "http://schemas.microsoft.com/office/2006/relationships"),
             "宏",
         ),
-        "a remote template": (
-            changed(template, rels=related("attachedTemplate", "http://192.0.2.1/x.dotm")),
-            "外部文件",
-        ),
-        "a picture from elsewhere": (changed(template, rels=related("image", "http://192.0.2.1/x.png")), "外部文件"),
-        "a file share behind a link": (changed(template, rels=related("hyperlink", "file://192.0.2.1/x")), "外部文件"),
-        "an OLE object": (changed(template, rels=related("oleObject", "embeddings/x.bin", "")), "嵌有"),
-        "a link after half a keyword": (
-            changed(
-                template, document=("<w:body>", '<w:body><w:fldSimple w:instr="HYPER"/><w:fldSimple w:instr="LINK x"/>')
-            ),
-            "外部文件",
-        ),
-        "an embedded file": (changed(template, add=[("word/embeddings/x.bin", b"x")]), "嵌有"),
-        "a page of HTML": (changed(template, rels=related("aFChunk", "x.html", "")), "嵌有"),
-        "a document type": (
-            changed(template, document=(r"<w:document", '<!DOCTYPE w [<!ENTITY a "aaaa">]><w:document')),
-            "DTD",
-        ),
-        "a field that runs a program": (
-            changed(template, document=("<w:body>", "<w:body>" + FIELD.format("DDEAUTO c:\\x"))),
-            "域代码",
-        ),
-        "such a field in two parts": (
-            changed(template, document=("<w:body>", "<w:body>" + FIELD.format(" INCLUDE") + FIELD.format("PICTURE x"))),
-            "域代码",
-        ),
-        "a simple field": (
-            changed(template, document=("<w:body>", '<w:body><w:p><w:fldSimple w:instr="INCLUDETEXT x"/></w:p>')),
-            "域代码",
-        ),
-        "a field code that holds what people type": (
-            changed(template, document=("<w:body>", "<w:body>" + FIELD.format("{") + FIELD.format("{ 地点 }}"))),
-            "域代码",
-        ),
-        "a bomb": (changed(template, add=[("word/media/x.bmp", b"\0" * 60_000_000)]), "过大"),
-        "a part too long": (changed(template, add=[("word/x.xml", b"<x>" + b" " * 16_000_000 + b"</x>")]), "过大"),
-        "a member twice": (changed(template, add=[("WORD/document.xml", b"<x/>")]), "重名"),
-        "no XML": (changed(template, add=[("word/x.xml", b"<x>")]), "损坏"),
+        "a remote template": (related("attachedTemplate", "http://192.0.2.1/x.dotm"), "外部文件"),
+        "a picture from elsewhere": (related("image", "http://192.0.2.1/x.png"), "外部文件"),
+        "a file share behind a link": (related("hyperlink", "file://192.0.2.1/x"), "外部文件"),
+        "an OLE object": (related("oleObject", "embeddings/x.bin", ""), "嵌有"),
+        "a link after half a keyword": (with_fields(SIMPLE_FIELD, "HYPER", "LINK x"), "外部文件"),
+        "an embedded file": (added("word/embeddings/x.bin"), "嵌有"),
+        "a page of HTML": (related("aFChunk", "x.html", ""), "嵌有"),
+        "a document type": (replaced("<w:document", '<!DOCTYPE w [<!ENTITY a "aaaa">]><w:document'), "DTD"),
+        "a field that runs a program": (with_fields(FIELD, "DDEAUTO c:\\x"), "域代码"),
+        "such a field in two parts": (with_fields(FIELD, " INCLUDE", "PICTURE x"), "域代码"),
+        "a simple field": (with_fields(SIMPLE_FIELD, "INCLUDETEXT x"), "域代码"),
+        "a field code that holds what people type": (with_fields(FIELD, "{", "{ 地点 }}"), "域代码"),
+        "a bomb": (added("word/media/x.bmp", bytes(60_000_000)), "过大"),
+        "a part too long": (added("word/x.xml", b"<x>" + b" " * 16_000_000 + b"</x>"), "过大"),
+        "a member twice": (added("WORD/document.xml", b"<x/>"), "重名"),
+        "no XML": (added("word/x.xml", b"<x>"), "损坏"),
     }

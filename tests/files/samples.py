@@ -1,0 +1,32 @@
+"""Pictures and PDF files to upload."""
+
+from __future__ import annotations
+
+import io
+
+from PIL import Image
+
+
+def picture(image_format="JPEG", size=(64, 48), **options):
+    target = io.BytesIO()
+    Image.new("RGB", size, (200, 16, 46)).save(target, image_format, **options)
+    return target.getvalue()
+
+
+def pdf(drawing=""):
+    """Return a PDF with one page. `drawing`: its operators."""
+    from pypdf import PdfWriter
+    from pypdf.generic import DictionaryObject, NameObject, StreamObject
+
+    writer, target = PdfWriter(), io.BytesIO()
+    page = writer.add_blank_page(200, 200)
+    if drawing:
+        font = {"/Type": "/Font", "/Subtype": "/Type1", "/BaseFont": "/Helvetica", "/Encoding": "/WinAnsiEncoding"}
+        names = DictionaryObject({NameObject(key): NameObject(value) for key, value in font.items()})
+        fonts = DictionaryObject({NameObject("/F1"): names})
+        page[NameObject("/Resources")] = DictionaryObject({NameObject("/Font"): fonts})
+        stream = StreamObject()
+        stream.set_data(drawing.encode("ascii"))
+        page[NameObject("/Contents")] = writer._add_object(stream.flate_encode())
+    writer.write(target)
+    return target.getvalue()
