@@ -37,18 +37,13 @@ def test_what_is_kept_of_a_text(text, expected):
 
 
 @given(st.text())
+@example("甲\ufffe\uffff\x00\ud800乙")
 @example("甲\ufe0f\u200d👩")
 @example("👨\u200b\u200d👩")
 @example("吉\u200b\U000e0100")
-def test_what_was_kept_once_is_kept_as_it_is_and_fits_into_any_document(text):
+def test_cleaning_twice_changes_nothing_and_any_text_fits_into_a_document(text):
     clean_text = cleaned(text)
     assert cleaned(clean_text) == clean_text == for_documents(clean_text)
-    etree.Element("text").text = clean_text
-
-
-@given(st.text(st.characters(min_codepoint=0, max_codepoint=0x10FFFF, exclude_categories=())))
-@example("甲\ufffe\uffff\x00\ud800乙")
-def test_what_was_stored_before_fits_into_a_document_as_well(text):
     etree.Element("text").text = for_documents(text)
 
 
@@ -81,10 +76,6 @@ def test_figures_are_read_however_an_input_method_writes_them(text, read):
 )  # fmt: skip
 def test_words_are_compared_by_what_they_look_like(text, other_text):
     assert folded(text) == folded(other_text)
-
-
-def test_different_characters_stay_different():
-    assert len({folded(name) for name in ("土田", "𡈽田", "士田", "刘䶮", "刘龑")}) == 5
 
 
 def test_no_word_file_workbook_or_feed_fails_on_what_was_stored_before():

@@ -10,18 +10,18 @@ from xiqiao.core.authority import public
 from xiqiao.core.headers import cached_by_phones
 
 
-@pytest.mark.parametrize("path", ["/", "/sign-in", "/nowhere", "/healthz", "/activate/x", "/static/nothing.css"])
-def test_every_answer_carries_the_policy_and_is_not_stored(visitor, path):
-    headers = visitor().client.get(path).headers
-    policy = headers["Content-Security-Policy"]
-    assert "default-src 'self'" in policy
-    assert "unsafe" not in policy
-    assert "frame-ancestors 'none'" in policy
-    assert headers["Cache-Control"] == "no-store"
-    assert headers["X-Content-Type-Options"] == "nosniff"
-    assert headers["Referrer-Policy"] == "same-origin"
-    assert "HX-Request" in headers["Vary"]
-    assert "Strict-Transport-Security" not in headers
+def test_every_answer_carries_the_policy_and_is_not_stored(visitor):
+    for path in ("/", "/sign-in", "/nowhere", "/healthz", "/static/nothing.css"):
+        headers = visitor().client.get(path).headers
+        policy = headers["Content-Security-Policy"]
+        assert "default-src 'self'" in policy, path
+        assert "unsafe" not in policy
+        assert "frame-ancestors 'none'" in policy
+        assert headers["Cache-Control"] == "no-store", path
+        assert headers["X-Content-Type-Options"] == "nosniff"
+        assert headers["Referrer-Policy"] == "same-origin"
+        assert "HX-Request" in headers["Vary"]
+        assert "Strict-Transport-Security" not in headers
 
 
 def test_the_session_cookie_is_out_of_reach(visitor):

@@ -7,7 +7,7 @@ from itertools import count
 
 import pytest
 from flask import session
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from xiqiao.core.authority import public
 from xiqiao.core.clock import now
@@ -20,44 +20,44 @@ NEW = "/suggestions/new"
 
 
 @pytest.fixture
-def count_rows(in_db):
-    """`stored(Task)`: how many there are."""
-    return lambda kind: in_db(lambda: db.session.scalar(select(func.count()).select_from(kind)))
+def count_stored(in_db):
+    """Return a function that counts the suggestions that these tests make."""
+    return lambda: in_db(lambda: db.session.query(Suggestion).filter(Suggestion.text.startswith("字号请加大")).count())
 
 
 def key_of(page, action):
     return page.form(action)["fields"]["form_key"]
 
 
-def test_a_suggestion_is_made_once_and_the_same_words_are_said_again(visitor, count_rows):
-    person, former_count = visitor("hebo"), count_rows(Suggestion)
+def test_a_suggestion_is_made_once_and_the_same_words_are_said_again(visitor, count_stored):
+    person = visitor("hebo")
     page = person.open(NEW)
-    fields = {"text": "字再大一点。", "form_key": key_of(page, NEW)}
+    fields = {"text": "字号请加大。", "form_key": key_of(page, NEW)}
     person.submit(page, NEW, **fields | {"text": ""}, status=422)
     for _ in range(2):
         assert [person.submit(page, NEW, **fields).location for _ in range(2)] == ["/suggestions"] * 2
         answer = person.open("/suggestions")
         assert answer.html.count("已提交，党建办答复后会显示在这里。") == 1
         assert 'data-draft-key="suggestion:new"' in answer
-    assert count_rows(Suggestion) == former_count + 1
-    assert person.submit(person.open(NEW), NEW, text="字再大一点。").status == 303
-    assert count_rows(Suggestion) == former_count + 2, "a page drawn anew is a new form"
+    assert count_stored() == 1
+    person.fill_in(NEW, text="字号请加大。")
+    assert count_stored() == 2, "a page drawn anew is a new form"
 
 
 @pytest.mark.parametrize("htmx", [False, True])
-def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visitor, count_rows, htmx):
-    person, former_count = visitor("hebo"), count_rows(Suggestion)
+def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visitor, count_stored, htmx):
+    person = visitor("hebo")
     page = person.open(NEW)
     key = key_of(page, NEW)
-    person.submit(page, NEW, text="字再大一点。", form_key=key, status=303)
-    longer_text = "字再大一点，行距也再宽一点。" * 4
+    person.submit(page, NEW, text="字号请加大。", form_key=key, status=303)
+    longer_text = "字号请加大，行距也再宽一点。" * 4
     answer = person.submit(page, NEW, text=longer_text, form_key=key, version="", htmx=htmx, status=409)
     assert "这份已经保存过" in answer
     assert "看过最新情况" not in answer, "a reload would lose the text"
     assert 'href="/suggestions"' in answer
     assert (longer_text in answer) is not htmx, "without scripts the page is gone, and shows what was typed"
     assert "form-saved-before" in answer.response.headers["HX-Trigger"]
-    assert count_rows(Suggestion) == former_count + 1
+    assert count_stored() == 1
 
 
 def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):

@@ -23,10 +23,7 @@ def test_the_order_of_strokes_goes_by_surname_and_equal_surnames_stay_together()
     names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三", "王鹏", "王二"]
     ordered = sorted(names, key=strokes_key)
     assert " ".join(ordered) == "丁一 王一 王二 王小二 王鹏 何一 何大 吴三 张三 李一 李小明 欧阳修"
-
-
-def test_the_one_character_that_the_dictionary_counts_wrong():
-    assert strokes_key("范一") < strokes_key("胡一")
+    assert strokes_key("范一") < strokes_key("胡一"), "the dictionary counts 范 wrong"
 
 
 def test_the_variant_of_a_character_is_sorted_like_the_character():

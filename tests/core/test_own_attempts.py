@@ -6,7 +6,6 @@ from tests.meetings.conftest import loaded, started
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 
 KEY = "of-one-page.1"
-pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 
 
 @pytest.fixture
@@ -21,66 +20,55 @@ def item(in_db, record):
 
 @pytest.fixture
 def writer(visitor, record):
-    """`writer("feng")(part, number, **fields)`: the nth attempt of the form with this address on a page that never hears."""
+    """`writer("feng")(part, number, **fields)` sends that attempt of a form, from a page that never hears an answer."""
 
     def make(login):
         person = visitor(login)
         page, headers = person.open(f"/meetings/{record}/minutes"), person.headers
 
-        def send(part, number, **fields):
+        def send(part, number, status=200, **fields):
             person.headers = lambda htmx: headers(htmx) | {"X-Attempt": str(number)}
-            return person.submit(page, f"/meetings/{record}/{part}", htmx=True, **{"form_key": KEY, **fields})
+            return person.submit(page, f"/meetings/{record}/{part}", htmx=True, status=status, form_key=KEY, **fields)
 
         return send
 
     return make
 
 
-def test_text_that_went_on_is_saved_over_ones_own_attempt_alone(writer, item):
+def test_later_text_is_saved_over_ones_own_attempt_but_not_over_that_of_another(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}-text"
     feng, wen = writer("feng"), writer("wen")
     for number, text in ((1, "学习"), (2, "学习"), (3, "学习文"), (3, "学习文件")):
-        answer = feng(part, number, **{name: text})
-        assert answer.status == 200, (text, answer.html)
-        assert "已保存" in answer
-    assert feng(part, 2, **{name: "学"}).status == 409, "it was overtaken on its way"
+        assert "已保存" in feng(part, number, **{name: text}), text
+    feng(part, 2, status=409, **{name: "学"})  # it was overtaken on its way
     assert item()["text"] == "学习文件"
-
-    answer = wen(part, 4, **{name: "文书记所写", f"item{item()['id']}-version": item()["version"]})
-    assert answer.status == 200
-    answer = feng(part, 5, **{name: "学习文件，讨论"})
-    assert answer.status == 409
-    assert "文书记所写" in answer
+    wen(part, 4, **{name: "文书记所写", f"item{item()['id']}-version": item()["version"]})
+    assert "文书记所写" in feng(part, 5, status=409, **{name: "学习文件，讨论"})
     assert item()["text"] == "文书记所写"
 
 
 def test_a_mark_that_was_changed_after_a_lost_answer_is_no_dispute_with_oneself(writer, in_db, record):
     feng, wen = writer("feng"), writer("wen")
     first, second = in_db(lambda: [line.member_id for line in loaded(record).attendance if line.is_expected][:2])
-    assert feng("absences", 1, ticked=first).status == 200
-    assert wen("absences", 1, ticked=second).status == 200, "another marks somebody else meanwhile"
-    assert feng("absences", 2, ticked=first, **{f"m{first}-absence": "illness"}).status == 200
+    feng("absences", 1, ticked=first)
+    wen("absences", 1, ticked=second)  # another marks somebody else meanwhile
+    feng("absences", 2, ticked=first, **{f"m{first}-absence": "illness"})
     lines = in_db(lambda: {line.member_id: (line.presence, line.absence) for line in loaded(record).attendance})
     assert lines[first] == (Presence.ABSENT, AbsenceReason.ILLNESS)
     assert lines[second][0] is Presence.ABSENT
 
 
 def test_a_page_that_lost_its_version_overwrites_nobody(writer, item):
-    part, name, version = (f"items/{item()['id']}", *(f"item{item()['id']}-{field}" for field in ("text", "version")))
+    part, name = f"items/{item()['id']}", f"item{item()['id']}"
     feng, wen = writer("feng"), writer("wen")
-    assert wen(part, 1, **{name: "文书记所写"}).status == 200
-    answer = feng(part, 1, **{name: "冯月好所写", version: None})
-    assert answer.status == 409
-    assert "文书记所写" in answer
-    assert "冯月好所写" in answer
+    wen(part, 1, **{f"{name}-text": "文书记所写"})
+    assert "冯月好所写" in feng(part, 1, status=409, **{f"{name}-text": "冯月好所写", f"{name}-version": None})
     assert item()["text"] == "文书记所写"
 
 
 def test_a_page_that_arrived_in_part_unticks_nothing(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}"
     feng = writer("feng")
-    assert feng(part, 1, **{f"{name}-text": "学习", f"{name}-is_unfinished": "y"}).status == 200
-    broken = feng(part, 2, whole="", **{f"{name}-text": "学习文件"})
-    assert broken.status == 409
-    assert "没有收全" in broken
+    feng(part, 1, **{f"{name}-text": "学习", f"{name}-is_unfinished": "y"})
+    assert "没有收全" in feng(part, 2, status=409, whole="", **{f"{name}-text": "学习文件"})
     assert (item()["text"], item()["is_unfinished"]) == ("学习", True)

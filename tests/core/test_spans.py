@@ -1,26 +1,31 @@
 """Spans of days that overlap, touch or last."""
 
+from __future__ import annotations
+
 from datetime import date
 
 from xiqiao.core.spans import within, without
 
-FIRST, LAST = date(2026, 1, 1), date(2026, 3, 31)
+
+def days(first, last=None):
+    """Return a span of days in January; without `last` it is open."""
+    return date(2026, 1, first), last and date(2026, 1, last)
 
 
 def test_parts_that_touch_are_one():
-    parts = [(date(2026, 2, 1), None), (date(2025, 1, 1), date(2026, 1, 31))]
-    assert within((FIRST, LAST), parts) == [(FIRST, LAST)]
-    assert within((LAST, None), [*parts, (FIRST, None)]) == [(LAST, None)], "others that overlap each other count once"
+    parts = [days(11), days(1, 10)]
+    assert within(days(5, 20), parts) == [days(5, 20)]
+    assert within(days(20), [*parts, days(5)]) == [days(20)], "others that overlap each other count once"
 
 
 def test_what_others_take_is_left_out():
-    for until, other_spans, expected in [
-        (LAST, [], [(FIRST, LAST)]),
-        (LAST, [(date(2026, 1, 2), date(2026, 3, 30))], [(FIRST, FIRST), (LAST, LAST)]),
-        (LAST, [(LAST, None)], [(FIRST, date(2026, 3, 30))]),
-        (LAST, [(date(2025, 1, 1), date(2026, 1, 31))], [(date(2026, 2, 1), LAST)]),
-        (None, [(date(2026, 2, 1), date(2026, 2, 28))], [(FIRST, date(2026, 1, 31)), (date(2026, 3, 1), None)]),
-        (None, [(date(2026, 2, 1), None)], [(FIRST, date(2026, 1, 31))]),
-        (LAST, [(FIRST, date(2026, 1, 31)), (date(2026, 2, 1), LAST)], []),
+    for span, others, expected in [
+        (days(5, 20), [], [days(5, 20)]),
+        (days(5, 20), [days(6, 19)], [days(5, 5), days(20, 20)]),
+        (days(5, 20), [days(20)], [days(5, 19)]),
+        (days(5, 20), [days(1, 10)], [days(11, 20)]),
+        (days(5, 20), [days(5, 10), days(11, 20)], []),
+        (days(5), [days(11, 15)], [days(5, 10), days(16)]),
+        (days(5), [days(11)], [days(5, 10)]),
     ]:
-        assert without((FIRST, until), other_spans) == expected, other_spans
+        assert without(span, others) == expected, others

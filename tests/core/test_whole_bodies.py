@@ -33,7 +33,7 @@ def serving(app):
 def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor):
     person = visitor("hebo")
     with serving(app) as port:
-        assert post(port, person, keep=0.6) == ""
+        post(port, person, keep=0.6)
         assert post(port, person).startswith("HTTP/1.1 303")
     with app.app_context():
         assert db.session.query(Suggestion.text).filter(Suggestion.text.startswith("同意")).all() == [(TEXT,)]

@@ -8,8 +8,8 @@ import io
 from docx import Document
 from docx.shared import Length
 from docx.table import Table
-from PIL import Image
 
+from tests.files.samples import picture
 from xiqiao.core import paper as blocks
 from xiqiao.core.paper import Cell, Paper, Run, paragraph
 from xiqiao.core.word import PageLayout, word_of
@@ -174,12 +174,10 @@ def test_a_pasted_table_of_more_than_five_rows_may_be_divided():
 
 
 def test_photographs_stand_two_on_a_line_and_a_high_one_is_made_smaller():
-    def picture(height):
-        file = io.BytesIO()
-        Image.new("RGB", (74, height)).save(file, "JPEG")
-        return blocks.Picture(f"高{height}", str, file.getvalue)
+    def photograph(height):
+        return blocks.Picture(f"高{height}", str, lambda: picture(size=(74, height)))
 
-    document = drawn(Paper("照片", [blocks.Pictures([*map(picture, (50, 120, 61))])]))
+    document = drawn(Paper("照片", [blocks.Pictures([*map(photograph, (50, 120, 61))])]))
     assert [(round(shape.width.mm), round(shape.height.mm)) for shape in document.inline_shapes] == [
         (74, 50),
         (37, 60),
