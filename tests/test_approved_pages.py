@@ -19,7 +19,7 @@ from werkzeug.exceptions import HTTPException
 from werkzeug.routing import RequestRedirect
 
 from tests import engines
-from tests.imports.test_views import post_file, read
+from tests.imports.staged import post_file, read
 from tests.visitor import Visitor
 from xiqiao.core import clock
 from xiqiao.core.db import db

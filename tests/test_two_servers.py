@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from tests.engines import test_app as made_app
-from tests.files.test_store import picture
+from tests.files.samples import picture
 from tests.meetings.duties import YEAR, enable, final
 from tests.visitor import Visitor
 from xiqiao.core.clock import now

@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.conftest import cases
-from tests.imports.books import book, on_disk
-from tests.imports.test_cells import anything, attempt
+from tests.imports.books import anything, book, on_disk
+from tests.imports.staged import attempt
 from xiqiao.calendar.importer import EventsImporter
 from xiqiao.calendar.plan_cells import read_state, split_meetings
 from xiqiao.calendar.plan_times import times_of

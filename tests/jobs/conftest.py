@@ -13,13 +13,6 @@ from xiqiao.core.db import first_then_rollback
 from xiqiao.jobs.models import Worker
 
 
-def until(condition, seconds: float = 180.0) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "it did not happen"
-        time.sleep(0.02)
-
-
 def killed_while(act: Callable[[], object], sign: Path) -> None:
     """Run the action in another process, and kill it as soon as the file `sign` exists."""
     process = forked(act, sign.with_name("said"))

@@ -12,8 +12,9 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import one
+from tests.forked import until
 from tests.imports.staged import last_entry
-from tests.jobs.conftest import until, worker_lock
+from tests.jobs.conftest import worker_lock
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.clock import now

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.forked import forked
-from tests.jobs.conftest import never_ends, until, worker_lock
+from tests.forked import forked, until
+from tests.jobs.conftest import never_ends, worker_lock
 from xiqiao import processes
 
 

@@ -7,10 +7,10 @@ import pytest
 from PIL import Image
 
 from tests.actions import confirm, reopen
-from tests.files.test_store import pdf
+from tests.files.samples import pdf
 from tests.meetings.conftest import loaded
+from tests.meetings.papers import logged
 from tests.meetings.ready import page_called, photograph, ready, with_pages
-from tests.meetings.test_papers import logged
 from xiqiao.files.secrecy import MARKED
 from xiqiao.meetings.attachments import last_removal
 from xiqiao.meetings.documents.record_papers import as_jpeg

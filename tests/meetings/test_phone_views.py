@@ -8,10 +8,10 @@ from sqlalchemy import select, update
 
 from tests.actions import confirm
 from tests.cast import account, one
-from tests.files.test_store import pdf
+from tests.files.samples import pdf
 from tests.meetings.conftest import loaded, started, unit_named
+from tests.meetings.papers import logged
 from tests.meetings.ready import photograph, ready
-from tests.meetings.test_papers import logged
 from tests.meetings.votes import set_rule
 from tests.visitor import HTMX
 from xiqiao.accounts.models import Grant

@@ -8,7 +8,7 @@ import pytest
 from docx import Document
 from sqlalchemy import update
 
-from tests.files.test_store import pdf
+from tests.files.samples import pdf
 from tests.meetings.conftest import ago, loaded
 from tests.meetings.papers import words_of
 from tests.meetings.ready import photograph, ready

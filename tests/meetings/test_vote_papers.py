@@ -5,8 +5,7 @@ from datetime import date
 import pytest
 
 from tests.cast import account
-from tests.meetings.papers import ADMITTED, ELECTION, awkward, varied
-from tests.meetings.test_papers_layouts import read
+from tests.meetings.papers import ADMITTED, ELECTION, awkward, read, varied
 from xiqiao.core.clock import today
 from xiqiao.meetings.documents.vote_papers import (
     ballot_papers,
