@@ -7,41 +7,22 @@ import pyotp
 import pytest
 from sqlalchemy import update
 
-from tests.accounts.test_sign_in_views import sign_in
+from tests.accounts.access import CODE, FRESH, activate, disable, sign_in
 from tests.cast import account, member, one
-from xiqiao.accounts.actions import disable_account, issue_slip
+from xiqiao.accounts.actions import issue_slip
 from xiqiao.accounts.models import Account, ActivationSlip
 from xiqiao.accounts.queries import ids_with_valid_slip
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import PASSWORD
 
-FRESH = "osmanthus on the terrace"
 NEVER_ACTIVATED = {"password_hash": None, "password_changed_at": None}
-CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 
 
 @pytest.fixture
-def slip(in_db):
-    with in_db:
-        code, _ = issue_slip(account("mai"), by=account("axi"), at=now())
-    return code
-
-
-def activate(person, code, password=FRESH):
-    answer = person.fill_in("/activate", status=None, code=code)
-    if answer.status != 303:
-        return answer
-    return person.fill_in("/activate/password", status=None, password=password, repeated=password)
-
-
-def test_the_recorder_prints_a_slip_and_the_member_sets_a_password_and_is_in(visitor):
-    recorder = visitor("feng")
-    page = recorder.fill_in("/accounts", "/accounts/slips", status=200, chosen="15")
-    code = CODE.search(page.html)[0]
-    member = visitor()
-    assert activate(member, code.lower()).location == "/"
-    assert "密码已设好。" in member.open("/")
+def slip(visitor):
+    """Return the code of a slip that the recorder printed for 麦小苗."""
+    return CODE.search(visitor("feng").fill_in("/accounts", "/accounts/slips", status=200, chosen="15").html)[0]
 
 
 def test_an_account_for_a_member_is_opened_with_its_slip_by_one_press(visitor, in_db):
@@ -57,12 +38,13 @@ def test_a_slip_is_good_for_one_password(in_db, visitor, slip):
         assert stored_slip.expires_at - stored_slip.issued_at == timedelta(days=7)
     elsewhere, person, second_visitor = visitor("mai"), visitor(), visitor()
     assert sign_in(visitor(), "mai", PASSWORD).location == "/", "the old password works until then"
-    second_visitor.fill_in("/activate", code=slip)
+    second_visitor.fill_in("/activate", code=slip.lower())
     in_db(lambda: setattr(account("mai"), "locked_until", now() + timedelta(minutes=9)))
     assert activate(person, slip, "xiqiao2026").status == 422
     page = person.open("/activate/password")
     assert person.submit(page, "/activate/password", password=FRESH, repeated="other").status == 422
     assert person.submit(page, "/activate/password", password=FRESH, repeated=FRESH).location == "/"
+    assert "密码已设好。" in person.open("/")
     second_visitor.open("/activate/password", status=404)
     elsewhere.open("/", status=303)
     assert [sign_in(visitor(), "mai", password).status for password in (PASSWORD, FRESH)] == [422, 303]
@@ -83,20 +65,13 @@ def turn_clock_back():
     one(ActivationSlip).issued_at = now() + timedelta(hours=8)
 
 
-@pytest.mark.parametrize("happens", [replace, expire, turn_clock_back])
+@pytest.mark.parametrize("happens", [replace, expire, turn_clock_back, lambda: disable("mai")])
 def test_a_void_slip_sets_no_password(in_db, visitor, slip, happens):
     opened = visitor()
     opened.fill_in("/activate", code=slip)
-    with in_db:
-        happens()
+    in_db(happens)
     assert activate(visitor(), slip).status == 422
     assert "要一张新的" in opened.fill_in("/activate/password", status=422, password=FRESH, repeated=FRESH)
-
-
-def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
-    with in_db:
-        disable_account(account("mai"), "转出", drawn_from=1, by=None, at=now())
-    assert activate(visitor(), slip).status == 422
 
 
 def test_one_refusal_among_many_prints_nothing_and_slips_are_sorted_by_unit(visitor):

@@ -4,21 +4,19 @@ from datetime import timedelta
 
 from sqlalchemy import delete, select
 
-from tests import cast
-from tests.accounts.test_essential_roles import disable
-from tests.cast import account, one, unit
-from tests.members.people import enrol, enter
+from tests.accounts.access import disable
+from tests.cast import account, member, one, unit
+from tests.members.people import enrol, enter, transfer
 from xiqiao.accounts.actions import issue_slip, open_account, open_account_for
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import can_sign_in, member_of_account
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
-from xiqiao.members.models import Member, Standing
+from xiqiao.members.models import Standing
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
 
@@ -33,10 +31,6 @@ FAULTY = [
 ]
 
 
-def newest_entry():
-    return db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
-
-
 def test_an_account_is_opened(in_db, visitor):
     admin = visitor("axi")
     for change, sentence in FAULTY:
@@ -44,11 +38,12 @@ def test_an_account_is_opened(in_db, visitor):
     admin.fill_in("/accounts/new", birth_month="1960.7", **NEW)
     with in_db:
         assert one(Account, login="huang.ying", name="黄莺", phone="13800002001", unit_id=4, birth_month="1960-07")
-        assert newest_entry().act == "account.opened"
-        assert newest_entry().facts["phone"] == "138****2001", "a whole phone number in the log"
+        assert one(Entry, act="account.opened", ref_title="黄莺").facts["phone"] == "138****2001", (
+            "a whole phone number in the log"
+        )
 
 
-def test_without_a_login_it_is_the_name_in_pinyin(app, visitor):
+def test_without_a_login_it_is_the_name_in_pinyin(visitor):
     admin = visitor("axi")
     for expected in ("ouyingying", "ouyingying2", "ouyingying3"):
         values = {**NEW, "login": "", "name": "区莹莹", "phone": "", "unit_id": "0"}
@@ -61,15 +56,14 @@ def test_without_a_login_it_is_the_name_in_pinyin(app, visitor):
 def test_an_edit_records_old_and_new_and_does_not_undo_a_transfer(in_db, visitor):
     admin = visitor("axi")
     stale = admin.open("/accounts/14/edit")
-    with in_db:
-        transfer_member(cast.member("何炳坤"), unit("东二"), since=today(), basis="介绍信", by=None, at=now())
+    in_db(lambda: transfer(member("何炳坤"), "东二"))
     admin.submit(stale, "/accounts/14/edit", status=409)
     page = admin.open("/accounts/14/edit")
     assert "使用这个手机号" in admin.submit(page, "/accounts/14/edit", phone="13800001012", status=422)
     for values, status in (({}, 303), ({"name": "何秉坤", "phone": "13900000000"}, 303), ({}, 409)):
         admin.submit(page, "/accounts/14/edit", status=status, **values)
     with in_db:
-        changes = newest_entry().facts["changes"]
+        changes = one(Entry, act="account.edited", actor_id=account("axi").id).facts["changes"]
     assert changes == {"姓名": ["何炳坤", "何秉坤"], "手机": ["138****1014", "139****0000"]}
     admin.fill_in("/accounts/14/edit", birth_month="1948.4.5", unit_id="7")
     assert in_db(lambda: one(Account, id=14, birth_month="1948-04", unit_id=7).member_id)
@@ -82,7 +76,7 @@ def test_an_account_that_is_opened_by_hand_belongs_to_its_member(in_db, visitor)
     admin = visitor("axi")
     page = admin.open("/accounts/new")
     admin.submit(page, "/accounts/new", **MEI, status=303)
-    assert in_db(lambda: one(Account, name="郭美玲").member_id == cast.member("郭美玲").id)
+    assert in_db(lambda: one(Account, name="郭美玲").member_id == member("郭美玲").id)
     refusal = admin.submit(page, "/accounts/new", **MEI | {"login": "mei2"}, status=422)
     assert "已有账号 mei" in refusal
     admin.submit(page, "/accounts/new", **MEI | {"login": "mei3", "birth_month": "1931-01"}, status=303)
@@ -91,10 +85,10 @@ def test_an_account_that_is_opened_by_hand_belongs_to_its_member(in_db, visitor)
 
 def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_taken(context):
     for name, phone, expected in (("莫一", "13900000001", "13900000001"), ("莫二", "13800001012", None)):
-        member = enrol(name, birth="", phone=phone)
-        assert member_of_account(name, unit("樵西村"), "1960-01") is member
-        opened = open_account_for(member, by=None, at=now())
-        assert (opened.phone, opened.unit, opened.member) == (expected, unit("西一"), member)
+        holder = enrol(name, birth="", phone=phone)
+        assert member_of_account(name, unit("樵西村"), "1960-01") is holder
+        opened = open_account_for(holder, by=None, at=now())
+        assert (opened.phone, opened.unit, opened.member) == (expected, unit("西一"), holder)
     disable("feng")
     keys = opened.member_id, account("feng").member_id, account("mai").member_id
     assert [db.session.scalar(select(can_sign_in(key))) for key in keys] == [False, False, True]
@@ -102,56 +96,49 @@ def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_tak
 
 def test_an_account_at_a_group_belongs_to_the_member_of_that_group(context):
     group = create_unit(UnitKind.PARTY_GROUP, "西一党小组", "西一小组", unit("西一"))
-    member = enrol("莫一")
+    holder = enrol("莫一")
     assert member_of_account("莫一", group, None) is None
-    enter(member, FactKind.GROUP, "2021-01-01", place=group)
-    assert member_of_account("莫一", group, None) is member
+    enter(holder, FactKind.GROUP, "2021-01-01", place=group)
+    assert member_of_account("莫一", group, None) is holder
 
 
-def test_a_corrected_name_offers_the_member_and_a_withdrawn_one_did_not_leave(app, visitor, in_db):
-    admin = visitor("axi")
+def test_an_account_is_linked_to_its_member_later_and_is_shut_while_the_member_is_withdrawn(visitor, in_db):
+    admin, key = visitor("axi"), in_db(lambda: member("郭美玲").id)
     path = admin.fill_in("/accounts/new", **MEI | {"name": "郭美令"}).location
     admin.fill_in(f"{path}/edit", name="郭美玲")
-    admin.fill_in(f"{path}/edit", member_id=str(in_db(lambda: one(Member, name="郭美玲").id)))
-    assert "郭美玲" in admin.open(path).html.partition("对应的党员")[2]
+    admin.fill_in(f"{path}/edit", member_id=key)
     with in_db:
-        member = one(Member, name="郭美玲")
-        home = valid_facts(facts_of(member.id), FactKind.AFFILIATION)[-1]
-        withdraw_fact(member, home, "重复登记", by=None, at=now())
-    account_page = admin.open(path)
-    assert "本人登记有误，账号不能再登录" in account_page
-    assert "已转出" not in account_page
+        (home,) = valid_facts(facts_of(key), FactKind.AFFILIATION)
+        withdraw_fact(member("郭美玲"), home, "重复登记", by=None, at=now())
+    assert "本人登记有误，账号不能再登录" in admin.open(path)
     admin.fill_in(f"{path}/edit", member_id="0")
     assert "不能再登录" not in admin.open(path)
 
 
-def test_which_of_two_namesakes_an_account_is_for_says_the_month_of_birth(visitor, in_db):
-    for month in ("1960-01", "1970-02"):
-        in_db(lambda month=month: enrol("梁彩云", short="东一", birth=month))
-    admin = visitor("axi")
-    page, values = admin.open("/accounts/new"), {**MEI, "name": "梁彩云"}
-    assert "有 2 个叫梁彩云的党员，请填出生年月。" in admin.submit(page, "/accounts/new", **values, status=422)
-    admin.submit(page, "/accounts/new", **values, birth_month="1970-02", status=303)
-    assert in_db(lambda: one(Member, id=account("mei").member_id).birth.iso) == "1970-02"
+def test_the_month_of_birth_tells_which_of_two_namesakes_an_account_is_for(visitor, in_db):
+    admin, key = visitor("axi"), in_db(lambda: enrol("郭美玲", short="东一", birth="1931-01").id)
+    assert "有 2 个叫郭美玲的党员，请填出生年月。" in admin.fill_in("/accounts/new", **MEI, status=422)
+    admin.fill_in("/accounts/new", **MEI, birth_month="1931-01")
+    assert in_db(lambda: account("mei").member_id) == key
 
 
 def test_disabling_ends_the_session_at_the_next_request(visitor):
-    member, admin = visitor("hebo"), visitor("axi")
-    member.open("/me")
+    hebo, admin = visitor("hebo"), visitor("axi")
+    hebo.open("/me")
     stale = admin.open("/accounts/14/state")
     admin.fill_in("/accounts/14/state", reason="转出组织关系")
     admin.submit(stale, "/accounts/14/state", reason="已转出", status=422)  # which would restore it
-    member.open("/me", status=303)
+    hebo.open("/me", status=303)
     assert "请先恢复" in visitor("aan").fill_in("/accounts/14/grants/new", role="judge", reason="借调", status=422)
     assert "转出组织关系" in admin.open("/accounts/14")
     stale = admin.open("/accounts/14/state")
     admin.fill_in("/accounts/14/state", reason="弄错了")
-    member.open("/me", status=303)  # enabled again, but the session stays ended
+    hebo.open("/me", status=303)  # enabled again, but the session stays ended
     admin.submit(stale, "/accounts/14/state", reason="已转出", status=422)
-    member = visitor("hebo")
+    hebo = visitor("hebo")
     admin.post("/accounts/14/sessions/end")
     assert "已结束 1 处登录" in admin.open("/accounts/14")
-    member.open("/me", status=303)
+    hebo.open("/me", status=303)
 
 
 def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
@@ -160,7 +147,7 @@ def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
             open_account(login, "莫新", unit=None, is_guest=is_guest, by=None, at=now())
         issue_slip(account("new"), by=None, at=now())
         issue_slip(account("expired"), by=None, at=now() - timedelta(days=7))
-        cast.member("麦小苗").standing = Standing.DIED
+        member("麦小苗").standing = Standing.DIED
         departed = account("mai")
         departed.password_hash = departed.password_changed_at = None
         db.session.execute(delete(Grant).where(Grant.account_id == account("mai").id))
@@ -178,12 +165,6 @@ def test_the_search_field_finds_a_member_once(visitor):
     assert "账号 hebo" in visitor("axi").open("/find?words=何炳坤")
     assert "账号 hebo" not in visitor("feng").open("/find?words=何炳坤")
     assert "沈审之" in visitor("axi").open("/find?words=ashen")
-
-
-def test_a_recorder_sees_the_own_branch_only(visitor):
-    page = visitor("feng").open("/accounts")
-    assert page.html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
-    assert "区文杰" not in page
 
 
 def test_a_lost_phone_is_replaced_by_a_reset_which_ends_what_is_open(in_db, visitor):

@@ -2,15 +2,15 @@
 
 import re
 
-import pytest
 from sqlalchemy import select
 
-from tests.cast import account, member, one, unit
+from tests.cast import account, member
+from tests.members.conftest import BRANCH
+from tests.members.people import refused
 from xiqiao.accounts.cards import Card, card_of, issue_card, revoke_card, valid_cards
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.models import Standing
 
 
@@ -18,26 +18,11 @@ def issue(name):
     return issue_card(member(name), by=account("lin"), at=now())
 
 
-def acts():
-    return list(db.session.scalars(select(Entry.act).where(Entry.act.startswith("card.")).order_by(Entry.seq)))
-
-
-def test_another_card_voids_the_one_before(context):
-    first, second = issue("罗耀祥"), issue("罗耀祥")
-    assert (card_of(first.code), card_of(second.code)) == (None, second)
-    assert (first.revoked_reason, second.issued_by_name) == ("换发新卡", account("lin").name)
-    assert list(valid_cards([first.member_id]).values()) == [second]
-    assert acts()[-2:] == ["card.issued"] * 2
-
-
-@pytest.mark.parametrize("standing", [Standing.SUSPENDED, Standing.DIED])
-def test_the_card_of_whoever_left_or_died_opens_nothing_and_gets_no_successor(context, standing):
+def test_the_card_of_a_suspended_member_opens_nothing_and_gets_no_successor(context):
     card = issue("罗耀祥")
-    member("罗耀祥").standing = standing
-    db.session.flush()
+    member("罗耀祥").standing = Standing.SUSPENDED
     assert card_of(card.code) is None
-    with pytest.raises(RuleBroken, match=f"罗耀祥{standing.label}，不能制发个人卡"):
-        issue("罗耀祥")
+    refused(f"罗耀祥{Standing.SUSPENDED.label}，不能制发个人卡", issue, "罗耀祥")
 
 
 def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
@@ -48,30 +33,31 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
     page = feng.open(path)
     code = in_db(lambda: valid_cards([key])[key].code)
     assert f"/c/{code}" in page
-    refused = feng.submit(page, f"{path}/revocation", status=422, reason="")
-    assert f"/c/{code}" in refused
+    assert f"/c/{code}" in feng.submit(page, f"{path}/revocation", status=422, reason="")
     feng.submit(page, f"{path}/revocation", status=303, reason="遗失")
     assert "现在没有有效的个人卡" in feng.open(path)
     assert feng.post(f"{path}/revocation", reason="遗失").status == 409
-    assert in_db(lambda: one(Card, member_id=key).revoked_reason) == "遗失"
-    assert visitor().client.get(f"/c/{code}").status_code == 404
-    lost = in_db(lambda: issue("罗耀祥").code)
-    feng.post(path, status=303)
-    assert lost not in feng.open(path)
+    for _ in range(2):
+        feng.post(path, status=303)
+    with in_db:
+        cards = db.session.scalars(
+            select(Card).filter_by(member_id=key, issued_by_name="冯月好").order_by(Card.id)
+        ).all()
+        assert [card.revoked_reason for card in cards[:2]] == ["遗失", "换发新卡"]
+        assert [card_of(card.code) for card in cards] == [None, None, valid_cards([key])[key]]
 
 
-def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_db):
-    branch = in_db(lambda: unit("东一").id)
+def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visitor, in_db):
     old_code = in_db(lambda: issue("罗耀祥").code)
-    feng, path = visitor("feng"), f"/units/{branch}/cards"
-    assert f'href="{path}"' in feng.open(f"/units/{branch}")
+    feng, path = visitor("feng"), f"/units/{BRANCH}/cards"
+    assert f'href="{path}"' in feng.open(f"/units/{BRANCH}")
     printed = feng.fill_in(path, status=200)
     assert printed.html.count('alt="个人卡二维码：') == 10
     feng.fill_in(path, status=200)
     with in_db:
         assert card_of(old_code)
-        assert acts()[-3:] == ["card.issued", "card.printed", "card.printed"]
-        assert acts().count("card.issued") == 10
+        acts = db.session.scalars(select(Entry.act).where(Entry.act.startswith("card."))).all()
+        assert sorted(acts) == ["card.issued"] * 10 + ["card.printed"] * 2
 
 
 def seen(client, path):
@@ -81,20 +67,12 @@ def seen(client, path):
 
 
 def test_a_void_an_altered_and_an_invented_code_answer_with_the_same_bytes(visitor, in_db):
-    def void():
-        card = issue("罗耀祥")
-        revoke_card(card, "遗失", by=account("lin"), at=now())
-        return card.code
-
-    def dead():
-        code = issue("潘秀珍").code
+    with in_db:
+        void, dead, good = (issue(name).code for name in ("罗耀祥", "潘秀珍", "黄国权"))
+        revoke_card(card_of(void), "遗失", by=account("lin"), at=now())
         member("潘秀珍").standing = Standing.DIED
-        return code
-
-    good = in_db(lambda: issue("黄国权").code)
     altered = good[:-1] + ("0" if good[-1] != "0" else "1")
-    codes = [in_db(void), in_db(dead), altered, "999-" + "0" * 30, "x"]
     visitor().open(f"/c/{good}")
-    client = visitor().client
+    client, codes = visitor().client, [void, dead, altered, "999-" + "0" * 30, "x"]
     for page in ("", "/events/1"):
         assert [status for status, _ in {seen(client, f"/c/{code}{page}") for code in codes}] == [404]

@@ -6,33 +6,23 @@ import pyotp
 import pytest
 from sqlalchemy import update
 
-from tests.accounts.test_sign_in_views import sign_in
+from tests.accounts.access import sign_in
 from tests.cast import account, one
-from xiqiao.accounts.authentication import WRONG, add_second_factor, next_step, use_one_time_code
+from tests.rulebook.rules import set_rule
+from xiqiao.accounts.authentication import WRONG, next_step
 from xiqiao.accounts.models import FailedAttempt, Session
-from xiqiao.accounts.passwords import why_not_password
 from xiqiao.accounts.settings import DENGBAO_MODE
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.demo.township import PASSWORD
-from xiqiao.rulebook.actions import change_rule
 
 
-@pytest.fixture
+@pytest.fixture(autouse=True)
 def dengbao(in_db):
-    with in_db:
-        boss = account("axi")
-        change_rule(DENGBAO_MODE, True, today(), source="定级备案", reason="二级系统", drawn_from=0, by=boss, at=now())
+    in_db(lambda: set_rule(DENGBAO_MODE, True))
 
 
-def test_a_password_needs_three_classes_of_characters(dengbao, context):
-    names = {"login": "feng", "name": "冯月好", "is_administrator": False}
-    assert "三类" in why_not_password("lychee-garden-lane", **names)
-    assert why_not_password("Lychee-garden-lane", **names) is None
-
-
-def test_the_fifth_failure_locks_even_the_known_device(dengbao, in_db, visitor):
+def test_the_fifth_failure_locks_even_the_known_device(in_db, visitor):
     with in_db:
         account("feng").totp_secret = pyotp.random_base32()
     owner = visitor()
@@ -51,7 +41,7 @@ def test_the_fifth_failure_locks_even_the_known_device(dengbao, in_db, visitor):
     assert sign_in(visitor()).location == "/sign-in/second-factor"
 
 
-def test_who_has_no_second_factor_enrols_before_the_desk(dengbao, in_db, visitor):
+def test_who_has_no_second_factor_enrols_before_the_desk(in_db, visitor):
     person = visitor()
     assert sign_in(person).location == "/sign-in/enrol"
     person.open("/", status=303)
@@ -63,7 +53,7 @@ def test_who_has_no_second_factor_enrols_before_the_desk(dengbao, in_db, visitor
     assert in_db(lambda: one(Session, ended_at=None).pending) is None
 
 
-def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, in_db, visitor):
+def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(in_db, visitor):
     secret = pyotp.random_base32()
     with in_db:
         account("feng").totp_secret = secret
@@ -74,16 +64,12 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, 
     answer = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
     assert answer.location == "/sign-in/new-password"
     page = person.open(answer.location)
-    for password, sentence in (("Short1!", "至少 10 位，"), (PASSWORD, "不能和现在的一样")):
+    for password, sentence in (
+        ("Short1!", "至少 10 位，"),
+        ("lychee-garden-lane", "三类"),
+        (PASSWORD, "不能和现在的一样"),
+    ):
         assert sentence in person.submit(page, "/sign-in/new-password", password=password, repeated=password)
-    fresh = "Osmanthus-terrace-9"
+    fresh = "Lychee-garden-lane"
     assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/rules"
     assert sign_in(visitor(), password=PASSWORD).status == 422
-
-
-def test_the_first_code_of_a_phone_that_runs_ahead_is_used_up(app, context):
-    secret, at = pyotp.random_base32(), now()
-    code = pyotp.TOTP(secret).at(at + timedelta(seconds=30))
-    add_second_factor(account("wu"), secret, code, at)
-    with app.test_request_context(), pytest.raises(RuleBroken, match="已用过"):
-        use_one_time_code(account("wu"), code, at)

@@ -1,14 +1,13 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
-from tests.accounts.test_essential_roles import disable
-from tests.batches import actions
+from tests.accounts.access import disable
+from tests.batches import actions, confirmed
 from tests.cast import account, one, unit
 from tests.members.people import enrol
-from tests.members.test_importer import previewed
+from tests.members.previews import checked_preview
 from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
-from xiqiao.imports.batches import confirm
 from xiqiao.imports.importers import Action
 from xiqiao.imports.next_steps import next_steps
 from xiqiao.imports.roll_backs import traces_of
@@ -24,15 +23,15 @@ ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 def test_imported_accounts_are_not_taken_back_once_activated(app, context):
     enrol("郭美玲", short="东一", birth="1931-01")
     enrol("郭美玲", short="西一")
-    batch = previewed(ACCOUNTS, "accounts")
-    confirm(batch, by=account("axi"), at=now())
+    batch = checked_preview(ACCOUNTS, "accounts")
+    confirmed(batch)
     with app.test_request_context():
         assert "打印 2 张激活条" in str(next_steps(batch))
-    again = previewed("所属单位,姓名,出生年月\n东二,罗耀祥,1970-1\n东二,莫新,", "accounts")
-    confirm(again, by=account("axi"), at=now())
+    again = checked_preview("所属单位,姓名,出生年月\n东二,罗耀祥,1970-1\n东二,莫新,", "accounts")
+    confirmed(again)
     assert one(Account, name="罗耀祥", birth_month="1970-01").unit_id == unit("东二").id
     enrol("莫新", short="东二")
-    assert actions(previewed("所属单位,姓名\n东二,莫新", "accounts")) == [Action.SAME]
+    assert actions(checked_preview("所属单位,姓名\n东二,莫新", "accounts")) == [Action.SAME]
     disable("feng")
     births = {row["login"]: row["birth"] for row in AccountsImporter().current_records(None, None)}
     assert (births["mei"], "feng" in births) == ("1931-01", False)

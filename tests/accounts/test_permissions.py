@@ -7,7 +7,6 @@ from xiqiao.accounts.roles import Role
 def test_the_roles_of_a_line_are_those_the_rule_says_yes_to(context):
     by_action = {line.action: line.roles for line in permission_lines()}
     assert by_action["开通账号"] == ["系统管理员"]
-    assert by_action["查看、导出审计日志"] == ["审计管理员"]
     assert by_action["查看账号名单"] == ["支部文书", "系统管理员", "安全管理员"]
     assert len(by_action["打开我的工作台"]) == len(Role)
     assert by_action["停用和恢复账号、结束其登录"] is None

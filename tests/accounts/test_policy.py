@@ -1,16 +1,14 @@
 """Who keeps accounts, who gives authority: each cell by hand."""
 
-from datetime import timedelta
-
-import pytest
-
-from tests.accounts.test_role_grants import give, grant_of
+from tests.accounts.access import give, grant_of
 from tests.cast import member, unit
+from tests.members.people import ago
 from tests.policy import check
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
 
 TABLE = """
                                chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -61,12 +59,8 @@ def test_each_cell_of_the_table(person):
     check(TABLE, things, person)
 
 
-@pytest.mark.parametrize(
-    ("first", "last", "may"),
-    [(1, None, False), (1, 30, False), (-9, None, False), (-9, -1, True)],
-    ids=["from tomorrow", "for some days to come", "already", "no more"],
-)
-def test_a_recorder_makes_no_slip_for_whoever_has_authority_now_or_later(person, first, last, may):
-    days = [today() + timedelta(days=number) if number is not None else None for number in (first, last)]
-    give("hebo", Role.JUDGE, "东一", *days)
-    assert bool(verdict("issue_slip", person("feng"), person("hebo"))) is may
+def test_a_recorder_makes_no_slip_for_whoever_has_authority_now_or_later(person):
+    for since, until, may in (ago(9), ago(1), True), (ago(9), None, False), (ago(-1), ago(-30), False):
+        give("hebo", Role.JUDGE, "东一", since, until)
+        assert bool(verdict("issue_slip", person("feng"), person("hebo"))) is may, (since, until)
+        db.session.rollback()

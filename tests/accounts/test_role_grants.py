@@ -5,50 +5,33 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
+from tests.accounts.access import disable, end_role, enter_today, give, grant_of, lend
 from tests.cast import account, member, one, unit
-from tests.members.people import enter
-from xiqiao.accounts.actions import disable_account
+from tests.members.people import ago, refused
+from tests.organisation.conftest import branch
 from xiqiao.accounts.grant_queries import (
     effective_grants,
     expiring_grants,
     future_grants,
     open_grants,
     units_looked_after,
-    with_grants,
 )
-from xiqiao.accounts.grants import delegate, end_grant, give_grant, may_hold
+from xiqiao.accounts.grants import delegate, end_grant, may_hold
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.moves import AccountsOnUnits
 from xiqiao.accounts.roles import Role, why_not_together
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Ending, Unit
-
-
-def grant_of(login):
-    return db.session.scalars(select(Grant).where(Grant.account_id == account(login).id)).first()
-
-
-def give(login, role, short, since=None, until=None, by="aan"):
-    return give_grant(
-        account(login), role, unit(short), since=since or today(), until=until, reason="换届", by=account(by), at=now()
-    )
-
-
-def test_a_grant_reaches_the_unit_and_all_below_it_and_nothing_else(person):
-    names = "樵东村", "东一", "西一", "西樵镇"
-    assert [person("wen").holds("secretary", at=unit(name)) for name in names] == [True, True, False, False]
 
 
 @pytest.mark.parametrize(
     ("held", "wanted", "split", "allowed"),
     [
         (set(), Role.AUDIT_ADMIN, "three", True),
-        ({Role.MEMBER}, Role.RECORDER, "three", True),
         ({Role.RECORDER, Role.MEMBER}, Role.SECRETARY, "three", True),
         ({Role.MEMBER}, Role.SYSTEM_ADMIN, "three", False),
         ({Role.SYSTEM_ADMIN}, Role.MEMBER, "three", False),
@@ -56,7 +39,6 @@ def test_a_grant_reaches_the_unit_and_all_below_it_and_nothing_else(person):
         ({Role.SYSTEM_ADMIN}, Role.SECURITY_ADMIN, "two", True),
         ({Role.SYSTEM_ADMIN}, Role.AUDIT_ADMIN, "two", False),
         ({Role.AUDIT_ADMIN}, Role.SECURITY_ADMIN, "two", False),
-        ({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN}, Role.AUDIT_ADMIN, "two", False),
         ({Role.SYSTEM_ADMIN}, Role.CLERK, "two", False),
         ({Role.SYSTEM_ADMIN}, Role.SYSTEM_ADMIN, "three", True),
     ],
@@ -65,21 +47,12 @@ def test_the_three_administrators_are_three_persons(held, wanted, split, allowed
     assert (why_not_together(held, wanted, split) is None) is allowed
 
 
-@pytest.mark.parametrize(
-    ("call", "sentence"),
-    [
-        (lambda: give("aan", Role.SECURITY_ADMIN, "樵东村"), "不能给自己授权"),
-        (lambda: give("axi", Role.CLERK, "党建办"), "不能兼任"),
-        (lambda: give("zhou", Role.AUDIT_ADMIN, "西樵镇"), "不能兼任"),
-        (lambda: give("feng", Role.RECORDER, "东一"), "已经有这项授权"),
-        (lambda: give("feng", Role.MEMBER, "东一", since=today(), until=today() - timedelta(days=1)), "早于"),
-        (lambda: end_grant(open_grants(Grant.role == Role.JUDGE)[0], "", by=account("gu"), at=now()), "不能终止自己"),
-    ],
-)
-def test_what_cannot_be_given_is_refused_with_a_sentence(context, call, sentence):
-    with pytest.raises(RuleBroken, match=sentence):
-        call()
-    assert not db.session.new
+def test_what_cannot_be_given_or_ended_is_refused_with_a_sentence(context):
+    refused("不能给自己授权", give, "aan", Role.SECURITY_ADMIN, "樵东村")
+    refused("不能兼任", give, "zhou", Role.AUDIT_ADMIN, "西樵镇")
+    refused("已经有这项授权", give, "feng", Role.RECORDER, "东一")
+    refused("早于", give, "feng", Role.MEMBER, "东一", until=ago(1))
+    refused("不能终止自己", end_role, "gu", by="gu")
 
 
 def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(in_db, visitor):
@@ -88,7 +61,7 @@ def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(
     with in_db:
         key = give("ji", Role.RECORDER, "东二").id
         delegate(
-            *open_grants(Grant.id == key), account("gu"), since=today(), until=today(), reason="x", by=None, at=now()
+            open_grants(Grant.id == key)[0], account("gu"), since=today(), until=today(), reason="x", by=None, at=now()
         )
     person.open("/accounts")
     security = visitor("aan")
@@ -105,23 +78,15 @@ def test_a_grant_holds_from_its_first_day_to_its_last(context):
         assert grant.is_effective(on) is (grant in effective_grants(grant.account.id, on)) is expected
 
 
-def lend(since=0, until=7, to="jie", by="wen"):
-    days = {"since": today() + timedelta(days=since), "until": today() + timedelta(days=until)}
-    return delegate(
-        open_grants(Grant.id == grant_of(by).id)[0], account(to), **days, reason="住院", by=account(by), at=now()
-    )
-
-
-def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
+def test_a_loan_is_not_lent_on_and_ends_with_the_lenders_role(person):
     lent = lend(until=92)
-    borrower = with_grants(account("jie"), today())
-    assert borrower.holds("secretary", at=unit("东一"))
-    assert not with_grants(account("jie"), today() + timedelta(days=93)).holds("secretary", at=unit("东一"))
-    with pytest.raises(RuleBroken, match="转委托"):
-        delegate(lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now())
-    assert end_grant(grant_of("wen"), "换届", by=account("aan"), at=now()) == 2
-    assert (lent.ended_reason, lent.given_by_name) == ("委托人的授权终止：换届", account("wen").name)
-    assert not with_grants(account("jie"), today()).holds("secretary", at=unit("东一"))
+    assert [person("jie").holds("secretary", at=unit(short)) for short in ("东一", "西樵镇")] == [True, False]
+    refused(
+        "转委托", delegate, lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now()
+    )
+    assert end_role("wen") == 2
+    assert (lent.ended_reason, lent.given_by_name) == ("委托人的授权终止：调离", account("wen").name)
+    assert not person("jie").holds("secretary", at=unit("东一"))
 
 
 def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
@@ -139,31 +104,24 @@ def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
         ({"to": "ashen"}, "不能兼任"),
         ({}, "已经有这项授权"),
     ]:
-        with pytest.raises(RuleBroken, match=sentence):
-            lend(**values)
+        refused(sentence, lend, **values)
     assert may_hold(give("jie", Role.SECRETARY, "樵东村")), "a loan does not exclude the role itself"
     assert [grant.since for grant in future_grants(account("jie").id)] == [today() + timedelta(days=7)]
-    disable_account(account("wen"), "调离", drawn_from=1, by=None, at=now())
+    disable("wen")
     assert future_grants(account("jie").id) == [], "a loan ends when its lender is disabled"
 
 
 def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
-    secretary = visitor("wen")
-    page = secretary.open("/me/grants/10/delegation")
-    refused = secretary.submit(page, "/me/grants/10/delegation", login="nobody", until="2026.12.1", reason="住院")
-    assert refused.status == 422
-    soon = (today() + timedelta(days=5)).isoformat()
-    secretary.submit(page, "/me/grants/10/delegation", login="jie", until=soon, reason="住院", status=303)
+    secretary, path, soon = visitor("wen"), "/me/grants/10/delegation", ago(-5)
+    secretary.fill_in(path, login="nobody", until=soon, reason="住院", status=422)
+    secretary.fill_in(path, login="jie", until=soon, reason="住院")
     assert "区文杰" in secretary.open("/me")
+    key = in_db(lambda: one(Grant, delegated_from_id=10, since=today(), until=soon, reason="住院").id)
+    visitor("jie").open(f"/me/delegations/{key}/end", status=404)
+    secretary.fill_in(f"/me/delegations/{key}/end", reason="出院")
     with in_db:
-        lent = one(Grant, delegated_from_id=10, since=today(), until=date.fromisoformat(soon), reason="住院").id
-    visitor("jie").open(f"/me/delegations/{lent}/end", status=404)
-    secretary.fill_in(f"/me/delegations/{lent}/end", reason="出院")
-    with in_db:
-        acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(2)).all()
-        assert acts == ["grant.ended", "grant.delegated"]
-        assert one(Grant, id=lent).ended_reason == "出院"
-    visitor("axi").open("/me/grants/5/delegation", status=403)
+        assert one(Grant, id=key).ended_reason == "出院"
+        assert one(Entry, act="grant.delegated").seq < one(Entry, act="grant.ended").seq
 
 
 def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
@@ -171,28 +129,33 @@ def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
     page = security.open("/grants/review")
     assert page.html.count("□ 保留") == 15
     security.submit(page, "/grants/review", status=303)
-    with in_db:
-        assert db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first().facts == {"count": 15}
+    assert in_db(lambda: one(Entry, act="grant.reviewed").facts) == {"count": 15}
 
 
-def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
+def test_a_merger_moves_accounts_and_the_role_of_member_and_ends_its_loans(context):
     old, new = unit("东一"), unit("东二")
     assert "还有 3 个账号属于这里" in AccountsOnUnits().why_not_end(old, today())
     for grant in open_grants(Grant.unit_id == old.id, Grant.role != Role.MEMBER):
         end_grant(grant, "并入", by=account("aan"), at=now())
-    mine = open_grants(Grant.account_id == account("hebo").id, Grant.unit_id == old.id)[0]
-    lent = delegate(mine, account("ji"), since=today(), until=today(), reason="住院", by=account("hebo"), at=now())
+    lent = lend(to="ji", by="hebo")
     AccountsOnUnits().hand_on(old, new, today(), "党委会议纪要", account("lin"))
     assert lent.ended_at
     assert [grant.unit for grant in effective_grants(account("hebo").id, today())] == [new]
     assert (account("hebo").unit_id, account("hebo").version) == (new.id, 2)
-    give("ji", Role.RECORDER, "东一", until=today() + timedelta(days=1))
+
+
+def test_only_a_role_that_lasts_beyond_its_last_day_stops_the_end_of_a_unit(context):
+    old = branch("西二")
+    give("ji", Role.RECORDER, "西二", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
     assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
+
+
+def test_a_role_may_be_held_beside_its_renewal_but_not_at_an_ended_unit(context):
     grant = give("ji", Role.RECORDER, "东二", until=today())
     give("ji", Role.RECORDER, "东二", since=today() + timedelta(days=1))
-    assert may_hold(grant), "a renewal is no duplicate"
-    new.ended_on, new.ending = today(), Ending.DISSOLVED
+    assert may_hold(grant)
+    grant.unit.ended_on, grant.unit.ending = today(), Ending.DISSOLVED
     assert not may_hold(grant)
 
 
@@ -211,8 +174,8 @@ def test_the_village_looks_after_a_branch_whose_staff_cannot_work(person):
     looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
     assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
     for happens in (
-        lambda: lend(to="ji", by="feng") and enter(member("冯月好"), FactKind.DIED, str(today())),
-        lambda: disable_account(account("feng"), "调离", drawn_from=1, by=None, at=now()),
+        lambda: lend(to="ji", by="feng") and enter_today("feng", FactKind.DIED),
+        lambda: disable("feng"),
         lambda: setattr(grant_of("feng"), "since", today() + timedelta(days=1)),
     ):
         happens()

@@ -32,7 +32,7 @@ def test_guesses_count_for_a_quarter_of_an_hour_and_those_of_an_address_for_an_h
         db.session.rollback()
 
 
-def test_a_lock_lasts_as_long_as_locks_do(person):
+def test_a_lock_ends_on_time_and_one_from_a_clock_that_ran_ahead_is_void(person):
     feng, at = person("feng"), now()
     feng.locked_until = at + AHEAD
     assert not is_locked(feng, at)
@@ -40,12 +40,12 @@ def test_a_lock_lasts_as_long_as_locks_do(person):
     assert (is_locked(feng, at), is_locked(feng, feng.locked_until)) == (True, False)
 
 
-def test_a_session_ends():
+def test_a_session_from_a_clock_that_ran_ahead_is_void():
     at = now()
     assert session_seen(at + timedelta(seconds=30)).is_open(at)  # clocks are corrected by seconds all the time
     assert not session_seen(at + AHEAD).is_open(at)
 
 
-def test_a_page_that_is_not_found_is_so_for_who_is_signed_in_too(visitor):
+def test_the_page_of_a_missing_step_is_drawn_for_somebody_who_is_signed_in(visitor):
     """What was read for the request is read again after it was rolled back."""
     visitor("lin").open("/sign-in/second-factor", status=404)

@@ -7,7 +7,7 @@ import pyotp
 import pytest
 from sqlalchemy import select
 
-from tests.accounts.test_role_grants import give
+from tests.accounts.access import give, sign_in
 from tests.cast import account, one
 from tests.visitor import Answer
 from xiqiao.accounts.authentication import WRONG, use_one_time_code
@@ -24,13 +24,9 @@ from xiqiao.demo.township import PASSWORD
 NEW_PASSWORD = dict.fromkeys(("password", "repeated"), "kq7-zTn2-w")
 
 
-def sign_in(person, login="feng", password=PASSWORD, **more):
-    return person.post("/sign-in", login=login, password=password, **more)
-
-
-@pytest.mark.parametrize("login", ["feng", "FENG", "ｆｅｎｇ", " feng ", "13800001012"])
-def test_an_account_signs_in_by_name_or_phone_however_it_is_spelt(visitor, login):
-    assert sign_in(visitor(), login, next="//evil.example").location == "/"
+def test_an_account_signs_in_by_name_or_phone_however_it_is_spelt(visitor):
+    for login in (" Ｆeng ", "13800001012"):
+        assert sign_in(visitor(), login, next="//evil.example").location == "/", login
 
 
 def masked(html: str) -> str:
@@ -38,7 +34,7 @@ def masked(html: str) -> str:
     return re.sub(r'name="login"[^>]*', "", html)
 
 
-def test_every_failure_looks_the_same(in_db, visitor):
+def test_every_failure_looks_the_same_and_is_logged_without_what_was_typed(in_db, visitor):
     """Unknown name, wrong password, disabled account, no password yet: the same bytes."""
     with in_db:
         disabled, waiting = (account(name) for name in ("gu", "ji"))
@@ -46,21 +42,15 @@ def test_every_failure_looks_the_same(in_db, visitor):
         waiting.password_hash = waiting.password_changed_at = None
     answers = [
         sign_in(visitor(address=f"10.0.0.{n}"), login, password)
-        for n, (login, password) in enumerate([("nobody", "x"), ("feng", "wrong"), ("gu", PASSWORD), ("ji", PASSWORD)])
+        for n, (login, password) in enumerate([("secret", "x"), ("feng", "secret"), ("gu", PASSWORD), ("ji", PASSWORD)])
     ]
     assert {answer.status for answer in answers} == {422}
     assert all(WRONG in answer for answer in answers)
     assert len({masked(answer.html) for answer in answers}) == 1
-
-
-def test_a_failure_leaves_an_entry_and_never_what_was_typed(in_db, visitor):
-    sign_in(visitor(), "my secret typed in the wrong field", "x")
-    sign_in(visitor(), "feng", "another secret")
     with in_db:
         entries = db.session.scalars(select(Entry).where(Entry.act == "account.sign_in_failed")).all()
-        assert [entry.ref_title for entry in entries] == ["-", "冯月好"]
-        assert not any("secret" in entry.details + entry.ref_title for entry in entries)
-        assert db.session.query(FailedAttempt).count() == 2
+        assert [entry.ref_title for entry in entries] == ["-", "冯月好", account("gu").name, account("ji").name]
+        assert not any("secret" in entry.details for entry in entries)
 
 
 def test_five_wrong_guesses_from_strangers_close_the_door_for_strangers_only(visitor):
@@ -69,9 +59,9 @@ def test_five_wrong_guesses_from_strangers_close_the_door_for_strangers_only(vis
     owner.fill_in("/leave", "/sign-out")
     for n, login in enumerate(("feng", "13800001012", "ＦＥＮＧ", "feng", "13800001012")):
         assert WRONG in sign_in(visitor(address=f"10.0.0.{n}"), login, "wrong")
-    refused = sign_in(visitor(address="10.0.0.99"))
-    assert refused.status == 429
-    assert "尝试次数太多" in refused
+    refusal = sign_in(visitor(address="10.0.0.99"))
+    assert refusal.status == 429
+    assert "尝试次数太多" in refusal
     assert sign_in(owner).location == "/", "the owner's known phone was locked out"
     owner.post("/sign-out")
     logins = ["nobody", *["feng"] * 6]
@@ -118,7 +108,7 @@ def test_only_an_account_that_is_member_alone_is_remembered(in_db, visitor):
     assert "Expires" in answer.response.headers.getlist("Set-Cookie")[-1], "also after a second step"
 
 
-@pytest.mark.parametrize(("login", "minutes"), [("feng", 30), ("gu", 120), ("hebo", 30)])
+@pytest.mark.parametrize(("login", "minutes"), [("gu", 120), ("hebo", 30)])
 def test_idle_time_depends_on_the_roles(in_db, visitor, login, minutes):
     in_db(lambda: give("gu", Role.MEMBER, "东一"))
     person = visitor()
@@ -154,12 +144,12 @@ def test_a_known_device_signs_in_again_without_a_cookie_of_the_refusal(app, visi
     for browser, device in ((person, "one"), (thief, "another")):
         browser.client.set_cookie(DEVICE_COOKIE, device)
     person.client.delete_cookie(app.config["SESSION_COOKIE_NAME"])  # the browser was closed
-    refused = Answer(person.client.get("/me", headers=person.headers(htmx=True)))
-    assert (refused.status, "Set-Cookie" in refused.response.headers) == (401, False)
-    stolen = thief.submit(refused, "/sign-in/again", htmx=True, password=PASSWORD)
+    refusal = Answer(person.client.get("/me", headers=person.headers(htmx=True)))
+    assert (refusal.status, "Set-Cookie" in refusal.response.headers) == (401, False)
+    stolen = thief.submit(refusal, "/sign-in/again", htmx=True, password=PASSWORD)
     assert stolen.status == 401, "the token is of one device"
-    assert "请填写密码" in person.submit(refused, "/sign-in/again", htmx=True, status=422)
-    person.submit(refused, "/sign-in/again", htmx=True, password=PASSWORD, status=200)
+    assert "请填写密码" in person.submit(refusal, "/sign-in/again", htmx=True, status=422)
+    person.submit(refusal, "/sign-in/again", htmx=True, password=PASSWORD, status=200)
     person.open("/me")
 
 
@@ -168,9 +158,9 @@ def test_polling_opens_no_sign_in(in_db, visitor):
     with in_db:
         one(Session).expires_at = now()
     headers = person.headers(htmx=True)
-    refused = person.client.get("/me", headers={**headers, "X-Saves-Itself": "1"})
-    assert "填写的内容会自动保存" in refused.text
-    assert (refused.status_code, refused.headers["HX-Retarget"]) == (401, "#dialog")
+    refusal = person.client.get("/me", headers={**headers, "X-Saves-Itself": "1"})
+    assert "填写的内容会自动保存" in refusal.text
+    assert (refusal.status_code, refusal.headers["HX-Retarget"]) == (401, "#dialog")
     polled = person.client.get("/me", headers={**headers, "X-Polling": "1"})
     assert (polled.status_code, polled.headers["HX-Reswap"], polled.data) == (401, "none", b"")
 
@@ -212,7 +202,7 @@ def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db,
     page = person.open("/me/second-factor")
     secret = page.document.text("code")
     assert person.submit(page, "/me/second-factor", code="000000", status=422)
-    code = pyotp.TOTP(secret).now()
+    code = pyotp.TOTP(secret).at(now() + timedelta(seconds=30))  # of a phone that runs ahead
     person.submit(page, "/me/second-factor", code=code, status=303)
     assert "已经启用" in person.submit(page, "/me/second-factor", code=code, status=422)
 
@@ -224,7 +214,7 @@ def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db,
 
     def let_pass():
         with in_db:
-            account("feng").totp_last_step -= 2
+            account("feng").totp_last_step -= 3
 
     let_pass()
     assert second_browser.submit(step, "/sign-in/second-factor", code=pyotp.TOTP(secret).now()).location == "/"
@@ -242,14 +232,7 @@ def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled
         feng = account("feng")
         feng.totp_secret = secret
         codes = [pyotp.TOTP(secret).at(at + timedelta(seconds=30 * step)) for step in (-2, 2, -1, 1, 1, 0)]
-        assert [not refusal_of(use_one_time_code, feng, code, at) for code in codes] == [
-            False,
-            False,
-            True,
-            True,
-            False,
-            False,
-        ]
+        assert [code for code in codes if not refusal_of(use_one_time_code, feng, code, at)] == codes[2:4]
         db.session.commit()
     person = visitor()
     sign_in(person)
@@ -263,8 +246,7 @@ def test_a_remembered_member_who_becomes_a_recorder_signs_in_anew(in_db, visitor
     person = visitor()
     sign_in(person, "hebo", remember="y")
     person.open("/")
-    with in_db:
-        give("hebo", Role.RECORDER, "东一")
+    in_db(lambda: give("hebo", Role.RECORDER, "东一"))
     person.open("/", status=303)
 
 

@@ -1,20 +1,22 @@
 """Members and facts for tests, entered by the real actions with one line each."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import func, select
 
-from tests.cast import unit
+from tests.cast import member, unit
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.enrolment import enrol_member
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Member, Sex
+from xiqiao.members.models import Sex
+from xiqiao.members.posts import take_post
 
 
 def refused(sentence, action, *arguments, **options):
@@ -23,6 +25,10 @@ def refused(sentence, action, *arguments, **options):
     with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
         action(*arguments, **options)
     assert db.session.scalar(select(func.count(Entry.seq))) == old_count, sentence
+
+
+def ago(days):
+    return today() - timedelta(days=days)
 
 
 def partial(text):
@@ -66,8 +72,7 @@ def probationer(name, joined, **more):
 
 def still_on_probation(name="麦小苗"):
     """Extend the 预备期 of a member by half a year from today, whenever the tests run."""
-    member = db.session.scalars(select(Member).where(Member.name == name)).one()
-    enter(member, FactKind.PROBATION_EXTENDED, today().isoformat(), until=later(today(), months=6).isoformat())
+    enter(member(name), FactKind.PROBATION_EXTENDED, today().isoformat(), until=later(today(), months=6).isoformat())
 
 
 def enter(member, kind, since, until=None, place=None, **more):
@@ -84,3 +89,13 @@ def enter(member, kind, since, until=None, place=None, **more):
         **more,
     )
     return add_fact(member, fact, by=None, at=now())
+
+
+def transfer(member, to, days=0, destination=""):
+    """Transfer a member so many days ago to a branch, or with None out of the town."""
+    place = unit(to) if to else None
+    transfer_member(member, place, since=ago(days), destination=destination, basis="介绍信", by=None, at=now())
+
+
+def appoint(member, kind, since="2026-01-01", short="东一"):
+    return take_post(member, unit(short), kind, since=date.fromisoformat(str(since)), basis="批复", by=None)

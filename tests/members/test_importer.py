@@ -8,6 +8,7 @@ from flask import current_app
 from tests.cast import account, member, one, unit
 from tests.imports.staged import open_questions, read_now, staged_rows, taken_in
 from tests.members.people import enrol, enter
+from tests.members.previews import checked_preview
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm
@@ -67,20 +68,10 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 第一小组,,温家兴,书记,2026-12-1 | 没有“书记”这个职务"""
 
 
-def previewed(table, kind):
-    """Take the list in, check the preview of each line, and return the batch."""
-    lines = [line.partition(" | ") for line in table.format(today=today()).splitlines()]
-    batch = taken_in("\n".join(cells for cells, _, _ in lines).encode(), "名单.csv", kind)
-    previews = {row.number: str(row.changed) for row in staged_rows(batch)}
-    for number, (cells, _, words) in enumerate(lines[1:], 2):
-        assert words in previews[number], cells
-    return batch
-
-
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     for name in ("莫同名（大）", "莫同名（小）", "莫兄弟（大）", "莫兄弟（小）"):
         enrol(name, short="东一", birth="1980-01")
-    rows = staged_rows(previewed(ROSTER, "members"))
+    rows = staged_rows(checked_preview(ROSTER, "members"))
     absent_ids = {row.target_id for row in rows if row.action is Action.ABSENT}
     assert member("冯月好").id in absent_ids
     assert absent_ids.isdisjoint(member(name).id for name in ("罗耀祥", "莫同名（大）"))
@@ -104,8 +95,8 @@ def test_members_of_other_bodies_do_not_join_the_committee(title):
 
 
 def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
-    previewed("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
-    batch = previewed(GROUPS, "members")
+    checked_preview("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
+    batch = checked_preview(GROUPS, "members")
     read_with_answers(batch, {}, {WHETHER_TO_CREATE: CREATE}, at=now())
     confirm(batch := read_now(batch), by=account("lin"), at=now())
     enter(member("潘秀珍"), FactKind.DIED, str(today()))
@@ -126,7 +117,7 @@ def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
     for kind in ("secretary", "committee_member"):
         span = {"since": date(2026, 1, 1), "until": date(2026, 5, 31)}
         db.session.add(Post(unit=unit("东二"), member=member("苏雪梅"), kind=kind, **span))
-    batch = previewed(POSTS, "posts")
+    batch = checked_preview(POSTS, "posts")
     confirm(batch, by=account("lin"), at=now())
     assert one(Post, basis="88号").member_id == member("冯月好").id
     assert one(Post, left_basis="88号").until == date(2026, 11, 30)

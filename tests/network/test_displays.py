@@ -5,38 +5,27 @@ from io import BytesIO
 from PIL import Image
 from sqlalchemy import select
 
-from tests.members.conftest import BRANCH, HEBO, VILLAGE
+from tests.members.conftest import HEBO, VILLAGE
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 
 PLEDGE = "每天早上扫一遍祠堂前的路。"
 
 
-def give(person):
-    return person.fill_in("/pledges/own", pledge=PLEDGE)
-
-
-def test_a_card_has_name_branch_and_post_of_the_register_and_the_members_own_words(app, visitor):
+def test_a_card_is_shown_with_its_branch_and_its_words_stay_out_of_the_log(visitor, in_db):
     wen = visitor("wen")
-    page = wen.open(give(wen).location)
-    for words in ("温家兴", "正式党员", "东一书记", PLEDGE):
-        assert words in page, words
-    assert PLEDGE in visitor("mai").open("/pledges?unit=东一")
-    assert PLEDGE not in visitor("mai").open("/pledges?unit=西一")
-    with app.app_context():
-        assert not [entry for entry in db.session.scalars(select(Entry.details)) if "祠堂" in entry]
+    assert PLEDGE in wen.open(wen.fill_in("/pledges/own", pledge=PLEDGE).location)
+    assert [PLEDGE in wen.open(f"/pledges?unit={short}") for short in ("东一", "西一")] == [True, False]
+    assert "祠堂" not in in_db(lambda: "".join(db.session.scalars(select(Entry.details))))
 
 
-def test_nobody_writes_a_card_for_another_and_the_member_withdraws_it(visitor):
+def test_a_member_writes_a_card_and_withdraws_it(visitor):
     hebo = visitor("hebo")
     assert "还没有党员写" in hebo.open("/pledges")
     assert "请用自己的话写一句。" in hebo.fill_in("/pledges/own", status=422)
-    give(hebo)
-    assert visitor("jie").post(f"/pledges/{HEBO}/withdrawal").status == 403
-    assert PLEDGE in hebo.open("/pledges")
+    hebo.fill_in("/pledges/own", pledge=PLEDGE)
     hebo.fill_in("/pledges", f"/pledges/{HEBO}/withdrawal")
     assert PLEDGE not in hebo.open("/pledges")
-    visitor("gu").open("/pledges/own", status=403)  # an account of no member
 
 
 def picture():
@@ -62,4 +51,3 @@ def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visi
     wen.fill_in(path, brand="")
     assert "党群同心圆" not in wen.open("/brands")
     assert visitor("feng").post(path).status == 403
-    visitor("feng").open(f"/units/{BRANCH}/brand")

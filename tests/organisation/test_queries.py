@@ -59,7 +59,7 @@ def test_an_earlier_day_has_the_units_and_names_of_that_day(village):
 
 
 def test_a_present_unit_is_found_by_parts_of_its_name_and_by_pinyin():
-    for words in ("东一", "dy", "dongyi", "樵东 经济社 东一", "ＤＹ", "东一经济社"):
+    for words in ("东一", "dy", "dongyi", "樵东 经济社 东一", "ＤＹ", "东一经济社", "“樵东村”，东一。"):
         assert unit("东一") in queries.find_units(words), words
     for words in ("", "  ", "%", "_", "西四", "x" * 300, "\\"):
         assert queries.find_units(words) == [], words

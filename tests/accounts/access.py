@@ -1,0 +1,60 @@
+"""Roles are given, lent and ended, and people sign in, with one line each."""
+
+import re
+
+from sqlalchemy import select
+
+from tests.cast import account, one, unit
+from tests.members.people import ago, enter
+from xiqiao.accounts.actions import disable_account
+from xiqiao.accounts.grant_queries import open_grants
+from xiqiao.accounts.grants import delegate, end_grant, give_grant
+from xiqiao.accounts.models import Grant
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.demo.township import PASSWORD
+from xiqiao.members.models import Member
+
+FRESH = "osmanthus on the terrace"
+CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
+
+
+def grant_of(login):
+    return db.session.scalars(select(Grant).where(Grant.account_id == account(login).id)).first()
+
+
+def give(login, role, short, since=None, until=None, by="aan"):
+    return give_grant(
+        account(login), role, unit(short), since=since or today(), until=until, reason="换届", by=account(by), at=now()
+    )
+
+
+def lend(since=0, until=7, to="jie", by="wen"):
+    days = {"since": ago(-since), "until": ago(-until)}
+    return delegate(
+        open_grants(Grant.id == grant_of(by).id)[0], account(to), **days, reason="住院", by=account(by), at=now()
+    )
+
+
+def end_role(login, by="aan"):
+    return end_grant(grant_of(login), "调离", by=account(by), at=now())
+
+
+def disable(login, by="axi"):
+    disable_account(account(login), "调离", drawn_from=account(login).version, by=account(by), at=now())
+
+
+def enter_today(login, kind):
+    """Enter a fact from today on about the member who has this account."""
+    return enter(one(Member, id=account(login).member_id), kind, str(today()))
+
+
+def sign_in(person, login="feng", password=PASSWORD, **more):
+    return person.post("/sign-in", login=login, password=password, **more)
+
+
+def activate(person, code, password=FRESH):
+    answer = person.fill_in("/activate", status=None, code=code)
+    if answer.status != 303:
+        return answer
+    return person.fill_in("/activate/password", status=None, password=password, repeated=password)

@@ -1,0 +1,90 @@
+"""需要办理 on the page of a unit, and the terms that desks announce."""
+
+import re
+from datetime import date
+
+from sqlalchemy import update
+
+from tests.cast import member, one, unit
+from tests.members.conftest import BRANCH, VILLAGE
+from tests.members.people import ago, appoint, enter, transfer
+from tests.organisation.conftest import elect
+from xiqiao.core.db import db
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Post, PostKind
+from xiqiao.network.dues import dues_of
+from xiqiao.network.units import standing_counts
+from xiqiao.organisation.models import Term
+
+
+def test_what_is_due_is_told_with_its_reason_and_the_way_to_settle_it(visitor, in_db):
+    with in_db:
+        one(Post, unit_id=BRANCH, kind="secretary").until = date(2026, 3, 2)
+        elect(unit("东二"), date(2020, 1, 1), date(2023, 1, 1))
+    lin = visitor("lin")
+    for key, parts in [
+        (BRANCH, ["还没有登记书记。", "1 名党员还没有编入党小组。", f"/units/{BRANCH}/group"]),
+        (5, ["2023年1月1日任期已满，还没有登记换届。", "正式党员 2 名，不足 3 名，应与邻近", "（试行）》第二章"]),
+        (VILLAGE, ["党总支一般应有党员 50 名以上，现有 12 名。"]),
+    ]:
+        page = lin.open(f"/units/{key}")
+        assert [part for part in parts if part not in page] == []
+    assert lin.fill_in("/units/5/term", began_on="2026.3.1", basis="批复").location == "/units/5"
+    assert "任期已满" not in lin.open("/units/5")
+
+
+def test_posts_whose_holders_lost_them_are_told_to_those_who_keep_the_unit_alone(visitor, in_db):
+    with in_db:
+        transfer(member("温家兴"), "西一")
+        enter(member("罗耀祥"), FactKind.DISCIPLINARY_PROBATION, "2026-12-01")
+        enter(member("李丽华"), FactKind.SUSPENDED, "2026-12-01")
+    page = visitor("feng").open(f"/units/{BRANCH}")
+    assert "温家兴还登记着书记：这一天组织关系不在这里。" in page
+    assert "罗耀祥还登记着组织委员：留党察看期间" in page
+    assert "李丽华还登记着宣传委员：2026年12月1日起停止党籍。" in page
+    for login in ("hebo", "jie", "axi"):
+        assert "需要办理" not in visitor(login).open(f"/units/{BRANCH}"), login
+
+
+def test_a_first_secretary_and_a_first_term_to_come_are_no_lack(visitor, in_db):
+    with in_db:
+        elect(unit("樵东村"), ago(-7))
+        appoint(member("何炳坤"), PostKind.SECRETARY, ago(-7), "樵东村")
+    assert "还没有登记" not in visitor("lin").open(f"/units/{VILLAGE}")
+
+
+def test_nothing_is_due_in_a_branch_in_order_nor_in_a_functional_one(visitor, in_db):
+    with in_db:
+        unit("东一").enabled_on = None  # or its meetings would be due
+        member("郭美玲").group_id = unit("第二小组").id
+        garden_id = unit("樵园花园").id
+    for key in (BRANCH, garden_id):
+        assert "需要办理" not in visitor("lin").open(f"/units/{key}")
+
+
+def test_terms_are_announced_to_the_office_and_to_their_own_units(visitor, in_db):
+    with in_db:
+        db.session.execute(update(Term).values(due_on=ago(-1000)))
+        elect(unit("东二"), date(2026, 4, 1), ago(1))
+        elect(unit("西一"), date(2026, 4, 1), ago(-60))
+    for login, title, expected in [
+        ("lin", "2 个单位该换届了", ["东二", "西一"]),
+        ("liang", "东二该换届了", ["东二"]),
+        ("jie", "西一该换届了", ["西一"]),
+    ]:
+        person = visitor(login)
+        line = person.open("/").html.split(title)[1].partition("</li>")[0]
+        assert ("逾期" in line) is ("东二" in expected), login
+        page = person.open("/network/terms")
+        assert [short for short in ("东二", "西一") if f"{short}经济社" in page] == expected, login
+    assert re.search("任期已满.*请筹备换届", visitor("lin").open("/network/terms").words)
+    assert "该换届了" not in visitor("feng").open("/")
+
+
+def test_the_page_of_a_unit_announces_a_term_half_a_year_before_its_end(app):
+    """Half a year before 31 August is no day of February."""
+    with app.test_request_context():
+        branch = unit("东二")
+        term = elect(branch, date(2025, 4, 1), date(2026, 8, 31))
+        for on, is_announced in (date(2026, 2, 28), False), (date(2026, 3, 1), True), (term.due_on, True):
+            assert ("请筹备换届" in str(dues_of(branch, on, [], term, standing_counts(branch)))) is is_announced, on
