@@ -2,16 +2,12 @@
 
 import re
 
-from sqlalchemy import select
-
 from tests.cast import account, one, unit
 from tests.members.people import ago, enter
 from xiqiao.accounts.actions import disable_account
-from xiqiao.accounts.grant_queries import open_grants
+from xiqiao.accounts.grant_queries import grants_of
 from xiqiao.accounts.grants import delegate, end_grant, give_grant
-from xiqiao.accounts.models import Grant
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
 from xiqiao.demo.township import PASSWORD
 from xiqiao.members.models import Member
 
@@ -20,7 +16,7 @@ CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 
 
 def grant_of(login):
-    return db.session.scalars(select(Grant).where(Grant.account_id == account(login).id)).first()
+    return grants_of(account(login).id)[0]
 
 
 def give(login, role, short, since=None, until=None, by="aan"):
@@ -31,9 +27,7 @@ def give(login, role, short, since=None, until=None, by="aan"):
 
 def lend(since=0, until=7, to="jie", by="wen"):
     days = {"since": ago(-since), "until": ago(-until)}
-    return delegate(
-        open_grants(Grant.id == grant_of(by).id)[0], account(to), **days, reason="住院", by=account(by), at=now()
-    )
+    return delegate(grant_of(by), account(to), **days, reason="住院", by=account(by), at=now())
 
 
 def end_role(login, by="aan"):

@@ -65,13 +65,18 @@ def turn_clock_back():
     one(ActivationSlip).issued_at = now() + timedelta(hours=8)
 
 
-@pytest.mark.parametrize("happens", [replace, expire, turn_clock_back, lambda: disable("mai")])
+@pytest.mark.parametrize("happens", [replace, expire, turn_clock_back])
 def test_a_void_slip_sets_no_password(in_db, visitor, slip, happens):
     opened = visitor()
     opened.fill_in("/activate", code=slip)
     in_db(happens)
     assert activate(visitor(), slip).status == 422
     assert "要一张新的" in opened.fill_in("/activate/password", status=422, password=FRESH, repeated=FRESH)
+
+
+def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
+    in_db(lambda: disable("mai"))
+    assert activate(visitor(), slip).status == 422
 
 
 def test_one_refusal_among_many_prints_nothing_and_slips_are_sorted_by_unit(visitor):

@@ -7,6 +7,7 @@ from sqlalchemy import delete, select
 from tests.accounts.access import disable
 from tests.cast import account, member, one, unit
 from tests.members.people import enrol, enter, transfer
+from tests.organisation.conftest import group_of
 from xiqiao.accounts.actions import issue_slip, open_account, open_account_for
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import can_sign_in, member_of_account
@@ -17,8 +18,6 @@ from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Standing
-from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit
 
 NEW = {"login": "huang.ying", "name": "黄莺", "phone": "１３８ 0000-2001", "unit_id": "4"}
 
@@ -95,7 +94,7 @@ def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_tak
 
 
 def test_an_account_at_a_group_belongs_to_the_member_of_that_group(context):
-    group = create_unit(UnitKind.PARTY_GROUP, "西一党小组", "西一小组", unit("西一"))
+    group = group_of(unit("西一"), "西一小组")
     holder = enrol("莫一")
     assert member_of_account("莫一", group, None) is None
     enter(holder, FactKind.GROUP, "2021-01-01", place=group)
@@ -165,6 +164,10 @@ def test_the_search_field_finds_a_member_once(visitor):
     assert "账号 hebo" in visitor("axi").open("/find?words=何炳坤")
     assert "账号 hebo" not in visitor("feng").open("/find?words=何炳坤")
     assert "沈审之" in visitor("axi").open("/find?words=ashen")
+
+
+def test_a_recorder_sees_the_own_branch_only(visitor):
+    assert visitor("feng").open("/accounts").html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
 
 
 def test_a_lost_phone_is_replaced_by_a_reset_which_ends_what_is_open(in_db, visitor):

@@ -4,7 +4,7 @@ import re
 
 from sqlalchemy import select
 
-from tests.cast import account, member
+from tests.cast import account, member, one
 from tests.members.conftest import BRANCH
 from tests.members.people import refused
 from xiqiao.accounts.cards import Card, card_of, issue_card, revoke_card, valid_cards
@@ -40,11 +40,10 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
     for _ in range(2):
         feng.post(path, status=303)
     with in_db:
-        cards = db.session.scalars(
-            select(Card).filter_by(member_id=key, issued_by_name="冯月好").order_by(Card.id)
-        ).all()
-        assert [card.revoked_reason for card in cards[:2]] == ["遗失", "换发新卡"]
-        assert [card_of(card.code) for card in cards] == [None, None, valid_cards([key])[key]]
+        assert one(Card, revoked_reason="遗失").code == code
+        replaced = one(Card, revoked_reason="换发新卡", issued_by_name="冯月好").code
+    assert replaced not in feng.open(path)
+    visitor().open(f"/c/{replaced}", status=404)
 
 
 def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visitor, in_db):

@@ -66,10 +66,10 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(in_db, vi
     page = person.open(answer.location)
     for password, sentence in (
         ("Short1!", "至少 10 位，"),
-        ("lychee-garden-lane", "三类"),
+        ("osmanthus-terrace", "三类"),
         (PASSWORD, "不能和现在的一样"),
     ):
         assert sentence in person.submit(page, "/sign-in/new-password", password=password, repeated=password)
-    fresh = "Lychee-garden-lane"
+    fresh = "Osmanthus-terrace"
     assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/rules"
     assert sign_in(visitor(), password=PASSWORD).status == 422

@@ -12,6 +12,7 @@ from xiqiao.accounts.essential_roles import is_shut_out, vacancies
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.demo.township import PASSWORD
 from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.facts import FactKind
@@ -32,7 +33,8 @@ def leave_the_party(holder):
 def test_the_last_holder_of_an_essential_role_stays_until_there_is_a_successor(context):
     for login, by in LAST.items():
         for act in (end_role, disable):
-            refused("请先授权接任的人", act, login, by=by)
+            with pytest.raises(RuleBroken, match="请先授权接任的人"):  # the action itself must roll back
+                act(login, by=by)
     give("ji", Role.VERIFIER, "党建办")
     end_role("wu")
     enter_today("chen", FactKind.DIED)

@@ -18,7 +18,7 @@ def test_common_words_and_the_names_of_the_town_and_the_person_are_too_easy(cont
         "1234567890",
         "Xiqiao@2026",
         "ＸＩＱＩＡＯ２０２６",
-        "西樵党建2026",
+        "西樵党建123456",
         "fengyuehao1",
         "冯月好19480301",
         "nanhai123456",

@@ -1,8 +1,11 @@
-"""Sentences of the log are printed from facts, whatever the facts hold."""
+"""Facts of entries, and the sentences that are printed from them."""
 
 import pytest
 
+from tests.cast import one
 from xiqiao.audit.catalogue import describe
+from xiqiao.audit.models import Entry
+from xiqiao.audit.record import record
 
 
 @pytest.mark.parametrize(
@@ -22,3 +25,11 @@ from xiqiao.audit.catalogue import describe
 )
 def test_an_entry_reads_as_a_sentence(act, title, facts, printed):
     assert describe(act, title, facts) == printed
+
+
+def test_changed_phones_are_masked_whatever_their_label(context):
+    record("member.edited", by=None, changes={"电话": ("86881234", "打 13800138000"), "人数": ("无", "1200")})
+    assert one(Entry, act="member.edited").facts["changes"] == {
+        "电话": ["****", "打 138****8000"],
+        "人数": ["无", "1200"],
+    }

@@ -2,14 +2,11 @@
 
 import re
 
-import pytest
-
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.db import Reference
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_each_condition_of_the_filter_holds(visitor, in_db):
     visitor("feng").post("/suggestions/new", text="字太小")
     number = in_db(lambda: head().seq)

@@ -27,5 +27,5 @@ def acts(stored, count=1):
     return stored(select(Entry.act).order_by(Entry.seq.desc()).limit(count))
 
 
-def member(stored, key):
+def stored_member(stored, key):
     return stored(select(Member).where(Member.id == key))[0]

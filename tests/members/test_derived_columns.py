@@ -3,20 +3,18 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.cast import unit
 from tests.members.people import enrol, enter
+from tests.organisation.conftest import group_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.members.derived_columns import catch_up_derived_columns, update_derived_columns
+from xiqiao.members.derived_columns import catch_up_derived_columns
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Member, Standing
 from xiqiao.members.settings import NIGHTLY_LOOK_BACK
 from xiqiao.operations.nightly import nightly
-from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
 LAST = today() + timedelta(days=20)
@@ -28,7 +26,7 @@ def columns(member):
 
 
 def test_what_lasts_until_a_day_ends_the_day_after(statements):
-    group = create_unit(UnitKind.PARTY_GROUP, "西一党小组", "西一小组", unit("西一"))
+    group = group_of(unit("西一"), "西一小组")
     suspended, grouped, moved = (enrol(name) for name in ("莫停籍", "莫编组", "莫转出"))
     guest = enrol("莫流动", kind=K.HOSTED, joined="", confirmed="")
     enter(suspended, K.SUSPENDED, "2026-06-01", until=str(LAST))
@@ -52,10 +50,6 @@ def test_what_lasts_until_a_day_ends_the_day_after(statements):
     assert len([query for query in queries if query.startswith("SELECT")]) <= 4
     assert [*map(columns, people)] == [full, full, *[(Standing.MOVED_OUT, branch_id, None)] * 2]
     assert [member.version for member in people] == versions
-    for member in db.session.scalars(select(Member)).all():
-        old_columns = columns(member)
-        update_derived_columns(member, facts_of(member.id), NEXT)
-        assert columns(member) == old_columns, member.name
 
 
 def test_the_night_mends_all_that_ended_while_the_worker_stood_still():

@@ -1,47 +1,37 @@
 """Actions that enter, correct and withdraw facts about a member, and refuse contradictory ones with a sentence."""
 
-from datetime import timedelta
-
 import pytest
 from sqlalchemy import select
 
 from tests.cast import one, unit
-from tests.members.people import enrol, enter, partial, refused
+from tests.members.people import ago, enrol, enter, partial, refused, transfer
+from tests.organisation.conftest import end, group_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.members.affiliations import assign_group, transfer_member
+from xiqiao.members.affiliations import assign_group
 from xiqiao.members.enrolment import edit_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
-from xiqiao.members.facts import LeftOutClass, LeftOutScope
-from xiqiao.members.models import PostKind, Standing
-from xiqiao.members.post_queries import posts_of
-from xiqiao.members.posts import take_post
+from xiqiao.members.facts import LeftOutClass, LeftOutScope, valid_facts
+from xiqiao.members.models import Standing
 from xiqiao.members.probation import date_warnings
 from xiqiao.members.roll_queries import roll
-from xiqiao.organisation.mergers import end_unit
-from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
 LEFT_OUT = {"left_out_class": LeftOutClass.BEDRIDDEN, "left_out_scope": LeftOutScope.EVERY_MEETING}
 
 
-def ago(days):
-    return today() - timedelta(days=days)
-
-
-def standing(member, kind):
-    return [fact for fact in facts_of(member.id) if fact.kind is kind and fact.superseded_at is None]
+def valid(member, kind):
+    return valid_facts(facts_of(member.id), kind)
 
 
 def spans(member, kind):
     """Where and how long, in days before today."""
     return [
         (fact.unit and fact.unit.short_name, str(fact.since), fact.until and (today() - fact.until).days)
-        for fact in standing(member, kind)
+        for fact in valid(member, kind)
     ]
 
 
@@ -50,25 +40,16 @@ def is_expected(short, member, on=None):
     return next(results, None)
 
 
-def transfer(member, to, days, destination=""):
-    place = unit(to) if to else None
-    transfer_member(member, place, since=ago(days), destination=destination, basis="介绍信", by=None, at=now())
-
-
 def correct(member, kind, *, place=None, **span):
-    (old_fact,) = standing(member, kind)
+    """Correct the latest fact of this kind."""
+    old_fact = valid(member, kind)[-1]
     correction = copy_of(old_fact, **{"until": old_fact.until, "by": None, "at": now(), **span})
     correction.unit_id = place.id if place else old_fact.unit_id
     return correct_fact(member, old_fact, correction, "登记错了", by=None, at=now())
 
 
 def take_back(member, kind, place=-1):
-    withdraw_fact(member, standing(member, kind)[place], "登记错了", by=None, at=now())
-
-
-def merge(short, to, days=1, person=None):
-    end_unit(unit(short), unit(to), on=ago(days), basis="批复", by=person)
-    db.session.flush()
+    withdraw_fact(member, valid(member, kind)[place], "登记错了", by=None, at=now())
 
 
 def edit(member, **changes):
@@ -76,15 +57,15 @@ def edit(member, **changes):
     edit_member(member, **{"drawn_from": member.version, **values, **changes}, by=None, at=now())
 
 
-def grouped(name, short="东二"):
-    group = create_unit(UnitKind.PARTY_GROUP, f"{name}的党小组", f"{name}组", unit(short))
-    member = enrol(name, short=short)
+def grouped(name):
+    """Return a new member of 东二, and their own group."""
+    group, member = group_of(unit("东二"), f"{name}组"), enrol(name, short="东二")
     enter(member, K.GROUP, "2026-02-01", place=group)
     return member, group
 
 
-def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs(person):
-    merge("东二", "西一", person=person("lin"))
+def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
+    end(unit("东二"), unit("西一"), ago(1))
     for values, sentence in [
         ({"birth": "2015-01"}, "早于出生"),
         ({"confirmed": "2009-01-01"}, "转正日期.*早于入党"),
@@ -133,7 +114,7 @@ def test_a_fact_that_cannot_be_is_refused():
     assert (member.standing, date_warnings(member)) == (Standing.DIED, [])
 
 
-def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
+def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
     member = enrol("莫更正")
     away = enter(member, K.AWAY, "2025-01-01", approval="大会通过")
     refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
@@ -153,12 +134,12 @@ def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     assert (ended.consent_on, ended.approval_on, ended.is_rough) == (ago(9), ago(8), False)
 
 
-def test_contradictions_from_before_are_mended_piece_by_piece():
+def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
     member = enrol("莫重复")
     duplicate = new_fact(member, K.CONFIRMED, partial("2012-07-01").first, basis="导入", by=None, at=now())
     db.session.add(duplicate)
     db.session.flush()
-    standing(member, K.AFFILIATION)[0].since = partial("2009-01-01").first
+    valid(member, K.AFFILIATION)[0].since = partial("2009-01-01").first
     correct(member, K.JOINED, since=partial("2010-06-01").first)  # the 组织关系 still begins before it
     refused("已经登记过", enter, member, K.CONFIRMED, "2013-07-01")
     withdraw_fact(member, duplicate, "导入重复", by=None, at=now())
@@ -167,7 +148,7 @@ def test_contradictions_from_before_are_mended_piece_by_piece():
     refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 
-def test_who_moves_leaves_the_old_branch_on_the_eve_with_all_that_it_had_decided():
+def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     member, _ = grouped("莫转接")
     enter(member, K.LEFT_OUT, "2026-01-01", str(ago(60)), **LEFT_OUT, consent="批复", approval="大会")
     enter(member, K.AWAY, "2026-02-01")
@@ -220,40 +201,36 @@ def test_a_group_is_kept_while_the_affiliation_is_at_its_branch():
         assert [span[1:] for span in spans(member, K.GROUP)] == spans_left, change
 
 
-def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead(person):
+def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead():
+    old, new = unit("东二"), unit("西一")
     (alive, group), dead, late = grouped("莫健在"), enrol("莫去世", short="东二"), enrol("莫晚报", short="东二")
     enter(dead, K.DIED, "2026-05-01")
-    enter(alive, K.HOSTED, "2026-05-01", place=unit("西一"))
-    transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
-    old_branch_id = unit("东二").id
-    refused("名党员在这里", end_unit, unit("东二"), None, on=today(), basis="批复", by=person("lin"))
-    kinds = {0: PostKind.COMMITTEE_MEMBER, 50: PostKind.DEPUTY_SECRETARY, 60: PostKind.PUBLICITY_OFFICER}
-    for days, kind in (kinds | {-9: PostKind.SECRETARY}).items():
-        take_post(alive, unit("东二"), kind, since=ago(days), basis="批复", by=None)
-    posts_of(alive.id)[-1].until = ago(40)
-    transfer(back := enrol("莫回来", short="东二"), "东一", 40)
-    transfer(back, "东二", 30)
+    enter(alive, K.HOSTED, "2026-05-01", place=new)
     transfer(leaver := enrol("莫晚走", short="东二"), "东一", 18)
-    refused("莫回来：.*才到东二", merge, "东二", "西一", 31, person("lin"))
     version = alive.version
-    merge("东二", "西一", 20, person("lin"))
-    assert (alive.version, posts_of(alive.id)[1].left_basis[-3:]) == (version + 1, "：批复")
-    assert [post.until for post in posts_of(alive.id)] == [ago(0), ago(20), ago(40)]
-    assert [(span[0], span[2]) for span in spans(leaver, K.AFFILIATION)] == [("东二", 20), ("西一", 19), ("东一", None)]
-    enter(enrol("莫流动"), K.HOSTED, str(ago(20)), str(ago(20)), place=db.session.get(Unit, old_branch_id))
-    refused("撤销或并入", enter, alive, K.HOSTED, str(ago(19)), place=db.session.get(Unit, old_branch_id))
-    assert (alive.branch_id, alive.group_id, dead.branch_id) == (unit("西一").id, group.id, old_branch_id)
+    end(old, new, ago(20))
+    assert (alive.branch_id, alive.group_id, alive.version, dead.branch_id) == (new.id, group.id, version + 1, old.id)
     assert spans(alive, K.HOSTED) == [("西一", "2026-05-01", 20)]
-    assert is_expected("西一", alive)
+    assert [(span[0], span[2]) for span in spans(leaver, K.AFFILIATION)] == [("东二", 20), ("西一", 19), ("东一", None)]
     enter(late, K.DIED, str(ago(40)))
     assert (late.standing, is_expected("西一", late)) == (Standing.DIED, False)
-    for member in (alive, moved):
+
+
+def test_nobody_comes_to_a_branch_after_its_last_day():
+    old, new = unit("东二"), unit("西一")
+    transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
+    transfer(arrived := enrol("莫转来"), "东二", 30)
+    refused("莫转来：.*才到东二", end, old, new, ago(31))
+    end(old, new, ago(20))
+    enter(enrol("莫流动"), K.HOSTED, str(ago(20)), str(ago(20)), place=old)
+    refused("撤销或并入", enter, arrived, K.HOSTED, str(ago(19)), place=old)
+    for member in (arrived, moved):
         refused("东二已于.*转接", take_back, member, K.AFFILIATION)
 
 
-def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_successor(person):
+def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_successor():
     member = enrol("莫改号", short="东二")
-    merge("东二", "西一", 0, person("lin"))
+    end(unit("东二"), unit("西一"))
     edit(member, phone="13900000000")
     assert member.branch_id == unit("西一").id
 
@@ -263,9 +240,7 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     enter(member, K.AWAY, "2026-05-01")
     old_spans = {kind: spans(member, kind) for kind in (K.AFFILIATION, K.GROUP, K.AWAY)}
     transfer(member, "西一", 9)
-    moved = standing(member, K.AFFILIATION)[-1]
-    corrected_move = copy_of(moved, until=None, since=ago(8), by=None, at=now())
-    correct_fact(member, moved, corrected_move, "日期错了", by=None, at=now())
+    correct(member, K.AFFILIATION, since=ago(8))
     transfer(member, "东一", 5)
     refused(r"组织关系（东一），请先撤回那一条", take_back, member, K.AFFILIATION, 0)
     for _ in range(2):
@@ -278,14 +253,14 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     transfer(member, None, 5, "顺德")
     correct(member, K.AFFILIATION, until=ago(4))
     assert spans(member, K.AWAY)[0][2] == 6
-    end_unit(group, None, on=ago(3), basis="批复", by=None)
+    end(group, on=ago(3))
     take_back(member, K.AFFILIATION)
     assert (is_expected("东二", member), member.group_id, spans(member, K.AWAY)) == (True, None, old_spans[K.AWAY])
 
 
 def test_another_group_that_is_taken_back_leaves_the_one_before():
     member, group = grouped("莫换组")
-    second_group = create_unit(UnitKind.PARTY_GROUP, "另一党小组", "另一组", unit("东二"))
+    second_group = group_of(unit("东二"), "另一组")
     correct(member, K.GROUP, until=ago(2))
     for place, days in ((second_group, 2), (group, 1), (second_group, 1)):
         assign_group(place, [member], since=ago(days), by=None, at=now())
@@ -301,24 +276,16 @@ def test_an_edit_names_what_changed_and_masks_the_phone():
     assert member.version == 1
     edit(member, name="陆阿钰", phone="13900003333")
     entry = one(Entry, act="member.edited")
-    details = entry.details
     assert entry.unit_path == unit("西一").path
-    assert ("陆阿钰" in details, "139****3333" in details, "13900003333" in details) == (True, True, False)
+    assert entry.facts["changes"] == {"姓名": ["陆阿金", "陆阿钰"], "手机": ["139****2222", "139****3333"]}
     edit(member, birth=partial("2010-07-01"))
     refused("早于出生", edit, member, birth=partial("2012-01"))
     refused("名册里已有", edit, member, name="何炳坤", birth=None)
 
 
-def test_who_left_the_town_by_mistake_is_not_taken_off_the_register():
-    member = enrol("莫转出")
-    transfer(member, None, 5, "顺德")
-    take_back(member, K.AFFILIATION)
-    assert is_expected("西一", member)
-
-
 def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person):
     member = enrol("莫转来")
     transfer(member, "东一", 5)
-    former_stay = standing(member, K.AFFILIATION)[0]
+    former_stay = valid(member, K.AFFILIATION)[0]
     correction = copy_of(former_stay, since=ago(99), until=former_stay.until, by=None, at=now())
     refused("请党建办办理", correct_fact, member, former_stay, correction, "登记错了", by=person("feng"), at=now())

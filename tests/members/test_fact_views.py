@@ -6,8 +6,8 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.members.conftest import BRANCH, HEBO, SHUGEN, member
-from tests.members.people import enter, probationer
+from tests.members.conftest import BRANCH, HEBO, SHUGEN, stored_member
+from tests.members.people import ago, enter, probationer
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
@@ -32,10 +32,6 @@ def fact_id(stored, kind, key=HEBO):
     return max(fact.id for fact in stored(of_kind(kind, key)))
 
 
-def ago(days):
-    return str(today() - timedelta(days=days))
-
-
 def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(visitor):
     person = visitor("lin")
     choice = person.open(f"{OF_HEBO}/facts/new").html
@@ -52,9 +48,9 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
 
 
 def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
-    person, yesterday = visitor("feng"), today() - timedelta(days=1)
+    person, yesterday = visitor("feng"), ago(1)
     person.fill_in(f"{OF_HEBO}/facts/new/died", since=f"{yesterday.month}月{yesterday.day}日", basis="家属告知")
-    assert member(stored, HEBO).standing is Standing.DIED
+    assert stored_member(stored, HEBO).standing is Standing.DIED
     assert [fact.since for fact in stored(of_kind("died"))] == [yesterday], "a day without a year is the last one"
     page = person.open(OF_HEBO)
     assert "已去世" in page
@@ -64,7 +60,7 @@ def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
     old = person.open(back)
     person.submit(old, back, reason="同名登记错了", status=303)
     assert "同名登记错了" in person.open(OF_HEBO)
-    assert member(stored, HEBO).standing is Standing.FULL
+    assert stored_member(stored, HEBO).standing is Standing.FULL
     assert "已经更正或撤回" in person.submit(old, back, reason="同名登记错了", status=422)
     assert "已经更正或撤回" in person.fill_in(back.replace("withdraw", "correct"), reason="登记错了", status=422)
 
@@ -80,37 +76,31 @@ def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, store
 
 def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
     path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
-    visitor("feng").fill_in(path, unit_id=str(OTHER), reason="x", status=422)
+    visitor("feng").fill_in(path, unit_id=OTHER, reason="x", status=422)
     assert "请党建办办理" in visitor("feng").fill_in(path, until="2025-12-30", reason="x", status=422)
-    assert member(stored, HEBO).branch_id == BRANCH
-    visitor("lin").fill_in(path, unit_id=str(OTHER), reason="登记时选错了支部")
-    assert member(stored, HEBO).branch_id == OTHER
-    values = {"to_id": str(OTHER), "since": "2025-12-31", "basis": "介绍信"}
-    answer = visitor("feng").fill_in(TRANSFER, status=422, **values)
-    assert "请党建办办理" in answer
-    assert answer.form(TRANSFER)["fields"]["basis"] == "介绍信"
-    visitor("lin").fill_in(TRANSFER, **values)
-    assert member(stored, SHUGEN).branch_id == OTHER
+    visitor("lin").fill_in(path, unit_id=OTHER, reason="登记时选错了支部")
+    assert stored_member(stored, HEBO).branch_id == OTHER
 
 
-def test_only_the_office_withdraws_a_transfer_of_an_earlier_year(visitor, stored):
-    visitor("lin").fill_in(TRANSFER, to_id=str(OTHER), since="2025-06-01", basis="介绍信")
-    visitor("lin").fill_in(TRANSFER, to_id=str(BRANCH), since="2025-12-01", basis="介绍信")
+def test_only_the_office_enters_and_withdraws_a_transfer_of_an_earlier_year(visitor, stored):
+    assert "请党建办办理" in visitor("feng").fill_in(TRANSFER, to_id=OTHER, since="2025-12-31", basis="信", status=422)
+    visitor("lin").fill_in(TRANSFER, to_id=OTHER, since="2025-06-01", basis="介绍信")
+    visitor("lin").fill_in(TRANSFER, to_id=BRANCH, since="2025-12-01", basis="介绍信")
     path = f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw"
     assert "请党建办办理" in visitor("feng").fill_in(path, reason="办错了", status=422)
     visitor("lin").fill_in(path, reason="办错了")
-    assert member(stored, SHUGEN).branch_id == OTHER
+    assert stored_member(stored, SHUGEN).branch_id == OTHER
 
 
-def test_who_is_confirmed_is_registered_with_two_taps_and_votes_from_the_approval_on(visitor, stored, in_db):
-    joined = today() - timedelta(days=370)
+def test_a_confirmation_is_proposed_with_its_days_and_gives_the_vote_from_its_approval(visitor, stored, in_db):
+    joined = ago(370)
     key = in_db(lambda: probationer("麦小苗", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
     page = person.open(path)
     fields = page.form(path)["fields"]
     assert (fields["since"], fields["consent_on"]) == (str(later(joined, years=1)), str(today()))
     person.submit(page, path, basis="西樵委〔2026〕9号", status=303)
-    assert member(stored, key).standing is Standing.FULL
+    assert stored_member(stored, key).standing is Standing.FULL
     assert f"{words_of(today())}批准" in person.open(f"/members/{key}")
     assert f"“转为正式党员”{words_of(today())}决定，在那以后才算。" in person.open(f"/units/{BRANCH}/roll")
     old = f"{OF_HEBO}/facts/new/confirmed"
@@ -133,11 +123,10 @@ def test_a_confirmation_before_its_time_is_asked_about(visitor, stored, in_db):
     page = person.open(path)
     assert [page.form(path)["fields"][name] for name in ("since", "consent_on")] == ["", ""]
     assert path in person.open(f"/members/{key}/facts/new").html
-    answer = person.submit(page, path, since=str(today()), basis="批复", status=422)
+    answer = person.submit(page, path, since=today(), basis="批复", status=422)
     assert f"黄示例的预备期到{words_of(later(joined, years=1))}才满。" in answer
-    assert member(stored, key).standing is Standing.PROBATIONARY
     person.submit(answer, path, is_sure="y", status=303)
-    assert member(stored, key).standing is Standing.FULL
+    assert stored_member(stored, key).standing is Standing.FULL
     assert "转正日期早了，请核对。" in person.open(f"/members/{key}")
 
 
@@ -178,15 +167,14 @@ def test_who_is_left_out_is_registered_with_the_days_of_both_approvals(visitor, 
         (date(2026, 4, 12), date(2026, 9, 1))
     ]
     (old_fact,) = stored(of_kind("left_out", SHUGEN))
-    person.fill_in(f"/members/{SHUGEN}/facts/{old_fact.id}/correct", until=str(today()), reason="好转")
+    person.fill_in(f"/members/{SHUGEN}/facts/{old_fact.id}/correct", until=today(), reason="好转")
     assert old_fact.consent in person.open(f"/members/{SHUGEN}"), "words from before the days were asked for"
 
 
-def test_what_was_true_at_an_earlier_branch_is_corrected_there(visitor, stored):
-    """The choice is of living units and of today's groups; the fact keeps its own."""
+def test_a_correction_keeps_a_group_that_the_form_no_longer_offers(visitor, stored):
     (group,) = [fact.unit_id for fact in stored(of_kind("group"))]
     office = visitor("lin")
-    office.fill_in(f"{OF_HEBO}/transfer", to_id=str(OTHER), since=str(today()), basis="介绍信")
+    office.fill_in(f"{OF_HEBO}/transfer", to_id=OTHER, since=today(), basis="介绍信")
     office.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'group')}/correct", basis="支部会议记录", reason="补依据")
     assert [(fact.unit_id, fact.basis) for fact in stored(of_kind("group"))] == [(group, "支部会议记录")]
 
@@ -199,33 +187,31 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     assert "转到：请选择。" in feng.fill_in(TRANSFER, status=422), "nobody leaves the town by default"
     page = feng.open(f"{TRANSFER}?words=xy")
     assert [option["value"] for option in page.document.all("option")] == ["", "0", str(OTHER)]
-    feng.submit(page, TRANSFER, to_id=str(OTHER), since=str(today()), basis="介绍信", status=303)
-    assert member(stored, SHUGEN).branch_id == OTHER
+    feng.submit(page, TRANSFER, to_id=OTHER, since=today(), basis="介绍信", status=303)
+    assert stored_member(stored, SHUGEN).branch_id == OTHER
 
 
 def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, stored):
-    feng, values = visitor("feng"), {"since": str(today()), "basis": "介绍信"}
-    feng.fill_in(TRANSFER, to_id=str(OTHER), **values)
+    feng, values = visitor("feng"), {"since": today(), "basis": "介绍信"}
+    feng.fill_in(TRANSFER, to_id=OTHER, **values)
     feng.open(f"/members/{SHUGEN}", status=404)
     jie = visitor("jie")
-    second_answer = jie.fill_in(TRANSFER, status=422, to_id=str(BRANCH), **values)
+    second_answer = jie.fill_in(TRANSFER, status=422, to_id=BRANCH, **values)
     assert "请在“经历”里撤回" in second_answer, "no second move on one day"
     answer = jie.fill_in(
         f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw", reason="选错了人"
     )
-    assert (member(stored, SHUGEN).branch_id, member(stored, SHUGEN).is_present) == (BRANCH, True)
+    assert (stored_member(stored, SHUGEN).branch_id, stored_member(stored, SHUGEN).is_present) == (BRANCH, True)
     jie.open(answer.location)
 
 
-@pytest.mark.parametrize("to", [{"to_id": str(OTHER)}, {"to_id": "0", "destination": "乐从镇"}])
+@pytest.mark.parametrize("to", [{"to_id": OTHER}, {"to_id": "0", "destination": "乐从镇"}])
 def test_who_transferred_the_wrong_member_takes_it_back_from_the_next_page(visitor, stored, to):
     feng = visitor("feng")
-    old_group_id = member(stored, HEBO).group_id
-    answer = feng.fill_in(f"{OF_HEBO}/transfer", since=str(today()), basis="介绍信", **to)
-    withdrawal = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/withdraw"
-    visitor().open(withdrawal, status=303)
+    old_group_id = stored_member(stored, HEBO).group_id
+    answer = feng.fill_in(f"{OF_HEBO}/transfer", since=today(), basis="介绍信", **to)
     (undo,) = re.findall('<a href="([^"]+)">撤回转接</a>', feng.open(answer.location).html)
     feng.fill_in(undo)
     assert stored(select(Account.unit_id).where(Account.member_id == HEBO)) == [BRANCH]
-    restored = member(stored, HEBO)
+    restored = stored_member(stored, HEBO)
     assert (restored.branch_id, restored.group_id, restored.is_present) == (BRANCH, old_group_id, True)

@@ -5,24 +5,23 @@ from datetime import date
 import pytest
 from flask import current_app
 
-from tests.cast import account, member, one, unit
+from tests.batches import confirmed, rolled_back
+from tests.cast import member, one, unit
 from tests.imports.staged import open_questions, read_now, staged_rows, taken_in
 from tests.members.people import enrol, enter
 from tests.members.previews import checked_preview
+from tests.organisation.conftest import group_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import confirm
 from xiqiao.imports.columns import also
 from xiqiao.imports.importers import Action
 from xiqiao.imports.rereading import read_with_answers
-from xiqiao.imports.roll_backs import roll_back, traces_of
+from xiqiao.imports.roll_backs import traces_of
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import CREATE, WHETHER_TO_CREATE
 from xiqiao.members.import_posts import PostsImporter, read_post
 from xiqiao.members.importer import departures_to_enter
 from xiqiao.members.models import Fact, Member, Post
-from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit
 
 #: A line of a list, and words of its preview.
 ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,手机,人员类别,备注
@@ -98,14 +97,14 @@ def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context
     checked_preview("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
     batch = checked_preview(GROUPS, "members")
     read_with_answers(batch, {}, {WHETHER_TO_CREATE: CREATE}, at=now())
-    confirm(batch := read_now(batch), by=account("lin"), at=now())
+    batch = confirmed(read_now(batch))
     enter(member("潘秀珍"), FactKind.DIED, str(today()))
     assert one(Member, name="何炳坤", group_id=unit("第一小组").id)
     former_stay = one(Fact, batch_id=batch.id, unit_id=unit("第二小组").id)
     assert former_stay.basis == one(Fact, id=former_stay.replaces_id).basis
     with current_app.test_request_context():
         assert [step.title for step in departures_to_enter(batch)] == ["登记罗耀祥的变动"]
-    roll_back(batch, by=account("lin"), at=now())
+    rolled_back(batch)
     assert one(Member, name="何炳坤", group_id=unit("第二小组").id)
     assert (member("郭美玲").group_id, unit("新小组").ended_on) == (None, today())
 
@@ -113,12 +112,11 @@ def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context
 def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
     enrol("潘秀珍", short="东一")
     enrol("潘秀珍", short="西一", birth="1975-02")
-    create_unit(UnitKind.PARTY_GROUP, "东二新组", "新组", unit("东二"))
+    group_of(unit("东二"), "新组")
     for kind in ("secretary", "committee_member"):
         span = {"since": date(2026, 1, 1), "until": date(2026, 5, 31)}
         db.session.add(Post(unit=unit("东二"), member=member("苏雪梅"), kind=kind, **span))
-    batch = checked_preview(POSTS, "posts")
-    confirm(batch, by=account("lin"), at=now())
+    batch = confirmed(checked_preview(POSTS, "posts"))
     assert one(Post, basis="88号").member_id == member("冯月好").id
     assert one(Post, left_basis="88号").until == date(2026, 11, 30)
     one(Post, kind="committee_member", since=today()).until = today()

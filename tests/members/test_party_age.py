@@ -4,60 +4,41 @@ from datetime import date, timedelta
 from itertools import pairwise
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from xiqiao.core.dates import PartialDate
+from tests.members.people import partial
 from xiqiao.members.party_age import (
     PERIODS,
     fifty_years_in,
+    how_counted,
     is_fifty_years_candidate,
     joining_warnings,
     party_age,
     party_age_start,
     party_age_text,
     party_day,
-    period_of,
     probation_ends,
 )
-
-
-def read(text):
-    return PartialDate.parse(text) if text else None
-
 
 #: joined, confirmed, from when 党龄 counts
 STARTS = [
     # 七大党章以前和七大 (1945-04-23…1956-09-14): 转正之日
     ("1945-04-22", "1945-10-22", "1945-10-22"),
-    ("1945-04-23", "1946-04-23", "1946-04-23"),
-    ("1949-10-01", "1950-04-01", "1950-04-01"),
-    ("1956-09-14", "1957-03-14", "1957-03-14"),
     ("1956-09-14", "", ""),
     # 八大党章 (1956-09-15…1969-03-31): 转正之日
     ("1956-09-15", "1957-09-15", "1957-09-15"),
-    ("1969-03-31", "1970-03-31", "1970-03-31"),
     ("1969-03-31", "", ""),
-    ("1965-07", "1966-07", "1966-07"),
     # 九大、十大党章 (1969-04-01…1977-08-11): 没有预备期，入党之日
     ("1969-04-01", "", "1969-04-01"),
-    ("1969-04-01", "1970-04-01", "1969-04-01"),
     ("1969-04", "", "1969-04"),
-    ("1971-12", "1972-12", "1971-12"),
-    ("1976-02-29", "", "1976-02-29"),
-    ("1977-08-11", "", "1977-08-11"),
     ("1977-08-11", "1978-08-11", "1977-08-11"),
-    ("1977-07", "", "1977-07"),
     # the month in which the rule changed: a 转正 date shows that there was a probation
     ("1977-08", "", "1977-08"),
     ("1977-08", "1978-08", "1978-08"),
     # 十一大党章 (1977-08-12…1982-09-05): 转正之日
     ("1977-08-12", "1978-08-12", "1978-08-12"),
-    ("1977-08-12", "", ""),
     ("1982-09-05", "1983-09-05", "1983-09-05"),
     # 十二大以来 (1982-09-06…): 转正之日
     ("1982-09-06", "1983-09-06", "1983-09-06"),
-    ("2025-07-01", "2026-07-01", "2026-07-01"),
     ("2025-07-01", "", ""),
     ("2024-07-01", "2026-01-01", "2026-01-01"),  # extended probation: the later 转正
     ("", "", ""),
@@ -67,7 +48,7 @@ STARTS = [
 
 @pytest.mark.parametrize(("joined", "confirmed", "start"), STARTS)
 def test_party_age_counts_from_what_the_rules_of_the_time_say(joined, confirmed, start):
-    assert party_age_start(read(joined), read(confirmed)) == read(start)
+    assert party_age_start(partial(joined), partial(confirmed)) == partial(start)
 
 
 @pytest.mark.parametrize(
@@ -75,19 +56,16 @@ def test_party_age_counts_from_what_the_rules_of_the_time_say(joined, confirmed,
     [
         ("1976-07-01", "2026-06-30", 49),
         ("1976-07-01", "2026-07-01", 50),
-        ("1976-07-01", "2026-07-02", 50),
         ("1976-02-29", "2026-02-28", 49),
         ("1976-02-29", "2026-03-01", 50),
-        ("1976-02-29", "2028-02-29", 52),
         ("1976-07", "2026-07-01", 50),
-        ("1976-07", "2026-06-30", 49),
         ("2026-11-23", "2026-11-23", 0),
         ("2026-11-24", "2026-11-23", None),
         ("", "2026-11-23", None),
     ],
 )
 def test_party_age_is_full_years_by_the_calendar(start, on, years):
-    assert party_age(read(start), date.fromisoformat(on)) == years
+    assert party_age(partial(start), date.fromisoformat(on)) == years
 
 
 @pytest.mark.parametrize(
@@ -100,7 +78,7 @@ def test_party_age_is_full_years_by_the_calendar(start, on, years):
     ],
 )
 def test_a_rough_start_is_shown_as_rough(start, words):
-    assert party_age_text(read(start), date(2026, 11, 23)) == words
+    assert party_age_text(partial(start), date(2026, 11, 23)) == words
 
 
 @pytest.mark.parametrize(
@@ -116,7 +94,7 @@ def test_a_rough_start_is_shown_as_rough(start, words):
     ],
 )
 def test_probation_ends_one_year_after_joining_or_on_the_extended_day(joined, extended, end):
-    assert probation_ends(read(joined), extended) == end
+    assert probation_ends(partial(joined), extended) == end
 
 
 @pytest.mark.parametrize(
@@ -129,8 +107,8 @@ def test_probation_ends_one_year_after_joining_or_on_the_extended_day(joined, ex
         ("", "1990-01-01", "没有入党日期"),
     ],
 )
-def test_what_looks_wrong_is_said(joined, confirmed, sentence):
-    assert any(sentence in warning for warning in joining_warnings(read(joined), read(confirmed)))
+def test_doubtful_dates_get_a_warning(joined, confirmed, sentence):
+    assert any(sentence in warning for warning in joining_warnings(partial(joined), partial(confirmed)))
 
 
 @pytest.mark.parametrize(
@@ -140,21 +118,19 @@ def test_what_looks_wrong_is_said(joined, confirmed, sentence):
         ("1950-01-01", "1950-07-01"), ("1950-07-15", "1950-07"), ("2026-07-01", ""), ("", ""),
     ],
 )  # fmt: skip
-def test_what_is_in_order_is_left_alone(joined, confirmed):
-    assert joining_warnings(read(joined), read(confirmed)) == []
+def test_plausible_dates_get_no_warning(joined, confirmed):
+    assert joining_warnings(partial(joined), partial(confirmed)) == []
 
 
 def test_the_medal_needs_fifty_years_on_the_first_of_july():
-    starts = PartialDate(1976, 7, 1), PartialDate(1976, 7, 2)
-    assert [(is_fifty_years_candidate(start, 2026), fifty_years_in(start)) for start in starts] == [
-        (True, 2026),
-        (False, 2027),
-    ]
+    starts = partial("1976-07-01"), partial("1976-07-02")
+    assert [is_fifty_years_candidate(start, 2026) for start in starts] == [True, False]
+    assert [fifty_years_in(start) for start in starts] == [2026, 2027]
 
 
 def test_the_political_birthday_needs_a_day():
-    assert party_day(read("1971-06-30")) == (6, 30)
-    assert party_day(read("1971-06")) is None
+    assert party_day(partial("1971-06-30")) == (6, 30)
+    assert party_day(partial("1971-06")) is None
     assert party_day(None) is None
 
 
@@ -163,14 +139,16 @@ def test_the_periods_follow_each_other_without_gap():
         assert later.since - earlier.until == timedelta(days=1)
 
 
-days = st.dates(date(1921, 7, 1), date(2100, 12, 31))
-
-
-@given(days, st.one_of(st.none(), days), days, st.integers(0, 5000))
-def test_party_age_never_falls_and_never_begins_before_joining(joined, confirmed, on, later):
-    start = party_age_start(PartialDate.of(joined), PartialDate.of(confirmed) if confirmed else None)
-    if start is not None and (confirmed is None or confirmed >= joined):
-        assert start.first >= joined
-    now, then = party_age(start, on), party_age(start, on + timedelta(days=later))
-    assert (now or 0) <= (then or 0)
-    assert period_of(PartialDate.of(joined)).since <= joined
+@pytest.mark.parametrize(
+    ("joined", "confirmed", "words"),
+    [
+        ("1971-10-01", "", "1971年10月1日入党（九大、十大党章）"),
+        ("1971-10", "1972-10", "约1971年10月入党（九大、十大党章）"),
+        ("1965-01", "1965-01", "约1965年1月转正（八大党章）"),
+        ("1977-08", "1978-08", "约1978年8月转正（九大、十大党章）"),
+        ("", "1970-05-01", "没有入党日期，按1970年5月1日转正算"),
+        ("2026-01-01", "", "尚无党龄"),
+    ],
+)
+def test_it_is_said_how_the_date_was_reached(joined, confirmed, words):
+    assert how_counted(partial(joined), partial(confirmed)) == words

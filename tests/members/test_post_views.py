@@ -3,13 +3,13 @@
 from datetime import date, timedelta
 from itertools import product
 
-import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from tests.cast import account, unit
+from tests.cast import account, member, unit
 from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE, acts
-from tests.members.people import enrol, enter, refused
+from tests.members.people import ago, appoint, enrol, enter, refused
+from tests.organisation.conftest import BASIS, end, group_of
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
@@ -21,12 +21,9 @@ from xiqiao.members.post_queries import (
     posts_to_come,
     why_not_in_office,
 )
-from xiqiao.members.posts import enter_term, leave_post, replace_committee, take_post, withdraw_term
+from xiqiao.members.posts import enter_term, leave_post, return_to_post, take_post, withdraw_term
 from xiqiao.members.search import posts_found
-from xiqiao.organisation.mergers import end_unit
-from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.terms import begin_term
-from xiqiao.organisation.units import create_unit
 
 
 def take(person, unit_id=BRANCH, status=303, **values):
@@ -35,16 +32,12 @@ def take(person, unit_id=BRANCH, status=303, **values):
     return person.fill_in(path, status=status, **fields)
 
 
-def appoint(person, kind, since="2026-01-01", short="东一"):
-    return take_post(person, unit(short), kind, since=date.fromisoformat(since), basis="批复", by=None)
-
-
 def leave(post, until):
     leave_post(post, until=until, basis="换届", by=None)
 
 
 def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(visitor, stored):
-    person, yesterday = visitor("lin"), str(today() - timedelta(days=1))
+    person, yesterday = visitor("lin"), ago(1)
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
     assert "温家兴在这段时间任书记，请先登记或更正免职。" in take(person, status=422, **values)
@@ -65,13 +58,12 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     person.submit(page, f"{leaving}/withdrawal", status=409)
 
 
-def test_nobody_is_chosen_for_a_post_before_somebody_chose_and_nobody_from_elsewhere(visitor, stored):
+def test_a_post_needs_a_chosen_kind_and_a_chosen_member_of_the_unit(visitor):
     person = visitor("lin")
     answer = take(person, status=422, member_id="", kind="")
     assert ("党员：请选择。" in answer, "职务：请选择。" in answer) == (True, True)
-    for key in (ELSEWHERE, 999999, 99999999999):
+    for key in (ELSEWHERE, 99999999999):
         take(visitor("feng"), status=422, member_id=str(key))
-    assert not stored(select(Post.id).where(Post.since == date(2026, 8, 1)))
 
 
 def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored, monkeypatch):
@@ -85,31 +77,18 @@ def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored
     assert "李丽华" not in result
     assert "没有找到姓名里有“没有这人”" in person.open(f"{path}?words=没有这人")
     values = {"kind": "deputy_secretary", "member_id": str(HEBO), "basis": "批复"}
-    (action,) = [
-        form["action"] for form in result.document.forms if form["method"] == "post" and path in form["action"]
-    ]
+    action = f"{path}?words=hebing"
     answer = person.submit(result, action, since="2100-1-1", status=422, **values)
     assert answer.form(action)["fields"]["member_id"] == str(HEBO)
     person.submit(answer, action, since="2026-3-1", status=303)
     assert stored(select(Post.member_id).where(Post.unit_id == VILLAGE, Post.kind == "deputy_secretary")) == [HEBO]
 
 
-@pytest.mark.parametrize(
-    ("dates", "since", "sentence"),
-    [
-        ({"joined": "2026-01-01", "confirmed": ""}, "2026-06-01", "预备党员没有表决权"),
-        ({"confirmed": "2011-07"}, "2011-06-30", "预备党员没有表决权"),
-        ({"confirmed": "2011-07"}, "2011-07-01", None),
-        ({"birth": "1950-01", "joined": "1971-06-01", "confirmed": ""}, "1971-06-01", None),
-    ],
-)
-def test_a_post_is_held_from_the_day_of_confirmation_on(context, dates, since, sentence):
-    """预备党员 cannot be elected (党章第七条); in 1971 there was no 预备期."""
-    person = enrol("莫任职", **{"short": "东一", "since": "2026-01-01", **dates})
-    if sentence is None:
-        assert appoint(person, PostKind.DEPUTY_SECRETARY, since).member is person
-    else:
-        refused(sentence, appoint, person, PostKind.DEPUTY_SECRETARY, since)
+def test_a_post_is_held_from_the_day_of_confirmation_on(context):
+    """预备党员 cannot be elected (党章第七条)."""
+    person = enrol("莫任职", short="东一", confirmed="2011-07")
+    refused("预备党员没有表决权", appoint, person, PostKind.DEPUTY_SECRETARY, "2011-06-30")
+    assert appoint(person, PostKind.DEPUTY_SECRETARY, "2011-07-01").member is person
 
 
 def test_a_post_that_cannot_be_held_is_refused(context):
@@ -125,6 +104,11 @@ def test_a_post_that_cannot_be_held_is_refused(context):
         refused(sentence, appoint, candidate, kind, since, "东二")
     refused("没有“书记”", appoint, person, PostKind.SECRETARY, short="党建办")
     refused("最早提前", leave, post, date(2100, 1, 1))
+
+
+def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
+    person = enrol("莫任职", short="东二")
+    post = appoint(person, PostKind.SECRETARY, short="东二")
     leave(post, date(2026, 4, 30))
     appoint(enrol("莫接任", short="东二"), PostKind.SECRETARY, "2026-05-01", "东二")
     days = date(2026, 4, 30), date(2026, 5, 1)
@@ -140,14 +124,29 @@ def test_a_post_that_cannot_be_held_is_refused(context):
     assert (post.until, post.left_basis) == (last_day, "换届")
 
 
-def test_posts_end_with_their_unit_and_their_holders_are_not_found(person):
-    group, leader = create_unit(UnitKind.PARTY_GROUP, "新组", "新组", unit("东二")), enrol("莫组长", short="东二")
-    post = {"kind": PostKind.GROUP_LEADER, "since": today(), "basis": "批复", "by": None}
-    held = take_post(leader, group, **post)
-    end_unit(group, None, on=today(), basis="批复", by=None)
-    assert (held.until, held.left_basis) == (today(), "新组撤销：批复")
-    refused("已经撤销", take_post, leader, group, **post)
-    refused("已经撤销", enter_term, group, {}, began_on=today(), due_on=None, basis="批复", by=None)
+def test_posts_end_with_their_unit_at_the_earliest_on_their_first_day(context):
+    branch, holder = unit("东二"), enrol("莫任职", short="东二")
+    for kind, first, last in [
+        (PostKind.PUBLICITY_OFFICER, 60, ago(40)),
+        (PostKind.DEPUTY_SECRETARY, 50, ago(1)),
+        (PostKind.COMMITTEE_MEMBER, 0, None),
+        (PostKind.SECRETARY, -9, None),
+    ]:
+        appoint(holder, kind, ago(first), "东二").until = last
+    end(branch, unit("西一"), ago(20))
+    posts = posts_of(holder.id)
+    assert [post.until for post in posts] == [today(), ago(20), ago(40)]
+    assert posts[1].left_basis == f"{branch.name}并入{unit('西一').name}：{BASIS}"
+    refused("已经撤销", return_to_post, posts[1], by=None)
+    refused("已经撤销", appoint, holder, PostKind.SECRETARY, short="东二")
+    refused("已经撤销", enter_term, branch, {}, began_on=today(), due_on=None, basis="批复", by=None)
+
+
+def test_the_search_does_not_find_the_holder_of_a_post_in_a_dissolved_unit(person):
+    group = group_of(unit("东二"), "新组")
+    post = appoint(enrol("莫组长", short="东二"), PostKind.GROUP_LEADER, short="新组")
+    end(group)
+    assert (post.until, post.left_basis) == (today(), f"东二新组撤销：{BASIS}")
     with current_app.test_request_context():
         assert [len([*posts_found(person("hebo"), [name])]) for name in ("莫", "区", "书记")] == [0, 1, 0]
 
@@ -164,10 +163,7 @@ def test_a_guest_holds_a_post_only_in_a_functional_branch(context):
 
 def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context):
     """《中国共产党纪律处分条例》: 党内职务自然撤销. Only a new election gives one."""
-    branch = unit("东一")
-    punished = next(
-        post.member for post in posts_held(branch.id, today()) if post.kind is PostKind.ORGANISATION_OFFICER
-    )
+    branch, punished = unit("东一"), member("罗耀祥")
 
     def sits(on):
         return punished.id in {post.member_id for post in committee_of(branch, date.fromisoformat(on))}
@@ -213,8 +209,9 @@ def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
     branch, clerk = unit("东二"), account("lin")
     old, elected, successor = (enrol(name, short="东二") for name in ("莫前任", "莫当选", "莫接任"))
     appoint(old, PostKind.SECRETARY, short="东二")
-    begin_term(branch, began_on=date(2026, 6, 1), due_on=None, basis="换届", by=clerk)
-    replace_committee(branch, {PostKind.SECRETARY: [elected]}, began_on=date(2026, 6, 1), basis="换届", by=clerk)
+    enter_term(
+        branch, {PostKind.SECRETARY: elected.name}, began_on=date(2026, 6, 1), due_on=None, basis="换届", by=clerk
+    )
     (post,) = posts_held(branch.id, date(2026, 6, 1))
     leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")

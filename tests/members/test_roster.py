@@ -8,9 +8,9 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import func, select
 
-from tests.accounts.test_role_grants import give
+from tests.accounts.access import give
 from tests.cast import one
-from tests.members.conftest import BRANCH, PHONE, acts
+from tests.members.conftest import BRANCH, PHONE
 from tests.members.people import enrol, enter
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
@@ -23,9 +23,9 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 
-def exported(visitor, login="lin", **values):
-    person, path = visitor(login), f"/units/{BRANCH}/roster"
-    return person.submit(person.open(path), path, **{"reason": "上报区委组织部", "way": "workbook", **values})
+def exported(visitor, status=200, **values):
+    answers = {"reason": "上报区委组织部", "way": "workbook", **values}
+    return visitor("lin").fill_in(f"/units/{BRANCH}/roster", status=status, **answers)
 
 
 def cells_of(answer):
@@ -44,25 +44,19 @@ def test_nobody_waits_while_a_roster_is_written_down(visitor, monkeypatch, way):
 
     for name in ("roster_workbook", "page"):
         monkeypatch.setattr(roster_views, name, partial(write_meanwhile, do=getattr(roster_views, name)))
-    person, path = visitor("lin"), f"/units/{BRANCH}/roster"
-    answer = person.open(path)
-    saved.clear()
-    assert person.submit(answer, path, reason="上报", way=way).status == 200
-    assert len(saved) == 1
+    exported(visitor, way=way)
+    assert len(saved) == 2, "the form and the roster"
 
 
 def test_a_roster_whose_trace_cannot_be_kept_does_not_leave(visitor, monkeypatch):
     def no_room(*_, **__):
         raise Busy
 
-    person, path = visitor("lin"), f"/units/{BRANCH}/roster"
-    answer = person.open(path)
     monkeypatch.setattr(roster_views, "record", no_room)
-    refused = person.submit(answer, path, reason="上报", way="workbook")
-    assert (refused.status, refused.response.mimetype) == (503, "text/html")
+    assert exported(visitor, status=503).response.mimetype == "text/html"
 
 
-def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor, stored):
+def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor, in_db):
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"
     assert len(rows) == 2 + 10 + 1
@@ -72,9 +66,8 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert "'麦小苗', '女', '2001-05-04'" in str(rows)
     assert "支部委员会', '第一小组', '正式党员', '1966-01', '1967-01'" in str(rows)
     assert PHONE not in str(rows)
+    assert "上报区委组织部" in in_db(lambda: one(Entry, act="member.roster_exported").details)
     assert PHONE in str(cells_of(exported(visitor, with_phone="y")))
-    assert acts(stored) == ["member.roster_exported"]
-    assert "上报区委组织部" in stored(select(Entry.details).order_by(Entry.seq.desc()).limit(1))[0]
 
 
 def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strokes(visitor):

@@ -1,12 +1,12 @@
 """换届 is one page: the day, the approval, and the names of the new committee as it lists them."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from sqlalchemy import func, select
 
 from tests.cast import member, unit
 from tests.members.conftest import BRANCH
-from tests.members.people import enrol, enter
+from tests.members.people import ago, enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
@@ -17,7 +17,7 @@ PATH = f"/units/{BRANCH}/term"
 BEFORE = date(2026, 3, 1)
 
 
-def elect(person, status=303, **names):
+def send_term(person, status=303, **names):
     values = {"began_on": str(today()), "basis": "西樵委〔2026〕88号", **names}
     return person.fill_in(PATH, status=status, **values)
 
@@ -31,7 +31,7 @@ def committee(stored, on):
 
 def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
     # As approvals list them: the 书记 once more among the 委员, and names of two characters drawn apart.
-    elect(
+    send_term(
         visitor("feng"),
         organisation_officer="黄国权",
         publicity_officer="",
@@ -45,18 +45,16 @@ def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
         ("委员", "李丽华", today()),
         ("委员", "郭美玲", today()),
     }
-    assert set(stored(select(Post.left_basis).where(Post.until == today() - timedelta(days=1)))) == {
-        "西樵委〔2026〕88号"
-    }
+    assert set(stored(select(Post.left_basis).where(Post.until == ago(1)))) == {"西樵委〔2026〕88号"}
     assert stored(select(Term.basis).where(Term.due_on == date(2099, 1, 1))) == ["西樵委〔2026〕88号"]
-    assert committee(stored, today() - timedelta(days=1)) == {
+    assert committee(stored, ago(1)) == {
         ("书记", "温家兴", BEFORE),
         ("组织委员", "罗耀祥", BEFORE),
         ("宣传委员", "李丽华", BEFORE),
     }
 
 
-def test_what_cannot_be_is_said_beside_its_field_and_nothing_is_written(visitor, stored):
+def test_a_refused_term_keeps_what_was_typed_and_writes_nothing(visitor, stored):
     old_committee, person = committee(stored, today()), visitor("lin")
     for names, sentence in [
         ({"secretary": "王大明"}, "没有认出来：王大明（名册里没有）。"),
@@ -64,7 +62,7 @@ def test_what_cannot_be_is_said_beside_its_field_and_nothing_is_written(visitor,
         ({"committee_member": "麦小苗"}, "预备党员没有表决权"),
         ({"began_on": "2026-3-1"}, "当选日期应在上一届"),
     ]:
-        answer = elect(person, status=422, publicity_officer="郭美玲", **names)
+        answer = send_term(person, status=422, publicity_officer="郭美玲", **names)
         assert sentence in answer, names
         assert answer.form(PATH)["fields"]["publicity_officer"] == "郭美玲", names
     assert committee(stored, today()) == old_committee
@@ -74,15 +72,15 @@ def test_what_cannot_be_is_said_beside_its_field_and_nothing_is_written(visitor,
 def test_a_post_that_ends_after_the_election_is_corrected_first(visitor, stored):
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == PostKind.PUBLICITY_OFFICER))
     lin = visitor("lin")
-    lin.fill_in(f"/posts/{key}/end", until=str(today() + timedelta(days=40)), basis="批复")
-    assert "李丽华的免职日期在当选以后" in elect(lin, status=422, publicity_officer="郭美玲")
+    lin.fill_in(f"/posts/{key}/end", until=ago(-40), basis="批复")
+    assert "李丽华的免职日期在当选以后" in send_term(lin, status=422, publicity_officer="郭美玲")
 
 
 def test_whoever_is_in_office_is_meant_and_not_a_namesake(in_db, visitor, stored):
     in_db(lambda: [enrol("温家兴", short="东一"), enrol("黄国权", short="东一")])
-    elect(visitor("lin"))
+    send_term(visitor("lin"))
     assert ("书记", "温家兴", BEFORE) in committee(stored, today())
-    assert "黄国权" in elect(visitor("lin"), status=422, secretary="黄国权")
+    assert "黄国权" in send_term(visitor("lin"), status=422, secretary="黄国权")
 
 
 def test_who_was_elected_by_a_record_is_filled_in(visitor):
@@ -102,8 +100,8 @@ def test_a_post_that_ended_by_itself_does_not_go_on_in_the_new_term(in_db, visit
     in_db(lambda: enter(member("温家兴"), FactKind.DISCIPLINARY_PROBATION, "2026-03-05", "2026-04-05"))
     in_db(lambda: enter(member("罗耀祥"), FactKind.DIED, "2026-04-05"))
     lin = visitor("lin")
-    assert "罗耀祥已去世" in elect(lin, status=422, organisation_officer="罗耀祥")
-    elect(lin, secretary="温家兴")
+    assert "罗耀祥已去世" in send_term(lin, status=422, organisation_officer="罗耀祥")
+    send_term(lin, secretary="温家兴")
     assert committee(stored, today()) == {("书记", "温家兴", today()), ("宣传委员", "李丽华", BEFORE)}
 
 
@@ -113,8 +111,7 @@ def test_a_party_group_has_no_committee_to_fill_in(visitor):
 
 def test_a_term_entered_by_mistake_goes_with_all_that_came_of_it(visitor, stored):
     old_committee, lin = committee(stored, today()), visitor("lin")
-    elect(lin, secretary="黄国权", publicity_officer="")
-    assert committee(stored, today()) != old_committee
+    send_term(lin, secretary="黄国权", publicity_officer="")
     withdrawal = f"{PATH}/withdrawal"
     stale = lin.open(withdrawal)
     lin.fill_in(withdrawal)

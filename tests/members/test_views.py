@@ -1,12 +1,17 @@
 """The list of members, and one member's page: who sees whom, and whose phone."""
 
+import re
+
 from sqlalchemy import func, select
 
+from tests.cast import member
 from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN, acts
+from tests.rulebook.rules import set_rule
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.members.models import Fact
+from xiqiao.rulebook.settings import NAME_ORDER
 
 
 def test_a_branch_sees_its_own_people_and_the_office_all(visitor):
@@ -76,3 +81,11 @@ def test_the_page_masks_the_phone_and_showing_it_leaves_a_trace_without_the_numb
 def test_no_list_shows_a_whole_phone(visitor):
     for path in ("/members", f"/units/{BRANCH}/roll", "/visits", f"/units/{BRANCH}"):
         assert PHONE not in visitor("lin").open(path)
+
+
+def test_a_new_name_takes_its_place_by_strokes_or_by_pinyin_as_the_office_chose(visitor, in_db):
+    with in_db:
+        member("何炳坤").name, member("关树根").name = "丁一", "阿阿"
+    assert re.search("丁一.*冯月好.*阿阿", visitor("lin").open("/members").words)
+    in_db(lambda: set_rule(NAME_ORDER, "pinyin"))
+    assert re.search("阿阿.*丁一.*冯月好", visitor("lin").open("/members").words)

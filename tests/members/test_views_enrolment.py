@@ -4,7 +4,7 @@ import re
 
 from sqlalchemy import select
 
-from tests.members.conftest import BRANCH, GROUP, HEBO, member
+from tests.members.conftest import BRANCH, GROUP, HEBO, stored_member
 from xiqiao.members.models import Member, Standing
 from xiqiao.organisation.models import Unit
 
@@ -31,9 +31,9 @@ def test_a_stale_edit_shows_both_versions_and_saves_when_sent_again(visitor, sto
     visitor("wen").fill_in(EDIT, name="何秉坤", sex="female", birth="1948-4", phone="13800009999", note="他写的")
     conflict = feng.submit(page, EDIT, note="我写的", status=409)
     assert all(value in conflict for value in ("何秉坤", "1948年4月", "13800009999", "他写的"))
-    assert member(stored, HEBO).sex.label == "女"
+    assert stored_member(stored, HEBO).sex.label == "女"
     feng.submit(conflict, EDIT, status=303)
-    assert member(stored, HEBO).note == "我写的"
+    assert stored_member(stored, HEBO).note == "我写的"
 
 
 def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored):
@@ -61,18 +61,18 @@ def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored
         ({"joined": "2026-7-1", "confirmed": "2025-7-1"}, ["早于入党日期"]),
         ({"confirmed": "2100-7"}, ['id="confirmed-error"']),
         ({"group_id": "999"}, []),
+        ({"birth": "", "joined": "1972-5-1", "confirmed": "", "is_probationary": "y"}, ["没有预备期"]),
         ({"note": "身份证44062119900101123X"}, ["本系统不收身份证号，请删去。"]),
         ({"basis": "４４０６２１１９９００１０１１２３４"}, ["本系统不收身份证号，请删去。"]),
     ]:
         answer = person.submit(page, ENROL, status=422, **{**VALID, **values})
         assert [sentence for sentence in sentences if sentence not in answer] == [], values
-        assert enrolled(stored) == [], values
+    assert enrolled(stored) == []
     leaving = f"/members/{HEBO}/facts/new/away"
-    last_answer = person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
-    assert "本系统不收身份证号，请删去。" in last_answer
+    assert "不收身份证号" in person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
 
 
-def test_who_should_have_been_confirmed_is_not_taken_for_a_probationer_in_silence(visitor, stored):
+def test_without_a_confirmation_that_is_overdue_the_form_asks_whether_it_is_a_probationer(visitor, stored):
     person, values = visitor("feng"), {"sex": "male", "basis": "介绍信"}
     page = person.open(ENROL)
     for name, joined in (("陆阿金", ""), ("陆阿银", "1990-7-1")):
@@ -115,8 +115,3 @@ def test_who_was_entered_by_mistake_is_taken_back_and_may_return(visitor, stored
     transfer = f"/members/{new_member.id}/transfer"
     person.fill_in(transfer, to_id=str(BRANCH), since="今天", basis="核对过")
     assert "陆阿金" in person.open(f"/members?unit={BRANCH}")
-
-
-def test_nobody_is_on_probation_who_joined_when_there_was_none(visitor):
-    values = {"name": "梁新", "sex": "male", "joined": "1972-5-1", "is_probationary": "y", "basis": "批复"}
-    assert "没有预备期" in visitor("feng").fill_in("/members/enrol/4", status=422, **values)

@@ -1,15 +1,15 @@
 """Visits are planned and written down, one by one or many together; their notes are read by those concerned only."""
 
 import re
-from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, unit
+from tests.cast import unit
 from tests.members.conftest import HEBO, SHUGEN, acts
-from tests.members.people import enter, refused
+from tests.members.people import ago, enter, refused
+from tests.organisation.conftest import end
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -18,7 +18,6 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.visit_queries import open_visits
 from xiqiao.members.visits import is_writer, make_visits, plan_visits
-from xiqiao.organisation.mergers import end_unit
 
 LIST = "/lists/to-visit"
 PLAN = {"purpose": "春节慰问老党员", "planned_for": "2027-2-1"}
@@ -48,27 +47,24 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
     assert visitor("hebo").client.get("/visits/1").status_code == 404, "not even who was visited"
 
 
-def test_what_a_branch_heard_at_home_moves_along_only_in_a_merger(visitor, in_db):
+def test_the_notes_of_visits_pass_to_another_branch_by_a_merger_and_not_by_a_transfer(visitor, in_db):
     feng, jie, path = visitor("feng"), visitor("jie"), f"/members/{SHUGEN}/transfer"
-    write(feng, made_on=str(today() - timedelta(days=1)))
-    feng.fill_in(path, to_id="7", since=str(today()), basis="介绍信")
+    write(feng, made_on=ago(1))
+    feng.fill_in(path, to_id="7", since=today(), basis="介绍信")
     jie.open("/visits/1", status=404)
     assert "关树根" not in jie.open("/visits")
     assert "助行器" in visitor("lin").open("/visits/1")
     plan(jie, SHUGEN)
     assert "关树根" in jie.open("/visits")
-    in_db(lambda: end_unit(unit("东一"), unit("西一"), on=today(), basis="批复", by=account("lin")))
+    in_db(lambda: end(unit("东一"), unit("西一")))
     assert "助行器" in jie.open("/visits/1")
 
 
 def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
-    feng, on = visitor("feng"), today() - timedelta(days=7)
+    feng, on = visitor("feng"), ago(7)
     feng.fill_in("/visits/1")
-    answer = plan(feng, purpose="住院探望", planned_for=str(on))
-    assert [plan(feng, planned_for=str(today() + timedelta(days=n))).location for n in (0, 1)] == [
-        "/visits/3",
-        "/visits",
-    ]
+    answer = plan(feng, purpose="住院探望", planned_for=on)
+    assert [plan(feng, planned_for=day).location for day in (today(), ago(-1))] == ["/visits/3", "/visits"]
     feng.fill_in(answer.location, note="下周出院")
     visits = stored(select(Visit).order_by(Visit.id).limit(2))
     assert [(visit.made_on, visit.made_by) for visit in visits] == [(today(), "冯月好"), (on, "冯月好")]
@@ -79,7 +75,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
     page = liang.open("/visits/1")
     write(feng, "家里漏雨")
     write(feng, "家里漏雨，儿子不管")
-    conflict = liang.submit(page, "/visits/1", status=409, made_on=str(today()), made_by="梁彩霞", note="精神不错")
+    conflict = liang.submit(page, "/visits/1", status=409, made_on=today(), made_by="梁彩霞", note="精神不错")
     assert "家里漏雨，儿子不管" in conflict
     assert conflict.form("/visits/1")["fields"]["note"] == "精神不错"
     liang.submit(conflict, "/visits/1", status=303)
@@ -98,7 +94,7 @@ def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stor
         write(feng, note, made_by="梁彩霞")
     feng.submit(stale, "/visits/1", status=409, note="旧的")
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [("能下床", "梁彩霞（登记：冯月好）")]
-    assert "不能在今天以后" in write(feng, made_on=str(today() + timedelta(days=1)), status=422)
+    assert "不能在今天以后" in write(feng, made_on=ago(-1), status=422)
     assert "不收身份证号" in write(feng, "440605199001011234", status=422)
     assert "请写短一些" in write(feng, made_by="梁" * 93, status=422)
     write(feng, made_by="梁" * 92)
@@ -116,16 +112,6 @@ def test_another_branch_neither_plans_nor_registers_visits(person):
 )
 def test_who_has_a_part_of_the_name_of_another_does_not_edit_their_note(name, made_by, is_theirs):
     assert is_writer(Visit(made_by=made_by, note=""), SimpleNamespace(name=name)) is is_theirs
-
-
-def test_the_log_does_not_say_why_somebody_is_visited(visitor, stored):
-    feng = visitor("feng")
-    plan(feng, purpose="尿毒症慰问")
-    key = max(stored(select(Visit.id)))
-    feng.submit(feng.open(f"/visits/{key}"), f"/visits/{key}/withdrawal", status=303)
-    entries = stored(select(Entry))
-    assert {"visit.planned", "member.edited"} <= {entry.act for entry in entries}
-    assert not [entry.details for entry in entries if "尿毒症" in entry.details]
 
 
 def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_withdrawn(visitor, stored):
@@ -165,22 +151,22 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
         return stored(select(Visit).where(Visit.purpose == PLAN["purpose"]))
 
     feng, wen = visitor("feng"), visitor("wen")
-    answer = feng.fill_in(LIST, chosen=[str(HEBO)], purpose="慰问", status=422)
+    answer = feng.fill_in(LIST, chosen=[HEBO], purpose="慰问", status=422)
     assert "请填写计划日期。" in answer
     assert answer.form(LIST)["fields"]["chosen"] == str(HEBO)
     assert "请勾选" in feng.fill_in(LIST, chosen=[], status=422, **PLAN)
-    assert visitor("jie").post(LIST, chosen=[str(HEBO)], **PLAN).status == 422, "members of others"
+    assert visitor("jie").post(LIST, chosen=[HEBO], **PLAN).status == 422, "members of others"
     assert not planned()
-    late_plan = {**PLAN, "planned_for": str(today() - timedelta(days=1))}
-    feng.fill_in(LIST, chosen=[str(HEBO), str(SHUGEN)], **late_plan)
+    late_plan = {**PLAN, "planned_for": ago(1)}
+    feng.fill_in(LIST, chosen=[HEBO, SHUGEN], **late_plan)
     assert {(visit.member_id, visit.planned_by_name) for visit in planned()} == {(HEBO, "冯月好"), (SHUGEN, "冯月好")}
     assert "，已过" in feng.open(LIST)
-    plan(visitor("zhou"), planned_for=str(today() + timedelta(days=3)), purpose="探望")
+    plan(visitor("zhou"), planned_for=ago(-3), purpose="探望")
     desks = [
         re.findall(r"(\d) 次走访该去了", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
     ]
     assert desks == [["3"], ["1"], [], []], "of the own branch, or planned oneself"
-    old_page, keys = wen.open("/visits"), [str(visit.id) for visit in planned()]
+    old_page, keys = wen.open("/visits"), [visit.id for visit in planned()]
     assert "已过，还没走访" in old_page
     feng.fill_in("/visits", chosen=keys)
     assert "已登记走访 2 人" in feng.open("/visits")

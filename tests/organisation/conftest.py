@@ -1,7 +1,5 @@
 """Helpers that found, change, move and end units with one line each."""
 
-from datetime import timedelta
-
 import pytest
 from sqlalchemy import select
 
@@ -21,10 +19,6 @@ BASIS = "西樵委〔2026〕12号"
 @pytest.fixture
 def office(person):
     return person("lin")
-
-
-def ago(days):
-    return today() - timedelta(days=days)
 
 
 def branch(short, parent="樵西村", kind=UnitKind.COOPERATIVE_BRANCH, **more):

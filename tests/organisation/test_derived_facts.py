@@ -1,7 +1,7 @@
 """Kind, form, short name and parent that follow from the full name of a unit, as tables."""
 
 from tests.conftest import cases
-from tests.organisation.test_unit_names import units
+from tests.organisation.unit_tables import units
 from xiqiao.organisation.derived_facts import (
     form_by_names,
     is_same_unit,

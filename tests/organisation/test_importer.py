@@ -10,9 +10,10 @@ from tests.batches import actions, confirmed, rolled_back
 from tests.cast import one, unit
 from tests.conftest import cases
 from tests.database import stored_rows
-from tests.imports.staged import read_now, staged_rows, taken_in
-from tests.members.people import refused
-from tests.organisation.conftest import ago, branch, change, elect, end, group_of, logged
+from tests.imports.staged import read_now
+from tests.members.people import ago, refused
+from tests.organisation.conftest import branch, change, elect, end, group_of, logged
+from tests.organisation.previews import previewed, take_in
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -24,24 +25,6 @@ from xiqiao.organisation.terms import terms_of
 from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
-
-
-def take_in(text):
-    return taken_in(text.encode(), "单位.csv", "units")
-
-
-def preview(row):
-    """Return action, title and changes; of a new unit these begin with short name, kind and parent."""
-    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label != "asks")
-    return " ".join([row.action.label, row.title, *changes])
-
-
-def previewed(table, take_in=take_in):
-    """Take in the first column of the table, and compare the second with the preview of its rows."""
-    lines, previews = zip(*cases(table), strict=True)
-    batch = take_in("\n".join(filter(None, lines)))
-    assert [preview(row) for row in staged_rows(batch)] == [*filter(None, previews)]
-    return batch
 
 
 NEW = f"""

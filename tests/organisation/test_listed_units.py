@@ -2,7 +2,7 @@
 
 from tests.conftest import cases
 from tests.organisation.conftest import names
-from tests.organisation.test_unit_names import is_branch, units
+from tests.organisation.unit_tables import is_branch, units
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.listed_units import ListedUnits
 

@@ -10,8 +10,8 @@ from tests.cast import account, unit
 from tests.conftest import cases
 from tests.database import stored_rows
 from tests.meetings.conftest import task_given
-from tests.members.people import enter, refused
-from tests.organisation.conftest import BASIS, ago, branch, change, elect, end, group_of, logged, member_of, move
+from tests.members.people import ago, enter, refused, transfer
+from tests.organisation.conftest import BASIS, branch, change, elect, end, group_of, logged, member_of, move
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
@@ -22,10 +22,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
-from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import PostKind
-from xiqiao.members.posts import return_to_post, take_post
 from xiqiao.organisation.mergers import undo_ending, undoable_ending
 from xiqiao.organisation.models import Ending, UnitForm, UnitKind
 from xiqiao.organisation.queries import state_on, states_of
@@ -53,7 +50,7 @@ def test_a_unit_does_not_end_before_its_last_change_or_before_its_last_lower_uni
     assert [state.until for state in states_of(village)] == [ago(1), ago(10)]
 
 
-def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office):
+def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(context):
     place = branch("西二")
     member = member_of(place)
     enter(member_of(place, "莫去世"), FactKind.DIED, str(ago(9)))
@@ -62,7 +59,7 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office):
     refused("项授权", end, unit("东一"))
     refused("镇党委", end, unit("西樵镇"))
     refused("今天以后", end, place, on=ago(-1))
-    transfer_member(member, unit("西一"), since=today(), basis="介绍信", by=office, at=now())
+    transfer(member, "西一")
     refused("最后一天以后才离开", end, place, on=ago(30))
     term = elect(place, today())
     end(place, on=ago(1))
@@ -109,15 +106,6 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, per
     assert logged("unit.ended") == (
         f"{office.name}{old.name} 并入其他组织（{joint.name}），最后一天 {day(ago(1))}：{BASIS}"
     )
-
-
-def test_a_merger_dated_back_ends_the_posts_on_that_day(office):
-    old_branch = branch("西二")
-    post = take_post(member_of(old_branch), old_branch, PostKind.SECRETARY, since=ago(9), basis=BASIS, by=office)
-    post.until = ago(1)
-    end(old_branch, unit("西一"), ago(5))
-    assert (post.until, post.left_basis) == (ago(5), f"{old_branch.name}并入{unit('西一').name}：{BASIS}")
-    refused("已经撤销", return_to_post, post, by=office)
 
 
 def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_branch(context):

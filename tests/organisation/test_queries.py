@@ -4,7 +4,8 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.organisation.conftest import ago, branch, change, end, group_of, names
+from tests.members.people import ago
+from tests.organisation.conftest import branch, change, end, group_of, names
 from xiqiao.core.db import db
 from xiqiao.organisation import queries
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, first_level_of

@@ -7,13 +7,13 @@ import pytest
 from tests.cast import unit
 from tests.members.people import refused
 from tests.organisation.conftest import BASIS, branch, elect, logged, names
-from xiqiao.core.clock import now, today
+from tests.rulebook.rules import set_rule
+from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Ending, UnitKind
 from xiqiao.organisation.settings import TERM_YEARS
 from xiqiao.organisation.terms import announced_until, delete_term, present_term, terms_due, terms_of
-from xiqiao.rulebook.actions import change_rule
 
 pytestmark = pytest.mark.usefixtures("context")
 MARCH = date(2026, 3, 10)
@@ -24,7 +24,7 @@ def due(until):
 
 
 def test_villages_have_five_years_and_others_three_by_the_rule_of_the_election_day(office):
-    change_rule(TERM_YEARS, 4, date(2026, 3, 11), source="条例", reason="修订", drawn_from=0, by=office, at=now())
+    set_rule(TERM_YEARS, 4, date(2026, 3, 11))
     places = ["樵东村", "樵园社区", "东一", "樵园花园", "机关一支部"]
     assert [elect(unit(short), MARCH).due_on for short in places] == [date(2031, 3, 10)] * 4 + [date(2029, 3, 10)]
     assert logged("unit.term_began") == (

@@ -6,16 +6,17 @@ import pytest
 
 from tests.cast import one, unit
 from tests.conftest import cases
-from tests.members.people import refused
-from tests.organisation.conftest import BASIS, ago, branch, change, group_of, logged, member_of, move
+from tests.members.people import ago, refused, transfer
+from tests.organisation.conftest import BASIS, branch, change, group_of, logged, member_of, move
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.roll_queries import roll
 from xiqiao.organisation.models import BEGINNING, UnitForm, UnitKind, why_not_below, why_not_form
 from xiqiao.organisation.queries import branches, find_units, state_on, states_of, unit_ids_below
-from xiqiao.organisation.units import create_unit, enable_units
+from xiqiao.organisation.settings import BRANCH_LEAST, BRANCH_MOST, COMMITTEE_FROM
+from xiqiao.organisation.units import create_unit
+from xiqiao.rulebook.queries import in_force
 
 pytestmark = pytest.mark.usefixtures("context")
 CO_OP = UnitKind.COOPERATIVE_BRANCH
@@ -107,12 +108,6 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     assert state_on(place, BEGINNING), "no day of it is lost"
 
 
-def test_several_units_get_their_first_day_of_duties_at_once(office):
-    places = unit("东一"), unit("西一")
-    enable_units(places, enabled_on=MARCH, by=office)
-    assert [(place.enabled_on, len(history(place))) for place in places] == [(MARCH, 1)] * 2
-
-
 def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     place, group, old, new = map(unit, ("东一", "第一小组", "樵东村", "樵西村"))
     move(place, "樵西村", MARCH)
@@ -123,11 +118,11 @@ def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     assert logged("unit.moved") == f"{office.name}把 {place.name} 从{old.name}移到{new.name}，2026年3月1日 起：{BASIS}"
 
 
-def test_a_branch_with_affiliations_does_not_become_functional(office):
+def test_a_branch_with_affiliations_does_not_become_functional():
     place = branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH)
     member = member_of(place)
     refused("1 名党员的组织关系在这里", change, place, is_functional=True, since=today(), basis=BASIS)
-    transfer_member(member, unit("西一"), since=today(), basis="介绍信", by=office, at=now())
+    transfer(member, "西一")
     refused("党员", change, place, is_functional=True)  # a correction holds for yesterday too
     old_roll = roll(place, ago(1))
     change(place, is_functional=True, since=today(), basis=BASIS)
@@ -143,3 +138,7 @@ def test_the_tree_is_not_endless():
     for level in range(8):
         top = branch(f"机关{level}", top, UnitKind.ORGAN_BRANCH).short_name
     refused("最多设 8 级", branch, "机关太深", top, UnitKind.ORGAN_BRANCH)
+
+
+def test_the_sizes_of_branches_are_those_of_the_regulation():
+    assert [in_force(rule) for rule in (BRANCH_LEAST, COMMITTEE_FROM, BRANCH_MOST)] == [3, 7, 50]

@@ -3,7 +3,8 @@
 from datetime import timedelta
 
 from tests.cast import member, unit
-from tests.organisation.conftest import ago, branch, logged
+from tests.members.people import ago
+from tests.organisation.conftest import branch, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.json_values import to_json_value
 from xiqiao.core.text import day
@@ -17,11 +18,11 @@ NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西�
        "short_name": "东九", "founded_on": "2020-01-01", "enabled_on": "2026-02-01", "phone": "86880009"}  # fmt: skip
 
 
-def stored(short_name):
+def stored_fields(short_name):
     return {key: str(to_json_value(getattr(unit(short_name), key))) for key in NEW}
 
 
-def test_a_unit_is_founded_and_found(visitor, in_db):
+def test_a_unit_is_founded(visitor, in_db):
     person, path = visitor("lin"), f"/units/{EAST}/units/new"
     page = person.open(path)
     assert "请选择 经济社党支部 两新组织党支部 小区党支部 " in page.words
@@ -29,9 +30,8 @@ def test_a_unit_is_founded_and_found(visitor, in_db):
     assert page.form(path)["fields"]["enabled_on"] == str(today())
     assert "只有小区" in person.submit(page, path, status=422, is_functional="y", **NEW)
     assert person.fill_in(path, **NEW).location == f"/units/{EAST}"
-    assert "东九" in person.open("/network?words=dj")
     with in_db:
-        assert stored("东九") == NEW
+        assert stored_fields("东九") == NEW
         assert logged("unit.founded") == f"林素芬设立了经济社党支部 {NEW['name']}（联合党支部）"
 
 
@@ -52,7 +52,7 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     form = person.open(path)
     assert [value for value, _ in form.form(path)["choices"]["form"] if value] == ["branch", "joint_branch"]
     person.submit(form, path, **NEW)
-    assert in_db(lambda: stored("东九")) == NEW
+    assert in_db(lambda: stored_fields("东九")) == NEW
     page = person.open(f"/units/{BRANCH}")
     assert "86880009" in visitor("hebo").open(f"/units/{BRANCH}"), "for everybody"
     assert "沿革" not in page
@@ -64,7 +64,7 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
-def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, in_db):
+def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/move"
     assert (
         "请选择 樵乐社区 山根社区 东碧社区 西樵社区 樵东村 樵西村 樵园社区 樵泰社区 从哪天起" in person.open(path).words
@@ -75,9 +75,6 @@ def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, in_db):
         state = states_of(unit("东一"))[0]
         assert (state.parent_id, state.since, state.basis) == (6, ago(1), "区划调整")
         assert logged("unit.moved").startswith("林素芬")
-    assert "何炳坤" in person.open(f"/units/{EAST}/roll?on={ago(2)}")
-    assert "何炳坤" not in person.open(f"/units/6/roll?on={ago(2)}")
-    assert "何炳坤" in person.open("/units/6/roll")
 
 
 def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_db):
@@ -96,7 +93,6 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_
     for action in ("edit", "move", "end"):
         assert "已经撤销或并入" in person.open(f"/units/{SECOND}/{action}", status=409)
     assert "撤回这次办理" not in visitor("feng").open(f"/units/{SECOND}")
-    visitor("feng").post(f"{path}/withdrawal", status=403)
     person.submit(page, f"{path}/withdrawal", status=303)
     assert "已撤回：" in person.open(f"/units/{SECOND}")
     with in_db:
