@@ -79,6 +79,7 @@ def test_terms_are_announced_to_the_office_and_to_their_own_units(visitor, in_db
         assert [short for short in ("东二", "西一") if f"{short}经济社" in page] == expected, login
     assert re.search("任期已满.*请筹备换届", visitor("lin").open("/network/terms").words)
     assert "该换届了" not in visitor("feng").open("/")
+    assert "没有任期将满的单位" in visitor("hebo").open("/network/terms")
 
 
 def test_the_page_of_a_unit_announces_a_term_half_a_year_before_its_end(app):

@@ -18,8 +18,9 @@ def test_each_kind_of_figure_leads_to_as_many_names(visitor):
         assert office.open(path).html.count('<th role="rowheader"') == int(number), path
 
 
-def test_a_leader_reads_figures_without_links_to_names_and_a_village_no_other_village(visitor):
+def test_a_leader_reads_figures_without_names_and_a_village_only_its_own(visitor):
     assert "/figures/people" not in visitor("chen").open("/units/1/figures")
+    assert "/figures/people" in visitor("liang").open("/units/4/figures")
     visitor("liang").open("/units/6/figures", status=403)
 
 
