@@ -17,7 +17,11 @@ def counts(place, on):
 def test_each_row_is_the_roll_of_a_unit_that_stood_below_that_day(context):
     enter(enrol("莫流动"), K.HOSTED, "2026-03-01", place=unit("东一"))
     move(unit("东二"), "樵西村", ago(5))
-    for short, on, below in [("樵东村", ago(6), ["东一", "东二"]), ("樵东村", ago(5), ["东一"])]:
+    for short, on, below in [
+        ("樵东村", ago(6), ["东一", "东二"]),
+        ("樵东村", ago(5), ["东一"]),
+        ("樵园社区", today(), []),  # its only branch is 功能型
+    ]:
         assert counts(unit(short), on) == {unit(name).id: totals(roll(unit(name), on)) for name in below}
     rows = counts(unit("西樵镇"), today())
     assert (rows[unit("樵西村").id], unit("党建办").id in rows) == (totals(roll(unit("樵西村"), today())), False)

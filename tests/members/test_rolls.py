@@ -177,6 +177,7 @@ def test_a_fact_entered_after_the_midnight_of_the_day_is_a_correction():
         now, then = line_of(facts), line_of(facts, known_at=evening)
         assert (now.is_expected, now.is_corrected) == (False, is_corrected)
         assert (then.is_expected, then.is_corrected) == (is_corrected, False)
+        assert not line_of(facts, known_at=ENTERED_LATER).is_corrected
     assert not line_of((*FULL, fact(K.AWAY, "2026-06-10", entered_at=ENTERED_LATER))).is_corrected, "no total changes"
 
 
@@ -195,7 +196,7 @@ def test_a_correction_to_another_branch_is_marked_on_both_rolls():
     facts = (wrong, replace(here(unit=OTHER), entered_at=wrong.superseded_at), joined(), confirmed())
     left, gained = line_of(facts), line_of(facts, unit_ids={OTHER})
     assert (left.is_expected, left.is_corrected, left.reasons) == (False, True, ("已更正：这一天不在这里。",))
-    assert known([wrong], wrong.superseded_at) == []
+    assert known([confirmed(), wrong, joined()], wrong.superseded_at) == [joined(), confirmed()]
     assert (gained.is_expected, gained.is_corrected) == (True, True)
     assert not line_of(facts, unit_ids={HERE, OTHER}).is_corrected, "the 总支 counts the person all the same"
 
