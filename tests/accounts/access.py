@@ -16,7 +16,8 @@ CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 
 
 def grant_of(login):
-    return grants_of(account(login).id)[0]
+    """Return the oldest open grant of this account."""
+    return min(grants_of(account(login).id), key=lambda grant: grant.id)
 
 
 def give(login, role, short, since=None, until=None, by="aan"):
