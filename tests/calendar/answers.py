@@ -1,10 +1,10 @@
-"""Short words for tests of answers: who, and what the log and the tables say."""
+"""Replies and sign-ups by the name of the member, and what is stored of them."""
 
 from sqlalchemy import select
 
+from tests.calendar.conftest import published
 from tests.cast import member
-from xiqiao.audit.models import Entry
-from xiqiao.calendar.models import Answer, Arrival, Reply, SignUp
+from xiqiao.calendar.models import Answer, Arrival, Audience, Reply, SignUp
 from xiqiao.calendar.replies import reply
 from xiqiao.calendar.sign_ups import sign_up, withdraw
 from xiqiao.core.clock import now
@@ -28,6 +28,14 @@ def leave(event, name, at=None):
     withdraw(event, member(name), by=None, by_name=name, at=at or now())
 
 
+def activity(*names, capacity=1, **more):
+    """Publish an open activity of 东一, and sign these people up."""
+    event = published(audience_kind=Audience.OPEN, capacity=capacity, **more)
+    for name in names:
+        enter(event, name)
+    return event
+
+
 def rows(kind, event):
     """Return all rows of this kind that belong to the event."""
     db.session.flush()
@@ -46,13 +54,3 @@ def states(event):
 
 def came(event):
     return {db.session.get(Member, row.member_id).name for row in rows(Arrival, event)}
-
-
-def logged(key, kind="event"):
-    """Return who did what with this row, as the log says it; of an event without its planning."""
-    entries = db.session.scalars(select(Entry).filter_by(ref_kind=kind, ref_id=key).order_by(Entry.seq))
-    return [
-        f"{entry.actor_name}：{entry.sentence}"
-        for entry in entries
-        if entry.act not in ("event.planned", "event.published")
-    ]

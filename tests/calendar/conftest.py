@@ -1,17 +1,23 @@
+import gzip
+import re
+from contextvars import Context
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import bindparam, select
+import segno
+from sqlalchemy import bindparam, delete, select, update
 from sqlalchemy.orm import joinedload
 
-from tests.actions import plan_event, publish_event
-from tests.cast import account, member
+from tests.actions import edit_event, move_event, plan_event, publish_event
+from tests.cast import account, member, one
 from tests.cast import unit as unit_named
+from tests.visitor import Visitor
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
-from xiqiao.calendar.event_plan import Plan
-from xiqiao.calendar.models import Audience, Event, EventUnit, Kind, Theme
+from xiqiao.calendar.event_plan import Plan, plan_of
+from xiqiao.calendar.models import Audience, Event, EventChange, EventUnit, Kind, Theme
 from xiqiao.calendar.queries import WHOLE_EVENTS, changes_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series, new_series
@@ -21,11 +27,15 @@ from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import lines_of
 from xiqiao.core.lookups import with_key
-from xiqiao.resources.models import Route, Stop
+from xiqiao.jobs.worker import run_next_job
+from xiqiao.organisation.models import Ending
+from xiqiao.resources.models import Lecturer, Route, Stop
 
 #: Series of these tests are planned on this day, and begin with the month after it.
 AUGUST, SEPTEMBER = date(2026, 8, 25), date(2026, 9, 1)
+YEAR_END = date(2026, 12, 31)
 FIFTH = RepeatRule(Repeat.MONTHLY_DAY, day=5)
+THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
 
 
 #: Built once, since tests ask them some thousand times. Events of tests have so few people, units and files that one read
@@ -62,6 +72,15 @@ def soon(days=20):
 def invited(*names):
     """Return the arguments of `drawn_up` for a meeting of these people."""
     return {"audience": (), "audience_kind": Audience.INVITED, "invitees": list(map(member, names))}
+
+
+def whole_days(count=1):
+    """Return the arguments of `drawn_up` for an event without hours."""
+    return {"starts": "0:00", "ends": f"{count * 24}:00", "is_whole_day": True}
+
+
+def lecturer_named(name):
+    return one(Lecturer, name=name)
 
 
 def minutes(clock):
@@ -144,6 +163,62 @@ def published(*args, **more):
     return loaded(key)
 
 
+def edit(event, reason="", by=None, **values):
+    edit_event(event, replace(plan_of(event), **values), reason=reason, drawn_from=event.version, by=by)
+
+
+def put_off(event, day, starts="14:30", ends="16:00", **more):
+    move_event(event, at(day, starts), at(day, ends), "台风", **more)
+
+
+def dissolve(name, on):
+    unit = unit_named(name)
+    unit.ended_on, unit.ending, unit.ending_basis = on, Ending.DISSOLVED, "批复"
+    return unit
+
+
+def close(resource, on):
+    resource.closed_on, resource.closing_reason = on, "停用"
+
+
+def hush():
+    """Remove all reminders that the demonstration's own events would give."""
+    db.session.execute(delete(EventChange))
+    db.session.execute(
+        update(Event).values(wants_reply=False, audience=Audience.INVITED, capacity=None, lecturer_id=None)
+    )
+    db.session.commit()
+
+
+def run_jobs():
+    db.session.commit()
+    while run_next_job():
+        pass
+
+
+def pictures_on(page):
+    return [image["src"] for image in page.document.all("img")]
+
+
+def is_thumbnail(person, path):
+    return len(person.open(path).response.data) < len(person.open(path.partition("?")[0]).response.data)
+
+
+def qr_code(url):
+    return segno.make(url, micro=False).svg_data_uri(scale=3, light="#fff")
+
+
+def links_on(page, prefix):
+    return [link["href"] for link in page.document.all("a") if link["href"].startswith(prefix)]
+
+
+def assert_light(reader, page):
+    """Check that an old telephone can bear the page: its elements, and its compressed bytes with the style sheet."""
+    with reader.open(re.search(r'/assets/[^"]+app\.css', page.html)[0]).response as style:
+        assert len(gzip.compress(page.html.encode())) + len(gzip.compress(style.data)) <= 14 * 1024
+    assert len(page.document.elements) <= 800
+
+
 def act_begun():
     """feng has found another place for an event."""
     event, by = published("东一"), account("feng")
@@ -153,12 +228,7 @@ def act_begun():
 
 
 @pytest.fixture
-def draw_up(context):
-    return drawn_up
-
-
-@pytest.fixture
-def draw_series(draw_up):
+def draw_series(context):
     """Return a function for an unsaved series, 每月5日 from 2026-09-01 on: `draw_series("樵东村", until=…)`."""
 
     def make(
@@ -176,7 +246,7 @@ def draw_series(draw_up):
         **more,
     ):
         return new_series(
-            sample=draw_up(unit, since, **{"title": "每月主题党日", **more}),
+            sample=drawn_up(unit, since, **{"title": "每月主题党日", **more}),
             rhythm=rhythm,
             shift=shift,
             since=since,
@@ -204,17 +274,6 @@ def repeat(draw_series):
 
 
 @pytest.fixture
-def publish(context):
-    return published
-
-
-@pytest.fixture
-def hold(in_db):
-    """`hold("东一", wants_reply=True)`: the id of an event that was published beside the pages."""
-    return lambda *args, **more: in_db(lambda: published(*args, **more).id)
-
-
-@pytest.fixture
 def todo(app, person):
     """`todo("feng", "讲师")`: title, detail, address and deadline of her desk's lines with this word."""
 
@@ -225,3 +284,39 @@ def todo(app, person):
             ]
 
     return read
+
+
+class Apart(Visitor):
+    """A visitor whose requests have a context, and so a transaction, of their own beside that of the test."""
+
+    def sign_in_as(self, *args, **more):
+        return apart(super().sign_in_as, *args, **more)
+
+    def open(self, *args, **more):
+        return apart(super().open, *args, **more)
+
+    def submit(self, *args, **more):
+        return apart(super().submit, *args, **more)
+
+    def post(self, *args, **more):
+        return apart(super().post, *args, **more)
+
+
+def apart(action, *args, **more):
+    """Commit what the test has prepared, and run a request outside its context."""
+    db.session.commit()
+    db.session.expire_all()
+    return Context().run(action, *args, **more)
+
+
+@pytest.fixture
+def visitor(app, context):
+    """`visitor("feng")` as everywhere, but the test keeps a session beside her requests."""
+
+    def make(login=None):
+        made = Apart(app)
+        if login is not None:
+            made.sign_in_as(login)
+        return made
+
+    return make

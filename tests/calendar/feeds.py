@@ -13,18 +13,18 @@ WRITTEN = datetime(2026, 11, 1, tzinfo=UTC)
 NAME = "西樵镇主题党日（样例）"
 
 
-def at(month: int, day: int, hour: int, minute: int = 0) -> datetime:
+def moment(month, day, hour, minute=0):
     return datetime(2026, month, day, hour, minute, tzinfo=SHANGHAI)
 
 
-def event(number: int = 1, **changes: object) -> FeedEvent:
+def event(number=1, **changes):
     made = FeedEvent(
         uid=f"pd-{number}@xiqiao.invalid",
         title="主题党日：游红色西樵——红色线路参观学习，重温入党誓词；请携带党徽",
         created_at=WRITTEN,
         changed_at=WRITTEN,
-        starts=at(11, 25, 15),
-        ends=at(11, 25, 17),
+        starts=moment(11, 25, 15),
+        ends=moment(11, 25, 17),
     )
     return replace(made, **changes)
 
@@ -37,12 +37,12 @@ PARTY_DAY = event(
     categories=("主题党日", "游红色西樵"),
 )
 CANCELLED = event(
-    2, title="党课🎉", sequence=5, status=FeedStatus.CANCELLED, starts=at(12, 2, 9, 30), ends=at(12, 2, 11, 30)
+    2, title="党课🎉", sequence=5, status=FeedStatus.CANCELLED, starts=moment(12, 2, 9, 30), ends=moment(12, 2, 11, 30)
 )
 WHOLE_DAY = event(3, title="志愿服务日", starts=date(2026, 12, 5), ends=date(2026, 12, 6))
-MONTHLY = event(4, title="每月固定党日", starts=at(12, 25, 15), ends=at(12, 25, 17))
+MONTHLY = event(4, title="每月固定党日", starts=moment(12, 25, 15), ends=moment(12, 25, 17))
 EVENTS = (PARTY_DAY, CANCELLED, WHOLE_DAY, MONTHLY)
 
 
-def feed(*events: FeedEvent) -> bytes:
+def feed(*events):
     return render_feed(NAME, events or EVENTS)

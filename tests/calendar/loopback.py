@@ -1,25 +1,17 @@
 """A feed served over loopback to clients that we did not write."""
 
 import threading
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from pathlib import Path
-from typing import Any
 
 from click.testing import CliRunner
-from werkzeug.serving import WSGIRequestHandler, make_server
-
-
-class Quiet(WSGIRequestHandler):
-    def log(self, *_: Any) -> None:
-        pass
+from werkzeug.serving import make_server
 
 
 @contextmanager
-def served(application: Any) -> Iterator[str]:
+def served(application):
     """Serve a WSGI application, and yield its address."""
-    server = make_server("127.0.0.1", 0, application, threaded=True, request_handler=Quiet)
+    server = make_server("127.0.0.1", 0, application, threaded=True)
     thread = threading.Thread(target=server.serve_forever, args=(0.02,))
     thread.start()
     try:
@@ -33,7 +25,7 @@ def served(application: Any) -> Iterator[str]:
 class SyncClient:
     """vdirsyncer, which keeps a folder of events in step with the feed at an address; run here, it starts in no time."""
 
-    def __init__(self, url: str, folder: Path) -> None:
+    def __init__(self, url, folder):
         self.items, self.config = folder / "items", folder / "config"
         self.config.write_text(f"""
 [general]
@@ -53,15 +45,15 @@ fileext = ".ics"
         self.items.mkdir()
         self._run("discover")
 
-    def sync(self) -> list[str]:
+    def sync(self):
         """Run vdirsyncer once, and return a line for each event that it copied or deleted."""
         said = self._run("sync")
         return [line for line in said.splitlines() if line.startswith(("Copying", "Deleting"))]
 
-    def texts(self) -> list[str]:
+    def texts(self):
         return sorted(path.read_text("utf-8") for path in self.items.iterdir())
 
-    def _run(self, verb: str) -> str:
+    def _run(self, verb):
         from vdirsyncer.cli import app as vdirsyncer
 
         with ThreadPoolExecutor(1) as thread:  # an open browser has an event loop in this one

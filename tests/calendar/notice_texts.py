@@ -3,6 +3,15 @@
 Those for 2024 to 2026 are of 2023-10-25, 2024-11-12 and 2025-11-04. That for 2019 has days of December.
 """
 
+from datetime import date
+
+from tests.cast import account
+from xiqiao.calendar.holidays import HOLIDAYS
+from xiqiao.calendar.working_days import festivals
+from xiqiao.core.clock import now
+from xiqiao.rulebook.actions import change_rule
+from xiqiao.rulebook.queries import last_row_id
+
 NOTICES = {
     2019: """一、元旦：2018年12月30日至2019年1月1日放假调休，共3天。2018年12月29日（星期六）上班。
 二、春节：2月4日至10日放假调休，共7天。2月2日（星期六）、2月3日（星期日）上班。
@@ -51,3 +60,23 @@ NOTICES = {
 国务院办公厅
 2025年11月4日""",
 }
+
+
+def enter_notice(year, text, source="国办通知", *, is_whole=True):
+    """Store a notice of holidays. `is_whole`: with the other festivals, each off on its own day."""
+    definition = HOLIDAYS.of(year)
+    value = definition.kind.parse(text)
+    if is_whole:
+        values = {row[0] for row in value}
+        others = {day.isoformat(): names[0] for day, names in festivals(year).items()}
+        value = sorted(value + [[day, "off", name] for day, name in others.items() if day not in values])
+    return change_rule(
+        definition,
+        value,
+        date(year, 1, 1),
+        source=source,
+        reason="新年度",
+        drawn_from=last_row_id(definition),
+        by=account("lin"),
+        at=now(),
+    )

@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import select
 
 from tests.actions import plan_event
+from tests.calendar.conftest import drawn_up, published, whole_days
 from xiqiao.calendar.act_models import Act, ActKind, ActState
 from xiqiao.calendar.act_selection import Selection, selection_of
 from xiqiao.calendar.act_words import MOST_NAMED, message, title_of
@@ -86,18 +87,18 @@ def test_a_title_names_the_reason_the_days_and_the_units():
         assert title_of(kind, selection, "台风", by_days=by_days, new_place="礼堂") == f"台风，{text}，东一"
 
 
-def test_a_selection_says_what_its_events_have_in_common(publish, draw_up):
+def test_a_selection_says_what_its_events_have_in_common(context):
     day = date(2027, 1, 5)
-    course = publish("东一", day + ONE_DAY, title="培训", ends="64:00", place_words="祠堂", wants_reply=True)
-    draft = plan_event(draw_up("东二", day, title="党课", ends="24:30", place_words=""))
-    month = publish("樵东村", day, title="走访", starts="0:00", ends="240:00", is_whole_day=True, place_words="")
+    course = published("东一", day + ONE_DAY, title="培训", ends="64:00", place_words="祠堂", wants_reply=True)
+    draft = plan_event(drawn_up("东二", day, title="党课", ends="24:30", place_words=""))
+    month = published("樵东村", day, title="走访", **whole_days(10), place_words="")
     month.is_provisional = True
     for events, text in (
         ([course], "1月6日培训|培训|14:30起，共 3 天|祠堂|2027-01-06|True|True|东一"),
         ([draft], "1月5日党课|党课|14:30–00:30||2027-01-05|False|False|东二"),
         ([month], "1月5日至1月14日走访|走访|起，共 10 天||None|False|True|樵东村"),
         ([course, draft], "1月5日至1月6日的活动||||None|True|True|2 个支部"),
-        ([course, month, publish("东一", day)], "1月5日至1月14日的活动||||None|True|True|2 个单位的 3 项活动"),
+        ([course, month, published("东一", day)], "1月5日至1月14日的活动||||None|True|True|2 个单位的 3 项活动"),
     ):
         selection = selection_of(select(Event).where(Event.id.in_(event.id for event in events)))
         assert "|".join(map(str, [*selection.facts.values(), selection.units])) == text

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from tests.calendar.conftest import at
+from tests.calendar.conftest import at, published
 from xiqiao.calendar.announced_changes import change_sentence, changes_for, merged_changes
 from xiqiao.calendar.event_actions import tell_change
 from xiqiao.calendar.models import Change, Event, EventChange
@@ -56,8 +56,8 @@ def test_an_event_that_is_over_is_news_only_until_the_day_from_which_it_was_move
         assert heard(*changes, at=at(DAY, clock)) == texts
 
 
-def test_changes_count_after_one_moment_and_up_to_another(publish, person):
-    event = publish()
+def test_changes_count_after_one_moment_and_up_to_another(person):
+    event = published()
     for clock in ("8:00", "9:00", "10:00", "10:01"):
         tell_change(event, Change.EDITED, clock, by=None, at=at(date(2020, 1, 1), clock))
     changes = changes_for(viewer_of(person("hebo")), at(date(2020, 1, 1), "8:00"), at(date(2020, 1, 1), "10:00"))

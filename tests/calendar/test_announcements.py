@@ -2,25 +2,30 @@
 
 import io
 import re
-from dataclasses import replace
 from datetime import date
 from urllib.parse import quote
 
-import segno
 from docx import Document
 
 from tests.actions import cancel_event, move_event, plan_event
-from tests.calendar.conftest import at, drawn_up, invited, loaded, published, unit_named
-from tests.calendar.test_sheets import jan, series, single
+from tests.calendar.answers import activity
+from tests.calendar.conftest import (
+    at,
+    drawn_up,
+    invited,
+    lecturer_named,
+    pictures_on,
+    published,
+    qr_code,
+    unit_named,
+)
 from tests.cast import one
 from xiqiao.calendar.announcement_views import poster_url
-from xiqiao.calendar.announcements import event_text, month_text, notice_paper
+from xiqiao.calendar.announcements import event_text, notice_paper
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.models import Audience
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import db
 from xiqiao.core.word import word_of
-from xiqiao.resources.models import Lecturer, Place, Route
+from xiqiao.resources.models import Place, Route
 
 DAY, WHEN = date(2026, 12, 5), "2026年12月5日（周六）14:30–16:00"
 
@@ -29,17 +34,20 @@ def words_of(event):
     return [line.text for line in Document(io.BytesIO(word_of([notice_paper(event)]))).paragraphs if line.text]
 
 
-def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publish):
-    route, lecturer = db.session.get(Route, 1), one(Lecturer, name="何炳坤")
-    texts = {
-        "online": "腾讯会议",
-        "content": "学习\n讨论",
-        "teaching": "宣誓",
-        "contact": "冯月好",
-        "contact_phone": "138",
-    }
-    event = publish(
-        day=DAY, title="党课", route=route, lecturer=lecturer, wants_reply=True, artworks_until=DAY, **texts
+def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(context):
+    route = one(Route, id=1)
+    event = published(
+        day=DAY,
+        title="党课",
+        route=route,
+        lecturer=lecturer_named("何炳坤"),
+        wants_reply=True,
+        artworks_until=DAY,
+        online="腾讯会议",
+        content="学习\n讨论",
+        teaching="宣誓",
+        contact="冯月好",
+        contact_phone="138",
     )
     event.published_at = at(date(2026, 11, 20))
     facts = (
@@ -79,58 +87,33 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publis
     ]
 
 
-def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothing(publish):
-    paper = words_of(
-        publish(day=DAY, kinds=("talk", "training"), audience_kind=Audience.OPEN, reply_until=at(DAY, "0:00"))
-    )
+def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothing(context):
+    paper = words_of(activity(day=DAY, kinds=("talk", "training"), reply_until=at(DAY, "0:00")))
     assert "举行谈心谈话、学习培训，" in paper[2]
     assert (paper[1], paper[-3]) == ("各单位：", f"四、有关要求：请报名，到{short_day(DAY - ONE_DAY)}为止")
-    closed = publish(**invited("何炳坤"))
+    closed = published(**invited("何炳坤"))
     paper = words_of(closed)
     assert (paper[1], paper[-3], poster_url(closed)) == ("受邀人员：", "三、参加人员：受邀人员 1 人", "")
     cancel_event(closed, "台风")
     assert words_of(closed)[-3] == "二、原定地点：东一党群服务站", "without a contact"
 
 
-def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():
-    open_day = replace(series(jan(1), title="植树"), has_open_day=True)
-    agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
-    assert month_text(2027, 1, agenda, "全镇").split("\n") == [
-        "【2027年1月活动安排】全镇",
-        short_day(jan(4)),
-        "　14:30–16:00　义诊（已取消）　东一",
-        "　14:30–16:30　每月主题党日　300 个单位　各党群服务站",
-        "日子待定",
-        "　日子待定　植树　300 个单位　各党群服务站",
-    ]
-
-
-def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypatch, hold, in_db, visitor):
+def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypatch, visitor):
     monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example/")
-    key = hold("东一", title="春季党课")
-    path = f"/p/{in_db(lambda: loaded(key).uid)}"
-    code = segno.make(f"https://dangjian.example{path}", micro=False).svg_data_uri(scale=3, light="#fff")
-    assert code in [
-        image["src"] for image in visitor("hebo").open(f"/calendar/events/{key}/poster").document.all("img")
-    ]
-    in_db(lambda: cancel_event(loaded(key), "台风"))
-    assert "已取消 春季党课 原因：台风" in visitor("hebo").open(f"/calendar/events/{key}/poster").words
+    event = published(title="春季党课")
+    cancel_event(event, "台风")
+    poster = visitor("hebo").open(f"/calendar/events/{event.id}/poster")
+    assert qr_code(f"https://dangjian.example/p/{event.uid}") in pictures_on(poster)
+    assert "已取消 春季党课 原因：台风" in poster.words
 
 
-def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visitor, in_db):
-    with in_db:
-        event = published(
-            "东一",
-            DAY,
-            title="党课",
-            place=one(Place, name="听音湖广场"),
-            place_words="东侧",
-            co_holders=[unit_named("东二")],
-            audience=["东一"],
-        )
-        for hour in range(15, 21):
-            move_event(event, at(DAY, f"{hour}:00"), at(DAY, "21:00"), f"第{hour}号")
-        key, draft = event.id, plan_event(drawn_up()).id
+def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visitor):
+    event = published(
+        day=DAY, title="党课", place=one(Place, name="听音湖广场"), place_words="东侧", co_holders=[unit_named("东二")]
+    )
+    for hour in range(15, 21):
+        move_event(event, at(DAY, f"{hour}:00"), at(DAY, "21:00"), f"第{hour}号")
+    key, draft = event.id, plan_event(drawn_up()).id
     feng, day = visitor("feng"), "时间：2026年12月5日（周六）"
     words = feng.open(f"/calendar/events/{key}/text").words
     assert re.findall(r"【改期】党课 .*?第(\d+)号", words) == ["20", "19", "18", "17", "16"]

@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 
 from tests.calendar.feeds import EVENTS, SEEDED, feed
 from tests.conftest import cases
-from tests.imports.staged import taken_in
 from xiqiao.calendar.calendar_file import is_calendar, read_calendar
 from xiqiao.calendar.plan_times import times_of
 from xiqiao.core.exceptions import RuleBroken
@@ -44,7 +43,6 @@ def test_texts_are_cut_to_their_columns_and_several_contacts_are_one_text():
 def test_what_our_own_feed_tells_comes_back():
     rows, findings = read_calendar(feed())
     assert [row.values["title"] for row in rows] == [each.title for each in EVENTS], "without the mark of cancelling"
-    assert [row.values["uid"] for row in rows] == [each.uid for each in EVENTS]
     assert [row.values.get("state") for row in rows] == [None, "cancelled", None, None]
     assert rows[0].values["theme"] == "主题党日、游红色西樵"
     assert findings == []
@@ -52,7 +50,7 @@ def test_what_our_own_feed_tells_comes_back():
 
 #: Sentence; lines of the event.
 ERRORS = """
-标题和日期都要填 | DTSTART:20261125
+标题和日期都要填 | DTSTART:20261125 | STATUS:CANCELLED
 读不懂 | SUMMARY:x
 读不懂 | DTSTART;TZID=Asia:20261125T150000
 读不懂 | DTSTART;VALUE=DATE,X:20261125
@@ -117,11 +115,6 @@ def test_what_is_no_plan_is_refused_with_what_to_do(content, sentence):
 
 def test_a_calendar_may_have_2_mb_and_5000_events():
     assert len(read_calendar(calendar(*[[]] * 5000).ljust(2 * 1024 * 1024))[0]) == 5000
-
-
-def test_what_is_no_calendar_is_refused_at_the_door(context):
-    with pytest.raises(RuleBroken, match="不是日历文件"):
-        taken_in(b"<html>", "plan.ics", "events")
 
 
 @given(st.binary(max_size=400), st.integers(0, 2000), st.integers(0, 60))

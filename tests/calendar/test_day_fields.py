@@ -5,12 +5,11 @@ from datetime import UTC, date, datetime
 from functools import partial
 
 import pytest
-from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, published, unit_named
-from tests.cast import member, one
+from tests.calendar.conftest import drawn_up, invited, published, unit_named
+from tests.cast import one
 from xiqiao.calendar import date_views, day_fields, day_picker, free_days
 from xiqiao.calendar.day_fields import BlankDayField, PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
@@ -18,16 +17,12 @@ from xiqiao.calendar.models import Audience
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core import clock, fields
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.filters import QueryForm
-from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer, Place
 
 #: A Friday without a feast in a month for which nothing is planned yet.
 DAY = date(2030, 3, 15)
-
-# -- beside a field
 
 
 def test_a_typed_day_is_said_in_words_with_the_year_that_its_field_would_guess(visitor, monkeypatch):
@@ -44,10 +39,6 @@ def test_a_typed_day_is_said_in_words_with_the_year_that_its_field_would_guess(v
         ("planned?on=2150-1-1", "2150年1月1日（周四）"),
     ):
         assert " ".join(re.sub("<[^>]+>", "", hebo.open(f"/calendar/days/words/{asked}").html).split()) == words
-    hebo.open("/calendar/days/pick", status=403)
-
-
-# -- a month to pick from
 
 
 @pytest.fixture
@@ -62,18 +53,18 @@ def facts(person):
     return read
 
 
-def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
-    publish("西一", DAY, title="别人的")
-    publish("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
-    cancel_event(publish("东一", DAY, title="取消的", theme="三会一课"), "停办")
-    publish("西樵镇", DAY, title="自愿的", audience_kind=Audience.OPEN)
-    publish("东一", DAY, title="为别人办的", audience=["西一"])
-    publish("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
+def test_a_day_says_what_the_same_people_have_then(repeat, facts):
+    published("西一", DAY, title="别人的")
+    published("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
+    cancel_event(published("东一", DAY, title="取消的", theme="三会一课"), "停办")
+    published("西樵镇", DAY, title="自愿的", audience_kind=Audience.OPEN)
+    published("东一", DAY, title="为别人办的", audience=["西一"])
+    published("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
     plan_event(drawn_up("东一", DAY, title="草稿", theme="传红色经典"))
-    own_event = publish("东一", DAY, title="党课")
+    own_event = published("东一", DAY, title="党课")
     assert facts(DAY, "东一", who="zhou", except_id=own_event.id) == {"人": "都有空"}
     for name, text in (("樵东村", "14:30–16:00 党课"), ("西樵镇", "09:00–10:00 西樵镇大会，另有 1 项")):
-        publish(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
+        published(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
         assert facts(DAY, "东一") == {"人": f"!09:00–10:00 樵东村大会；{text}"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
     repeat("樵东村", units=["东一", "东二"], since=date(2030, 6, 1), place=one(Place, id=1))
@@ -83,11 +74,11 @@ def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
     }
 
 
-def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_people(publish, person, monkeypatch):
+def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_people(person, monkeypatch):
     monkeypatch.setattr(free_days, "today", lambda: date(2026, 2, 13))
-    publish("东一", date(2026, 2, 13), ends="40:00")
-    publish("西一", date(2026, 2, 14), place=one(Place, id=1))
-    publish("樵西村", date(2026, 2, 15), ends="40:00", audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
+    published("东一", date(2026, 2, 13), ends="40:00")
+    published("西一", date(2026, 2, 14), place=one(Place, id=1))
+    published("樵西村", date(2026, 2, 15), ends="40:00", **invited("何炳坤"))
     days = days_to_choose(
         DaySearch([unit_named("东一")], place_id=1), viewer_of(person("feng")), date(2026, 2, 12), date(2026, 2, 17)
     )
@@ -122,12 +113,11 @@ def test_the_month_begins_with_this_week_unless_the_day_has_passed_and_turns_to_
         assert ("还没公布" in page) is ("2030" in asked)
 
 
-def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor, in_db):
-    with in_db:
-        booked = {"place": one(Place, id=1), "lecturer": one(Lecturer, id=1)}
-        event = published("东一", DAY, **booked)
-        own, itself, other = event.unit_id, event.id, published("西一", DAY).unit_id
-        long_event = published("东一", DAY - ONE_DAY, starts="9:00", ends="15:00", **booked).id
+def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor):
+    booked = {"place": one(Place, id=1), "lecturer": one(Lecturer, id=1)}
+    event = published("东一", DAY, **booked)
+    own, itself, other = event.unit_id, event.id, published("西一", DAY).unit_id
+    long_event = published("东一", DAY - ONE_DAY, starts="9:00", ends="15:00", **booked).id
     feng = visitor("feng")
     for asked, signs in (
         ("starts=13:00&place_id=1", "地"),
@@ -148,26 +138,24 @@ def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visit
     assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
-def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(publish, facts):
-    other_members = select(Member).where(Member.branch_id == unit_named("东一").id, Member.name != "冯月好")
-    guests = list(db.session.scalars(other_members.limit(3)))
-    invited = {"audience_kind": Audience.INVITED, "invitees": [*guests, member("区文杰")]}
-    event = publish("樵西村", DAY, title="只请几位", **invited)
-    cancel_event(publish("樵西村", DAY, **invited), "停办")
-    plan_event(drawn_up("樵西村", DAY, **invited))
+def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(facts):
+    guests = invited("何炳坤", "罗耀祥", "李丽华", "区文杰")
+    event = published("樵西村", DAY, title="只请几位", **guests)
+    cancel_event(published("樵西村", DAY, **guests), "停办")
+    plan_event(drawn_up("樵西村", DAY, **guests))
     assert facts(DAY, "东一", except_id=event.id) == {"人": "都有空"}
     assert facts(DAY, "东一") == {"人": "!有 3 人没空"}
     assert facts(DAY, "东一", who="zhou") == {"人": "!14:30–16:00 只请几位，3 人去"}
     assert facts(DAY, "西樵镇", who="zhou") == {"人": "都有空"}, "three of a town are no reason"
-    publish("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **invited)
+    published("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **guests)
     assert facts(DAY, "东一") == {"人": "!09:00–16:00 直联，3 人去；有 3 人没空"}
     for ends in ("40:00", "24:30"):
-        publish("樵西村", DAY, ends=ends, **invited)
+        published("樵西村", DAY, ends=ends, **guests)
     assert facts(DAY + ONE_DAY, "东一") == {"人": "!有 3 人没空"}
 
 
-def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
-    event = publish("西一", DAY, title="读书会", place=one(Place, id=1), lecturer=one(Lecturer, id=1))
+def test_hall_and_lecturer_are_free_at_other_hours(facts):
+    event = published("西一", DAY, title="读书会", place=one(Place, id=1), lecturer=one(Lecturer, id=1))
     taken = "!14:30–16:00 读书会"
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
         assert facts(DAY, place_id=1, lecturer_id=1, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
@@ -176,9 +164,9 @@ def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
     event.audience = Audience.INVITED
     assert facts(DAY, place_id=1) == {"地": "!14:30–16:00 已有安排"}
     cancel_event(event, "停办")
-    publish("西一", DAY, place=event.place, starts="20:00", ends="24:30")
+    published("西一", DAY, place=event.place, starts="20:00", ends="24:30")
     assert facts(DAY, place_id=1, minutes=(540, 660)) == facts(DAY + ONE_DAY, place_id=1) == {"地": "空着"}
-    training = publish("西一", DAY - ONE_DAY, place=event.place, ends="40:00")
+    training = published("西一", DAY - ONE_DAY, place=event.place, ends="40:00")
     assert facts(DAY, place_id=1, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
     training.is_provisional = True
     assert facts(DAY, place_id=1) == {"地": "!20:00至3月16日 周六 00:30 十二月主题党日"}
@@ -220,12 +208,8 @@ def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(contex
         ("2025-10-02", "2025年10月2日已经过去，是不是2026年？"),
         ("2028-11-05", "2028年11月5日还有2年，是不是2026年？"),
     ):
-        assert (
-            refusal_of(partial(day_fields.refuse_unlikely_year, date.fromisoformat(day), is_meant=False)).partition(
-                "没有写错"
-            )[0]
-            == text
-        )
+        refusal = refusal_of(partial(day_fields.refuse_unlikely_year, date.fromisoformat(day), is_meant=False))
+        assert refusal.partition("没有写错")[0] == text
     for day, text in (
         ("2026-10-01", ""),
         ("2026-10-02", "国庆节放假"),

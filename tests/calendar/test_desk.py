@@ -5,8 +5,8 @@ from datetime import date
 from sqlalchemy import update
 
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, loaded, soon
-from tests.calendar.test_holidays import enter
+from tests.calendar.conftest import act_begun, drawn_up, loaded, published, soon
+from tests.calendar.notice_texts import enter_notice
 from tests.cast import one
 from xiqiao.calendar import desk
 from xiqiao.calendar.act_models import ActEvent, ActEventState
@@ -15,10 +15,10 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 
-def test_the_branch_is_asked_to_complete_what_the_village_planned_the_most_urgent_first(draw_up, publish, todo):
+def test_the_branch_is_asked_to_complete_what_the_village_planned_the_most_urgent_first(todo):
     db.session.execute(update(Event).values(window_since=None, window_until=None))
-    later, urgent, _ = (plan_event(draw_up(day=soon(days), title=f"第{days}天")) for days in (3, 4, 5))
-    for event, days in ((later, 9), (urgent, 8), (publish(), 7)):
+    later, urgent, _ = (plan_event(drawn_up(day=soon(days), title=f"第{days}天")) for days in (3, 4, 5))
+    for event, days in ((later, 9), (urgent, 8), (published(), 7)):
         event.window_since, event.window_until = today(), soon(days)
     assert todo("feng", "时间地点") == [
         ("2 项活动等支部定时间地点", "第4天、第3天", f"/calendar/events/{urgent.id}", soon(8))
@@ -46,9 +46,9 @@ def test_from_november_on_the_manager_is_asked_for_next_years_days_off_until_eac
     assert asked(2026, 10, 31) == asked(2025, 12, 20) == asked(2026, 11, 1, login="zhou") == []
     assert asked(2026, 11, 1) == ["2027年放假安排没有录 把国办通知粘贴进来 /calendar/days/2027"]
     some = "元旦：1月1日放假。春节：2月5日至11日放假。清明节：4月5日放假。端午节：6月9日放假。"
-    enter(2027, some, is_whole=False)
+    enter_notice(2027, some, is_whole=False)
     assert asked(2027, 11, 1) == [
         "2027年、2028年放假安排没有录全 还缺劳动节、中秋节、国庆节，把国办通知整篇粘贴进来 /calendar/days/2027"
     ]
-    enter(2027, f"{some}中秋节：9月15日放假。国庆节：10月1日至3日放假。2027年5月1日上班。", is_whole=False)
+    enter_notice(2027, f"{some}中秋节：9月15日放假。国庆节：10月1日至3日放假。2027年5月1日上班。", is_whole=False)
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"

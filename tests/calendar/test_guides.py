@@ -6,11 +6,16 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.answers import logged
-from tests.calendar.conftest import published
-from tests.cast import account
+from tests.calendar.conftest import drawn_up, log_of, published
+from tests.cast import account, one
 from xiqiao.calendar import desk
-from xiqiao.calendar.guides import month_without_guide, publish_guide, save_guide, take_guide, withdraw_guide
+from xiqiao.calendar.guides import (
+    MonthlyGuide,
+    month_without_guide,
+    publish_guide,
+    save_guide,
+    take_guide,
+)
 from xiqiao.calendar.month_copying import copy_month
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -24,8 +29,8 @@ SAID = {
 }
 
 
-def write(year, month, drawn_from=None, **said):
-    return save_guide(year, month, SAID | said, drawn_from=drawn_from, by=account("zhou"))
+def write(year, month, **said):
+    return save_guide(year, month, SAID | said, drawn_from=None, by=account("zhou"))
 
 
 @pytest.fixture
@@ -51,26 +56,8 @@ def test_the_office_is_told_in_time_of_a_month_that_has_none(guide, todo, monkey
     assert todo("zhou", "指引") == []
 
 
-def test_it_is_published_once_and_may_still_be_changed(guide):
-    lin = account("lin")
-    with pytest.raises(RuleBroken, match="已经发布"):
-        publish_guide(guide, by=lin, at=now())
-    assert write(2029, 5, 2, topic="改一改").published_at
-    write(2029, 5, 3, topic="改一改")  # the same again changes nothing
-    withdraw_guide(guide, by=lin)
-    with pytest.raises(RuleBroken, match="还没有发布"):
-        withdraw_guide(guide, by=lin)
-    assert (guide.version, guide.changed_by_name) == (4, "周小敏")
-    assert logged(guide.id, "monthly_guide") == [
-        "周小敏：编写了2029年5月指引",
-        "林素芬：发布了2029年5月指引",
-        "周小敏：编写了2029年5月指引",
-        "林素芬：撤回了2029年5月指引",
-    ]
-
-
-def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up, person):
-    event = plan_event(draw_up(content="先点名"))
+def test_a_guide_is_taken_once_and_stands_below_the_content_of_the_event(guide, person):
+    event = plan_event(drawn_up(content="先点名"))
     take_guide(event, guide, by=person("feng"), at=now())
     parts = "规定动作：\n1. 重温入党誓词\n2. 交纳党费\n学习内容：\n1. 上级印发的材料\n议程：\n1. 传达学习\n2. 民主议事"
     assert event.content == f"先点名\n本月主题：学党史、办实事\n{parts}"
@@ -78,25 +65,20 @@ def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up,
     assert "先点名" in [copy.content for copy in copies], "another month has another guide"
     assert (event.guide_id, event.version) == (guide.id, 2)
     assert event.changed_at > event.created_at, "or its plan, come again, would write over it"
-    assert logged(event.id) == ["冯月好：活动 十二月主题党日 取用了2029年5月指引"]
+    assert log_of(event)[1:] == ["冯月好活动 十二月主题党日 取用了2029年5月指引"]
     cancel_event(cancelled := published(), "停办")
-    for refused, text, why in (
-        (event, guide, "已经取用过"),
-        (cancelled, guide, "不能再改"),
-        (event, write(2029, 6), "还没有发布"),
-    ):
+    for refused, why in ((event, "已经取用过"), (cancelled, "不能再改")):
         with pytest.raises(RuleBroken, match=why):
-            take_guide(refused, text, by=person("feng"), at=now())
+            take_guide(refused, guide, by=person("feng"), at=now())
     publish_guide(july := write(2029, 7, topic="庆七一"), by=account("lin"), at=now())
     take_guide(event, july, by=person("feng"), at=now())  # as after a move to that month
     assert re.findall("本月主题：(.+)", event.content) == ["学党史、办实事", "庆七一"]
 
 
-def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor, in_db):
-    with in_db:
-        write(2029, 3, acts="三月的")
-        write(2030, 5, acts="以后的")
-        write(2028, 12, acts="去年的")
+def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor):
+    write(2029, 3, acts="三月的")
+    write(2030, 5, acts="以后的")
+    write(2028, 12, acts="去年的")
     zhou, path = visitor("zhou"), "/calendar/guides/2029/5/edit"
     assert zhou.fill_in(path, **SAID).location == "/calendar/guides/2029/5"
     for edit, texts in ((path, SAID), ("/calendar/guides/2030/1/edit", SAID | {"topic": "", "readings": ""})):
@@ -110,7 +92,41 @@ def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor, i
     ]
 
 
-def test_the_office_is_offered_the_coming_months_that_it_has_not_begun(visitor, in_db, monkeypatch):
-    in_db(lambda: (write(2029, 12), write(2029, 1)))
+def test_the_office_is_offered_the_coming_months_that_it_has_not_begun(visitor, monkeypatch):
+    write(2029, 12)
+    write(2029, 1)
     monkeypatch.setattr("xiqiao.calendar.guide_views.today", lambda: date(2029, 11, 30))
     assert re.findall(r"编写(\d+)月", visitor("zhou").open("/calendar/guides").words) == ["11", "1", "2"]
+
+
+def test_a_guide_is_written_published_and_taken_with_one_tap(visitor):
+    event = plan_event(drawn_up("东一", date(2029, 5, 31), ends="40:00"))
+    zhou, feng, path = visitor("zhou"), visitor("feng"), "/calendar/guides/2029/5"
+    assert "还没有编写" in zhou.post(f"{path}/publication")
+    zhou.fill_in(f"{path}/edit", topic="五月主题", acts="重温誓词")
+    feng.open(path, status=404)
+    assert ["五月主题" in person.open("/calendar/guides") for person in (zhou, feng)] == [True, False]
+    assert "还没有发布" in feng.post(f"/calendar/guides/events/{event.id}")
+    zhou.fill_in(path, f"{path}/publication")
+    assert "已经发布" in zhou.post(f"{path}/publication")
+    for _ in range(2):  # the same again changes nothing
+        zhou.fill_in(f"{path}/edit", topic="五月的主题")
+    assert "重温誓词" in feng.open(path)
+    assert "五月的主题" in feng.open("/calendar/month/2029/5")
+    feng.fill_in(f"/calendar/events/{event.id}", f"/calendar/guides/events/{event.id}")
+    zhou.fill_in(path, f"{path}/withdrawal")
+    feng.open(path, status=404)
+    assert "重温誓词" in feng.open(f"/calendar/events/{event.id}"), "who took it keeps it"
+    assert "还没有发布" in zhou.post(f"{path}/withdrawal")
+    guide = one(MonthlyGuide, year=2029, version=4)
+    assert re.findall("周小敏(..)了2029年5月指引", str(log_of(guide))) == ["编写", "发布", "编写", "撤回"]
+
+
+def test_a_stale_guide_shows_both_versions(visitor):
+    zhou, lin, path = visitor("zhou"), visitor("lin"), "/calendar/guides/2029/6/edit"
+    early, late = zhou.open(path), lin.open(path)
+    zhou.submit(early, path, status=303, topic="周小敏写的", version="7")
+    conflict = lin.submit(late, path, status=409, topic="林素芬写的")
+    assert re.search("林素芬写的.*周小敏写的", conflict.words)
+    lin.submit(conflict, path, status=303)
+    assert one(MonthlyGuide, year=2029, changed_by_name="林素芬").topic == "林素芬写的"

@@ -19,8 +19,7 @@ def read(text):
 
 @pytest.mark.parametrize("year", [2024, 2025, 2026])
 def test_a_real_notice_gives_exactly_the_days_that_are_known_of_its_year(year):
-    kind = HolidayYear(year)
-    assert kind.parse(NOTICES[year]) == HOLIDAYS.of(year).first[0].value
+    assert HolidayYear(year).parse(NOTICES[year]) == HOLIDAYS.of(year).first[0].value
 
 
 @pytest.mark.parametrize("year", sorted(NOTICES))

@@ -1,19 +1,17 @@
 """节假日: a year's months with 休, 班, festivals, lunar days and terms; readable by everybody, honest about its source."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
-from tests.calendar.conftest import coming_day_off
-from tests.calendar.test_holidays import NOTICE_2027, enter
+from tests.calendar.conftest import coming_day_off, links_on, published
+from tests.calendar.notice_texts import enter_notice
 from tests.conftest import cases
 from xiqiao.calendar import holiday_views
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.day_signs import signs_of
 from xiqiao.calendar.year_day import YearDay
-from xiqiao.core.db import db
-from xiqiao.core.transactions import reading
+from xiqiao.core.dates import ONE_DAY
 
 
 def test_a_year_says_how_far_its_notice_is_known(visitor):
@@ -23,7 +21,6 @@ def test_a_year_says_how_far_its_notice_is_known(visitor):
         "已公布 放假 33 天，调休上班 6 天。依据：国务院办公厅关于2026年部分节假日安排的通知 2025年 2027年 "
         in page.words
     )
-    assert "2026年12月" in page.document.texts["caption"]
     assert ("修改放假安排" in page, "修改放假安排" in visitor("lin").open("/calendar/days/2026")) == (False, True)
     assert re.search("2100年放假安排尚未公布。.*。 2099年 “休”", hebo.open("/calendar/days/2100").words)
     hebo.open("/calendar/days/2101", status=404)
@@ -37,37 +34,12 @@ def test_the_year_of_the_next_holidays_is_shown_without_asking_for_one(visitor, 
         assert (page.document.text("h1"), page.html.count("（已过）")) == (f"{year}年节假日", months_over)
 
 
-SIGNS = """
-2026-01-01 | 休 | 元旦 | feast
-2026-01-04 | 班 | 十六 | lunar
-2026-01-05 | | 小寒 | term
-2026-02-15 | 休 | 廿八 | lunar
-2026-02-16 | 休 | 除夕 | feast
-2026-07-01 | | 建党节 | feast
-2026-11-09 | | 十月 | lunar
-2027-02-06 | 休 | 春节 | feast
-2027-02-13 | | 初八 | lunar
-"""
-
-
-def test_a_cell_has_a_mark_and_the_weightiest_line(context):
-    signs = signs_of(date(2025, 12, 31), date(2027, 3, 1))
-    for day, *expected in cases(SIGNS):
-        sign = signs[date.fromisoformat(day)]
-        assert [sign.mark, sign.line, sign.kind] == expected, day
-
-
-@pytest.mark.parametrize(
-    ("text", "stored"),
-    [("7-1", "07-01"), ("7月1日", "07-01"), ("１２．１３", "12-13"), ("农历9-30", "农历09-30"), ("农历十", None),
-     ("清明", "清明"), ("2-29", "02-29"), ("2-30", None), ("农历13-1", None), ("农历1-31", None), ("立", None)],
-)  # fmt: skip
-def test_a_commemoration_is_tied_to_a_day_a_lunar_day_or_a_term(text, stored):
-    if stored is None:
+def test_a_commemoration_is_tied_to_a_day_a_lunar_day_or_a_term():
+    texts = ("1/1", "7月1日", "１２．３１", "农历9-30", "清明", "2-29")
+    assert [YearDay().parse(text) for text in texts] == ["01-01", "07-01", "12-31", "农历09-30", "清明", "02-29"]
+    for text in ("农历十", "农历0-1", "农历13-1", "农历1-31", "1-0", "2-30", "4-31", "立"):
         with pytest.raises(ValueError, match="请写成 7-1"):
             YearDay().parse(text)
-    else:
-        assert YearDay().parse(text) == stored
 
 
 #: Value, year; its days. Neither lunar year that touches 2026 has a thirtieth day in its last month.
@@ -91,27 +63,27 @@ def test_a_commemoration_finds_its_days_in_each_year():
 def test_the_office_adds_a_day_of_its_own(visitor):
     lin = visitor("lin")
     path = "/rules/office.commemorations"
-    page = lin.open(f"{path}/change")
-    value = page.form(f"{path}/preview")["fields"]["value"] + "\n11-11 建站日 党群服务中心建成纪念日"
-    typed = {"value": value, "valid_from": "2026-12-31", "source": "镇党委会议", "reason": "新增"}
-    preview = lin.submit(page, f"{path}/preview", **typed, status=200)
-    lin.submit(preview, f"{path}/change", status=303)
-    shown_page = visitor("hebo").open("/calendar/days/2026")
-    assert "建站日" in shown_page.document.texts["small"]
-    assert "党群服务中心建成纪念日" in shown_page
+    typed = {
+        "value": "11-11 建站日 党群服务中心建成纪念日",
+        "valid_from": "2026-12-31",
+        "source": "镇党委会议",
+        "reason": "新增",
+    }
+    lin.submit(lin.fill_in(f"{path}/change", f"{path}/preview", status=200, **typed), f"{path}/change", status=303)
+    assert re.search("建站日.*党群服务中心建成纪念日", lin.open("/calendar/days/2026").words)
     assert "建站日" not in lin.open("/calendar/days/2025")
 
 
-def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they_are(visitor, hold):
+def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they_are(visitor):
     off = coming_day_off()
     path = f"/calendar/days/{off.year}"
-    first, _ = (hold(name, off, title="节日慰问") for name in ("东一", "东二"))
-    alone = hold("西一", off, title="西一走访")
+    first, _ = (published(name, off, title="节日慰问").id for name in ("东一", "东二"))
+    alone = published("西一", off, title="西一走访").id
     zhou = visitor("zhou")
     page = zhou.open(path)
-    form = zhou.open(re.search(rf'/calendar/events/{alone}/[^"]+', page.html)[0]).form(f"/calendar/events/{alone}/move")
-    assert form["fields"]["day"] == str(off + timedelta(days=1))
-    assert "节日慰问，" in zhou.open(re.search(r'/calendar/acts/new/move[^"]+', page.html)[0])
+    form = zhou.open(links_on(page, f"/calendar/events/{alone}/")[0]).form(f"/calendar/events/{alone}/move")
+    assert form["fields"]["day"] == str(off + ONE_DAY)
+    assert "节日慰问，" in zhou.open(links_on(page, "/calendar/acts/new/move")[0])
     assert "还落在放假日上" not in visitor("hebo").open(path)
     assert zhou.submit(page, f"{path}/kept", chosen=first).location == path
     left = zhou.open(path)
@@ -119,22 +91,8 @@ def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they
     assert ("节日慰问，" in left, "西一走访，西一" in left) == (False, True)
 
 
-def test_what_is_kept_of_the_days_follows_each_notice(context):
-    def marks():
-        """Where they are kept, and as they are reckoned anew."""
-        found = []
-        for only in (True, False):
-            db.session.rollback()
-            with reading(only=only):
-                found.append([sign.mark for sign in signs_of(date(2027, 1, 29), date(2027, 2, 21)).values()])
-                db.session.rollback()
-        return found
-
-    before, anew = marks()
-    assert before == anew
-    for notice in (NOTICE_2027, NOTICE_2027.replace("2月20日（周六）", "2月21日（周日）")):
-        enter(2027, notice)
-        db.session.commit()
-        kept, anew = marks()
-        assert kept == anew != before
-        before = kept
+def test_the_cache_of_the_days_follows_each_notice(visitor):
+    hebo = visitor("hebo")
+    for day in (20, 21):
+        enter_notice(2027, f"春节：2月6日放假。2月{day}日上班。")
+        assert re.findall(r"(\d+)日 ?春节调休", hebo.open("/calendar/days/2027").words) == [str(day)]

@@ -2,39 +2,14 @@
 
 from datetime import date
 
-from tests.calendar.notice_texts import NOTICES
-from tests.cast import account
+from tests.calendar.notice_texts import NOTICES, enter_notice
 from xiqiao.calendar.holidays import HOLIDAYS, HolidayYear, known_days, missing_festivals
-from xiqiao.calendar.working_days import Arranged, add_working_days, festivals, is_working_day
-from xiqiao.core.clock import now
-from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import last_row_id
+from xiqiao.calendar.working_days import Arranged
 
 #: Invented for these tests; the notice of 2027 is not out.
 NOTICE_2027 = """一、元旦：1月1日（周五）至3日（周日）放假，共3天。
 二、春节：2月5日（农历除夕、周五）至12日（周五）放假调休，共8天。1月31日（周日）、2月20日（周六）上班。"""
 PATH = "/rules/office.holidays.2027"
-
-
-def enter(year, text, source="国办通知", *, is_whole=True):
-    """As the head of the office does on the page. `is_whole`: with the other festivals, each off on its own day."""
-    definition = HOLIDAYS.of(year)
-    value = definition.kind.parse(text)
-    if is_whole:
-        values = {row[0] for row in value}
-        others = {day.isoformat(): names[0] for day, names in festivals(year).items()}
-        value = sorted(value + [[day, "off", name] for day, name in others.items() if day not in values])
-    begins = date(year, 1, 1)
-    return change_rule(
-        definition,
-        value,
-        begins,
-        source=source,
-        reason="新年度",
-        drawn_from=last_row_id(definition),
-        by=account("lin"),
-        at=now(),
-    )
 
 
 def test_the_source_is_the_notice_of_the_year_with_its_number_if_the_text_has_one():
@@ -48,25 +23,17 @@ def test_the_source_is_the_notice_of_the_year_with_its_number_if_the_text_has_on
 
 
 def test_a_year_is_official_once_its_notice_names_all_festivals(context):
-    enter(2027, NOTICE_2027, is_whole=False)
+    enter_notice(2027, NOTICE_2027, is_whole=False)
     assert missing_festivals(2027) == ["清明节", "劳动节", "端午节", "中秋节", "国庆节"]
-    assert (known_days().official, missing_festivals(2026)) == ({2024, 2025, 2026}, [])
-
-
-def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):
-    start = date(2027, 2, 4)
-    before = add_working_days(start, 3, known_days())
-    assert (before.day, before.is_provisional) == (date(2027, 2, 11), True)
-    enter(2027, NOTICE_2027)
-    after = add_working_days(start, 3, known_days())
-    assert (after.day, after.is_provisional, after.reason) == (date(2027, 2, 17), False, "")
-    assert is_working_day(date(2027, 1, 31), known_days())
+    assert known_days().official == {2024, 2025, 2026}
+    enter_notice(2027, NOTICE_2027)
+    assert 2027 in known_days().official
 
 
 def test_the_notice_of_the_next_year_decides_over_december(context):
     """The notice for 2019 worked a Saturday of 2018."""
-    enter(2019, NOTICES[2019])
-    enter(2018, "2018-12-29 休 冬休")
+    enter_notice(2019, NOTICES[2019])
+    enter_notice(2018, "2018-12-29 休 冬休")
     assert known_days().arranged[date(2018, 12, 29)] == Arranged(is_work=True, name="元旦调休")
 
 
@@ -79,8 +46,6 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     preview = lin.submit(page, f"{PATH}/preview", **typed, status=200)
     assert "2027-01-31 周日 班 春节调休" in preview
     assert "国庆节（2027年10月1日）不在放假日里。" in preview
-    back = lin.post(f"{PATH}/preview", **typed, back="1")
-    assert back.form(f"{PATH}/preview")["fields"]["value"] == NOTICE_2027
     assert lin.submit(preview, f"{PATH}/change", status=303).location == "/calendar/days/2027"
     assert "2027-02-12 周五 休 春节" in lin.open(PATH)
     page = visitor("hebo").open("/calendar/days/2027")

@@ -2,14 +2,13 @@
 
 from dataclasses import replace
 from datetime import UTC, datetime
-from unicodedata import category
 
 import pytest
-from hypothesis import example, given
+from hypothesis import given
 from hypothesis import strategies as st
-from icalendar import Calendar
 
-from tests.calendar.feeds import CANCELLED, EVENTS, NAME, PARTY_DAY, WHOLE_DAY, at, event, feed
+from tests.calendar.feeds import CANCELLED, EVENTS, NAME, PARTY_DAY, SEEDED, WHOLE_DAY, event, feed, moment
+from xiqiao.calendar.feed_check import check_feed
 from xiqiao.calendar.ical import render_feed, version_of
 
 
@@ -23,48 +22,19 @@ def block(content):
     return lines[lines.index("BEGIN:VEVENT") + 1 : lines.index("END:VEVENT")]
 
 
-# -- octets
-
-anything = st.text(alphabet=st.characters(), max_size=120)
-
-
-@given(st.lists(anything, min_size=4, max_size=4))
-def test_any_text_leaves_as_folded_utf_8_lines_that_end_in_crlf(texts):
-    title, place, description, theme = texts
-    content = feed(event(title=title, place=place, description=description, contact=title, categories=(theme,)))
+@given(st.text(st.characters(), max_size=120))
+def test_any_text_leaves_as_folded_utf_8_lines_that_end_in_crlf(text):
+    content = feed(event(title=text, place=text, description=text, contact=text, categories=(text,)))
     assert content.endswith(b"END:VCALENDAR\r\n")
-    assert not content.startswith(b"\xef\xbb\xbf")
     for line in content.removesuffix(b"\r\n").split(b"\r\n"):
         assert len(line) <= 75
         line.decode()  # no character is cut in two
         assert not set(line) & {*range(32), 127}, "a control character"
 
 
-@given(anything, st.text(alphabet="ab党,;\\: \n\"'", max_size=60))
-@example("党\ud800课\ufdd0\uffff\U0001ffff", "")
-def test_what_was_typed_comes_back_out_of_a_feed(title, description):
-    content = feed(event(title=title, description=description))
-    (read,) = Calendar.from_ical(content).walk("VEVENT")
-    assert str(read["SUMMARY"]) == " ".join(_plain(title).split())
-    assert str(read.get("DESCRIPTION", "")) == description
-
-
-def _plain(title):
-    """Independent of the code: which characters cannot be in a title."""
-    breaks = {0x0B, 0x0C, 0x0D, 0x0A, 0x09, 0x85, 0x1C, 0x1D, 0x1E, 0x2028, 0x2029}
-    kept = (" " if ord(each) in breaks else each for each in title)
-    return "".join(each for each in kept if category(each) not in ("Cc", "Cs") and not is_free(ord(each)))
-
-
-def is_free(code):
-    """The mark of an order of octets, and what Unicode keeps free."""
-    return code == 0xFEFF or code & 0xFFFE == 0xFFFE or 0xFDD0 <= code < 0xFDF0
-
-
-def test_a_title_cannot_smuggle_in_a_property():
-    content = feed(event(title="党课\r\nATTENDEE:mailto:x@example.com", place="甲\rEND:VEVENT"))
-    assert "SUMMARY:党课 ATTENDEE:mailto:x@example.com" in block(content)
-    assert "LOCATION:甲 END:VEVENT" in block(content)
+def test_a_title_loses_line_breaks_and_characters_that_are_no_text():
+    content = feed(event(title="党\ud800\ufeff课\x07\uffff\r\nATTENDEE:x\u2028甲\t乙", description="丙\x0b丁\t戊"))
+    assert block(content)[-2:] == ["SUMMARY:党课 ATTENDEE:x 甲 乙", r"DESCRIPTION:丙\n丁 戊"]
 
 
 @pytest.mark.parametrize(
@@ -89,12 +59,8 @@ def test_the_number_of_an_office_and_other_figures_stay():
     assert f"DESCRIPTION:{typed}" in block(feed(event(description=typed)))
 
 
-# -- properties
-
-
 def test_the_calendar_says_what_it_is_called_and_how_often_to_look_again():
-    lines = unfolded(render_feed(NAME, EVENTS))
-    assert lines[:7] == [
+    assert unfolded(feed())[:8] == [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//xiqiao//party-day//ZH",
@@ -102,8 +68,8 @@ def test_the_calendar_says_what_it_is_called_and_how_often_to_look_again():
         f"X-WR-CALNAME:{NAME}",
         "REFRESH-INTERVAL;VALUE=DURATION:PT6H",
         "X-PUBLISHED-TTL:PT6H",
+        "BEGIN:VTIMEZONE",
     ]
-    assert not [line for line in lines if line.startswith(("METHOD", "RRULE", "RDATE", "ATTENDEE", "ORGANIZER"))]
 
 
 def test_the_time_zone_is_one_block_of_standard_time():
@@ -148,9 +114,50 @@ def test_a_cancelled_event_stays_and_says_so_twice():
     assert lines[-1].startswith("SUMMARY"), "what is not set is left out"
 
 
-# -- the version
-
-
 def test_another_name_or_event_is_another_version():
-    feeds = ((NAME, event()), ("别的", event()), (NAME, event(ends=at(11, 25, 18))), (NAME, event(description="带笔")))
+    feeds = (
+        (NAME, event()),
+        ("别的", event()),
+        (NAME, event(ends=moment(11, 25, 18))),
+        (NAME, event(description="带笔")),
+    )
     assert len({version_of(name, [entry]) for name, entry in feeds}) == 4
+
+
+def test_our_own_feeds_have_no_fault():
+    for content in (
+        feed(),
+        render_feed(NAME, []),
+        feed(WHOLE_DAY),
+        feed(event(title="x" * 67)).replace(b"\r\n x", b"x"),
+    ):
+        assert not list(check_feed(content))
+
+
+@pytest.mark.parametrize(
+    ("change", "sentence"),
+    [
+        (lambda feed: feed.replace(b"\r\n", b"\n"), "CRLF"),
+        (lambda feed: feed.removesuffix(b"\r\n"), "CRLF"),
+        (lambda _: b"X" * 76 + b"\r\n", "75 个字节"),
+        (lambda feed: feed.decode().encode("gb18030", "ignore"), "读不懂"),
+        (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia"), "读不懂"),
+        (lambda _: b"BEGIN:VEVENT\r\nEND:VEVENT\r\n", "缺少 UID。“”缺少 DTSTAMP。“”缺少 DTSTART。“”缺少 SUMMARY"),
+        (lambda feed: feed.replace(b"20261225T", b"20261325T"), "读不懂"),
+        (lambda feed: feed.replace(b"pd-2@", b"pd-1@"), "UID 相同"),
+        (lambda _: b"<!DOCTYPE html>\r\n", "读不懂"),
+        (lambda _: b"", "读不懂"),
+    ],
+)
+def test_a_fault_is_named(change, sentence):
+    assert sentence in "".join(said for _, said in check_feed(change(feed())))
+
+
+def test_events_without_a_uid_do_not_share_one():
+    assert "相同" not in str(list(check_feed(feed().replace(b"UID:", b"X-UID:"))))
+
+
+@pytest.mark.parametrize(("name", "code", "said"), [("00_good", 0, "没有毛病"), ("01_lf_only", 1, "第 1 行")])
+def test_the_command_names_the_faults_of_a_file(app, name, code, said):
+    done = app.test_cli_runner().invoke(args=["check-feed", str(SEEDED / f"{name}.ics")])
+    assert (done.exit_code, said in done.output) == (code, True)

@@ -1,54 +1,48 @@
-"""Programs that we did not write, one of them in C, see in our feeds the same events, titles and instants."""
+"""Programs that we did not write, one of them in C, see in our feeds the same titles, starts and ends."""
 
 import os
-from datetime import date, timedelta
+import re
+import shutil
+import subprocess
+from datetime import UTC, datetime
 
+import ics
 import pytest
+import vobject
 
-from tests.calendar.feeds import EVENTS, at, event, feed
-from tests.calendar.foreign import is_here, plain, seen_by
-from xiqiao.calendar.ical import FeedStatus
+from tests.calendar.feeds import PARTY_DAY, WHOLE_DAY, event, feed, moment
 
-PARSERS = ("vobject", "ics", "calcurse")
-ZONES = ("UTC", "Asia/Shanghai")
-LONG = "学习贯彻党的创新理论，重温入党誓词🎉；" * 12
-MIDNIGHT = event(13, title="跨年", starts=at(12, 31, 23, 30), ends=at(12, 31, 23, 30) + timedelta(hours=1))
-LONG_TITLE = event(14, title=LONG)
+WITH_HOURS = (
+    PARTY_DAY,
+    event(5, title="重温入党誓词🎉；" * 24, starts=moment(12, 30, 23, 30), ends=moment(12, 31, 0, 30)),
+)
+CONTENT = feed(*WITH_HOURS, WHOLE_DAY).decode()
+SEEN = {(each.title, each.starts, each.ends) for each in WITH_HOURS}
 
 
-def expected(events):
-    return sorted(
-        [
-            [
-                ("【已取消】" if each.status is FeedStatus.CANCELLED else "") + each.title,
-                plain(each.starts),
-                plain(each.ends),
-            ]
-            for each in events
-        ]
+def test_vobject_validates_the_feed_and_sees_its_events():
+    calendar = vobject.readOne(CONTENT, validate=True)
+    seen = {(each.summary.value, each.dtstart.value, each.dtend.value) for each in calendar.vevent_list}
+    assert seen == SEEN | {(WHOLE_DAY.title, WHOLE_DAY.starts, WHOLE_DAY.ends)}
+
+
+def test_ics_sees_the_events():
+    events = ics.Calendar(CONTENT).events
+    assert {(each.name, each.begin.datetime, each.end.datetime) for each in events if not each.all_day} == SEEN
+
+
+@pytest.mark.skipif(not shutil.which("calcurse") and os.environ.get("CI") != "true", reason="!!! calcurse 没有安装")
+def test_calcurse_sees_the_events_in_another_time_zone(tmp_path):
+    def calcurse(*arguments):
+        command = ["calcurse", "-q", "-D", tmp_path, "-C", tmp_path, *arguments]
+        return subprocess.check_output(command, env=os.environ | {"TZ": "UTC", "LC_ALL": "C.UTF-8"}, text=True)
+
+    (tmp_path / "feed.ics").write_bytes(CONTENT.encode())
+    calcurse("-i", tmp_path / "feed.ics")
+    listed = calcurse(
+        "-Q", "--from", "01/01/2026", "--to", "12/31/2026", "--format-apt", r"%m %(start:epoch) %(end:epoch)\n"
     )
-
-
-@pytest.fixture(params=PARSERS)
-def parser(request):
-    if not is_here(request.param):
-        sentence = f"{request.param} 没有安装，订阅日历没有用它核对。安装：apt-get install {request.param} 然后再测试"
-        if os.environ.get("CI") == "true":
-            pytest.fail(sentence)
-        pytest.skip(f"!!! {sentence}")
-    return request.param
-
-
-@pytest.mark.parametrize("zone", ZONES)
-def test_another_program_sees_the_same_events_titles_and_instants(parser, zone, tmp_path):
-    events = (*EVENTS, MIDNIGHT, LONG_TITLE)
-    (tmp_path / "feed.ics").write_bytes(feed(*events))
-    assert seen_by(parser, tmp_path / "feed.ics", zone, tmp_path) == expected(events)
-
-
-def test_several_whole_days_are_seen_whole(tmp_path):
-    """Not asked of calcurse, which turns them into a repetition."""
-    event_ = event(15, title="红色研学", starts=date(2026, 12, 30), ends=date(2027, 1, 3))
-    (tmp_path / "feed.ics").write_bytes(feed(event_))
-    for name in ("vobject", "ics"):
-        assert seen_by(name, tmp_path / "feed.ics", "UTC", tmp_path) == [["红色研学", "2026-12-30", "2027-01-03"]]
+    assert {
+        (title, datetime.fromtimestamp(int(start), UTC), datetime.fromtimestamp(int(end), UTC))
+        for title, start, end in re.findall(r"(.+) (\d+) (\d+)\n", listed)
+    } == SEEN

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from tests.batches import confirmed, rolled_back
-from tests.calendar.test_holidays import enter
+from tests.calendar.notice_texts import enter_notice
+from tests.calendar.previews import previewed
 from tests.imports.staged import taken_in
-from tests.organisation.test_importer import previewed
 from xiqiao.calendar.holidays import HOLIDAYS
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import digest_of_rows
@@ -36,8 +36,8 @@ def take_in(text):
 
 
 def test_a_list_changes_and_adds_days_takes_none_away_and_is_rolled_back(person):
-    enter(2027, "一稿：1月1日放假", is_whole=False)
-    old = enter(2027, "元旦：1月1日至3日放假。春节：2月6日至7日放假。", source="旧通知", is_whole=False)
+    enter_notice(2027, "一稿：1月1日放假", is_whole=False)
+    old = enter_notice(2027, "元旦：1月1日至3日放假。春节：2月6日至7日放假。", source="旧通知", is_whole=False)
     importer = importers()["days"]
     old_digest = digest_of_rows(importer.sources())
     batch = confirmed(previewed(DAYS, take_in))
@@ -61,6 +61,6 @@ def test_a_list_changes_and_adds_days_takes_none_away_and_is_rolled_back(person)
 def test_what_was_changed_since_is_not_rolled_back(context):
     batch = confirmed(take_in("日期,类型\n2027-1-2,休"))
     assert setting_in_force(HOLIDAYS.of(2027)).source.startswith("导入节假日安排")
-    enter(2027, "元旦：1月1日放假。")
+    enter_notice(2027, "元旦：1月1日放假。")
     with pytest.raises(RuleBroken, match="不能整批撤回"):
         rolled_back(batch)

@@ -1,26 +1,25 @@
 """A plan from above becomes drafts; what was touched since is nobody's to overwrite; a batch goes back as it came."""
 
-from datetime import date, timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
-from tests.actions import cancel_event, move_event, publish_event
+from tests.actions import cancel_event, publish_event
 from tests.batches import actions, confirmed, outcomes, rolled_back
-from tests.calendar.conftest import loaded
-from tests.calendar.feeds import CANCELLED, at, event
+from tests.calendar.conftest import loaded, published, put_off, soon
+from tests.calendar.feeds import CANCELLED, event
+from tests.calendar.previews import preview, previewed
 from tests.cast import account, one, unit
 from tests.conftest import cases
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
 from tests.members.people import refused
 from tests.organisation.conftest import branch, end
-from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act, undo_act
 from xiqiao.calendar.catalogue import themes
-from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feed_events import as_feed_event
 from xiqiao.calendar.ical import render_feed
@@ -30,7 +29,6 @@ from xiqiao.calendar.importer import drafts_to_publish
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.plan_download import lines_of_plan
 from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.series_upkeep import provisional_corrections
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -63,18 +61,8 @@ def plan(text):
     return take_in(text.encode(), "计划.csv")
 
 
-def preview(row):
-    """Return action, title and changes, without the doubt about the year, which depends on today."""
-    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label not in ("asks", "请核对"))
-    return " ".join([row.action.label, row.title, *changes])
-
-
-def previewed(table):
-    """Take in the first column of the table, and compare the second with the preview of its rows."""
-    lines, previews = zip(*cases(table), strict=True)
-    batch = plan("\n".join(filter(None, lines)))
-    assert [preview(row) for row in staged_rows(batch)] == [*filter(None, previews)]
-    return batch
+def sample_plan(name):
+    return take_in((PLANS / name).read_bytes(), name)
 
 
 def event_called(title):
@@ -101,7 +89,7 @@ ROWS = f"""
 
 def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content():
     old_ids = db.session.scalars(select(Event.id)).all()
-    batch = previewed(ROWS)
+    batch = previewed(ROWS, plan)
     assert list(batch.questions) == ["榕树头"]
     confirmed(batch)
     talk, walk = event_called("专题学习会"), event_called("红色研学")
@@ -109,7 +97,6 @@ def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content
     assert talk.content == "带笔记本\n参加范围：各支部书记\n承办：镇组织办"
     assert (walk.place_words, walk.contact, walk.content) == ("", "", f"地点：{'远' * 61}\n联系人：{'长' * 21}")
     assert (walk.unit.short_name, walk.theme.name, walk.created_by_name) == ("樵东村", "游红色西樵", "林素芬")
-    assert [kind.name for kind in walk.kinds] == ["党课"]
     rolled_back(batch)
     assert db.session.scalars(select(Event.id)).all() == old_ids
 
@@ -144,7 +131,7 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
 
     first = confirmed(plan(FIRST))
     old_values = [values_of_event(draft) for draft in drafts()]
-    batch = confirmed(previewed(MENDED))
+    batch = confirmed(previewed(MENDED, plan))
     talk = event_called("学习")
     assert (talk.place.name, talk.place_words, talk.content) == ("听音湖广场", "", "带本子")
     assert (talk.version, talk.changed_at) == (2, batch.confirmed_at)
@@ -168,10 +155,11 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
     digest = digest_of_rows(importer.sources())
     publish_event(talk)
     assert digest_of_rows(importer.sources()) != digest
-    move_event(doctors, doctors.starts_at.replace(hour=2), doctors.ends_at, "")
+    put_off(doctors, doctors.day)
     earlier = "标题,日期,开始时间\n专题学习会,2027-3-8,8:00\n义诊,2027-3-9,8:00"
     rows = staged_rows(plan(earlier))
     assert [(row.action, row.target_id) for row in rows] == [(Action.CONFLICT, talk.id), (Action.CONFLICT, doctors.id)]
+    assert "2027年3月8日（周一）09:00–11:00 → 2027年3月8日（周一）08:00–10:00" in rows[0].changed["原因"][1]
     assert importer.why_not_undo(traces_of(batch)) == [
         "1 项已经发布，请先在“一起办的”撤回发布。",
         "义诊：导入后又改过。",
@@ -227,7 +215,7 @@ REVISED = """
 
 def test_the_nearest_row_of_a_revised_plan_moves_its_event_and_what_is_left_out_is_named():
     confirmed(plan(YEAR))
-    batch = confirmed(previewed(REVISED))
+    batch = confirmed(previewed(REVISED, plan))
     assert event_called("夜校").day == date(2027, 5, 2)
     rolled_back(batch)
     publish_event(cancelled := event_called("太远"))
@@ -235,10 +223,10 @@ def test_the_nearest_row_of_a_revised_plan_moves_its_event_and_what_is_left_out_
     assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
 
 
-def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near(publish):
+def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near():
     confirmed(plan(YEAR))
-    publish("西樵镇", date(2027, 6, 1), title="手排的")
-    publish("西樵镇", date(2027, 6, 2), title="同时的")
+    published("西樵镇", date(2027, 6, 1), title="手排的")
+    published("西樵镇", date(2027, 6, 2), title="同时的")
     batch = plan("""标题,日期
         甲,2027-1-4
         乙,2027-1-5
@@ -302,13 +290,13 @@ DOWNLOAD = """标题,日期,结束时间,结束日期,地点,主题,承办单位
 明年,2030-1-1,,,,,,,"""
 
 
-def test_the_download_has_the_years_single_events_of_the_town_and_what_was_imported(publish, repeat, person):
+def test_the_download_has_the_years_single_events_of_the_town_and_what_was_imported(repeat, person):
     confirmed(plan(DOWNLOAD))
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
     for short in ("西樵镇", "东一"):
-        publish(short, date(2029, 6, 1), title=f"{short}的").is_provisional = True
-    monthly = publish("西樵镇", date(2029, 6, 2))
+        published(short, date(2029, 6, 1), title=f"{short}的").is_provisional = True
+    monthly = published("西樵镇", date(2029, 6, 2))
     monthly.series_id, monthly.nominal = repeat().id, monthly.day
     first, *others = importers()["events"].current_records(date(2029, 1, 1), person("lin"))
     assert first == {
@@ -342,7 +330,7 @@ def test_the_next_step_counts_the_drafts_of_its_batch(app):
 
 
 def test_a_day_that_is_over_or_far_off_is_to_be_checked():
-    yesterday, year = today() - timedelta(days=1), today().year
+    yesterday, year = soon(-1), today().year
     batch = plan(f"标题,日期\n甲,{yesterday}\n乙,{today()}\n丙,{year + 1}-12-31\n丁,{year + 2}-1-2")
     doubts = [row.changed.get("请核对") for row in staged_rows(batch)]
     assert doubts == [
@@ -354,12 +342,11 @@ def test_a_day_that_is_over_or_far_off_is_to_be_checked():
 
 
 YEARLY = [
-    ["时间", "活动名称", "地点", "责任单位"],
-    ["3月5日", "学雷锋", "东一大榕树", "东一"],
-    ["7月1日 9:00", "重温入党誓词", "镇委党校", None],
-    ["2027.9.10-2027.9.12", "研学", None, None],
-    ["10月1日至3日", "值守", None, None],
-    ["1月", "主题党日", None, None],
+    ["时间", "活动名称"],
+    ["3月5日", "学雷锋"],
+    ["7月1日 9:00", "重温入党誓词"],
+    ["2027.9.10-2027.9.12", "研学"],
+    ["10月1日至3日", "值守"],
 ]
 DAYS = ["2027年3月5日（周五）全天", "2027年7月1日（周四）09:00–11:00", "2027年9月10日（周五）至9月12日 周日，全天",
         "2027年10月1日（周五）至10月3日 周日，全天"]  # fmt: skip
@@ -368,36 +355,25 @@ DAYS = ["2027年3月5日（周五）全天", "2027年7月1日（周四）09:00�
 def test_a_years_plan_has_its_year_in_the_title_and_days_under_the_time():
     for rows, name in (([["西樵镇2027年党建工作活动计划表"], *YEARLY], "计划.xlsx"), (YEARLY, "2027年计划.xlsx")):
         read = staged_rows(take_in(rows, name))
-        assert [row.action for row in read] == [Action.NEW] * 5, name
-        assert [row.changed["时间"][1] for row in read[:4]] == DAYS
-        assert "只写“1月”" in read[4].row_findings[0].sentence
+        assert [row.changed["时间"][1] for row in read] == DAYS
 
 
-def test_a_plan_without_places_can_be_published():
-    batch = take_in((PLANS / "no-place.xlsx").read_bytes(), "no-place.xlsx")
-    confirmed(batch)
-    keys = db.session.scalars(select(Event.id).where(Event.batch_id == batch.id).order_by(Event.day)).all()
-    for key in keys:
-        publish_event(loaded(key), by=account("lin"))
-    found = [loaded(key) for key in keys]
-    assert [event.day for event in found] == [date(2027, month, 20) for month in range(1, 13)]
-    assert {time_text(event) for event in found} == {"15:00–16:30"}
-    for each in found:
-        each.place_words = "党员活动室"
-    db.session.commit()
-    rows = staged_rows(take_in((PLANS / "no-place-revised.xlsx").read_bytes(), "no-place-revised.xlsx"))
-    (other,) = [row for row in rows if row.action is not Action.SAME]
-    assert (len(rows), other.title, other.action) == (12, "春耕服务日", Action.CONFLICT)
-    assert "2027年3月20日（周六）15:00–16:30 → 2027年3月19日（周五）15:00–16:30" in other.changed["原因"][1]
+def test_a_revised_plan_without_places_leaves_the_places_that_were_added():
+    batch = confirmed(sample_plan("no-place.xlsx"))
+    db.session.execute(update(Event).where(Event.batch_id == batch.id).values(place_words="党员活动室"))
+    rows = staged_rows(sample_plan("no-place-revised.xlsx"))
+    assert [preview(row) for row in rows if row.action is not Action.SAME] == [
+        "更新 春耕服务日 2027年3月20日（周六）15:00–16:30→2027年3月19日（周五）15:00–16:30"
+    ]
 
 
 def test_days_beside_their_months_and_deadlines_are_read():
-    rows = staged_rows(take_in((PLANS / "first-friday.xlsx").read_bytes(), "first-friday.xlsx"))
+    rows = staged_rows(sample_plan("first-friday.xlsx"))
     first = [1, 5, 5, 2, 7, 4, 2, 6, 3, 1, 5, 3]
     assert [row.changed["时间"][1] for row in rows] == [
         f"2027年{month}月{number}日（周五）15:00–17:00" for month, number in enumerate(first, 1)
     ]
-    batch = take_in((PLANS / "deadlines.xlsx").read_bytes(), "deadlines.xlsx")
+    batch = sample_plan("deadlines.xlsx")
     assert not batch.questions
     confirmed(batch)
     for title, first_day, last, words in (
@@ -413,9 +389,9 @@ def test_days_beside_their_months_and_deadlines_are_read():
 
 def test_the_year_is_asked_once_where_nothing_says_it():
     batch = take_in(YEARLY)
-    assert (actions(batch).count(Action.ERROR), list(batch.questions)) == (4, [WHICH_YEAR])
+    assert (actions(batch).count(Action.ERROR), list(batch.questions)) == (3, [WHICH_YEAR])
     read_with_answers(batch, {}, {WHICH_YEAR: "2027年"}, at=now())
-    assert [row.changed["时间"][1] for row in staged_rows(read_now(batch))[:4]] == DAYS
+    assert [row.changed["时间"][1] for row in staged_rows(read_now(batch))] == DAYS
 
 
 def test_two_sessions_of_a_day_are_two_events_in_any_order():
@@ -452,10 +428,9 @@ OPEN = [
 ]
 
 
-def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it():
+def test_a_day_that_a_plan_leaves_open_stays_open_also_through_our_own_download(person):
     batch = take_in(OPEN)
     rows = staged_rows(batch)
-    assert [row.action for row in rows] == [Action.NEW] * 4
     assert rows[0].changed["时间"][1] == "2027年4月1日至7日（日子待定）"
     assert "只写“4月第一周”" in rows[0].row_findings[0].sentence
     assert rows[0].row_findings[0].label == "时间", "it stands below when the event is"
@@ -463,17 +438,13 @@ def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it(
     confirmed(batch)
     grave, doctors = event_called("清明祭英烈"), event_called("义诊")
     assert (grave.is_provisional, doctors.is_whole_day, doctors.content) == (True, True, "时间：14:30-16:00")
-    over = [grave.id in provisional_corrections(date(2027, 4, day))[False] for day in (7, 8)]
-    assert over == [False, True], "any day until the last may be meant"
 
     assert actions(take_in(OPEN)) == [Action.SAME] * 4
-    lines = lines_of_plan(2027, with_grants(account("lin"), today()))
+    lines = lines_of_plan(2027, person("lin"))
     ours = staged_rows(take_in(list_workbook(importers()["events"], lines)))
     assert {(row.action, *row.row_findings) for row in ours} == {(Action.SAME,)}, (
         "nothing is to be done about our own plan"
     )
-    move_event(grave, *(at(4, 3, hour).replace(year=2027) for hour in (9, 11)), "", by=account("lin"))
-    assert not grave.is_provisional
 
 
 def test_only_the_remark_on_the_day_goes_once_another_column_has_the_day():

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import at, loaded, log_of, unit_named
+from tests.calendar.conftest import SEPTEMBER, at, drawn_up, loaded, log_of, published, unit_named
 from xiqiao.calendar.event_plan import texts_of
 from xiqiao.calendar.models import EventState
 from xiqiao.calendar.month_copying import copy_month
@@ -13,7 +13,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
 
-SEPTEMBER, OCTOBER = date(2026, 9, 1), date(2026, 10, 1)
+OCTOBER = date(2026, 10, 1)
 
 
 @pytest.fixture
@@ -26,8 +26,8 @@ def copy(person):
     return make
 
 
-def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_said(publish, copy):
-    old = publish(
+def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_said(copy):
+    old = published(
         "西一",
         date(2026, 9, 15),
         content="学习",
@@ -46,23 +46,23 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
     assert log_of(old.unit)[-1].endswith("沿用2026年9月的安排到2026年10月，1 次")
 
 
-def test_a_day_off_is_put_later_but_stays_in_its_month(publish, copy):
+def test_a_day_off_is_put_later_but_stays_in_its_month(copy):
     for day in (31, 1, 10, 17):
-        publish("西一", date(2026, 3, day))
+        published("西一", date(2026, 3, day))
     assert [event.day.day for event in copy(date(2026, 3, 1))] == [8, 10, 19, 30], (
         "国庆, a worked Saturday, two free ones"
     )
     assert copy(date(2026, 3, 1), SEPTEMBER)[-1].day == date(2026, 9, 30)
 
 
-def test_series_and_what_is_cancelled_without_a_day_or_there_already_are_not_copied(publish, copy, repeat, draw_up):
+def test_series_and_what_is_cancelled_without_a_day_or_there_already_are_not_copied(copy, repeat):
     repeat("西一")
-    publish("西一", SEPTEMBER, title="日子待定的").is_provisional = True
-    cancel_event(publish("西一", SEPTEMBER, title="取消的"), "停办")
+    published("西一", SEPTEMBER, title="日子待定的").is_provisional = True
+    cancel_event(published("西一", SEPTEMBER, title="取消的"), "停办")
     for title, theme in (("草稿", "主题党日"), ("党课", "主题党日"), ("党课", "三会一课")):
-        plan_event(draw_up("西一", SEPTEMBER, title=title, theme=theme))
-    publish("东二", SEPTEMBER)
-    publish("西一", OCTOBER, title="党课")
+        plan_event(drawn_up("西一", SEPTEMBER, title=title, theme=theme))
+    published("东二", SEPTEMBER)
+    published("西一", OCTOBER, title="党课")
     assert {event.title + event.theme.name for event in copy()} == {"草稿主题党日", "党课三会一课"}
-    draw_up().theme.until_year = 2026
+    drawn_up().theme.until_year = 2026
     assert "没有启用" in refusal_of(copy, SEPTEMBER, date(2027, 1, 1))

@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from tests import policy
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, invited, loaded, unit_named
-from tests.cast import member, one
+from tests.calendar.conftest import act_begun, drawn_up, invited, lecturer_named, loaded, published, unit_named
+from tests.cast import member
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.queries import visible_events
@@ -18,7 +18,6 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
-from xiqiao.resources.models import Lecturer
 
 TABLE = """
                        chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -58,26 +57,26 @@ keep_guide             .    o   o    .  .   .   .     .  .     .   .   .    .  .
 
 
 @pytest.fixture
-def things(draw_up, publish, person):
+def things(person):
     """An event of 东一 that is published, one that is not, one of 西一 for which hebo is asked to speak, and meetings of invited people: of 东一, and of the town.
 
     Of invited people is also the one that 西一 holds together with 东一. A village's is for its branches, the town's for
     everybody.
     """
-    hebo = one(Lecturer, name="何炳坤")
+    hebo = lecturer_named("何炳坤")
     made = {
-        "known": publish("东一"),
-        "draft": plan_event(draw_up("东一", lecturer=hebo)),  # not asked yet
-        "asked": plan_event(draw_up("西一", lecturer=hebo)),
-        "for-hebo": publish("东一", **invited("何炳坤")),
-        "of-town": publish("西樵镇", **invited("何炳坤"), lecturer=one(Lecturer, name="程晓岚")),
-        "together": publish("西一", co_holders=[unit_named("东一")], **invited("何炳坤")),
-        "spoken": publish(
+        "known": published(),
+        "draft": plan_event(drawn_up("东一", lecturer=hebo)),  # not asked yet
+        "asked": plan_event(drawn_up("西一", lecturer=hebo)),
+        "for-hebo": published("东一", **invited("何炳坤")),
+        "of-town": published("西樵镇", **invited("何炳坤"), lecturer=lecturer_named("程晓岚")),
+        "together": published("西一", co_holders=[unit_named("东一")], **invited("何炳坤")),
+        "spoken": published(
             "西一", audience=["东一"], audience_kind=Audience.INVITED, invitees=[member("麦小苗")], lecturer=hebo
         ),
-        "village's": publish("樵东村", audience=["东一", "东二"]),
-        "of-all": publish("西樵镇"),
-        "open": publish("西樵镇", audience_kind=Audience.OPEN),
+        "village's": published("樵东村", audience=["东一", "东二"]),
+        "of-all": published("西樵镇"),
+        "open": published("西樵镇", audience_kind=Audience.OPEN),
     }
     made["asked"].asked_at = now()
     db.session.commit()

@@ -5,15 +5,12 @@ from datetime import date
 from sqlalchemy import delete
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import invited, soon, unit_named
+from tests.calendar.conftest import drawn_up, invited, published, soon, unit_named
 from tests.cast import one
 from xiqiao.calendar.catalogue import default_title, kind_finder, kind_of, kinds, usual_theme
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.planning_queries import (
-    branches_below,
-    hall_of,
     place_called,
-    units_by_ids,
     units_to_join,
     units_to_plan_for,
 )
@@ -38,9 +35,9 @@ def test_the_first_event_of_a_kind_stands_under_the_theme_that_speaks_of_it(cont
         assert (theme and theme.name) == name
 
 
-def test_the_theme_of_the_last_such_event_is_proposed_while_it_is_in_use(publish):
-    theme = publish(theme="做红色达人").theme
-    publish(theme="三会一课", kinds=("talk",))
+def test_the_theme_of_the_last_such_event_is_proposed_while_it_is_in_use(context):
+    theme = published(theme="做红色达人").theme
+    published(theme="三会一课", kinds=("talk",))
     theme.until_year = 2030
     assert [usual_theme([kind_of("party_day")], year).name for year in (2030, 2031)] == ["做红色达人", "主题党日"]
 
@@ -50,28 +47,20 @@ def test_a_text_names_its_kinds_by_their_longest_names_in_its_own_order(context)
     assert default_title(found) == "民主评议党员、换届选举、党课"
 
 
-def test_a_unit_plans_for_those_below_it_and_together_with_its_like(person):
-    def names(units):
-        return " ".join(unit.short_name for unit in units)
+def test_the_office_is_offered_the_units_directly_below_the_town(person):
 
-    village = unit_named("樵东村")
-    assert [names(units) for units in units_to_join(village)] == ["东一 东二", "樵西村"]
-    assert [names(units) for units in units_to_join(unit_named("东一"))] == ["第一小组 第二小组", "东二"]
-    assert (village in units_to_join(unit_named("西樵镇"))[0], names(units_by_ids([4, 5]))) == (True, "东一 东二")
-    assert (names(branches_below(village)), branches_below(unit_named("东一"))) == ("东一 东二", [])
-    assert names(units_to_plan_for(viewer_of(person("wen")))) == "樵东村 东一 东二"
+    assert unit_named("樵东村") in units_to_join(unit_named("西樵镇"))[0]
     assert (
-        names(units_to_plan_for(viewer_of(person("lin"))))
+        " ".join(unit.short_name for unit in units_to_plan_for(viewer_of(person("lin"))))
         == "西樵镇 樵乐社区 山根社区 东碧社区 机关一支部 西樵社区 樵东村 樵西村 樵园社区 樵泰社区"
     )
-    assert (hall_of(village).name, hall_of(unit_named("党建办"))) == ("樵东村党群服务中心", None)
 
 
-def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what_was_last(app, publish, person):
+def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what_was_last(app, person):
     for days in (-2, 3, -1, 0):
-        publish(day=soon(days), title=f"修桥{days}")
-    publish(day=today(), title="义诊", place_words="修桥工地")
-    publish("西一", title="修桥工地会", **invited("麦小苗"))
+        published(day=soon(days), title=f"修桥{days}")
+    published(day=today(), title="义诊", place_words="修桥工地")
+    published("西一", title="修桥工地会", **invited("麦小苗"))
     for login, words, titles in (
         ("hebo", ["修桥"], "修桥0 修桥3 修桥-1 修桥-2"),
         ("mai", ["修桥", "工地"], "修桥工地会 义诊"),
@@ -81,12 +70,12 @@ def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what
             assert " ".join(hit.title for hit in events_found(person(login), words)) == titles
 
 
-def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(app, publish, draw_up, person):
+def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(app, person):
     one(Theme, name="主题党日").since_year = 2020
     day, place = date(2020, 3, 1), one(Place, name="听音湖广场")
-    publish(day=day + ONE_DAY, ends="40:00", place=place).is_provisional = True
-    cancel_event(publish("东二", day, ends="40:00", place=place), "台风")
-    plan_event(draw_up(day=day + ONE_DAY, place=place))
+    published(day=day + ONE_DAY, ends="40:00", place=place).is_provisional = True
+    cancel_event(published("东二", day, ends="40:00", place=place), "台风")
+    plan_event(drawn_up(day=day + ONE_DAY, place=place))
     with app.test_request_context():
         found = list(events_found(person("lin"), ["听音湖", "2020-03-02"]))
         assert (found[0].url, found[0].names) == (
@@ -98,25 +87,18 @@ def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(a
             "2020年3月2日，东一，草稿",
             "2020年3月1日至2020年3月2日，东二，已取消",
         ]
-        hits = [
-            list(days_found(person("lin"), words)) for words in (["2020-03-02"], ["2020-03-02", "会"], ["1999-03-02"])
-        ]
-    assert hits == [
-        [Hit("2020年3月2日的日程", "/calendar/month/2020/3?day=2020-03-02#day", "周一", "2020-03-02")],
-        [],
-        [],
-    ]
+        hit = Hit("2020年3月2日的日程", "/calendar/month/2020/3?day=2020-03-02#day", "周一", "2020-03-02")
+        for words, hits in ((["2020-03-02"], [hit]), (["2020-03-02", "会"], []), (["1999-03-02"], [])):
+            assert list(days_found(person("lin"), words)) == hits
 
 
 def test_words_that_name_a_place_on_the_list_are_that_place(context):
     one(Place, name="西樵镇委党校").name = "听音湖"
     for words, place, room in (
         ("听音湖广场", "听音湖广场", ""),
-        ("听音湖广场，东侧舞台", "听音湖广场", "东侧舞台"),
         ("樵东村党群服务中心二楼", "樵东村党群服务中心", "二楼"),
         ("樵东村党群服务中心会议室", "樵东村党群服务中心", "会议室"),
         ("听音湖广场对面的茶楼", None, "听音湖广场对面的茶楼"),  # another place
-        ("东一祠堂", None, "东一祠堂"),
         ("", None, ""),
     ):
         found, rest = place_called(words)

@@ -1,5 +1,7 @@
 """What is asked for one person begins at the events that name them or their units, not at all that are to come."""
 
+import re
+
 import pytest
 from sqlalchemy import event
 
@@ -16,44 +18,25 @@ ALL_TO_COME = "ix_event_day"
 pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)  # PostgreSQL plans by the size of its tables
 
 
-@pytest.fixture
-def plans(context):
-    """How the database reads what `ask` asks for."""
+def plans_of(query, *arguments):
+    """Return SQLite's plan for each read of this query."""
+    statements = []
 
-    def explain(ask):
-        asked = []
+    def note(_connection, _cursor, statement, values, *_):
+        if statement.startswith("SELECT"):
+            statements.append((f"EXPLAIN QUERY PLAN {statement}", values))
 
-        def note(_connection, _cursor, statement, values, *_):
-            asked.append((statement, values))
-
-        event.listen(db.engine, "before_cursor_execute", note)
-        try:
-            ask()
-        finally:
-            event.remove(db.engine, "before_cursor_execute", note)
-        connection = db.session.connection()
-        reads = [each for each in asked if each[0].startswith("SELECT")]
-        return "\n".join(
-            row[3] for read in reads for row in connection.exec_driver_sql(f"EXPLAIN QUERY PLAN {read[0]}", read[1])
-        )
-
-    return explain
+    event.listen(db.engine, "before_cursor_execute", note)
+    query(*arguments)
+    event.remove(db.engine, "before_cursor_execute", note)
+    return [str(db.session.connection().exec_driver_sql(*statement).all()) for statement in statements]
 
 
-def test_the_bell_begins_at_the_persons_own_events(plans, person):
+def test_the_bell_takes_three_reads_and_like_ones_own_list_begins_at_ones_own_events(person):
     hebo = person("hebo")
     viewer = viewer_of(hebo)
-    plan = plans(lambda: notices_for(viewer, hebo.id, now()))
-    assert "SEARCH event USING INTEGER PRIMARY KEY" in plan
-    assert ALL_TO_COME not in plan
-    assert "SCAN event " not in plan
-
-
-def test_so_does_the_own_list_and_the_towns_is_read_by_day(plans, person):
-    viewer = viewer_of(person("hebo"))
-
-    def plan(scope):
-        return plans(lambda: lines(AgendaCriteria(viewer, scope, today(), today())))
-
-    assert ALL_TO_COME not in plan(Scope.MINE)
-    assert ALL_TO_COME in plan(Scope.TOWN)
+    bell = plans_of(notices_for, viewer, hebo.id, now())
+    own_list = plans_of(lines, AgendaCriteria(viewer, Scope.MINE, today(), today()))
+    assert len(bell) == 3
+    assert not re.search(f"{ALL_TO_COME}|SCAN event ", str(bell + own_list))
+    assert ALL_TO_COME in str(plans_of(lines, AgendaCriteria(viewer, Scope.TOWN, today(), today())))

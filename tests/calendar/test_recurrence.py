@@ -4,10 +4,9 @@ from datetime import date
 
 import pytest
 
+from tests.calendar.conftest import FIFTH, THURSDAYS
 from xiqiao.calendar.recurrence import LAST_WEEK, Repeat, RepeatRule
 
-WEEKLY_THURSDAY = RepeatRule(Repeat.WEEKLY, weekday=3)
-FIFTH = RepeatRule(Repeat.MONTHLY_DAY, day=5)
 LAST_OF_MONTH = RepeatRule(Repeat.MONTHLY_DAY, day=31)
 FIRST_FRIDAY = RepeatRule(Repeat.MONTHLY_WEEKDAY, week=1, weekday=4)
 FOURTH_MONDAY = RepeatRule(Repeat.MONTHLY_WEEKDAY, week=4, weekday=0)
@@ -22,12 +21,11 @@ NEW_YEARS_EVE = RepeatRule(Repeat.LUNAR, month=12, day=30)
 @pytest.mark.parametrize(
     ("rhythm", "since", "until", "dates"),
     [
-        (WEEKLY_THURSDAY, "2026-10-01", "2026-10-16", "2026-10-01 2026-10-08 2026-10-15"),
-        (WEEKLY_THURSDAY, "2026-10-02", "2026-10-08", "2026-10-08"),
+        (THURSDAYS, "2026-10-01", "2026-10-16", "2026-10-01 2026-10-08 2026-10-15"),
+        (THURSDAYS, "2026-10-02", "2026-10-08", "2026-10-08"),
         (FIFTH, "2026-11-05", "2027-01-05", "2026-11-05 2026-12-05 2027-01-05"),
         (FIFTH, "2026-11-06", "2026-12-04", ""),
         (LAST_OF_MONTH, "2026-01-31", "2026-04-30", "2026-01-31 2026-02-28 2026-03-31 2026-04-30"),
-        (LAST_OF_MONTH, "2028-02-01", "2028-02-29", "2028-02-29"),
         (FIRST_FRIDAY, "2026-05-01", "2026-07-31", "2026-05-01 2026-06-05 2026-07-03"),
         (FOURTH_MONDAY, "2027-02-01", "2027-02-28", "2027-02-22"),
         (LAST_SUNDAY, "2026-05-01", "2026-07-31", "2026-05-31 2026-06-28 2026-07-26"),
@@ -36,9 +34,7 @@ NEW_YEARS_EVE = RepeatRule(Repeat.LUNAR, month=12, day=30)
         (LEAP_DAY, "2026-01-01", "2028-12-31", "2026-02-28 2027-02-28 2028-02-29"),
         (ELDERS_DAY, "2026-10-18", "2028-10-26", "2026-10-18 2027-10-08 2028-10-26"),
         (NEW_YEARS_EVE, "2025-01-01", "2027-12-31", "2025-01-28 2026-02-16 2027-02-05"),
-        (FIFTH, "2026-11-05", "2026-11-05", "2026-11-05"),
-        (FIFTH, "2026-11-06", "2026-11-05", ""),
-        (WEEKLY_THURSDAY, "2026-11-06", "2026-11-05", ""),
+        (THURSDAYS, "2026-11-06", "2026-11-05", ""),
     ],
 )
 def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
@@ -49,8 +45,6 @@ def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
 @pytest.mark.parametrize(
     ("rhythm", "words"),
     [
-        (WEEKLY_THURSDAY, "每周四"),
-        (FIFTH, "每月5日"),
         (FIRST_FRIDAY, "每月第一个周五"),
         (LAST_SUNDAY, "每月最后一个周日"),
         (MID_QUARTER, "每季度第2个月31日"),

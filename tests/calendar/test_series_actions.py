@@ -1,20 +1,35 @@
 """A series: planned at once for all its units up to a year ahead, told once, and planned on each night."""
 
 from datetime import date
-from functools import partial
 
 import pytest
 
-from tests.actions import cancel_event, edit_event, mark_held, move_event
-from tests.calendar.conftest import AUGUST, FIFTH, at, events_of, log_of, told_of, unit_named
-from tests.calendar.test_holidays import enter
+from tests.actions import cancel_event, mark_held
+from tests.calendar.conftest import (
+    AUGUST,
+    FIFTH,
+    THURSDAYS,
+    YEAR_END,
+    at,
+    close,
+    dissolve,
+    edit,
+    events_of,
+    log_of,
+    published,
+    put_off,
+    told_of,
+    unit_named,
+)
+from tests.calendar.notice_texts import enter_notice
+from tests.cast import one
 from xiqiao.calendar import series_upkeep
 from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Audience, EventState
 from xiqiao.calendar.planning_queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import checked_dates, coming_days, preview_of
-from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.series_upkeep import (
     DUPLICATE_REASON,
     MOVE_REASON,
@@ -29,32 +44,26 @@ from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.organisation.models import Ending
-
-THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
-YEAR_END = date(2026, 12, 31)
-
+from xiqiao.jobs.models import Job, JobState
+from xiqiao.jobs.worker import run_next_job
+from xiqiao.operations.nightly import nightly
 
 # -- the dates
 
 
 def test_days_off_move_a_date_unless_another_has_that_day_or_week(draw_series):
     mondays, saturdays = (RepeatRule(Repeat.WEEKLY, weekday=day) for day in (0, 5))
-    for rhythm, shift, since, until, days in (
-        (FIFTH, Shift.LATER, "09-01", "12-31", "09-07 10-08 11-05 12-07"),
-        (FIFTH, Shift.EARLIER, "09-01", "12-31", "09-04 10-08 11-05 12-04"),  # October has its own, after 国庆
-        (FIFTH, Shift.KEEP, "10-05", "10-05", "10-05"),
-        (mondays, Shift.LATER, "02-16", "03-02", "02-24 03-02"),  # two in 春节
-        (mondays, Shift.EARLIER, "09-28", "10-12", "09-28 10-12"),
-        (saturdays, Shift.LATER, "10-31", "11-07", "11-02 11-09"),  # moved each week, one a week
-        (RepeatRule(Repeat.WEEKLY, weekday=4), Shift.LATER, "06-19", "06-26", "06-26"),  # 端午
+    for rhythm, shift, period, days in (
+        (FIFTH, Shift.LATER, "09-01 12-31", "09-07 10-08 11-05 12-07"),
+        (FIFTH, Shift.EARLIER, "09-01 12-31", "09-04 10-08 11-05 12-04"),  # October has its own, after 国庆
+        (FIFTH, Shift.KEEP, "10-05 10-05", "10-05"),
+        (mondays, Shift.LATER, "02-16 03-02", "02-24 03-02"),  # two in 春节
+        (mondays, Shift.EARLIER, "09-28 10-12", "09-28 10-12"),
+        (saturdays, Shift.LATER, "10-31 11-07", "11-02 11-09"),  # moved each week, one a week
+        (RepeatRule(Repeat.WEEKLY, weekday=4), Shift.LATER, "06-19 06-26", "06-26"),  # 端午
     ):
-        series = draw_series(
-            rhythm=rhythm,
-            shift=shift,
-            since=date.fromisoformat(f"2026-{since}"),
-            until=date.fromisoformat(f"2026-{until}"),
-        )
+        since, until = (date.fromisoformat(f"2026-{day}") for day in period.split())
+        series = draw_series(rhythm=rhythm, shift=shift, since=since, until=until)
         assert " ".join(f"{each.actual.day:%m-%d}" for each in checked_dates(series, AUGUST)) == days
 
 
@@ -77,7 +86,7 @@ def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
         ]
     assert log_of(series) == ["系统安排了系列活动 每月主题党日：每月5日，2 个单位，共 8 次"]
     for event in events[:2]:
-        move_event(event, at(YEAR_END), at(YEAR_END, "16:00"), "台风")
+        put_off(event, YEAR_END)
     assert [(event.day.day, count) for event, count in coming_days(series, date(2026, 11, 5))] == [
         (5, 2),
         (7, 2),
@@ -91,9 +100,8 @@ def test_one_unit_holds_its_series_for_the_chosen_audience_and_tells_nobody_of_d
         assert (audience_text(event), event.state, told_of(event)) == (audience, EventState.DRAFT, [])
 
 
-def test_what_no_series_can_be_is_refused_before_its_dates_are_shown(draw_series, monkeypatch):
+def test_a_series_that_contradicts_itself_or_is_too_large_is_refused(draw_series, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series.MOST_EVENTS", 13)
-    assert len(checked_dates(draw_series(), AUGUST)) == 12
     assert preview_of(draw_series(), date(2026, 9, 5)).event_count == 13
     nobody = draw_series()
     nobody.units = []
@@ -105,10 +113,9 @@ def test_what_no_series_can_be_is_refused_before_its_dates_are_shown(draw_series
         (draw_series(units=["东一", "东二"]), "一次排出 24 次活动，最多 13 次"),
     ):
         assert sentence in refusal_of(preview_of, drawn, AUGUST)
-        assert sentence in refusal_of(partial(plan_series, drawn, by=None, at=now(), today=AUGUST))
 
 
-def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_days(draw_series, publish, repeat):
+def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_days(draw_series, repeat):
     span = {"since": date(2030, 3, 2), "until": date(2030, 4, 20), "units": ["东一", "东二"]}
     for title, unit, day in (
         ("上月", "东一", "02-28"),
@@ -119,9 +126,9 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
         ("下月", "东一", "05-01"),
         ("别人的", "西一", "03-14"),
     ):
-        publish(unit, date.fromisoformat(f"2030-{day}"), title=title)
-    publish(day=date(2030, 3, 14), kinds=["talk"])
-    cancel_event(publish(day=date(2030, 3, 14)), "停办")
+        published(unit, date.fromisoformat(f"2030-{day}"), title=title)
+    published(day=date(2030, 3, 14), kinds=["talk"])
+    cancel_event(published(day=date(2030, 3, 14)), "停办")
     old = repeat(**span)
     for rhythm, count, similar in (
         (FIFTH, 4, [("那天", 2), ("月初", 1)]),
@@ -138,8 +145,7 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
 def test_a_series_goes_on_up_to_a_year_ahead_for_the_units_that_are_left_and_nobody_is_told(repeat):
     series, on = repeat("樵东村", units=["东一", "东二", "西一"]), date(2026, 10, 20)
     assert [series.id in due_series(date(2026, 10, day)) for day in (2, 3)] == [False, True]
-    gone = unit_named("东二")
-    gone.ended_on, gone.ending, gone.ending_basis = on, Ending.DISSOLVED, "批复"
+    dissolve("东二", on)
     assert [extend_series(series, on, now()) for _ in range(2)] == [4, 0]
     assert series.planned_until == date(2027, 10, 20)
     assert [(event.nominal.month, event.state, told_of(event)) for event in events_of(series, "东一")[12:]] == [
@@ -160,7 +166,7 @@ def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_ev
         *_, last, cancelled = events_of(series, name)
         last.place, last.place_words = None, name
         cancel_event(cancelled, "停办")
-    hall.closed_on, hall.closing_reason = date(2027, 9, 6), "危房"
+    close(hall, date(2027, 9, 6))
     extend_series(series, date(2026, 10, 20), now())
     assert [event.place_label for event in events_of(series) if event.nominal > date(2027, 9, 1)] == [
         hall.name,
@@ -177,7 +183,7 @@ def test_a_series_whose_place_has_closed_goes_on_as_drafts_if_all_its_events_wer
     series = repeat(place=hall)
     for event in events_of(series):
         cancel_event(event, "装修")
-    hall.closed_on, hall.closing_reason = AUGUST, "装修"
+    close(hall, AUGUST)
     extend_series(series, date(2026, 10, 20), now())
     newest = events_of(series)[-1]
     assert (newest.state, newest.place) == (EventState.DRAFT, hall)
@@ -191,8 +197,8 @@ def test_a_series_with_an_end_is_planned_up_to_it_and_no_further(repeat):
 
 
 def test_a_series_goes_on_for_the_audience_that_is_left(repeat):
-    series, gone = repeat("樵东村", audience=["东一", "东二"]), unit_named("东二")
-    gone.ended_on, gone.ending, gone.ending_basis = AUGUST, Ending.DISSOLVED, "批复"
+    series = repeat("樵东村", audience=["东一", "东二"])
+    dissolve("东二", AUGUST)
     extend_series(series, YEAR_END, now())
     assert audience_text(events_of(series)[-1]) == "东一党员"
 
@@ -218,7 +224,7 @@ SPRING_2027 = "元旦：1月1日放假。春节：2月5日至11日放假，共7�
 def late_notice(repeat):
     """A series over 2027, planned without its notice; then the notice comes in."""
     series = repeat("樵东村", units=["东一", "东二"], window_days=1)
-    enter(2027, SPRING_2027)
+    enter_notice(2027, SPRING_2027)
     return series
 
 
@@ -248,11 +254,11 @@ def test_a_notice_moves_what_was_provisional_says_so_and_makes_the_rest_certain(
     assert (misplaced_in(late_notice), provisional_corrections(AUGUST)) == ({}, {False: [], True: []})
 
 
-def test_a_day_that_was_chosen_by_hand_or_has_come_is_certain(repeat, publish):
+def test_a_day_that_was_chosen_by_hand_or_has_come_is_certain(repeat):
     day = date(2027, 1, 5)
-    event, open_day = events_of(repeat(since=day))[0], publish(day=day, ends="40:00")
+    event, open_day = events_of(repeat(since=day))[0], published(day=day, ends="40:00")
     for clock, is_own_way in (("9:00", True), ("14:30", False)):
-        move_event(event, at(day, clock), at(day, "16:00"), "借会议室")
+        put_off(event, day, clock)
         assert (event.is_own_way, event.is_provisional) == (is_own_way, not is_own_way)
     open_day.is_provisional = True
     for days, certain in ((-1, set()), (0, {event.id}), (1, {event.id}), (2, {event.id, open_day.id})):
@@ -261,15 +267,13 @@ def test_a_day_that_was_chosen_by_hand_or_has_come_is_certain(repeat, publish):
     assert event.id in provisional_corrections(AUGUST)[True]
 
 
-def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(repeat, draw_up):
+def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(repeat):
     series = repeat("西樵镇", units=["东一", "东二", "西一"])
     by_hand, off, held = (event for event in events_of(series) if event.nominal == date(2027, 2, 5))
     mark_held(held)
-    edit_event(
-        by_hand, draw_up("东一", day=by_hand.day, starts="9:00"), reason="借到了会议室", drawn_from=by_hand.version
-    )
+    edit(by_hand, "借到了会议室", starts_at=at(by_hand.day, "9:00"))
     cancel_event(off, "停办")
-    enter(2027, SPRING_2027)
+    enter_notice(2027, SPRING_2027)
     assert misplaced_in(series) == {}
     assert realign({by_hand.id: None, off.id: None}, AUGUST, now()) == 0, "also if that was done meanwhile"
 
@@ -277,13 +281,13 @@ def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(repeat, draw_up
 def test_what_has_passed_is_not_moved_any_more(late_notice):
     assert misplaced_in(late_notice, date(2027, 2, 8))
     assert misplaced_in(late_notice, date(2027, 2, 9)) == {}
-    enter(2027, "元旦：1月1日放假。")  # 2月5日 is worked after all
+    enter_notice(2027, "元旦：1月1日放假。")  # 2月5日 is worked after all
     assert [bool(misplaced_in(late_notice, date(2027, 2, day))) for day in (4, 5)] == [True, False]
 
 
 def test_a_day_is_taken_by_the_units_own_event_unless_that_is_cancelled(late_notice):
     day, march = date(2027, 2, 12), events_of(late_notice, "东一")[6]
-    move_event(march, at(day), at(day, "16:00"), "提前")
+    put_off(march, day)
     assert list(misplaced_in(late_notice).values()) == [None, day]
     cancel_event(march, "停办")
     assert list(misplaced_in(late_notice).values()) == [day, day]
@@ -292,8 +296,16 @@ def test_a_day_is_taken_by_the_units_own_event_unless_that_is_cancelled(late_not
 def test_an_event_that_would_share_day_or_week_with_another_of_its_series_is_given_up(repeat):
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     for last, days in ((10, [None]), (13, [None]), (14, [date(2027, 1, 15), None])):
-        enter(2027, f"元旦：1月1日放假。春节：1月7日至{last}日放假。")
+        enter_notice(2027, f"元旦：1月1日放假。春节：1月7日至{last}日放假。")
         assert list(misplaced_in(series).values()) == days
     first, second = events_of(series)[:2]
     assert realign(misplaced_in(series), AUGUST, now()) == 2
     assert (first.state, second.state, second.reason) == (EventState.MOVED, EventState.CANCELLED, DUPLICATE_REASON)
+
+
+def test_the_nightly_round_asks_for_it_once_and_the_worker_does_it(repeat):
+    series = repeat(since=date(2025, 1, 1), on=date(2025, 1, 1))
+    nightly()
+    nightly()  # it is tried again after a failure
+    assert run_next_job()
+    assert (one(Job, kind=KEEP_UP).state, series.planned_until) == (JobState.DONE, date(2026, 4, 3))

@@ -1,15 +1,28 @@
 """这次和以后: a series is another from one of its dates on, or is no more; what people know keeps its identity."""
 
 import re
-from dataclasses import replace
 from datetime import date
 from functools import partial
 
 import pytest
 
-from tests.actions import cancel_event, edit_event, move_event
+from tests.actions import cancel_event
 from tests.calendar.answers import answer, enter
-from tests.calendar.conftest import AUGUST, FIFTH, SEPTEMBER, at, events_of, log_of, told_of, unit_named
+from tests.calendar.conftest import (
+    AUGUST,
+    FIFTH,
+    SEPTEMBER,
+    THURSDAYS,
+    YEAR_END,
+    at,
+    edit,
+    events_of,
+    log_of,
+    put_off,
+    run_jobs,
+    told_of,
+    unit_named,
+)
 from tests.cast import account, one
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import acts, series_rewriting
@@ -18,7 +31,7 @@ from xiqiao.calendar.act_words import message
 from xiqiao.calendar.acts import undo_act
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft, take_back_event
-from xiqiao.calendar.event_plan import audience_text, plan_of, texts_of
+from xiqiao.calendar.event_plan import audience_text, texts_of
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series_actions import change_following, end_series
@@ -28,9 +41,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.jobs.worker import run_next_job
 
-NOVEMBER, YEAR_END = date(2026, 11, 1), date(2026, 12, 31)
+NOVEMBER = date(2026, 11, 1)
 TWELFTH = RepeatRule(Repeat.MONTHLY_DAY, day=12)
-THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
 BOTH = {"unit": "樵东村", "units": ["东一", "东二"]}
 #: Too late to take back what was published at half past two.
 LATE = at(AUGUST, "16:00")
@@ -54,8 +66,8 @@ def change(draw_series):
     return make
 
 
-def end(series, since=NOVEMBER, reason="停办", at=LATE, today=AUGUST):
-    act = end_series(series, since, reason, by=account("zhou"), at=at, today=today)
+def end(series, since=NOVEMBER, reason="停办", at=LATE):
+    act = end_series(series, since, reason, by=account("zhou"), at=at, today=AUGUST)
     db.session.commit()
     return act
 
@@ -112,7 +124,7 @@ def test_the_gap_of_a_deleted_draft_stays_a_gap_and_the_others_keep_their_dates(
     assert dates_of(series) == ""
 
 
-def test_the_same_again_says_nothing_and_counts_nothing(repeat, change):
+def test_a_change_without_a_difference_announces_nothing(repeat, change):
     event = events_of(change(repeat(window_days=1)))[0]
     assert (event.version, told_of(event), event.window_since, event.window_until) == (1, [], None, None)
 
@@ -126,17 +138,14 @@ def test_what_was_changed_by_hand_or_cancelled_stays_and_the_rest_follows(repeat
     """A day that was put off keeps its day and gets the new place; a place of its own stays where it is."""
     series = repeat(since=date(2026, 12, 1), until=date(2027, 3, 31))
     own_place, own_day, off, _ = events_of(series)
-    for event, values in (
-        (
-            own_day,
-            {"starts_at": at(date(2027, 1, 9), "0:00"), "ends_at": at(date(2027, 1, 9), "24:00"), "is_whole_day": True},
-        ),
-        (
-            own_place,
-            {"place_words": "二楼", "audience_units": [unit_named("东二")], "reply_until": at(date(2026, 12, 6))},
-        ),
-    ):
-        edit_event(event, replace(plan_of(event), **values), reason="台风", drawn_from=event.version)
+    edit(
+        own_day,
+        "台风",
+        starts_at=at(date(2027, 1, 9), "0:00"),
+        ends_at=at(date(2027, 1, 9), "24:00"),
+        is_whole_day=True,
+    )
+    edit(own_place, place_words="二楼", audience_units=[unit_named("东二")], reply_until=at(date(2026, 12, 6)))
     cancel_event(off, "停办")
     assert (own_place.is_own_way, off.is_provisional) == (False, False)
     following = change(series, date(2026, 12, 1), place_words="礼堂", rhythm=TWELFTH, until=series.until)
@@ -167,7 +176,7 @@ def test_more_dates_than_before_and_drafts_that_are_now_published_are_told_once(
         ]
 
 
-def test_the_past_what_is_over_and_no_reason_are_refused(repeat, change):
+def test_a_change_or_end_needs_a_reason_and_a_coming_day_within_the_series(repeat, change):
     series = repeat()
     for since, reason, sentence in (
         (AUGUST, "停办", "只能改以后的"),
@@ -205,11 +214,11 @@ def test_what_was_moved_by_hand_before_the_day_outlasts_an_end_or_the_leaving_of
     for action in (end, partial(change, unit="西一")):
         series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
         moved, unmoved, cancelled = events_of(series)
-        for event, day in ((moved, last_day - ONE_DAY), (unmoved, last_day)):
-            move_event(event, at(day, "9:00"), at(day, "10:00"), "提前")
+        put_off(moved, last_day - ONE_DAY)
+        put_off(unmoved, last_day, "9:00")
         cancel_event(cancelled, "先停的")
         action(series, last_day, "停办")
-        assert [event.reason for event in events_of(series)] == ["提前", "停办", "先停的"]
+        assert [event.reason for event in events_of(series)] == ["台风", "停办", "先停的"]
     assert "涉及 1 次" in one(Entry, act="series.ended").sentence
 
 
@@ -219,8 +228,7 @@ def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, 
     monkeypatch.setattr(acts, "now", lambda: at(date(2026, 11, 5)))
     act = end(series, date(2026, 10, 1))
     assert (units_waiting(series), units_waiting(other)) == (1, 0)
-    while run_next_job():
-        pass
+    run_jobs()
     assert dates_of(series) == "09-07已发布 10-08已取消 11-05已发布 12-07已取消"
     end(series, date(2026, 9, 20))
     undo_act(act, by=account("zhou"), at=LATE)
@@ -239,8 +247,7 @@ def test_a_job_that_an_earlier_release_queued_to_end_a_series_is_done(repeat, in
     series = repeat(is_published=False, **BOTH)
     run_next_job()
     continue_rewriting(None, series.id, str(NOVEMBER), str(YEAR_END), "停办", None, [unit.id for unit in series.units])
-    db.session.commit()
-    run_next_job()
+    run_jobs()
     assert dates_of(series) == "09-07草稿 10-08草稿 09-07草稿 10-08草稿"
 
 
@@ -260,12 +267,10 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
     series = repeat("樵东村", units=["东一", "东二", "西一"])
     assert (units_waiting(series), units_waiting(repeat()), dates_of(series, "东二")) == (2, 0, "")
     assert "还没有全部办完" in refusal_of(change, series)
-    while run_next_job():
-        pass
+    run_jobs()
     following = change(series, rhythm=TWELFTH, **BOTH)
     assert units_waiting(series) == units_waiting(following) == 2
-    while run_next_job():
-        pass
+    run_jobs()
     assert (dates_of(following, "东二"), dates_of(series, "西一")) == (
         "11-12已改期 12-14已改期",
         "09-07已发布 10-08已发布",
@@ -287,7 +292,7 @@ def test_an_event_that_refuses_the_change_stops_the_person_but_not_the_worker(re
 
 def test_a_series_can_begin_earlier_but_what_takes_place_today_stays(repeat, change):
     series = repeat(since=NOVEMBER)
-    move_event(events_of(series)[0], at(AUGUST, "19:00"), at(AUGUST, "20:00"), "提前")
+    put_off(events_of(series)[0], AUGUST, "19:00", "20:00")
     events = events_of(change(series, SEPTEMBER, place_words="礼堂"))
     assert [f"{event.nominal.month}{event.place_words[:2]}" for event in events] == [
         "9东一",

@@ -1,13 +1,18 @@
-"""How a month and a year are laid out: bars of several days, a row for each series, letters that fit the sheet."""
+"""Layout of the sheets of a month and a year, of the text of a month, and of the sign-in sheet."""
 
 from dataclasses import replace
 from datetime import date, timedelta
 
+import pytest
+
 from tests.calendar.conftest import at
 from xiqiao.calendar.agenda_lines import AgendaLine, week_of, year_plan
+from xiqiao.calendar.announcements import month_text
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event, Layer, Theme
 from xiqiao.calendar.month_layout import Bar, month_sheet, month_size
+from xiqiao.calendar.sign_in_sheet import sign_in_paper
 from xiqiao.calendar.year_layout import plan_rows
 from xiqiao.core.clock import today
 from xiqiao.organisation.models import Unit
@@ -192,3 +197,22 @@ def test_rare_events_of_villages_share_a_row_once_the_sheet_is_full():
         "全镇大会 东一 14:30–16:00 祠堂|9、10|||||||||||",
         "主题党日 单次活动，时间和地点见各月|1、2、3||||25 次|||||||",
     ]
+
+
+def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():
+    open_day = replace(series(jan(1), title="植树"), has_open_day=True)
+    agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
+    assert month_text(2027, 1, agenda, "全镇").split("\n") == [
+        "【2027年1月活动安排】全镇",
+        short_day(jan(4)),
+        "　14:30–16:00　义诊（已取消）　东一",
+        "　14:30–16:30　每月主题党日　300 个单位　各党群服务站",
+        "日子待定",
+        "　日子待定　植树　300 个单位　各党群服务站",
+    ]
+
+
+@pytest.mark.parametrize(("people", "spare"), [(0, 5), (9, 5), (10, 4), (12, 2), (13, 5), (14, 5), (40, 5)])
+def test_empty_rows_alone_begin_no_second_sheet(people, spare):
+    table = sign_in_paper([("会议", "党员大会")], [("何大",)] * people).blocks[1]
+    assert [sum(bool(row[1]) for row in table.rows), len(table.rows)] == [people, people + spare]

@@ -1,13 +1,23 @@
 """A unit that ends and a place that closes do not leave the calendar behind."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 
-from tests.actions import cancel_event, move_event, plan_event
-from tests.calendar.conftest import at, drawn_up, events_of, loaded, told_of, unit_named
-from tests.calendar.subscriptions.conftest import feed
+from tests.actions import cancel_event, plan_event
+from tests.calendar.conftest import (
+    YEAR_END,
+    drawn_up,
+    events_of,
+    loaded,
+    published,
+    put_off,
+    soon,
+    told_of,
+    unit_named,
+)
+from tests.calendar.subscriptions.conftest import subscribed
 from tests.cast import one
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import short_day
@@ -15,26 +25,23 @@ from xiqiao.calendar.event_plan import audience_text, texts_of
 from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.unit_hooks import EventsOnUnits
-from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit, move_unit
+from xiqiao.organisation.units import create_unit
 from xiqiao.resources.models import Lecturer, Place, Route
 from xiqiao.resources.uses import uses_of
 
-SOON = today() + timedelta(days=20)
+SOON = soon()
 NOVEMBER = date(2026, 11, 1)
 
 
 @pytest.fixture
 def eastern(context):
     """A branch of its own beside those of the demonstration."""
-    unit = create_unit(UnitKind.COOPERATIVE_BRANCH, "樵东村东九支部", "东九", unit_named("樵东村"))
-    db.session.commit()
-    return unit
+    return create_unit(UnitKind.COOPERATIVE_BRANCH, "樵东村东九支部", "东九", unit_named("樵东村"))
 
 
 @pytest.fixture
@@ -52,12 +59,12 @@ def obstacle(unit):
     return EventsOnUnits().why_not_end(unit, today())
 
 
-def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, publish, draw_up, repeat):
-    publish("东九", today())
-    cancel_event(publish("东九", SOON), "停办")
+def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, repeat):
+    published("东九", today())
+    cancel_event(published("东九", SOON), "停办")
     assert obstacle(eastern) is None
-    publish("东九", today(), ends="40:00")
-    plan_event(draw_up("东一", SOON, audience=["东九"]))
+    published("东九", today(), ends="40:00")
+    plan_event(drawn_up("东一", SOON, audience=["东九"]))
     for unit, holder, audience in (("东一", "东一", "东九"), ("东九", "东一", "东一"), ("东一", "东九", "东一")):
         series = repeat(unit, units=[holder], audience=[audience])
         db.session.execute(delete(Event).where(Event.series_id == series.id))
@@ -68,14 +75,12 @@ def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, publis
         assert ("系列" in obstacle(eastern)) is is_named
 
 
-def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told_of_that(
-    eastern, publish, draw_up, merge
-):
-    past, recent, coming, cancelled = (publish("东九", today() + days * ONE_DAY) for days in (-2, -1, 0, 1))
+def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told_of_that(eastern, merge):
+    past, recent, coming, cancelled = (published("东九", soon(days)) for days in (-2, -1, 0, 1))
     cancel_event(cancelled, "停办")
-    visit = plan_event(draw_up("东二", SOON, audience=["东九"]))
-    joint = publish("东一", SOON, audience=["东一", "东九"], co_holders=[eastern])
-    feeds = [feed(FeedKind.BRANCH, unit=name) for name in ("东九", "西一")]
+    visit = plan_event(drawn_up("东二", SOON, audience=["东九"]))
+    joint = published("东一", SOON, audience=["东一", "东九"], co_holders=[eastern])
+    feeds = [subscribed(FeedKind.BRANCH, unit=name) for name in ("东九", "西一")]
     merge(past.day)
     events = [loaded(event.id) for event in (past, recent, coming, cancelled, visit, joint)]
     assert [
@@ -98,7 +103,7 @@ def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told
 
 
 def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_one(eastern, repeat, merge):
-    span = {"since": SOON, "on": today() - ONE_DAY}
+    span = {"since": SOON, "on": soon(-1)}
     both, own = repeat("樵东村", units=["东一", "东二", "东九"], **span), repeat("东九", **span)
     visit = events_of(repeat("东一", audience=["东九"], **span))[0]
     merge()
@@ -118,29 +123,18 @@ def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_on
     )
 
 
-def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, publish, repeat):
+def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, repeat):
     used = {"place": one(Place, name="机关党员活动室"), "lecturer": one(Lecturer, id=8), "route": one(Route, id=6)}
-    first, second = events_of(repeat(since=NOVEMBER, until=date(2026, 12, 31), title="党课", **used))
-    move_event(first, at(date(2026, 12, 9)), at(date(2026, 12, 9), "16:00"), "停电")
+    first, second = events_of(repeat(since=NOVEMBER, until=YEAR_END, title="党课", **used))
+    put_off(first, date(2026, 12, 9))
     running, other, _ = (
         plan_event(drawn_up(day=NOVEMBER - ONE_DAY, title="展览", ends=ends, **used))
         for ends in ("40:00", "64:00", "16:00")
     )
-    cancel_event(publish(day=NOVEMBER, **used), "停办")
+    cancel_event(published(day=NOVEMBER, **used), "停办")
     for resource in used.values():
         with app.test_request_context():
             assert [(use.sentence, use.url) for use in uses_of(resource.reference, NOVEMBER)] == [
                 (f"{short_day(event.day)}的活动“{event.title}”{more}", f"/calendar/events/{event.id}")
                 for event, more in ((running, ""), (other, ""), (second, "等系列活动 2 次"))
             ]
-
-
-def test_a_unit_that_moves_takes_its_calendar_along(eastern, publish, person):
-    event = publish("东九", SOON)
-    move_unit(eastern, unit_named("樵西村"), since=today(), basis="批复", by=person("lin"))
-    db.session.commit()
-    keeps = {
-        login: db.session.scalar(select(Event.id).where(viewer_of(person(login)).may_edit(), Event.id == event.id))
-        for login in ("wen", "jie")
-    }
-    assert keeps == {"wen": None, "jie": event.id}

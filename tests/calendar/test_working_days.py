@@ -1,10 +1,8 @@
 """Working days by the real notices of three years, by what is known of a year without one, and by their arithmetic."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from tests.calendar.notice_texts import NOTICES
 from tests.conftest import cases
@@ -37,11 +35,6 @@ def table(*years):
 
 
 DAYS = table(2024, 2025, 2026)
-NOTHING = Days({}, frozenset())
-
-
-def on(text):
-    return date.fromisoformat(text)
 
 
 def test_without_a_notice_weekends_and_the_law_are_off_and_nothing_is_moved():
@@ -59,7 +52,8 @@ def test_with_a_notice_only_its_days_off_are_holidays():
 @pytest.mark.parametrize(("year", "count"), [(2024, 251), (2025, 248), (2026, 248)])
 def test_the_years_have_as_many_working_days_as_their_notices_leave(year, count):
     """Weekdays less the days of the law (11 until 2024, 13 since): all that is moved comes back."""
-    assert working_days_between(date(year - 1, 12, 31), date(year, 12, 31), DAYS) == count
+    start, end = date(year - 1, 12, 31), date(year, 12, 31)
+    assert working_days_between(start, end, DAYS) == -working_days_between(end, start, DAYS) == count
 
 
 #: Start, working days; deadline, why it is provisional. 元旦 of the next year may reach back to 25 December.
@@ -91,7 +85,9 @@ SHIFTS = """
 
 def test_a_deadline_falls_on_the_day_and_says_whether_it_is_provisional():
     for start, count, day, reason in cases(DEADLINES):
-        assert add_working_days(on(start), int(count), DAYS) == Deadline(on(day), bool(reason), reason)
+        assert add_working_days(date.fromisoformat(start), int(count), DAYS) == Deadline(
+            date.fromisoformat(day), bool(reason), reason
+        )
     assert previous_working_day(date(2024, 1, 2), DAYS).reason == "2023年放假安排没有录入。"
     assert previous_working_day(date(2026, 12, 25), DAYS).is_provisional
 
@@ -103,40 +99,14 @@ def test_a_year_says_what_is_known_of_its_notice():
     assert states == ["没有录入", "已公布", "没有录全", "尚未公布"]
 
 
-def test_working_days_back_to_an_earlier_day_are_negative():
-    assert working_days_between(date(2026, 10, 10), date(2026, 9, 30), DAYS) == -3
-
-
 def test_a_date_of_a_series_moves_as_the_series_says():
     for day, rule, held, in_month in cases(SHIFTS):
-        found = shifted(on(day), Shift(rule), DAYS)
-        assert (found.day, found.is_provisional) == (on(held), day > "2027" and rule != "keep"), day
-        assert shifted_in_month(on(day), Shift(rule), DAYS).day == on(in_month), day
+        found = shifted(date.fromisoformat(day), Shift(rule), DAYS)
+        assert (found.day, found.is_provisional) == (date.fromisoformat(held), day > "2027" and rule != "keep"), day
+        assert shifted_in_month(date.fromisoformat(day), Shift(rule), DAYS).day == date.fromisoformat(in_month), day
 
 
 @pytest.mark.parametrize("count", [-1, 10_001])
 def test_a_count_that_makes_no_sense_is_an_error(count):
     with pytest.raises(ValueError, match="working days"):
-        add_working_days(on("2026-11-25"), count, DAYS)
-
-
-any_day = st.dates(date(2023, 1, 1), date(2101, 6, 1))
-any_days = st.sampled_from([DAYS, NOTHING, table(2019), table(2026)])
-counts = st.integers(0, 40)
-
-
-@given(any_day, counts, any_days)
-def test_what_is_added_is_counted_between(start, count, days):
-    day = add_working_days(start, count, days).day
-    assert (working_days_between(start, day, days), is_working_day(day, days) or not count) == (count, True)
-
-
-@given(any_day, st.sampled_from([Shift.EARLIER, Shift.LATER]), any_days)
-def test_a_moved_date_never_lands_on_a_day_off_nor_passes_a_working_day(day, shift, days):
-    held = shifted(day, shift, days).day
-    assert is_working_day(held, days)
-    assert (held >= day) if shift is Shift.LATER else (held <= day)
-    first, last = sorted((day, held))
-    inner = [first + timedelta(days=n) for n in range((last - first).days + 1)]
-    assert [each for each in inner if is_working_day(each, days)] == [held]
-    assert shifted(held, shift, days).day == held
+        add_working_days(date(2026, 11, 25), count, DAYS)

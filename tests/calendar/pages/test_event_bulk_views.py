@@ -1,44 +1,57 @@
 """Many events at once: ticked and cancelled together, copied to another month, told as one text."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 
 from tests.actions import cancel_event, mark_held, plan_event
-from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, told_of, unit_named
+from tests.calendar.conftest import (
+    coming_day_off,
+    drawn_up,
+    events_of,
+    loaded,
+    published,
+    soon,
+    told_of,
+    unit_named,
+    whole_days,
+)
 from tests.calendar.pages.conftest import SOON
-from tests.cast import member, one
+from tests.cast import one
 from xiqiao.calendar import act_choice, act_views
 from xiqiao.calendar.act_models import Act, ActState
-from xiqiao.calendar.models import Audience, EventState
+from xiqiao.calendar.models import EventState
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY, later
-from xiqiao.core.db import db
 from xiqiao.resources.models import Place
 
 
-def two(publish, unit="东一", **more):
-    return [publish(unit, SOON, title=f"第{number}项", **more).id for number in range(2)]
+def two(**more):
+    return [published("东一", SOON, title=f"第{number}项", **more).id for number in range(2)]
 
 
-def rows(page):
+def ticked(planner, act, events):
+    """Return the address to which a button of 管理活动 leads."""
+    return planner.post("/calendar/manage", act=act, chosen=events).location
+
+
+def listed(page):
     """Return title and units of each row of 管理活动."""
     return "|".join(map(" ".join, re.findall(r"<span><b>(.+)</b><small>.+?　(.+)</small>", page.html)))
 
 
-def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, publish, monkeypatch):
+def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, monkeypatch):
     day = date(2029, 12, 23)
     monkeypatch.setattr(act_choice, "today", lambda: day)
-    publish("东二", date(2030, 8, 1), title="晚会", ends="64:00", place=one(Place, id=1))
-    publish("东一", day, title="党课")
-    publish("东二", day, title="清塘", starts="9:00", theme="做红色达人")
-    publish("东一", day - ONE_DAY, title="培训", ends="40:00")
-    publish("东一", day - ONE_DAY, title="昨天")
-    publish("机关一支部", day, title="别处")
-    mark_held(publish("东一", day))
-    db.session.commit()
+    published("东二", date(2030, 8, 1), title="晚会", ends="64:00", place=one(Place, id=1))
+    published("东一", day, title="党课")
+    published("东二", day, title="清塘", starts="9:00", theme="做红色达人")
+    published("东一", day - ONE_DAY, title="培训", ends="40:00")
+    published("东一", day - ONE_DAY, title="昨天")
+    published("机关一支部", day, title="别处")
+    mark_held(published("东一", day))
     wen = visitor("wen")
     for asked, titles in (
         ("theme=999&day=x", "培训 清塘 党课 晚会"),
@@ -51,8 +64,8 @@ def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, publish, 
         ("words=8-2", "晚会"),
         ("words=2029-12-23", "培训 清塘 党课"),
     ):
-        assert re.findall(r"(\w+) ", rows(wen.open(f"/calendar/manage?{asked}"))) == titles.split(), asked
-    assert rows(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
+        assert re.findall(r"(\w+) ", listed(wen.open(f"/calendar/manage?{asked}"))) == titles.split(), asked
+    assert listed(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
 def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor, repeat):
@@ -62,7 +75,6 @@ def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor,
     cancel_event(cancelled, "停办")
     early = events_of(other)[-1]
     early.day = span["since"]
-    db.session.commit()
     lin, path = visitor("lin"), "/calendar/manage?day=2030-3-1"
     for asked, shown, total in (
         ("", "学习 西一　共 3 次|党日 2 个单位　共 2 次|党日 西一", ["12"]),
@@ -71,7 +83,7 @@ def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor,
         (f"series={series.id}&until=2030-3-31", "党日 东一|党日 东二|党日 西一", []),
     ):
         page = lin.open(f"{path}&{asked}")
-        assert (rows(page), re.findall(r"全部 (\d+) 项", page.html)) == (shown, total)
+        assert (listed(page), re.findall(r"全部 (\d+) 项", page.html)) == (shown, total)
     assert lin.post(path, act="put_off", line=first.id, chosen=early.id).location.endswith(
         f"={early.id},{first.id},{second.id}"
     )
@@ -87,33 +99,26 @@ def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corre
     assert "到哪天：请写成 2026-7-1 这样的日期。更正后再勾选。" in feng.post(path, act="cancel", everything="4")
 
 
-def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor, publish):
-    feng, events = visitor("feng"), two(publish)
+def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor):
+    feng, events = visitor("feng"), two()
     printed = feng.post("/calendar/manage", act="print", chosen=events[1])
     assert ("第0项" in printed, "第1项" in printed) == (False, True)
-    act_url = feng.post("/calendar/manage", act="cancel", chosen=events).location
+    act_url = ticked(feng, "cancel", events)
     assert "请写明原因" in feng.fill_in(act_url, status=422, why="别的")
-    for typed, reason in (({}, "台风"), ({"why": "暴雨"}, "暴雨"), ({"why": "别的", "reason": "堵" * 200}, "堵" * 200)):
+    for typed, reason in (
+        ({}, "台风"),
+        ({"why": "暴雨", "reason": "堵车"}, "暴雨"),
+        ({"why": "别的", "reason": "堵" * 200}, "堵" * 200),
+        ({"why": None, "reason": "堵车"}, "堵车"),  # a page of an earlier release
+    ):
         feng.fill_in(act_url, **typed)
         assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.CANCELLED, reason)}
-        feng.fill_in(feng.post("/calendar/manage", act="restore", chosen=events).location, reason="雨停了")
+        feng.fill_in(ticked(feng, "restore", events), reason="雨停了")
     assert told_of(loaded(events[1]))[-1].endswith("。雨停了")
 
 
-def test_a_tapped_reason_wins_over_an_abandoned_text(visitor, publish):
-    key = publish().id
-    visitor("feng").fill_in(f"/calendar/acts/new/cancel?chosen={key}", why="暴雨", reason="堵车")
-    assert loaded(key).reason == "暴雨"
-
-
-def test_an_older_form_that_sends_only_the_typed_reason_keeps_it(visitor, publish):
-    key = publish().id
-    visitor("feng").post(f"/calendar/acts/new/cancel?chosen={key}", reason="堵车")
-    assert loaded(key).reason == "堵车"
-
-
-def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publish):
-    feng, events = visitor("feng"), two(publish)
+def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor):
+    feng, events = visitor("feng"), two()
     for path, typed in (
         ("putting-off", {"days": 7}),
         ("place", {"place_id": 1, "place_words": "二楼"}),
@@ -130,14 +135,14 @@ def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publis
     assert feng.post("/calendar/manage/taking-back").location == "/calendar/acts"
 
 
-def test_events_of_others_cannot_be_ticked(visitor, publish):
-    feng, foreign = visitor("feng"), publish("西一", SOON).id
+def test_events_of_others_cannot_be_ticked(visitor):
+    feng, foreign = visitor("feng"), published("西一", SOON).id
     assert "没有勾选活动" in feng.post("/calendar/manage/cancellation", chosen=[foreign, "x", "-1", "9" * 30, "²"])
     assert "没有能取消的活动" in feng.open(f"/calendar/acts/new/cancel?chosen={foreign},x")
     feng.open("/calendar/acts/new/end", status=404)
 
 
-def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, repeat, monkeypatch):
+def test_all_pages_of_a_list_are_moved_at_once(visitor, repeat, monkeypatch):
     """A typhoon: every branch's party day of one day, and no other day's. What is cancelled keeps none from moving."""
     monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 1))
     to, rhythm = SOON + 4 * ONE_DAY, RepeatRule(Repeat.MONTHLY_DAY, day=SOON.day)
@@ -145,7 +150,7 @@ def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, repeat, monkeyp
         repeat("樵东村", units=["东一"], title="取消项", window_days=3, since=SOON, rhythm=rhythm, shift=Shift.KEEP)
     )[0]
     cancel_event(cancelled, "停电")
-    events = [*two(publish), cancelled.id, publish("东一", SOON + ONE_DAY, title="另一项").id]
+    events = [*two(), cancelled.id, published("东一", SOON + ONE_DAY, title="另一项").id]
     feng, filtered = visitor("feng"), f"/calendar/manage?day={SOON}&until={SOON}&words=项"
     assert "全部 3 项" in feng.open(filtered)
     page = feng.open(act_url := feng.post(filtered, act="put_off", everything="3").location)
@@ -157,8 +162,8 @@ def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, repeat, monkeyp
     assert "没有能改期的活动" in feng.submit(page, act_url, status=200, day=to), "an old page moves nothing twice"
 
 
-def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(visitor, publish, monkeypatch):
-    feng, path = visitor("feng"), f"/calendar/acts/new/move?chosen={publish(day=date(2030, 3, 15)).id}"
+def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(visitor, monkeypatch):
+    feng, path = visitor("feng"), f"/calendar/acts/new/move?chosen={published(day=date(2030, 3, 15)).id}"
     for on, days, shown in (
         (1, 0, "03-11 04-07 03-18"),
         (1, -1, "03-11 04-07 03-14"),
@@ -172,14 +177,14 @@ def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(
         assert f"{first} {last} {proposed}" == shown
 
 
-def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish):
-    events, feng, holiday = two(publish), visitor("feng"), coming_day_off()
-    act_url = feng.post("/calendar/manage", act="put_off", chosen=events).location
+def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor):
+    events, feng, holiday = two(), visitor("feng"), coming_day_off()
+    act_url = ticked(feng, "put_off", events)
     done = feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
     assert f"{(SOON + 2 * ONE_DAY).day}日，东一的 2 项活动" in feng.open(done.location)
     assert "日子没有变" in feng.fill_in(act_url, status=422, day=SOON + 2 * ONE_DAY)
     for days, is_refused in ((-1, True), (367, True), (366, False), (0, False)):
-        answer = feng.fill_in(act_url, status=None, day=today() + timedelta(days=days), is_off="y")
+        answer = feng.fill_in(act_url, status=None, day=soon(days), is_off="y")
         assert ("请选今天到一年以内" in answer) is is_refused, days
     question = feng.fill_in(act_url, status=422, day=holiday)
     assert f'name="day-instead" value="{holiday + ONE_DAY}"' in question
@@ -187,22 +192,21 @@ def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish)
     assert {(loaded(key).day, loaded(key).day_off) for key in events} == {(holiday,) * 2}, "it is meant"
 
 
-def test_who_was_quicker_is_seen_before_all_are_moved_again(visitor, publish):
-    events, feng, wen = two(publish), visitor("feng"), visitor("wen")
-    act_url = feng.post("/calendar/manage", act="put_off", chosen=events).location
-    page, new = feng.open(act_url), SOON + timedelta(days=3)
-    wen.fill_in(act_url, day=new.isoformat())
-    refusal = feng.submit(page, act_url, status=422, day=(SOON + timedelta(days=1)).isoformat())
+def test_an_old_page_moves_nothing_that_somebody_else_has_moved_unasked(visitor):
+    events, feng, wen = two(), visitor("feng"), visitor("wen")
+    act_url = ticked(feng, "put_off", events)
+    page, new = feng.open(act_url), SOON + 3 * ONE_DAY
+    wen.fill_in(act_url, day=new)
+    refusal = feng.submit(page, act_url, status=422, day=SOON + ONE_DAY)
     assert "刚才有人改过" in refusal
     assert {loaded(key).day for key in events} == {new}
     feng.submit(refusal, act_url, status=303)
-    assert {loaded(key).day for key in events} == {SOON + timedelta(days=1)}
+    assert {loaded(key).day for key in events} == {SOON + ONE_DAY}
 
 
-def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
-    whole_day = {"starts": "0:00", "ends": "24:00", "is_whole_day": True}
-    events, feng = two(publish, place_words="", online="腾讯会议", **whole_day), visitor("feng")
-    act_url = feng.post("/calendar/manage", act="place", chosen=events).location
+def test_the_places_of_many_are_asked_on_one_page(visitor):
+    events, feng = two(place_words="", online="腾讯会议", **whole_days()), visitor("feng")
+    act_url = ticked(feng, "place", events)
     assert "请选阵地" in feng.fill_in(act_url, status=422, place_id="0")
     for typed, text in (
         ({"place_id": 0, "place_words": "祠堂"}, "祠堂"),
@@ -218,19 +222,6 @@ def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
     assert "的活动换到各单位自己的党群服务站，东一的 2 项活动" in feng.open(done)
 
 
-def test_a_line_of_the_calendar_takes_its_own_series_and_no_other(visitor, repeat, publish):
-    day, liang = date(2030, 3, 5), visitor("liang")
-    series, _ = (repeat("樵东村", units=["东一", "东二"], title=title, since=day) for title in ("党日", "学习"))
-    sample, _ = (publish("东一", day, title=title) for title in ("党课", "走访"))
-    publish("东二", day, title="党课", audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
-    for line, events in ((f"series={series.id}", "党日，2 个支部"), (f"like={sample.id}&circle=all", "党课，东一")):
-        tab = re.search(
-            r'href="(/calendar/acts/new/move[^"]+)"', liang.open(f"/calendar/day/2030/3/5?scope=town&{line}").html
-        )[1]
-        page = liang.open(tab.replace("&amp;", "&"))
-        assert (page.document.text("h1"), "名单" in page.words) == (f"改期：3月5日{events}", True)
-
-
 def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.acts.PORTION", 1)
     drafts = [
@@ -239,11 +230,14 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
     ]
     for draft, batch in zip(drafts, (7, 7, 8, None), strict=True):
         draft.batch_id = batch
-    db.session.commit()
     feng = visitor("feng")
     act_url = feng.post("/calendar/manage?batch=7", act="publish", everything="2").location
     (bar,) = feng.open(f"{act_url}/progress", htmx=True).document.all("progress")
-    assert (bar["value"], bar["max"], rows(feng.open("/calendar/manage?batch=7"))) == ("1", "2", "十二月主题党日 东一")
+    assert (bar["value"], bar["max"], listed(feng.open("/calendar/manage?batch=7"))) == (
+        "1",
+        "2",
+        "十二月主题党日 东一",
+    )
     for draft, location in zip(drafts[1:], ("year/2025", "acts/3", "acts/4"), strict=True):
         assert (
             feng.post(f"/calendar/manage?batch={draft.batch_id or ''}", act="publish", chosen=draft.id).location
@@ -251,13 +245,12 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
         )
     assert feng.open("/calendar/acts/4/progress", 204, htmx=True).location == "/calendar/acts/4"
     one(Act, id=4, title="发布3月1日十二月主题党日，东一").state = ActState.UNDOING
-    db.session.commit()
     feng.open("/calendar/acts/4/progress", htmx=True)
     assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 
-def test_a_month_is_copied(visitor, publish):
-    publish("东一", date(2029, 12, 14), title="照旧的")
+def test_a_month_is_copied(visitor):
+    published("东一", date(2029, 12, 14), title="照旧的")
     feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit_named('东一').id}"
     page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)
     assert [int(page.form(path)["fields"][name]) for name in ("year", "month")] == [next_month.year, next_month.month]

@@ -3,21 +3,18 @@
 import re
 
 from tests.actions import plan_event
-from tests.calendar.conftest import drawn_up
+from tests.calendar.conftest import drawn_up, invited, lecturer_named, published, soon
 from tests.calendar.pages.conftest import SOON
-from tests.cast import member, one
-from xiqiao.calendar.models import Audience
-from xiqiao.core.clock import today
-from xiqiao.core.dates import ONE_DAY
+from tests.cast import one
 from xiqiao.resources.models import Lecturer, Place
 
 
-def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_those_who_may_read_it(visitor, publish):
-    hall, lecturer = one(Place, name="机关党员活动室"), one(Lecturer, name="温家兴")
-    event = publish("东一", SOON, place=hall, lecturer=lecturer)
+def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_those_who_may_read_it(visitor):
+    hall, lecturer = one(Place, name="机关党员活动室"), lecturer_named("温家兴")
+    event = published("东一", SOON, place=hall, lecturer=lecturer)
     unpublished = plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))
     for starts, ends in (("13:00", "14:30"), ("13:00", "14:31"), ("16:00", "17:00")):
-        publish("西一", SOON, lecturer=lecturer, place=one(Place, id=11), starts=starts, ends=ends, title="党课")
+        published("西一", SOON, lecturer=lecturer, place=one(Place, id=11), starts=starts, ends=ends, title="党课")
     for login, draft in (("feng", ""), ("wen", " 东二《未定》 ，")):
         page = visitor(login).open(f"/calendar/events/{event.id}")
         assert re.findall(r"注意 (\w+)这个时间已有其他活动：(.*?)\d+年.+?–(.+?)。", page.words) == [
@@ -28,15 +25,15 @@ def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_t
     assert re.findall(r"注意 (\w+)这个时间", page.words) == ["机关党员活动室"], "it has no lecturer"
 
 
-def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visitor, publish):
+def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visitor):
     place, lecturer = one(Place, id=8), one(Lecturer, id=8)
     for title, day, more in (
         ("党课", SOON, {"lecturer": lecturer}),
         ("大会", SOON, {"place": place}),
-        ("昨天", today() - ONE_DAY, {"place": place}),
-        ("培训", today() - ONE_DAY, {"place": place, "ends": "40:00"}),
+        ("昨天", soon(-1), {"place": place}),
+        ("培训", soon(-1), {"place": place, "ends": "40:00"}),
     ):
-        publish(day=day, title=title, **more)
-    publish("西一", SOON, place=place, audience_kind=Audience.INVITED, invitees=[member("区文杰")], starts="15:00")
+        published(day=day, title=title, **more)
+    published("西一", SOON, place=place, starts="15:00", **invited("区文杰"))
     for path, titles in (("/places/8", ["培训", "大会"]), ("/lecturers/8", ["党课"])):
         assert re.findall(r'/calendar/events/\d+">(\w+)</a>　', visitor("feng").open(path).html) == titles

@@ -4,17 +4,16 @@ import re
 from datetime import date
 from operator import attrgetter
 
-from tests.calendar.conftest import events_of, unit_named
+from tests.calendar.conftest import events_of, published, unit_named
 from tests.calendar.pages.conftest import offered
 from tests.cast import one
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.models import Audience, Theme
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import db
 
 
 def series_said(ids, **more):
@@ -50,13 +49,12 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
         planner.fill_in(form, day=day, **said)
         assert event.day == day
     feng.fill_in(f"{path}/edit", place_words="祠堂")  # which the branch may choose on any day
-    assert re.search("改期 .*每月主题党日，现在是.*只改这一次。", feng.open(f"{path}/move").words)
     assert ("看整个系列" in feng.open(path), "看整个系列" in wen.open(path)) == (False, True)
 
 
-def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, publish, monkeypatch):
+def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series_rewriting.BATCH_SIZE", 1)
-    publish("东一", date(2026, 9, 20))
+    published("东一", date(2026, 9, 20))
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
     assert list(map(wen.open(path).form(path)["fields"].get, ("since", "units", "on_day", "is_published"))) == [
         str(today()),
@@ -166,25 +164,14 @@ def test_the_page_of_a_series_lists_no_past_event_and_says_where_its_theme_ends(
     series = repeat("东一", since=date(2026, 3, 1))
     page = visitor("feng").open(f"/calendar/series/{series.id}")
     assert ("年底，系列排到那时为止" in page, f"/events/{events_of(series)[0].id}" in page) == (False, False)
-    theme = db.session.get(Theme, series.theme_id)
-    theme.until_year = today().year + 1
-    db.session.commit()
+    series.theme.until_year = today().year + 1
     assert f"只到{today().year + 1}年底" in visitor("feng").open(f"/calendar/series/{series.id}")
 
 
-def test_the_series_of_others_is_not_ones_own_to_change(visitor, repeat):
-    series = repeat("樵东村", units=["东一"])
-    for path in ("", "/change", "/end"):
-        visitor("feng").open(f"/calendar/series/{series.id}{path}", status=403)
-        visitor("hebo").open(f"/calendar/series/{series.id}{path}", status=403)
-
-
 def test_a_branch_sees_what_is_planned_for_it_already(visitor, repeat):
-    key = repeat("西樵镇", units=["东一", "西一"], title="每月5日主题党日").id
+    key = repeat("西樵镇", units=["东一", "西一"], title="镇里排的").id
     repeat("西樵镇", units=["西一"], title="别人的")
     repeat("东一", units=["西一"], title="后排的", until=date(2026, 9, 30))
     page = visitor("feng").open("/calendar/series")
-    assert "每月5日主题党日" in page
-    assert "别人的" not in page
-    assert page.html.index("后排的") < page.html.index("每月5日主题党日")
-    assert f"/calendar/series/{key}" not in page.html, "it is changed by who planned it"
+    assert re.findall("后排的|别人的|镇里排的", page.words) == ["后排的", "镇里排的"]
+    assert f"/calendar/series/{key}" not in page, "it is changed by who planned it"

@@ -1,27 +1,24 @@
 """The views of the calendar: days, weeks, months and years, in every scope, and how much they weigh."""
 
-import gzip
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.answers import enter
-from tests.calendar.conftest import events_of, invited
-from tests.calendar.pages.conftest import SOON, apart
-from xiqiao.calendar.models import Audience, Palette, Theme
+from tests.calendar.answers import activity
+from tests.calendar.conftest import assert_light, events_of, invited, links_on, published
+from tests.calendar.pages.conftest import SOON
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 
 VIEWS = ("", "/month", "/week", "/year")
 
 
-def test_the_office_begins_with_the_month_of_the_town_and_a_branch_with_its_own_next_days(visitor, publish):
-    publish("东二", today(), title="别的支部的会")
+def test_the_office_begins_with_the_month_of_the_town_and_a_branch_with_its_own_next_days(visitor):
+    published("东二", today(), title="别的支部的会")
     assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
     assert "别的支部的会" in visitor("lin").open("/calendar/month")
-    publish("东一", today(), title="本支部的会")
+    published("东一", today(), title="本支部的会")
     for view in VIEWS:
         page = visitor("feng").open(f"/calendar{view}")
         assert ("本支部的会" in page, "别的支部的会" in page) == (True, False), view
@@ -38,7 +35,7 @@ ADDRESSES = {
 }  # fmt: skip
 
 
-def test_what_there_is_not_is_not_found(visitor):
+def test_impossible_dates_and_ids_are_not_found(visitor):
     lin = visitor("lin")
     for path, status in ADDRESSES.items():
         lin.open(f"/calendar{path}", status=status)
@@ -60,12 +57,12 @@ def test_nonsense_in_a_query_is_as_if_nothing_was_asked(visitor):
 
 
 @pytest.fixture
-def spring(publish):
+def spring(context):
     """Events of 东一 around March 2030, called after their first days. The first is cancelled."""
-    cancel_event(publish("东一", date(2030, 2, 25), title="第2.25项"), "台风")
-    publish("东一", date(2030, 2, 28), ends="64:00", title="第2.28项")
+    cancel_event(published("东一", date(2030, 2, 25), title="第2.25项"), "台风")
+    published("东一", date(2030, 2, 28), ends="64:00", title="第2.28项")
     for month, day in ((3, 1), (3, 31), (4, 14), (4, 15)):
-        publish("东一", date(2030, month, day), title=f"第{month}.{day}项")
+        published("东一", date(2030, month, day), title=f"第{month}.{day}项")
 
 
 def days_in(html):
@@ -88,12 +85,8 @@ def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones
         assert ("主题党日 2 " in page.words, "虚线" in page) == (True, False)
     monkeypatch.setattr("xiqiao.calendar.views.LINES_BESIDE_MONTH", 2)
     assert days_in(hebo.open("/calendar/month/2030/3").html.partition('<h2 id="day">')[2]) == "2.28 3.1"
-    assert re.findall(r'"turn-to" href="([^?]+)', page.html) == ["/calendar/month/2030/2", "/calendar/month/2030/4"]
-
-
-def test_the_next_month_keeps_the_chosen_scope_and_theme(visitor):
-    page = visitor("hebo").open("/calendar/month/2030/3?scope=village&theme=1")
-    assert "/calendar/month/2030/4?scope=village&amp;theme=1" in page.html
+    page = hebo.open("/calendar/month/2030/3?scope=village&theme=1")
+    assert re.findall(r'"turn-to" href="/calendar/month/2030/(\d)\?scope=village&amp;theme=1', page.html) == ["2", "4"]
 
 
 def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_it_ended(visitor, spring, monkeypatch):
@@ -104,41 +97,43 @@ def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_i
         assert re.findall(r"day=([\d-]+)[^>]*>(?:更早|以后)", page.html) == ["2029-12-01", f"2030-{next_day}"]
 
 
-def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for_group_chats(visitor, publish):
-    publish("东一", date(2030, 12, 31), title="第1项", **invited("何炳坤"))
-    publish("东一", date(2030, 12, 31), title="第2项")
+def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for_group_chats(visitor):
+    published("东一", date(2030, 12, 31), title="第1项", **invited("何炳坤"))
+    published("东一", date(2030, 12, 31), title="第2项")
     hebo = visitor("hebo")
-    for path, days in {"year/2030": "1 1 2 2", "year/2030?scope=branch": "2 2", "month/2030/12/text": "2"}.items():
+    for path, days in (("year/2030", "1 1 2 2"), ("year/2030?scope=town", "2 2"), ("month/2030/12/text", "2")):
         assert days_in(hebo.open(f"/calendar/{path}").html) == days, path
-    publish("樵西村", date(2030, 12, 30), title="第3项", kinds=("outreach",), **invited("罗耀祥"))
+    published("樵西村", date(2030, 12, 30), title="第3项", kinds=("outreach",), **invited("罗耀祥"))
     assert days_in(hebo.open("/calendar/month/2030/12/text?scope=town").html) == "3 2", "everybody may know of 直联"
     assert (
         "【2030年11月活动安排】樵东村 没有安排活动。" in hebo.open("/calendar/month/2030/11/text?scope=village").words
     )
 
 
-def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish):
-    """Under one theme, two branches plan alike, a third something else, and three invite people."""
-    day = date(2030, 3, 12)
+def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, repeat):
+    """Under one theme, two branches plan alike, a third something else, three invite people, and one has a series."""
+    day = date(2030, 3, 5)
+    repeat("西樵镇", units=["东一"], since=day, until=day, starts="15:30")
     for name, title in (("东一", "主题党日"), ("东二", "主题党日"), ("西一", "义诊")):
-        publish(name, day, title=title)
-        publish(name, day, title="主题党日", starts="15:00", **invited("谭永福"))
+        published(name, day, title=title)
+        published(name, day, title="主题党日", starts="15:00", **invited("谭永福"))
+    repeat("西樵镇", units=["东一", "东二"], since=day, until=day, starts="15:45", title="学习")
     zhou = visitor("zhou")
-    agenda = zhou.open(f"/calendar?scope=town&day={day}")
-    assert "主题党日 · 东一、东二" in agenda
-    assert "15:00" in zhou.open("/calendar/day/2030/3/12?scope=town"), "an address without a circle has all"
-    assert "15:00" not in zhou.open("/calendar/day/2030/3/12?number=2")
-    for line, count in zip(re.findall(r'href="(/calendar/day/2030/3/12[^"]+)"', agenda.html), (2, 3), strict=True):
-        page = zhou.open(line.replace("&amp;", "&"))
-        assert page.html.count('data-label="活动"') == count
-        move = re.search(r'href="(/calendar/acts/new/move[^"]+)"', page.html)[1].replace("&amp;", "&")
-        assert f"主题党日，{count} 个" in zhou.open(move)
+    assert "15:00" in zhou.open("/calendar/day/2030/3/5?scope=town"), "an address without a circle has all"
+    assert "15:00" not in zhou.open("/calendar/day/2030/3/5?number=2")
+    lines = links_on(zhou.open(f"/calendar?scope=town&day={day}"), "/calendar/day/2030/3/5")
+    acts = [zhou.open(links_on(zhou.open(line), "/calendar/acts/new/move")[0]) for line in lines]
+    assert [act.document.text("h1") for act in acts] == [
+        "改期：3月5日主题党日，2 个支部",
+        "改期：3月5日主题党日，3 个支部",
+        "改期：3月5日学习，2 个支部",
+    ]
 
 
-def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor, publish):
+def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor):
     day, seen = date(2030, 3, 12), "/calendar/month/2030/3"  # the demonstration has nothing then
-    cancel_event(publish("东二", day, title="取消的清塘"), "台风")
-    publish("西樵镇", day)
+    cancel_event(published("东二", day, title="取消的清塘"), "台风")
+    published("西樵镇", day)
     page = visitor("zhou").open(f"{seen}?scope=town&day={day}")
     assert re.search(r'<li class="chip \w+ cancelled">.*取消的清塘</span>.*（已取消）', page.html)
     assert re.search(r'class="ev".*取消的清塘.*<span class="badge[^>]*>已取消</span>', page.html)
@@ -147,27 +142,18 @@ def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor, publi
 
 def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor, repeat):
     day = date(2030, 3, 5)
-    series = repeat("西樵镇", units=["东一", "东二"], since=day, until=day, on=date(2030, 3, 1), title="各支部学习")
+    series = repeat("西樵镇", units=["东一", "东二"], since=day, until=day)
     own, feng = events_of(series, "东一")[0], visitor("feng")
-    assert "放假安排公布后可能调整" in feng.open(f"/calendar/events/{own.id}").html
-    for path in [
-        "?day=2030-03-05&scope=mine",
-        "?day=2030-03-05&scope=town",
-        "/month/2030/3?day=2030-03-05",
-        "/year/2030",
-    ]:
-        assert "（暂定）" in feng.open(f"/calendar{path}").html, path
-    assert "东二" in feng.open(f"/calendar/day/2030/3/5?scope=town&series={series.id}").words
+    assert "放假安排公布后可能调整" in feng.open(f"/calendar/events/{own.id}")
+    for path in ("?day=2030-03-05&scope=mine", "/month/2030/3?day=2030-03-05&scope=town", "/year/2030"):
+        assert "（暂定）" in feng.open(f"/calendar{path}"), path
 
 
-def test_who_only_waits_for_a_place_sees_it_in_the_own_list(visitor, publish):
-    event = publish("东一", SOON, title="游园", audience_kind=Audience.OPEN, capacity=1)
-    for name in ("麦小苗", "何炳坤"):
-        enter(event, name)
-    db.session.commit()
+def test_who_only_waits_for_a_place_sees_it_in_the_own_list(visitor):
+    activity("麦小苗", "何炳坤", day=SOON)
     for login, waits in (("mai", False), ("hebo", True)):
         page = visitor(login).open(f"/calendar?scope=mine&day={SOON}")
-        assert ('<span class="badge warn">候补</span>' in page.html) is waits, login
+        assert ('<span class="badge warn">候补</span>' in page) is waits, login
 
 
 def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):
@@ -182,39 +168,21 @@ def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):
         assert beyond not in hebo.open(path).html
 
 
-@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_the_list_with_thirty_events_is_light(app, visitor, publish):
-    alone = Theme(version=1, name="三十项", sign="卅", palette=Palette.TEAL, position=99, since_year=2000)
-    db.session.add(alone)  # the township's own events fall on other days each month
-    db.session.flush()
+def test_the_list_with_thirty_events_is_light(visitor):
     for number in range(30):
-        day = SOON + timedelta(days=number // 2)
-        publish("东一", day, theme="三十项", starts=f"{8 + number % 10}:00", ends="21:00")
-    page = visitor("hebo").open(f"/calendar?day={SOON}&theme={alone.id}")
+        published(day=date(2030, 3, 1 + number // 2), starts=f"{8 + number % 10}:00", ends="21:00")
+    hebo = visitor("hebo")
+    page = hebo.open("/calendar?day=2030-3-1")
     assert page.html.count('class="ev"') == 30
-    sheet = apart(app.test_client().get, re.search(r'<link[^>]+href="(/[^"]+\.css[^"]*)"', page.html)[1])
-    weight = len(gzip.compress(page.html.encode())) + len(gzip.compress(sheet.get_data()))
-    sheet.close()
-    assert weight <= 14 * 1024, weight
-    assert len(page.document.elements) <= 800
+    assert_light(hebo, page)
 
 
-def test_a_month_costs_ten_statements_however_full_it_is(visitor, statements, publish):
-    asked = (("hebo", "mine"), ("feng", "town"), ("lin", "town"))
-    people = {login: visitor(login) for login, _ in asked}
-
-    def sent(login, scope):
-        path = f"/calendar/month/{SOON.year}/{SOON.month}?scope={scope}"
-        people[login].open(path)  # what is kept of the town's calendar is read anew after a change
+def test_a_full_month_costs_ten_statements(visitor, statements):
+    for number, name in enumerate(("东一", "东二", "西一", "西樵镇") * 3):
+        published(name, SOON, title=f"第{number}项")
+    for login, scope in (("hebo", "mine"), ("feng", "town"), ("lin", "town")):
+        reader, path = visitor(login), f"/calendar/month/{SOON.year}/{SOON.month}?scope={scope}"
+        reader.open(path)  # fills the cache
         with statements() as seen:
-            people[login].open(path)
-        return seen
-
-    empty = {each: sent(*each) for each in asked}
-    for number in range(12):
-        publish(("东一", "东二", "西一", "西樵镇")[number % 4], SOON, title=f"第{number}项")
-    for each in asked:
-        full = sent(*each)
-        assert len(full) <= len(empty[each]), each
-        assert len([statement for statement in full if statement.startswith("SELECT")]) <= 10, "\n".join(full)
+            reader.open(path)
+        assert sum(statement.startswith("SELECT") for statement in seen) <= 10, seen

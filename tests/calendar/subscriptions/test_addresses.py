@@ -2,8 +2,9 @@
 
 import re
 
-from tests.calendar.answers import logged, member
-from tests.calendar.subscriptions.conftest import LOGIN, NAME, feed, read
+from tests.calendar.answers import member
+from tests.calendar.conftest import log_of
+from tests.calendar.subscriptions.conftest import LOGIN, NAME, read, subscribed
 from tests.cast import account, one
 from xiqiao.accounts.cards import card_of, issue_card
 from xiqiao.calendar.feeds import Feed, FeedKind, feed_by_code, revoke_feed
@@ -11,33 +12,26 @@ from xiqiao.core.clock import now
 
 
 def test_the_same_person_asking_again_gets_the_same_address_and_others_another(context):
-    first = feed(FeedKind.TOWN)
-    assert feed(FeedKind.TOWN).code == first.code
-    assert feed(FeedKind.TOWN, "mai").code != first.code
-    assert feed(FeedKind.THEME, about="主题党日").code != feed(FeedKind.THEME, about="三会一课").code
-    assert feed(FeedKind.PERSONAL).code != first.code
-    assert feed(FeedKind.BRANCH, unit="东一").code != feed(FeedKind.BRANCH, unit="东二").code
+    first = subscribed(FeedKind.TOWN)
+    assert subscribed(FeedKind.TOWN).code == first.code
+    assert subscribed(FeedKind.TOWN, "mai").code != first.code
+    assert subscribed(FeedKind.THEME, about="主题党日").code != subscribed(FeedKind.THEME, about="三会一课").code
+    assert subscribed(FeedKind.PERSONAL).code != first.code
+    assert subscribed(FeedKind.BRANCH, unit="东一").code != subscribed(FeedKind.BRANCH, unit="东二").code
     revoke_feed(first, by=account(LOGIN), at=now())
-    assert feed(FeedKind.TOWN).code != first.code
+    assert subscribed(FeedKind.TOWN).code != first.code
 
 
-def test_revoked_altered_and_invented_addresses_answer_with_the_same_bytes(client, in_db):
-    def revoke():
-        made = feed(FeedKind.TOWN)
-        revoke_feed(made, by=account(LOGIN), at=now())
-        return made.code
+def test_revoked_altered_and_invented_addresses_answer_with_the_same_bytes(context):
+    revoked, disabled = subscribed(FeedKind.TOWN), subscribed(FeedKind.TOWN, "mai")
+    revoke_feed(revoked, by=account(LOGIN), at=now())
+    disabled.account.disabled_at, disabled.account.disabled_reason = now(), "试验"
 
-    def close():
-        made = feed(FeedKind.TOWN, "mai")
-        mai = account("mai")
-        mai.disabled_at, mai.disabled_reason = now(), "试验"
-        return made.code
-
-    good = in_db(lambda: feed(FeedKind.BRANCH, unit="东一").code)
+    good = subscribed(FeedKind.BRANCH, unit="东一").code
     altered = good[:-1] + ("0" if good[-1] != "0" else "1")
-    assert read(client, f"/feeds/{good}.ics").status_code == 200
-    codes = [in_db(revoke), in_db(close), altered, f"0{good}", "1-" + "0" * 30, "999999-" + "a" * 30, "x", "订阅"]
-    answers = [read(client, f"/feeds/{code}.ics") for code in codes]
+    assert read(f"/feeds/{good}.ics").status_code == 200
+    codes = [revoked.code, disabled.code, altered, f"0{good}", "1-" + "0" * 30, "999999-" + "a" * 30, "x", "订阅"]
+    answers = [read(f"/feeds/{code}.ics") for code in codes]
     assert {(each.status_code, each.get_data(), each.content_type) for each in answers} == {
         (404, "没有找到\n".encode(), "text/plain; charset=utf-8")
     }
@@ -46,26 +40,24 @@ def test_revoked_altered_and_invented_addresses_answer_with_the_same_bytes(clien
 
 def test_a_code_of_a_card_is_no_feeds(context):
     card = issue_card(member(NAME), by=account("lin"), at=now())
-    made = feed(FeedKind.PERSONAL)
+    made = subscribed(FeedKind.PERSONAL)
     proof = card.code.partition("-")[2]
     assert feed_by_code(f"{made.id}-{proof}") is None
     assert card_of(f"{card.id}-{made.code.partition('-')[2]}") is None
 
 
-def test_revoking_is_done_by_its_owner_on_the_page(visitor, in_db, client):
+def test_revoking_is_done_by_its_owner_on_the_page(visitor):
     hebo = visitor("hebo")
-    page = hebo.open("/calendar/feeds")
-    hebo.submit(page, "/calendar/feeds", status=303, kind="personal")
-    key, code = in_db(lambda: (one(Feed).id, one(Feed).code))
-    page = hebo.open("/calendar/feeds")
-    assert f"/feeds/{code}.ics" in page
-    assert visitor("mai").post(f"/calendar/feeds/{key}/revocation").status == 404
-    assert read(client, f"/feeds/{code}.ics").status_code == 200
-    hebo.submit(page, f"/calendar/feeds/{key}/revocation", status=303)
-    assert read(client, f"/feeds/{code}.ics").status_code == 404
-    assert in_db(lambda: logged(key, "feed")) == [
-        "何炳坤：建立了订阅 西樵党建：我的活动",
-        "何炳坤：作废了订阅 西樵党建：我的活动",
+    hebo.fill_in("/calendar/feeds", kind="personal")
+    feed = one(Feed)
+    address, revocation = f"/feeds/{feed.code}.ics", f"/calendar/feeds/{feed.id}/revocation"
+    assert address in hebo.open("/calendar/feeds")
+    visitor("mai").post(revocation, status=404)
+    hebo.fill_in("/calendar/feeds", revocation)
+    assert read(address).status_code == 404
+    assert log_of(feed) == [
+        "何炳坤建立了订阅 西樵党建：我的活动",
+        "何炳坤作废了订阅 西樵党建：我的活动",
     ]
     for kind in ("village", "theme-6", "town", "branch"):
         hebo.post("/calendar/feeds", kind=kind)
@@ -80,4 +72,4 @@ def test_revoking_is_done_by_its_owner_on_the_page(visitor, in_db, client):
 def test_what_one_cannot_subscribe_to_is_refused(visitor):
     gu = visitor("gu")
     for kind in ["", "theme", "theme-999", "theme-x", "personal", "branch"]:
-        assert gu.post("/calendar/feeds", kind=kind).status == 422, kind
+        gu.post("/calendar/feeds", status=422, kind=kind)

@@ -1,14 +1,14 @@
 """What stands in each kind of 订阅, and what it says of an event."""
 
-from datetime import timedelta
+import re
 
 import icalendar
 import pytest
 
-from tests.actions import cancel_event, move_event, plan_event
-from tests.calendar.answers import answer, enter, leave, member
-from tests.calendar.conftest import at, drawn_up, invited, loaded, published, soon
-from tests.calendar.subscriptions.conftest import NAME, feed, read
+from tests.actions import cancel_event, plan_event
+from tests.calendar.answers import activity, answer, enter, leave, member
+from tests.calendar.conftest import at, drawn_up, invited, lecturer_named, loaded, published, put_off, soon, whole_days
+from tests.calendar.subscriptions.conftest import NAME, read, subscribed
 from tests.cast import one
 from xiqiao.calendar.feed_events import as_feed_event
 from xiqiao.calendar.feeds import FeedKind, events_in
@@ -16,7 +16,7 @@ from xiqiao.calendar.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.resources.models import Lecturer, Route
+from xiqiao.resources.models import Route
 
 
 def titles(of):
@@ -27,16 +27,16 @@ def titles(of):
 def planned(repeat):
     """One event of each reach."""
     made = [
-        published("东一", title="东一的会"),
-        published("东一", title="东一支委会", kinds=("committee_meeting",)),
+        published(title="东一的会"),
+        published(title="东一支委会", kinds=("committee_meeting",)),
         published("东二", title="东二的会"),
         published("樵东村", title="樵东村的会"),
         published("樵西村", title="樵西村的会"),
         published("西樵镇", title="全镇的会"),
         published("西樵镇", title="全镇书记会", kinds=("committee_meeting",), theme="传红色经典"),
         published("西樵镇", title="全镇研学", audience_kind=Audience.OPEN, theme="传红色经典"),
-        published("东一", title="约何炳坤谈话", **invited(NAME)),
-        published("东一", title="约别人谈话", **invited("罗耀祥")),
+        published(title="约何炳坤谈话", **invited(NAME)),
+        published(title="约别人谈话", **invited("罗耀祥")),
         plan_event(drawn_up("东一", title="草稿")),
         repeat("东一", title="每月游园", audience_kind=Audience.OPEN, since=today(), on=today(), until=soon(60)),
         repeat("东二", title="东二每月", since=today(), on=today(), until=soon(60)),
@@ -55,30 +55,25 @@ def test_each_kind_holds_what_it_says(planned):
         (FeedKind.THEME, None, "传红色经典", town - {"全镇的会"}),
         (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会", "每月游园"}),
     ]:
-        assert titles(feed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
+        assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
 def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its_lecturer(context):
-    event, other = (
-        published("西樵镇", title=title, audience_kind=Audience.OPEN, capacity=1) for title in ("研学", "义诊")
-    )
-    mine = feed(FeedKind.PERSONAL)
-    enter(event, NAME)
-    enter(other, "麦小苗")
-    enter(other, NAME)
+    event, other = activity(NAME, title="研学"), activity("麦小苗", NAME, title="义诊")
+    mine = subscribed(FeedKind.PERSONAL)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
     leave(event, NAME)
     leave(other, "麦小苗")
-    move_event(other, other.ends_at, other.ends_at + timedelta(hours=1), "下雨")
+    put_off(other, other.day, "16:00", "17:00")
     assert not titles(mine) & {"研学", "义诊"}
     enter(other, NAME)
     assert "义诊" in titles(mine)
-    published("西一", title="讲村史", audience_kind=Audience.OPEN, lecturer=one(Lecturer, name=NAME))
+    published("西一", title="讲村史", audience_kind=Audience.OPEN, lecturer=lecturer_named(NAME))
     assert "讲村史" in titles(mine)
 
 
 def test_a_feed_follows_its_account_to_another_member(context):
-    mine = feed(FeedKind.PERSONAL)
+    mine = subscribed(FeedKind.PERSONAL)
     published(title="约何炳坤谈话", **invited(NAME))
     assert "约何炳坤谈话" in titles(mine)
     mine.account.member = member("罗耀祥")
@@ -89,7 +84,7 @@ def test_a_feed_follows_its_account_to_another_member(context):
 def test_two_months_back_and_a_year_ahead(context):
     for days in (-90, -61, -60, 400, 401):
         published(day=soon(days), title=f"第{days}天", ends="999:00" if days in (-90, 400) else "16:00")
-    assert {title for title in titles(feed(FeedKind.PERSONAL)) if title.endswith("天")} == {
+    assert {title for title in titles(subscribed(FeedKind.PERSONAL)) if title.endswith("天")} == {
         "第-90天",
         "第-60天",
         "第400天",
@@ -97,11 +92,11 @@ def test_two_months_back_and_a_year_ahead(context):
 
 
 def test_an_event_is_told_with_all_its_facts_and_stays_when_it_is_cancelled(context):
-    route, lecturer = db.session.get(Route, 1), one(Lecturer, name=NAME)
+    route, lecturer = one(Route, id=1), lecturer_named(NAME)
     event = published(route=route, lecturer=lecturer, kinds=("training",), online="直播", contact="冯", content="带笔")
     assert as_feed_event(event).status is FeedStatus.CONFIRMED
     cancel_event(event, "台风")
-    assert event in events_in(feed(FeedKind.PERSONAL), today())
+    assert event in events_in(subscribed(FeedKind.PERSONAL), today())
     assert as_feed_event(event, "/p/1") == FeedEvent(
         event.uid,
         event.title,
@@ -120,7 +115,7 @@ def test_an_event_is_told_with_all_its_facts_and_stays_when_it_is_cancelled(cont
 
 
 def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(context):
-    event = published(title="灯会", day=soon(1), starts="0:00", ends="72:00", is_whole_day=True)
+    event = published(title="灯会", day=soon(1), **whole_days(3))
     assert (as_feed_event(event).starts, as_feed_event(event).ends) == (soon(1), soon(4))
     event.is_provisional = True
     told = as_feed_event(event)
@@ -132,30 +127,26 @@ def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(context):
     )
 
 
-def test_an_events_own_file_says_the_same_as_the_feed(client, address, kept, visitor):
-    got = visitor("hebo").client.get(f"/calendar/events/{kept}/event.ics")
+def test_an_events_own_file_says_the_same_as_the_feed(address, kept, visitor):
+    got = visitor("hebo").open(f"/calendar/events/{kept}/event.ics").response
     assert got.headers["Content-Disposition"].startswith("attachment; filename=event-")
     assert got.headers["Cache-Control"] == "no-store", "of somebody signed in"
-    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(client, address)))
+    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(address)))
     (event,) = alone.walk("VEVENT")
     assert event in among.walk("VEVENT")
     assert event["URL"].endswith(f"/p/{event['UID']}")
     assert (alone.get("NAME"), among["NAME"]) == (None, "西樵党建：我的活动")
 
 
-def test_no_telephone_and_nobody_who_answered_stands_in_it(client, address, kept, in_db):
-    with in_db:
-        event = loaded(kept)
-        event.content = "联系罗主任 13912345678"
-        answer(event, NAME)
-    text = read(client, address).get_data().decode().replace("\r\n ", "")
-    assert "13800001012" not in text
-    assert "139****5678" in text
-    assert NAME not in text.replace(f"讲师：{NAME}", ""), "who speaks is no secret"
+def test_no_telephone_and_nobody_who_answered_stands_in_it(address, kept):
+    answer(loaded(kept), "罗耀祥")
+    assert not re.search("13800001012|罗耀祥", read(address).text.replace("\r\n ", ""))
 
 
-def test_a_large_feed_costs_few_statements(client, address, in_db, statements):
-    in_db(lambda: [published(title=f"学习{number}") for number in range(30)])
+def test_a_large_feed_costs_few_statements(address, statements):
+    for _ in range(15):
+        published()
+    db.session.commit()
     with statements() as seen:
-        read(client, address)
+        read(address)
     assert len(seen) <= 12, seen

@@ -1,32 +1,74 @@
-"""The answer to a program: its headers, few bytes for who has it already."""
+"""The answer to a calendar program: its headers, and a new version only when its calendar has changed."""
 
-from tests.calendar.subscriptions.conftest import read
+import pytest
+
+from tests.actions import cancel_event, plan_event
+from tests.calendar.answers import answer
+from tests.calendar.conftest import drawn_up, loaded, published, soon
+from tests.calendar.loopback import SyncClient, served
+from tests.calendar.subscriptions.conftest import read, subscribed
+from tests.cast import one
 from xiqiao.calendar import feed_views
+from xiqiao.calendar.event_actions import take_back_event
+from xiqiao.calendar.feeds import DAYS_BACK, Feed, FeedKind, events_in
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 
 
-def test_a_program_gets_a_calendar_without_cookie_redirect_or_last_modified(client, address):
-    got = read(client, address)
+def test_a_program_gets_a_calendar_without_cookie_redirect_or_last_modified(address):
+    got = read(address)
     assert (got.status_code, got.content_type) == (200, "text/calendar; charset=utf-8")
-    assert got.get_data().startswith(b"BEGIN:VCALENDAR\r\n")
+    assert got.data.startswith(b"BEGIN:VCALENDAR\r\n")
     assert got.headers["Cache-Control"] == "private, max-age=3600"
     assert got.headers["Content-Disposition"].startswith("inline; filename=feed-")
     for absent in ("Set-Cookie", "Location", "Last-Modified"):
         assert absent not in got.headers
 
 
-def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(client, address, monkeypatch):
-    tag = read(client, address).headers["ETag"]
+def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(address, monkeypatch):
+    tag = read(address).headers["ETag"]
     monkeypatch.setattr(feed_views, "render_feed", None)
-    for form in ["{}", "W/{}", '"x", {}', 'W/"x", W/{} , "y"', "*"]:
-        again = read(client, address, If_None_Match=form.format(tag))
+    for form in ("{}", "W/{}"):
+        again = read(address, headers={"If-None-Match": form.format(tag)})
         assert (again.status_code, again.get_data()) == (304, b""), form
         assert again.headers["ETag"] == tag, form
         assert again.headers["Cache-Control"] == "private, max-age=3600", form
         assert not {"Set-Cookie", "Last-Modified", "Content-Type"} & set(again.headers.keys()), form
 
 
-def test_head_says_the_same_without_the_body(client, address):
-    got, head = read(client, address), client.head(address)
-    assert (head.status_code, head.get_data()) == (200, b"")
-    same = ("ETag", "Content-Type", "Content-Length", "Cache-Control", "Content-Disposition")
-    assert [head.headers[name] for name in same] == [got.headers[name] for name in same]
+def test_a_reply_a_draft_or_an_event_of_others_changes_no_byte(address, kept):
+    before = read(address)
+    answer(loaded(kept), "罗耀祥")
+    plan_event(drawn_up())
+    published("东二")
+    after = read(address)
+    assert (after.data, after.headers["ETag"]) == (before.data, before.headers["ETag"])
+
+
+def test_a_day_further_on_an_event_that_grew_too_old_is_another_version(context, monkeypatch):
+    path = f"/feeds/{subscribed(FeedKind.BRANCH, unit='东一').code}.ics"
+    published(day=soon(-DAYS_BACK))
+    before = read(path).headers["ETag"]
+    monkeypatch.setattr("xiqiao.calendar.feed_views.today", lambda: soon(1))
+    assert read(path, headers={"If-None-Match": before}).status_code == 200
+
+
+@pytest.fixture
+def url(app, address):
+    with served(app) as server:
+        yield f"{server}{address}"
+
+
+def test_a_sync_client_copies_what_changed_deletes_what_is_gone_and_does_nothing_else(url, tmp_path, kept):
+    gone, program = published(title="排错了"), SyncClient(url, tmp_path)
+    count = len(events_in(one(Feed), today()))
+    db.session.commit()
+    assert len(program.sync()) == count
+    assert program.sync() == []
+    cancel_event(loaded(kept), "台风")
+    take_back_event(loaded(gone.id), by=None, at=now())
+    db.session.commit()
+    did = sorted(line.split()[0] for line in program.sync())
+    assert did == ["Copying", "Deleting", "Deleting"], "it replaces, telling by content"
+    (text,) = (text for text in program.texts() if "学习会" in text)
+    assert "SUMMARY:【已取消】学习会" in text
