@@ -18,7 +18,7 @@ import pytest
 from sqlalchemy import text
 
 from tests import engines
-from tests.accounts.test_account_admin import activate
+from tests.accounts.access import activate
 from tests.forked import PATIENCE, forked, until
 from tests.ports import free_port, is_listening, status_of
 from tests.visitor import Visitor

@@ -6,7 +6,7 @@ from datetime import timedelta
 from sqlalchemy import delete, update
 
 from tests import cast
-from tests.accounts.test_role_grants import give
+from tests.accounts.access import give
 from tests.calendar.conftest import published
 from tests.cast import account, unit
 from tests.home.handing_over import die, member, without_password

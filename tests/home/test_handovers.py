@@ -5,8 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select, update
 
-from tests.accounts.test_essential_roles import disable
-from tests.accounts.test_role_grants import give, lend
+from tests.accounts.access import disable, give, lend
 from tests.appraisal.rounds import planned
 from tests.calendar.conftest import published
 from tests.cast import account, member, one, unit

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from flask_login import login_user
 
-from tests.accounts.test_essential_roles import disable
+from tests.accounts.access import disable
 from tests.cast import account, member, unit
 from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for
 from tests.matters.telling import soon

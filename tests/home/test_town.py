@@ -5,7 +5,7 @@ from urllib.parse import unquote
 
 from sqlalchemy import select, update
 
-from tests.accounts.test_role_grants import give
+from tests.accounts.access import give
 from tests.appraisal.results import announced, closed
 from tests.appraisal.rounds import at_hand, office, scoring, submitted
 from tests.cast import account
