@@ -1,4 +1,4 @@
-"""What may happen to a round after the close of scoring, act by act."""
+"""What may happen to a round between the close of scoring and 定级, act by act; for random histories."""
 
 from datetime import timedelta
 from decimal import Decimal
@@ -10,10 +10,20 @@ from tests.appraisal.rounds import JUDGES, account, indicator, judge_of, loaded,
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
+from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment
 from xiqiao.appraisal.results.computation import recompute
-from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind
+from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind, Objection, ObjectionState
+from xiqiao.appraisal.results.objections import ObjectionFacts, answer_objection, receive_objection
+from xiqiao.appraisal.results.published import unpublished_stars
+from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import decide_star, possible_stars
+from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, step_to_sign
+from xiqiao.appraisal.results.ties import record_votes, tied_groups
+from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, shared_marks, sheets_of
@@ -21,6 +31,7 @@ from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
 from xiqiao.core import clock
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 
 
 class History:
@@ -41,8 +52,21 @@ class History:
         self.at += timedelta(minutes=1)
         return {"by": self.clerk, "at": self.at}
 
+    def attempt(self, act, n):
+        """Try an act, and return whether it was allowed. A refused one is undone."""
+        try:
+            with db.session.begin_nested():
+                act(self, n)
+        except RuleBroken:
+            return False
+        return True
+
     def station(self, n):
         return loaded_station(self.stations[n % len(self.stations)])
+
+    def open_objections(self):
+        query = select(Objection).where(Objection.round_id == self.key, Objection.state == ObjectionState.OPEN)
+        return db.session.scalars(query.options(joinedload(Objection.station))).all()
 
 
 def give_back(history, n):
@@ -85,6 +109,12 @@ def withdraw_an_adjustment(history, n):
         withdraw_adjustment(adjustment, "查无此事", **history.office)
 
 
+def vote(history, n):
+    for group in tied_groups(history.round_)[-1:]:
+        votes = {station.id: (n + place) % 5 for place, station in enumerate(group.stations)}
+        record_votes(history.round_, votes, "纪要4号", **history.office)
+
+
 def correct(history, n):
     station = history.station(n)
     item = indicator(history.round_, "5")
@@ -120,3 +150,54 @@ def set_apart(history, n):
 
 def compute(history, n=0):
     recompute(history.round_, "重新计算", **history.office)
+
+
+def decide_one(history, n):
+    stars = possible_stars(history.round_)
+    decide_star(history.station(n), stars[n % len(stars)], reason="评审会议定", minute="纪要4号", **history.office)
+
+
+def decide_all(history, n=0):
+    for line in lines_of(valid_set(history.round_)):
+        station = loaded_station(line.result.station_id)
+        decide_star(station, line.result.computed_star, reason="评审会议定", minute="纪要4号", **history.office)
+
+
+def object_to(history, n):
+    facts = ObjectionFacts(history.station(n), "何秀芳", "分数偏低", clock.local(history.at).date())
+    receive_objection(history.round_, facts, **history.office)
+
+
+def answer(history, n):
+    round_ = history.round_
+    for objection in history.open_objections()[:1]:
+        state = ObjectionState.UPHELD if n % 3 else ObjectionState.DISMISSED
+        reply = f"{round_.title}：已查实"
+        answer_objection(
+            objection, state, reply, changes_results=n % 3 > 1, drawn_from=objection.version, **history.office
+        )
+
+
+def amend(history, n=0):
+    """更正公告 of every star that was decided otherwise since everybody was told."""
+    round_ = history.round_
+    if differences := unpublished_stars(round_):
+        reasons = {each.station.id: "评审会议定" for each in differences}
+        amendment = prepare_amendment(round_, reasons, "纪要6号", clock.local(history.at).date(), **history.office)
+        confirm_amendment(amendment, by=account("wu"), at=history.at)
+
+
+def go_on(history, n=0):
+    """Give both signatures, and go to the next stage, after the 公示 if there is one."""
+    round_ = history.round_
+    if round_.stage is Stage.NOTICE:
+        history.at += timedelta(days=21)
+    prepare_sign_off(round_, "纪要5号", clock.local(history.at).date(), **history.office)
+    confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=account("wu"), at=history.at)
+    advance(round_, drawn_from=round_.version, **history.office)
+
+
+ACTS = (
+    give_back, hand_in_again, withdraw_a_return, adjust, withdraw_an_adjustment, vote, correct, recuse, set_apart, compute,
+    decide_one, decide_all, object_to, answer, amend, go_on,
+)  # fmt: skip

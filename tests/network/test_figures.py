@@ -1,25 +1,17 @@
 """基本情况: bands, the sentence, and who is counted from which day on. `tests/approved/` has the town's tables."""
 
-from datetime import date
-
 import pytest
 
 from tests.cast import unit
 from tests.conftest import cases
 from tests.members.people import ago, enrol, enter, transfer
+from tests.network.counting import D, figures
 from tests.organisation.conftest import branch, move
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.facts import FactKind as K
-from xiqiao.network.figures import NO_BIRTH, UNKNOWN, Census, band_labels, summary_text, tables
-from xiqiao.organisation.queries import state_on
-
-D = date.fromisoformat
-
-
-def figures(short, on):
-    return Census(state_on(unit(short), on), on).figures()
+from xiqiao.network.figures import NO_BIRTH, UNKNOWN, band_labels, summary_text, tables
 
 
 @pytest.fixture
