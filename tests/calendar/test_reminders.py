@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import cancel_event, plan_event, publish_event
+from tests.actions import cancel_event, plan_event, publish_event, restore_event
 from tests.calendar.answers import activity, answer, enter, excuse, leave
 from tests.calendar.conftest import (
     at,
@@ -59,11 +59,14 @@ def test_news_reaches_down_from_the_unit_that_is_meant(bell):
     assert {login: len(bell(login)) for login in counts} == counts
 
 
-def test_another_place_is_a_change_that_does_not_press(bell):
-    edit(published(), place_words="村委会二楼")
+def test_another_place_and_a_restoration_are_changes(bell):
+    edit(event := published(), place_words="村委会二楼")
     (notice,) = bell()
     assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "内容变更", False)
     assert "东一党群服务站 → 村委会二楼" in notice.detail
+    cancel_event(event, "台风")
+    restore_event(event, "台风已过")
+    assert kinds(bell()) == [NoticeKind.CHANGED]
 
 
 def test_what_one_did_oneself_is_no_news(bell, person):
