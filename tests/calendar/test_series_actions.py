@@ -92,6 +92,9 @@ def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
         (7, 2),
         (31, 1),
     ]
+    for event in (*events_of(series, "樵东村")[2:], events[2]):
+        cancel_event(event, "停办")
+    assert coming_days(series, date(2026, 11, 5)) == [(events[3], 1), (events[0], 1)]
 
 
 def test_one_unit_holds_its_series_for_the_chosen_audience_and_tells_nobody_of_drafts(repeat):

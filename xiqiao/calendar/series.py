@@ -129,7 +129,7 @@ def series_inside(paths: Sequence[str]) -> Select[Series]:
 def coming_days(series: Series, today: date) -> list[tuple[Event, int]]:
     """Return one event for each coming day of the series, with the number of units that hold theirs on it."""
     days = select(func.min(Event.id), func.count(Event.unit_id.distinct()))
-    is_coming = (Event.series_id == series.id, Event.day >= today)
+    is_coming = (Event.series_id == series.id, Event.day >= today, Event.state != EventState.CANCELLED)
     next_days = days.where(*is_coming).group_by(Event.day).order_by(Event.day).limit(DAYS_LISTED)
     counts = dict(db.session.execute(next_days).all())
     events = select(Event).where(Event.id.in_(counts)).options(joinedload(Event.unit)).order_by(Event.day)
