@@ -306,6 +306,13 @@ def test_an_event_that_would_share_day_or_week_with_another_of_its_series_is_giv
     assert (first.state, second.state, second.reason) == (EventState.MOVED, EventState.CANCELLED, DUPLICATE_REASON)
 
 
+def test_an_event_that_is_given_up_leaves_the_day_to_the_one_that_returns_to_it(repeat):
+    enter_notice(2027, "元旦：1月1日放假。春节：1月14日放假。")
+    series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
+    enter_notice(2027, "元旦：1月1日放假。春节：1月7日至13日放假。")
+    assert list(misplaced_in(series).values()) == [None, date(2027, 1, 14)]
+
+
 def test_the_nightly_round_asks_for_it_once_and_the_worker_does_it(repeat):
     series = repeat(since=date(2025, 1, 1), on=date(2025, 1, 1))
     nightly()

@@ -82,9 +82,11 @@ def days_after_holiday_notice(today: date) -> dict[int, date | None]:
         to_move = [event for event in events if event.series_day != event.day and event.series_day > today]
         taken_days = {event.day for event in events} - {event.day for event in to_move}
         for event in to_move:
-            is_duplicate = event.series_day in taken_days or event.is_second_in_week
-            new_days[event.id] = None if is_duplicate else event.series_day
-            taken_days.add(event.series_day)
+            if event.series_day in taken_days or event.is_second_in_week:
+                new_days[event.id] = None
+            else:
+                new_days[event.id] = event.series_day
+                taken_days.add(event.series_day)
     return new_days
 
 
