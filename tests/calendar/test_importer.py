@@ -170,6 +170,8 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
     publish_event(doctors)
     assert importer.why_not_undo(traces_of(batch)) == ["1 项已经发布，请先在“一起办的”撤回发布。"]
+    cancel_event(doctors, "停办")
+    assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
 
 
 def test_a_plan_that_was_published_is_taken_back_after_its_publication():
