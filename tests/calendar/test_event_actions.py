@@ -33,7 +33,8 @@ from tests.cast import member, one
 from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft, drop_events, invite_anew, revocable_ids, take_back_event
-from xiqiao.calendar.event_plan import audience_text, plan_of, refuse_plan, whose_of
+from xiqiao.calendar.event_plan import plan_of, refuse_plan, whose_of
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.models import Arrival, Audience, Event, EventState, Kind, Reply, Whose
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY

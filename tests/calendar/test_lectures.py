@@ -30,7 +30,7 @@ from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.announcements import event_text
 from xiqiao.calendar.bookings import CLASHES_SHOWN
 from xiqiao.calendar.date_format import long_day_text, time_text
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.lectures import ask_lecturer, blank_lecture, decline_lecture, has_left
 from xiqiao.calendar.models import Event, Layer, Theme
 from xiqiao.calendar.replies import excuse_of_lecturer

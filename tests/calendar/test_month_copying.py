@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import SEPTEMBER, at, drawn_up, loaded, log_of, published, unit_named
-from xiqiao.calendar.event_plan import texts_of
+from xiqiao.calendar.event_texts import texts_of
 from xiqiao.calendar.models import EventState
 from xiqiao.calendar.month_copying import copy_month
 from xiqiao.core.clock import now

@@ -24,7 +24,7 @@ from tests.calendar.conftest import (
 from tests.calendar.notice_texts import enter_notice
 from tests.cast import one
 from xiqiao.calendar import series_upkeep
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Audience, EventState
 from xiqiao.calendar.planning_queries import hall_of

@@ -31,7 +31,7 @@ from xiqiao.calendar.act_words import message
 from xiqiao.calendar.acts import undo_act
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft, take_back_event
-from xiqiao.calendar.event_plan import audience_text, texts_of
+from xiqiao.calendar.event_texts import audience_text, texts_of
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series_actions import change_following, end_series

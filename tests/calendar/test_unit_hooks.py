@@ -21,7 +21,7 @@ from tests.calendar.subscriptions.conftest import subscribed
 from tests.cast import one
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.event_plan import audience_text, texts_of
+from xiqiao.calendar.event_texts import audience_text, texts_of
 from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.unit_hooks import EventsOnUnits

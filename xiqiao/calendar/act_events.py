@@ -20,13 +20,15 @@ from xiqiao.calendar.event_actions import (
     drop_events,
     edit_event,
     move_event,
+    publication_errors,
     publish_event,
     restore_event,
     revocable_ids,
     take_back_event,
     tell_change,
+    unavailable_resources,
 )
-from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times, unavailable_resources
+from xiqiao.calendar.event_plan import plan_of, set_times
 from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.planning_queries import hall_of
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH

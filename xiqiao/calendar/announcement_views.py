@@ -8,7 +8,7 @@ from xiqiao.calendar.agenda_lines import Circle
 from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
 from xiqiao.calendar.calendar_query import CalendarQuery, day_or_404
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.event_views import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import changes_of, read_event

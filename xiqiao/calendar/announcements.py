@@ -8,7 +8,7 @@ from itertools import groupby
 
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.date_format import event_time_text, last_day_until, short_day
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
 from xiqiao.core.paper import Block, Gap, Paper, Run, Signed, Text, paragraph
 from xiqiao.core.text import day, numeral

@@ -8,7 +8,7 @@ from flask import Blueprint, Response, abort, request
 from xiqiao.accounts.cards import Card, card_of
 from xiqiao.calendar.agenda_lines import by_first_day
 from xiqiao.calendar.card_schedule import card_lines, replies_with_queues
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.models import Event, card_signature
 from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.photographs import public_photographs

@@ -13,7 +13,7 @@ from sqlalchemy.orm import contains_eager
 
 from xiqiao.calendar.announced_changes import NOTICE_KINDS, change_sentence, merged_changes
 from xiqiao.calendar.date_format import short_day, time_text
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Change, Event, EventChange, EventState, Layer, NoticeKind
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR

@@ -4,7 +4,7 @@
 only a period so far.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 
 from sqlalchemy import delete, select, union_all
@@ -15,20 +15,16 @@ from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.digest import queue_urgent_message
 from xiqiao.calendar.event_plan import (
-    LABELS,
     Plan,
-    audience_text,
     fill_event,
     moved_deadline,
     new_event,
-    publication_errors,
     reason_for_move,
     refuse_plan,
     refuse_times,
     set_times,
-    texts_of,
-    unavailable_resources,
 )
+from xiqiao.calendar.event_texts import LABELS, audience_text, texts_of
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Arrival,
@@ -77,6 +73,30 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.bump()  # `changed_at` stays, since the plan is the same
     tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{event.place_text}。", by=by, at=at)
     record("event.published", by=by, about=event, when=event_time_text(event))
+
+
+def publication_errors(event: Event) -> Iterator[RuleBroken]:
+    """Yield the reasons why the event cannot be published yet."""
+    if event.asked_at is not None and event.lecturer is not None:
+        yield RuleBroken(f"在等{event.lecturer.name}答复能不能来，答应了就自动发布。", "lecturer_id")
+    if event.theme.needs_teaching and not event.teaching.strip():
+        yield RuleBroken(f"“{event.theme.name}”要写明教学内容，不能只是参观休闲。", "teaching")
+    if event.audience is Audience.INVITED and not event.invitees:
+        yield RuleBroken("还没有写明邀请谁。", "invitees")
+    yield from unavailable_resources(event)
+
+
+def unavailable_resources(event: Event) -> Iterator[RuleBroken]:
+    """Yield an error for the place, route or lecturer that is not in use on the day of the event."""
+    for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
+        if resource is None or resource.is_in_use(event.day):
+            continue
+        if resource.closed_on is None or resource.closed_on >= event.day:
+            yield RuleBroken(f"“{resource.name}”那天还没有启用，请换一个。", field)
+        else:
+            yield RuleBroken(
+                f"“{resource.name}”只用到{short_day(resource.closed_on)}，请换一个，或者先恢复使用。", field
+            )
 
 
 def edit_event(

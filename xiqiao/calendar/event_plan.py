@@ -1,21 +1,17 @@
-"""The `Plan` value object: its validation, and its conversion to and from an `Event`.
+"""The `Plan` value object: its validation, and its conversion to and from an `Event`."""
 
-The conditions for publishing an event are here too, and so are the texts by which two versions of it are compared.
-"""
-
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.date_format import event_time_text, last_day_until, short_day
+from xiqiao.calendar.date_format import last_day_until
 from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Theme, Whose
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
-from xiqiao.core.descriptions import labels_of
 from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
@@ -55,12 +51,6 @@ class Plan:
     artworks_until: date | None = None
     guest: str = ""
     capacity: int | None = None
-
-
-#: Labels of the fields of a plan that are columns of the event.
-COLUMN_LABELS = labels_of(Event, Plan)
-#: Labels of all changes in log and notices.
-LABELS = COLUMN_LABELS | {"time": "时间", "kinds": "类别", "holders": "承办", "audience": "参加范围"}
 
 
 def plan_of(event: Event) -> Plan:
@@ -215,7 +205,7 @@ def reason_for_move(reason: str) -> str:
 
 
 def refuse_plan(plan: Plan) -> None:
-    """Refuse a plan that contradicts itself. The further conditions for publishing are in `publication_errors`."""
+    """Refuse a plan that contradicts itself. Conditions for publishing are in `event_actions`."""
     refuse_times(plan.theme, plan.starts_at, plan.ends_at)
     if not plan.kinds:
         raise RuleBroken("请至少选一个类别。", "kinds")
@@ -231,61 +221,3 @@ def refuse_plan(plan: Plan) -> None:
     if plan.artworks_until is not None and plan.artworks_until > last_day_until(plan.ends_at):
         sentence = "收作品最晚到活动最后一天；收得更久的，把活动定在公布作品的那天。"
         raise RuleBroken(sentence, "artworks_until")
-
-
-def publication_errors(event: Event) -> Iterator[RuleBroken]:
-    """Yield the reasons why the event cannot be published yet."""
-    if event.asked_at is not None and event.lecturer is not None:
-        yield RuleBroken(f"在等{event.lecturer.name}答复能不能来，答应了就自动发布。", "lecturer_id")
-    if event.theme.needs_teaching and not event.teaching.strip():
-        yield RuleBroken(f"“{event.theme.name}”要写明教学内容，不能只是参观休闲。", "teaching")
-    if event.audience is Audience.INVITED and not event.invitees:
-        yield RuleBroken("还没有写明邀请谁。", "invitees")
-    yield from unavailable_resources(event)
-
-
-def unavailable_resources(event: Event) -> Iterator[RuleBroken]:
-    """Yield an error for the place, route or lecturer that is not in use on the day of the event."""
-    for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
-        if resource is None or resource.is_in_use(event.day):
-            continue
-        if resource.closed_on is None or resource.closed_on >= event.day:
-            yield RuleBroken(f"“{resource.name}”那天还没有启用，请换一个。", field)
-        else:
-            yield RuleBroken(
-                f"“{resource.name}”只用到{short_day(resource.closed_on)}，请换一个，或者先恢复使用。", field
-            )
-
-
-def texts_of(event: Event) -> dict[str, str]:
-    """Return the values of an event as texts, to compare them later. The keys are those of `LABELS`."""
-    texts = {name: _value_text(value) for name, value in vars(plan_of(event)).items() if name in COLUMN_LABELS}
-    return texts | {
-        "time": event_time_text(event),
-        "kinds": "、".join(kind.name for kind in event.kinds),
-        "holders": "、".join(sorted(unit.short_name for unit in event.units_as(Part.HOLDER))),
-        "audience": audience_text(event),
-    }
-
-
-def audience_text(event: Event) -> str:
-    """Return the audience as text: 全镇党员；樵东村、樵西村党员；自愿报名（全镇）；受邀人员 12 人."""
-    if event.audience is Audience.INVITED:
-        return f"受邀人员 {len(event.invitees)} 人"
-    units = event.units_as(Part.AUDIENCE)
-    if not units:
-        return event.guest
-    names = "全镇" if any(unit.parent_id is None for unit in units) else "、".join(unit.short_name for unit in units)
-    if event.audience is Audience.OPEN:
-        return f"自愿报名（{names}）"
-    return f"{names}{'支委会委员' if event.whose is Whose.COMMITTEE else '党员'}"
-
-
-def _value_text(value: object) -> str:
-    if value is None:
-        return ""
-    if isinstance(value, bool):
-        return "是" if value else "否"
-    if isinstance(value, datetime):
-        return f"{local(value):%Y-%m-%d %H:%M}"
-    return str(getattr(value, "name", value))

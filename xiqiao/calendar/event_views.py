@@ -28,7 +28,7 @@ from xiqiao.calendar.event_forms import (
     plan_from,
     refuse_unseen_change,
 )
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState

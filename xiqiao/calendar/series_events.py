@@ -6,15 +6,8 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.calendar.event_plan import (
-    Plan,
-    moved_deadline,
-    new_event,
-    plan_of,
-    publication_errors,
-    refuse_plan,
-    shared_plan_of,
-)
+from xiqiao.calendar.event_actions import publication_errors
+from xiqiao.calendar.event_plan import Plan, moved_deadline, new_event, plan_of, refuse_plan, shared_plan_of
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, without_ended

@@ -23,7 +23,7 @@ from tests.cast import member, one
 from tests.cast import unit as unit_named
 from xiqiao.calendar import event_views
 from xiqiao.calendar.date_format import event_time_text, time_text
-from xiqiao.calendar.event_plan import audience_text
+from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.guides import MonthlyGuide
 from xiqiao.calendar.models import Audience, EventState, Kind, Theme
 from xiqiao.calendar.planning_queries import hall_of

@@ -20,9 +20,10 @@ from xiqiao.calendar.event_actions import (
     invite_anew,
     move_event,
     plan_event,
+    publication_errors,
     publish_event,
 )
-from xiqiao.calendar.event_plan import Plan, publication_errors
+from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import Person
