@@ -43,6 +43,15 @@ def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor, m
         assert (answer.status, why in answer) == (409, True)
 
 
+def test_a_secrecy_marking_in_the_name_of_a_picture_is_warned_of(visitor):
+    feng, path = visitor("feng"), f"{EVENT}/photographs"
+    assert "出现密级字样" in feng.fill_in(
+        EVENT, path, htmx=True, status=201, photograph=(io.BytesIO(LARGE), "机密.jpg")
+    )
+    feng.post(path, photograph=(io.BytesIO(photograph("blue")), "机密.jpg"))
+    assert "出现密级字样" in feng.open(EVENT)
+
+
 def test_only_what_its_recorder_ticked_is_shown_outside(visitor):
     feng, outside, poster = visitor("feng"), visitor(), f"/p/{loaded(1).uid}"
     send(feng, LARGE, photograph("blue"))

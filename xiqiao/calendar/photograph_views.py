@@ -21,7 +21,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, part, say
+from xiqiao.core.pages import go, page, part, say, wants_part
 from xiqiao.files.store import file_or_404, send
 from xiqiao.files.uploads import inspect_uploads
 
@@ -51,11 +51,15 @@ def add(event_id: int) -> Response:
         raise RuleBroken("请先选照片。")
     event = event_with_editable_photographs(event_id)  # read again, since the inspection ended the transaction
     old_count = len(photographs_of(event))
-    add_photographs(event, received, by=current_user, at=now())
+    warnings = add_photographs(event, received, by=current_user, at=now())
+    if not wants_part():
+        for warning in warnings:
+            say(warning, "warning")
     photographs = photographs_of(event)
     redirect = go("event.show", event_id=event_id, _anchor="photographs")
     status = 201 if len(photographs) > old_count else 200  # 200: the event had these photographs already
-    return part("calendar/_photographs_sent.html", redirect, status=status, event_id=event_id, photographs=photographs)
+    context = {"event_id": event_id, "photographs": photographs, "warnings": warnings}
+    return part("calendar/_photographs_sent.html", redirect, status=status, **context)
 
 
 @bp.get("/<file_code>")

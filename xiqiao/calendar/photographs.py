@@ -87,12 +87,13 @@ def _latest_in(criteria: AgendaCriteria) -> Select[EventPhotograph]:
     return _latest(matches(criteria)).limit(MOST_BESIDE_MONTH)
 
 
-def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> None:
-    """Add the photographs that the event does not have yet.
+def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> set[str]:
+    """Add the photographs that the event does not have yet, and return the warnings about them.
 
     Raises RuleBroken for one that cannot be read, and beyond `MOST_PHOTOGRAPHS`.
     """
     digests = {photograph.file.digest for photograph in photographs_of(event)}
+    warnings = set[str]()
     for upload in received:
         if upload.inspected is None:
             raise RuleBroken(upload.fault)
@@ -105,6 +106,9 @@ def add_photographs(event: Event, received: Sequence[Received], *, by: Person, a
         file = store_unlogged(upload.inspected, upload.name, by=by, at=at)
         db.session.add(EventPhotograph(event_id=event.id, file=file))
         record("event.photograph_added", by=by, about=event, digest=file.code)
+        if upload.inspected.warning:
+            warnings.add(upload.inspected.warning)
+    return warnings
 
 
 def describe_photograph(
