@@ -150,7 +150,7 @@ def test_a_backup_that_fails_leaves_nothing(run, attachment, settings, monkeypat
 
 
 def test_thirty_are_kept(app, backup, settings, monkeypatch):
-    monkeypatch.setattr(backups, "dump", lambda part: dict.fromkeys(("counts", "head", "revision")))
+    monkeypatch.setattr(backups, "dump", lambda part: dict.fromkeys(("counts", "head", "revision"), "x"))
     with app.app_context():
         for day in range(1, 30):
             shutil.copytree(backup.folder, settings.backups / f"2020-01-{day:02}-020000", copy_function=os.link)

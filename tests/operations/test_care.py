@@ -111,6 +111,15 @@ def test_a_database_that_cannot_be_opened_is_named_in_words(house):
     assert f"不能打开数据库 {house}/xiqiao.sqlite3" in said("audit", "head")
 
 
+def test_a_lost_or_empty_database_is_not_backed_up(house):
+    (database := house / "xiqiao.sqlite3").unlink()
+    assert "没有备份" in said("backup", "create")
+    assert not database.exists()
+    database.touch()
+    assert "没有备份" in said("backup", "create")
+    assert "里没有备份" in said("backup", "list")
+
+
 def test_a_lost_key_is_asked_for_and_made_anew_only_at_a_word(house, monkeypatch):
     (house / "secret_key").unlink()
     for start in (load_settings, lambda: launch.prepare_instance(house)):

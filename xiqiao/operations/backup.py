@@ -81,14 +81,14 @@ def backup_folders() -> list[Path]:
 
 
 def load_backup(folder: Path) -> Backup | None:
-    """Return the backup in this folder; None unless its manifest has all keys and a time with a zone.
+    """Return the backup in this folder; None unless its manifest has all keys, a head and a time with a zone.
 
     The files are not compared with the manifest here: `restore.verify` does that.
     """
     try:
         manifest = json.loads((folder / MANIFEST).read_text("utf-8"))
         backup = Backup(folder, manifest)
-        return backup if manifest.keys() >= MANIFEST_KEYS and backup.made_at.tzinfo else None
+        return backup if manifest.keys() >= MANIFEST_KEYS and manifest["head"] and backup.made_at.tzinfo else None
     except (OSError, ValueError, AttributeError, TypeError):  # missing, no JSON, or JSON of another shape
         return None
 
@@ -121,11 +121,16 @@ def create_backup() -> Backup:
 
 
 def write_backup(part: Path) -> Backup:
-    """Copy everything into the folder `part`, then give it its final name."""
+    """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
+    no_data = BackupFault("没有备份：数据库不见了，或者是空的。原来有数据的，请从备份恢复。")
+    if settings().is_sqlite and not settings().sqlite_path.exists():  # opening it would create it
+        raise no_data
     files = settings().files_folder
     copied_files = () if is_linkable(files, part) else files.glob("??/*")
     refuse_without_room(part.parent, octets_of_copy() + octets_of(copied_files), "备份")
     manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
+    if manifest["head"] is None:
+        raise no_data
     copy_files(part / "files")  # after the dump, so that every row has its file
     manifest["contents"] = {path.relative_to(part).as_posix(): manifest_entry(path) for path in files_below(part)}
     (part / MANIFEST).write_text(json.dumps(manifest, ensure_ascii=False, indent=1), "utf-8")
