@@ -53,19 +53,20 @@ def mkdir_command(folder: Path) -> str:
     return f"install -d -o {user_name(os.geteuid())} -m 700 {shlex.quote(str(folder))}"
 
 
-def owner_fault(folder: Path) -> str:
+def owner_fault(folder: Path, paths: set[Path] | None = None) -> str:
     """Return a sentence about a file that another user owns, with the remedy; "" if there is none.
 
-    It looks two levels deep. Root is taken to act for the owner of the folder.
+    It looks two levels deep into `paths`, by default into the folder. Root is taken to act for the owner of the folder.
     """
     if os.name == "nt":
         return ""
     with suppress(OSError):  # the folder itself cannot be read
         expected_owner = folder.stat().st_uid if os.geteuid() == ROOT_UID else os.geteuid()
-        for path in (folder, *sorted(folder.glob("*")), *sorted(folder.glob("*/*"))):
+        tops = [folder] if paths is None else sorted(paths)
+        for path in (path for top in tops for path in (top, *sorted(top.glob("*")), *sorted(top.glob("*/*")))):
             if (owner := path.lstat().st_uid) != expected_owner:
                 return (
                     f"{path} 属于用户 {user_name(owner)}，本系统以用户 {user_name(expected_owner)} 运行，打不开它。"
-                    f"请用 root 执行：chown -R {user_name(expected_owner)}: {shlex.quote(str(folder))}"
+                    f"请用 root 执行：chown -R {user_name(expected_owner)}: {shlex.join(map(str, tops))}"
                 )
     return ""

@@ -97,13 +97,16 @@ def test_backups_of_a_former_machine_are_not_called_damaged(app, backup, setting
     """The service's user had another number there, so that the new one cannot open them."""
     (settings.backups / "2026-12-23-020000").mkdir()  # its manifest is not seen
     os.chown(settings.backups / "2026-12-23-020000", NOBODY, NOBODY)
+    (settings.backups / "1-payroll").touch()
+    os.chown(settings.backups / "1-payroll", NOBODY, NOBODY)
     with app.app_context():
         (finding,) = [result for result in examine(quick=True) if result.subject == "备份" and result.level != "good"]
     output = app.test_cli_runner().invoke(args=["backup", "list"]).output
     assert backup.name in output
     for sentence in (finding.sentence, output):
         assert "属于用户 nobody" in sentence
-        assert "chown -R " in sentence
+        assert f"chown -R root: {settings.backups}/20" in sentence
+        assert "payroll" not in sentence
 
 
 def test_a_database_that_cannot_be_opened_is_named_in_words(house):

@@ -208,7 +208,7 @@ def test_each_ill_is_found(run, well, settings, ill):
 def test_backups_that_another_user_locked_away_are_not_missing(run, well, settings, monkeypatch):
     shutil.rmtree(settings.backups)
     settings.backups.mkdir()
-    monkeypatch.setattr(backup, "owner_fault", lambda folder: f"{folder} 属于用户 nobody")
+    monkeypatch.setattr(backup, "owner_fault", lambda folder, _: f"{folder} 属于用户 nobody")
     output = run("doctor")[1]
     assert "属于用户 nobody" in output
     assert "还没有备份" not in output

@@ -21,7 +21,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.clock import local, now
 from xiqiao.core.clock_errors import is_ahead
 from xiqiao.core.db import db
-from xiqiao.file_owners import owner_fault
+from xiqiao.file_owners import own_backup_paths, owner_fault
 from xiqiao.files.disk import PART, gone_afterwards, link_or_copy, sync_file, sync_folder
 from xiqiao.operations.backup_folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
 from xiqiao.operations.copy_lock import copying, delete_unfinished
@@ -238,5 +238,5 @@ def backups_fault() -> str:
         return why_not
     folder = settings().backups
     if folder.exists() and (damaged_backups() or not list_backups()):
-        return owner_fault(folder)
+        return owner_fault(settings().instance, own_backup_paths(folder))
     return ""
