@@ -89,6 +89,11 @@ def test_a_move_that_cannot_be_is_refused():
         refused(sentence, move, unit(short), parent, ago(1))
     refused("今天以后", move, unit("西二"), "樵东村", ago(-1))
     refused("简称", move, create_unit(CO_OP, "另一个东二", "东二", unit("樵西村")), "樵东村")
+    lower = branch("车间", "樵西村", UnitKind.ENTERPRISE_BRANCH)
+    firm = branch("公司", "樵西村", UnitKind.ENTERPRISE_BRANCH, form=UnitForm.GENERAL_BRANCH)
+    move(firm, "樵东村", MARCH)
+    refused("2026年3月1日", move, lower, "公司", date(2026, 2, 28))
+    move(lower, "公司", MARCH)
 
 
 def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not():

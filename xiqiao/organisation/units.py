@@ -243,6 +243,10 @@ def move_unit(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> N
     _refuse_future(since)
     if state_on(to, since) is None:
         raise RuleBroken(f"那时{to.short_name}还没有成立。", "since")
+    # New states copy the present path of the parent, which is wrong for the days before its own move.
+    left_on = next((state.until for state in states_of(to) if state.path != to.path), None)
+    if left_on and since <= left_on:
+        raise RuleBroken(f"变更日期早于{to.short_name}改变隶属的日期（{day(left_on + timedelta(days=1))}）。", "since")
     set_parent(unit, to, since=since, basis=basis, by=by)
 
 
