@@ -64,8 +64,9 @@ def test_a_vote_of_the_members_is_entered_from_paper_also_after_one_that_failed(
     key, wen = in_db(lambda: consulted().id), visitor("wen")
     page, action, figures = f"/matters/{key}", step_url(in_db, key), {"entitled": 9, "present": 8}
     wen.fill_in(page, f"{action}/record", on=today())
-    wen.fill_in(f"{page}?on_paper=y", action, **figures, in_favour=1, against=7)
+    wen.fill_in(f"{page}?on_paper=y", action, **figures, in_favour=1, against=7, remark="租期太长")
     assert "没有通过，不能办下一步" in wen.open(page)
+    assert "不同意见：租期太长" in wen.open(page)
     (step,) = re.findall(r'value="(\d+)"[^>]*>党员大会审议未通过（.+?）：应到', wen.open(f"{page}/taking-back").html)
     wen.fill_in(f"{page}/taking-back", step=step, text="抄错了")
     assert "未通过（已撤回）" in wen.open(page)

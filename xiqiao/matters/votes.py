@@ -80,9 +80,10 @@ def enter_votes(
             edit=edit,
         )
         return verdict
-    add_event(
+    failure = add_event(
         matter, MatterEvent.FAILED, text=text, edit=edit, name=f"{step.name}未通过", sentence=verdict.sentence, on=on
     )
+    failure.remark = remark
     store_change(matter)
     record("matter.not_passed", by=edit.by, about=matter, step=step.name, sentence=verdict.sentence)
     return verdict
