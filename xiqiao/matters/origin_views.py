@@ -9,7 +9,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects import PROJECT_READERS
@@ -96,6 +96,7 @@ def ask_and_begin_matter(
     source_text: str,
     may_copy: bool,
     back: tuple[str, str],
+    fallback_url: str = "",
 ) -> Response:
     """Show the form for a matter that comes from a task or a visit, and call `begin` when it is posted.
 
@@ -107,15 +108,14 @@ def ask_and_begin_matter(
         village = village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
     if form.accepts(begin):
-        return go_to_new_matter(form.action_result)
+        return go_to_new_matter(form.action_result, fallback_url or back[0])
     restricted_text = "" if may_copy else source_text
     return page("matters/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back)
 
 
-def go_to_new_matter(matter: Matter) -> Response:
-    """Say who has the new matter, and go to it, or to its village if the person may not read the matter."""
+def go_to_new_matter(matter: Matter, fallback_url: str) -> Response:
+    """Say who has the new matter, and go to it, or to `fallback_url` if the person may not read the matter."""
     say(f"已转为{matter.track.label}，待{matter.holder.short_name}{matter.stage}。")
     if may("read_matter", matter):
         return go("matter_step.show", matter_id=matter.id)
-    # Only a team on a visit (直联) begins matters that it may not read, and it came from this page.
-    return go("outreach.show", unit_id=matter.unit_id)
+    return go_to(fallback_url)

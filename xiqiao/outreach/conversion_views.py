@@ -7,6 +7,7 @@ from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.origin_views import ask_and_begin_matter, chosen_form, go_to_new_matter, origins
 from xiqiao.matters.own_units import home_unit
 from xiqiao.members.visit_views import visit_or_404
+from xiqiao.organisation.queries import village_of
 from xiqiao.outreach.conversion import may_copy_note, refuse_without_note
 from xiqiao.outreach.queries import find_visible_note, matters_of
 
@@ -19,8 +20,9 @@ def from_visit(visit_id: int) -> Response:
     unit = visit.visited_unit or home_unit()
     require("keep_outreach" if team_visit else "begin_matter_at", unit)
     refuse_without_note(visit)
+    village_url = url_for("outreach.show", unit_id=village_of(unit).id)  # a team may not read the matters it begins
     if matter := matters_of([visit]).get(visit.id):
-        return go_to_new_matter(matter)
+        return go_to_new_matter(matter, village_url)
     endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
     form = chosen_form()
     return ask_and_begin_matter(
@@ -30,4 +32,5 @@ def from_visit(visit_id: int) -> Response:
         source_text=visit.note,
         may_copy=may_copy_note(visit, form.track),
         back=(url_for(endpoint, visit_id=visit.id), label),
+        fallback_url=village_url,
     )
