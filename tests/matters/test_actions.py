@@ -32,11 +32,12 @@ from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import NO_LIMIT, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.project_changes import propose, report_progress
+from xiqiao.matters.rewriting import rewrite
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.matters.settings import DECISION_LINES, STEP_TABLE, TRACK_STEPS
 from xiqiao.matters.step_acts import add_note, extend, skip_step
 from xiqiao.matters.steps import is_vote, next_step
-from xiqiao.matters.taking_back import rewrite, take_back
+from xiqiao.matters.taking_back import take_back
 from xiqiao.matters.votes import enter_votes
 from xiqiao.meetings.votes.models import Method
 from xiqiao.meetings.votes.voting import Figures

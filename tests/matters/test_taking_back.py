@@ -29,11 +29,12 @@ from xiqiao.core.text import day
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.queries import read_whole
+from xiqiao.matters.rewriting import rewritable_steps, rewrite
 from xiqiao.matters.step_acts import add_note, skip_step
 from xiqiao.matters.step_days import proposed_day
 from xiqiao.matters.step_defaults import fresh_step_form
 from xiqiao.matters.steps import next_step
-from xiqiao.matters.taking_back import rewritable_steps, rewrite, steps_to_take_back
+from xiqiao.matters.taking_back import steps_to_take_back
 from xiqiao.matters.votes import recorded_votes
 from xiqiao.meetings.votes.voting import Figures
 

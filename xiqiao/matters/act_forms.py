@@ -12,11 +12,12 @@ from xiqiao.core.phones import without_phones
 from xiqiao.core.text import brief_day, shortened
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.report_titles import display_title
+from xiqiao.matters.rewriting import rewritable_steps
 from xiqiao.matters.similar_reports import joinable_to
 from xiqiao.matters.step_days import ordering_day
 from xiqiao.matters.step_forms import READ_BY, StepForm
 from xiqiao.matters.steps import MatterEvent, is_vote
-from xiqiao.matters.taking_back import rewritable_steps, steps_to_take_back
+from xiqiao.matters.taking_back import steps_to_take_back
 
 
 class MatterReasonForm(StepForm):

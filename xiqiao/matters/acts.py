@@ -11,7 +11,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
-from xiqiao.matters import act_forms, closing, joining, step_acts, taking_back
+from xiqiao.matters import act_forms, closing, joining, rewriting, step_acts, taking_back
 from xiqiao.matters import project_changes as changes
 from xiqiao.matters.accepting import is_handover, reword, send_back
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter, MatterState, Skipping, Track
@@ -162,10 +162,8 @@ ACTS = {
         label="改写过的话",
         intro="有错字，或者写了群众姓名、家事的，在这里重写；原来的话不留。",
         form=act_forms.RewritingForm,
-        do=lambda matter, form: taking_back.rewrite(
-            matter, step_id=form.step.data, text=form.text.data, edit=form.edit
-        ),
-        is_possible=lambda matter: bool(taking_back.rewritable_steps(matter, current_user)),
+        do=lambda matter, form: rewriting.rewrite(matter, step_id=form.step.data, text=form.text.data, edit=form.edit),
+        is_possible=lambda matter: bool(rewriting.rewritable_steps(matter, current_user)),
     ),
     "joining": MatterAct(
         label="合并办理",

@@ -1,7 +1,8 @@
-"""Correct the history of a matter: take back a step that was entered wrongly (撤回), or rewrite the text of a note.
+"""Take back a step of a matter that was entered wrongly (撤回).
 
-Both are for the unit that entered the step, and for the office. A step that is taken back stays on the page, crossed
-out, with the reason. In reports and projects only the last one can be taken back; in the other tracks any.
+The step's author, its unit and the office may do so; a rating is its author's alone. The step stays on the page,
+crossed out, with the reason. In reports and projects, and right after a reopening, only the last step can be taken
+back; otherwise any step of the present round, and any failed vote.
 
 `core/taking_back.py` is not used here, because it keeps an act for only 30 days and a decision takes months.
 """
@@ -19,18 +20,16 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import brief_day, day
+from xiqiao.core.text import day
 from xiqiao.matters.actions import Edit, add_event, facts_as_json, open_copy, store_change, update_state
 from xiqiao.matters.holders import author_unit_name, holder_at
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
-    HAND,
     MILESTONES,
     NOTHING,
     NOTICE,
     RATING,
-    TEXT,
     Matter,
     MatterState,
     Satisfaction,
@@ -66,7 +65,7 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
     """Return the steps that this person may take back, the latest first."""
     if matter.state not in (MatterState.OPEN, MatterState.DONE):
         return []
-    entered_steps = sorted((step for step in matter.steps if _is_entered(step)), key=_entry_order, reverse=True)
+    entered_steps = sorted((step for step in matter.steps if _is_entered(step)), key=entry_order, reverse=True)
     was_just_reopened = entered_steps and is_reopening(entered_steps[0])
     if matter.track in LAST_STEP_ONLY or was_just_reopened:
         candidates = entered_steps[:1]
@@ -74,7 +73,7 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
         present_round = last_round(matter.steps)
         candidates = [step for step in entered_steps if step in present_round or step.entry == MatterEvent.FAILED.value]
     reversible_steps = [step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)]
-    return _steps_owned_by(matter, reversible_steps, person)
+    return steps_owned_by(matter, reversible_steps, person)
 
 
 def is_reopening(step: Step) -> bool:
@@ -89,12 +88,12 @@ def _is_entered(step: Step) -> bool:
     return step.entry != NOTHING and not step.is_passed_over and (step.done_on or ordering_day(step)) is not None
 
 
-def _entry_order(step: Step) -> tuple[bool, datetime | None, int]:
+def entry_order(step: Step) -> tuple[bool, datetime | None, int]:
     """Return the key that sorts steps by the time of their entry. An open notice counts as the latest."""
     return step.entered_at is None, step.entered_at, step.id
 
 
-def _steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None) -> list[Step]:
+def steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None) -> list[Step]:
     """Return the steps entered by the person or at their units, or all steps for the office.
 
     A rating belongs only to the person who entered it.
@@ -118,30 +117,6 @@ def _is_author(person: Person, step: Step, matter: Matter) -> bool:
     if step.by_name != person.name:
         return False
     return not step.by_unit or step.by_unit == author_unit_name(person, holder_at(step, matter))
-
-
-def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
-    """Return the steps whose text this person may correct, the latest first: notes and reasons.
-
-    Decisions, notices, answers and the words of villagers cannot be corrected.
-    """
-    rewritable_entries = EVENTS if matter.is_decision else {TEXT, HAND, *EVENTS}
-    steps_with_text = (step for step in matter.steps if step.text and step.done_on and step.entry in rewritable_entries)
-    staff_notes = (
-        step for step in steps_with_text if not step.is_of_reporter and step.entry != MatterEvent.FAILED.value
-    )
-    return _steps_owned_by(matter, sorted(staff_notes, key=_entry_order, reverse=True), person)
-
-
-def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
-    """Replace the text of a note. The old text is deleted, as it may hold a name. Raises Outdated, RuleBroken."""
-    matter.check_version(edit.drawn_from)
-    step = next((step for step in rewritable_steps(matter, edit.by) if step.id == step_id), None)
-    if step is None:
-        raise RuleBroken("只能改自己单位写的话。", "step")
-    step.text = f"{text}（{brief_day(local(edit.at).date())}改过）"
-    store_change(matter)
-    record("matter.rewritten", by=edit.by, about=matter, step=step.name)
 
 
 def take_back(matter: Matter, reason: str, step_id: int | None = None, *, edit: Edit) -> None:
@@ -195,7 +170,7 @@ def _close_again(matter: Matter, reopening: Step, at: datetime) -> None:
 
 
 def _reopen_step(matter: Matter, step: Step, at: datetime) -> None:
-    """Cross out the step, and add an open copy of it."""
+    """Replace the step by an open copy, undo what it brought about, and restore the holder and the deadline."""
     new_step = open_copy(step, step.position)
     new_step.more_days = step.more_days
     new_step.meeting_id = step.meeting_id
@@ -217,7 +192,7 @@ def _reopen_step(matter: Matter, step: Step, at: datetime) -> None:
         matter.responsible = None
     if step.satisfaction is Satisfaction.DISSATISFIED and step.entry == RATING:
         _remove_round(matter, step)
-    _cross_out(step, matter, at)
+    _cross_out(step, matter, at)  # only now: it overwrites the entry, position, days and rating that are read above
     matter.steps.append(new_step)
     db.session.flush()
     matter.holder = holder_at(step, matter)
