@@ -39,7 +39,7 @@ def test_the_blank_sheet_and_the_summary_follow_the_roll_and_grade_no_probationa
 6\t何某\t\t\t\t\t\t未评定
 7\t欧阳样例\t\t\t\t\t\t预备党员，不评定等次
 \t合计\t6\t7\t9\t11\t13\t
-正式党员 5 人：优秀 1 人，合格 1 人，基本合格 0 人，不合格 0 人，未评定 3 人。预备党员 1 人，不评定等次。
+正式党员 6 人：优秀 1 人，合格 1 人，基本合格 0 人，不合格 0 人，未评定 4 人。预备党员 1 人，不评定等次。
 Signatures(roles=('监票人', '计票人', '党支部书记'), has_seal=True)"""
     )
 

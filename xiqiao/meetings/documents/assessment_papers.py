@@ -71,18 +71,19 @@ def grades_table(record: Record, rows: Sequence[Sequence[str]], columns: dict[st
     return Table(tuple(heads), rows, tuple(widths), size=12)
 
 
-def _summary_rows(record: Record) -> Iterator[list[str]]:
-    """Yield the numbered rows of the full members, then those of the 预备党员, then the totals.
+def _assessed(record: Record) -> list[tuple[str, Content | None]]:
+    """Return the full members with their assessments, and then the assessed people who have since left the roll.
 
     A frozen assessment has only a name, so namesakes are matched in the order of the roll.
     """
-    assessments = grouped_rows((row["name"], row) for row in record.assessments)
-    rows = []
-    for name in _names(record, FULL_MEMBER):
-        assessment = assessments[name].pop(0) if assessments[name] else None
-        rows.append([name, *_cells(assessment)])
-    # Assessments of people who have since left the roll.
-    rows += [[row["name"], *_cells(row)] for namesakes in assessments.values() for row in namesakes]
+    unmatched = grouped_rows((row["name"], row) for row in record.assessments)
+    members = [(name, unmatched[name].pop(0) if unmatched[name] else None) for name in _names(record, FULL_MEMBER)]
+    return members + [(name, row) for name, namesakes in unmatched.items() for row in namesakes]
+
+
+def _summary_rows(record: Record) -> Iterator[list[str]]:
+    """Yield the numbered rows of the full members, then those of the 预备党员, then the totals."""
+    rows = [[name, *_cells(assessment)] for name, assessment in _assessed(record)]
     rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, PROBATIONARY_MEMBER)]
     yield from ([str(number), *row] for number, row in enumerate(rows, 1))
     if record.has_tallies:
@@ -97,15 +98,13 @@ def _cells(assessment: Content | None) -> list[str]:
 
 
 def _summary_text(record: Record) -> str:
-    """Sum up the grades: 正式党员 3 人：优秀 1 人，合格 2 人，基本合格 0 人，不合格 0 人。"""
-    grades = Counter(row["grade"] for row in record.assessments)
-    full_members = _names(record, FULL_MEMBER)
+    """Sum up the rows of the table: 正式党员 3 人：优秀 1 人，合格 2 人，基本合格 0 人，不合格 0 人。"""
+    grades = Counter(assessment["grade"] if assessment else "" for _, assessment in _assessed(record))
     probationary_members = _names(record, PROBATIONARY_MEMBER)
     grades_text = "，".join(f"{grade.label} {grades[grade.label]} 人" for grade in Grade)
-    ungraded = len(full_members) - sum(grades[grade.label] for grade in Grade)
-    ungraded_text = f"，未评定 {ungraded} 人" if ungraded > 0 else ""
+    ungraded_text = f"，未评定 {grades['']} 人" if grades[""] else ""
     probationary_text = f"预备党员 {len(probationary_members)} 人，不评定等次。" if probationary_members else ""
-    return f"正式党员 {len(full_members)} 人：{grades_text}{ungraded_text}。{probationary_text}"
+    return f"正式党员 {grades.total()} 人：{grades_text}{ungraded_text}。{probationary_text}"
 
 
 def _names(record: Record, standing: str) -> list[str]:
