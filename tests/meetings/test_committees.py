@@ -72,6 +72,7 @@ def test_a_branch_has_a_committee_while_it_has_seven_full_members(branch):
     assert committee_days() == "0310-0919"
     confirmation = enter(newcomer, FactKind.CONFIRMED, f"{YEAR}-09-01", consent_on=date(YEAR, 10, 15))
     assert committee_days() == "0310-0919 1015-1231", "转正 counts from its approval"
+    assert "1015-" in committee_days(last=date(YEAR, 10, 15))
     void(confirmation)
     enter(newcomer, FactKind.CONFIRMED, f"{YEAR}-10-01").consent_on = None
     assert committee_days() == "0310-0919 1001-1231"

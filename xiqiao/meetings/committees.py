@@ -157,7 +157,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
             Fact.kind == FactKind.AFFILIATION,
             Fact.superseded_at.is_(None),
             Fact.unit_id.in_(unit_ids),
-            is_full(days[1], at_meeting=True),
+            is_full(days[1]),
             *overlapping(Fact, days),
         )
     )
