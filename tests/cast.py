@@ -8,14 +8,17 @@ from typing import TypeVar
 from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload
 
+from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 T = TypeVar("T")
-#: Built once, since tests ask it some thousand times.
+#: Built once, since tests ask them some thousand times.
 UNIT = select(Unit).where(Unit.short_name == bindparam("name"))
+ACCOUNT = select(Account).where(Account.login == bindparam("login")).options(joinedload(Account.unit))
 
 
 def only(rows: Iterable[T], wanted: str) -> T:
@@ -31,6 +34,11 @@ def one(model: type[T], **values: object) -> T:
 
 def account(login: str) -> Account:
     return one(Account, login=login)
+
+
+def person(login: str) -> Account:
+    """Return the account as rules see it: with its unit and the grants that it holds today."""
+    return with_grants(db.session.scalars(ACCOUNT, {"login": login}).one(), today())
 
 
 def unit(short_name: str) -> Unit:

@@ -10,17 +10,14 @@ from importlib import import_module
 
 import hypothesis
 import pytest
-from sqlalchemy import event, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import event
 
-from tests import engines, programs, turns
+from tests import cast, engines, programs, turns
 from tests.database import InDatabase
 from tests.visitor import Visitor
-from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
 from xiqiao.config import ROOT, Settings
 from xiqiao.core.app import Intranet
-from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 #: Modules that the program loads when it starts.
@@ -146,13 +143,8 @@ def visitor(app: Intranet) -> Callable[..., Visitor]:
 
 @pytest.fixture
 def person(context: None) -> Callable[[str], Account]:
-    """`person("feng")` as rules see her: the account with what it holds today."""
-
-    def load(login: str) -> Account:
-        found = select(Account).where(Account.login == login).options(joinedload(Account.unit))
-        return with_grants(db.session.scalars(found).one(), today())
-
-    return load
+    """Open an application context and return `cast.person`."""
+    return cast.person
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from flask.ctx import AppContext
-from sqlalchemy import inspect, select
+from sqlalchemy import func, inspect, select
 
 from xiqiao.audit.models import Entry
 from xiqiao.core.app import Intranet
@@ -36,6 +36,10 @@ class InDatabase:
                 db.session.commit()
         finally:
             self.contexts.pop().pop()
+
+
+def count_of(model, *conditions) -> int:
+    return db.session.scalar(select(func.count()).select_from(model).where(*conditions))
 
 
 def stored_rows() -> dict[str, list[str]]:

@@ -151,6 +151,11 @@ class Answer:
         return next(filter(None, re.findall(r'<option[^>]* value="([^"]*)"', inside[0])))
 
 
+def links_on(page: Answer, prefix: str = "") -> list[str]:
+    """Return the addresses of the page's links that begin with `prefix`."""
+    return [link["href"] for link in page.document.all("a") if "href" in link and link["href"].startswith(prefix)]
+
+
 WHO = select(Account.id, Account.public_id).where(Account.login == bindparam("login"))
 #: A session as most people have it.
 SIGNED_IN = insert(Session.__table__).values(

@@ -3,7 +3,8 @@
 import re
 
 from tests.cast import account, one, unit
-from tests.members.people import ago, enter
+from tests.days import ago
+from tests.members.people import enter
 from xiqiao.accounts.actions import disable_account
 from xiqiao.accounts.grant_queries import grants_of
 from xiqiao.accounts.grants import delegate, end_grant, give_grant

@@ -2,15 +2,12 @@
 
 import re
 
-from sqlalchemy import select
-
 from tests.cast import account, member, one
+from tests.log import log_entries
 from tests.members.conftest import BRANCH
-from tests.members.people import refused
+from tests.members.people import assert_refused
 from xiqiao.accounts.cards import Card, card_of, issue_card, revoke_card, valid_cards
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.members.models import Standing
 
 
@@ -22,7 +19,7 @@ def test_the_card_of_a_suspended_member_opens_nothing_and_gets_no_successor(cont
     card = issue("罗耀祥")
     member("罗耀祥").standing = Standing.SUSPENDED
     assert card_of(card.code) is None
-    refused(f"罗耀祥{Standing.SUSPENDED.label}，不能制发个人卡", issue, "罗耀祥")
+    assert_refused(f"罗耀祥{Standing.SUSPENDED.label}，不能制发个人卡", issue, "罗耀祥")
 
 
 def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
@@ -55,7 +52,7 @@ def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visi
     feng.fill_in(path, status=200)
     with in_db:
         assert card_of(old_code)
-        acts = db.session.scalars(select(Entry.act).where(Entry.act.startswith("card."))).all()
+        acts = [entry.act for entry in log_entries("card.")]
         assert sorted(acts) == ["card.issued"] * 10 + ["card.printed"] * 2
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from tests.accounts.access import CODE, activate, disable, end_role, enter_today, give, grant_of, sign_in
 from tests.cast import account, member
-from tests.members.people import enrol, enter, refused
+from tests.members.people import assert_refused, enrol, enter
 from xiqiao.accounts.essential_roles import is_shut_out, vacancies
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
@@ -41,7 +41,7 @@ def test_the_last_holder_of_an_essential_role_stays_until_there_is_a_successor(c
     end_role("chen")
     leave_the_party(account("aan"))
     assert not is_shut_out(account("aan"), today())
-    refused("请先授权接任的人", disable, "aan")
+    assert_refused("请先授权接任的人", disable, "aan")
 
 
 NO_SUCCESSORS = {
@@ -57,13 +57,13 @@ def test_who_cannot_use_the_role_for_good_is_no_successor(context, case):
     end_role("ji")
     grant = give("ji", Role.AUDIT_ADMIN, "西樵镇")
     NO_SUCCESSORS[case](grant)
-    refused("请先授权接任的人", end_role, "ashen")
+    assert_refused("请先授权接任的人", end_role, "ashen")
 
 
 def test_a_role_for_one_village_is_none_for_the_town(context):
     end_role("ji")
     give("ji", Role.VERIFIER, "樵东村")
-    refused("全镇", end_role, "wu")
+    assert_refused("全镇", end_role, "wu")
     end_without_successor("wu")
     assert vacancies() == [Role.VERIFIER]
 

@@ -2,7 +2,7 @@
 
 from tests.accounts.access import give, grant_of
 from tests.cast import member, unit
-from tests.members.people import ago
+from tests.days import ago
 from tests.policy import check
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role

@@ -6,7 +6,8 @@ import pytest
 
 from tests.accounts.access import disable, end_role, enter_today, give, grant_of
 from tests.cast import account, member, one, unit
-from tests.members.people import ago, appoint, refused, transfer
+from tests.days import ago
+from tests.members.people import appoint, assert_refused, transfer
 from xiqiao.accounts.role_differences import differences, heads_without_account
 from xiqiao.accounts.role_review import accept_difference, open_questions
 from xiqiao.accounts.roles import Role
@@ -126,7 +127,7 @@ def test_a_difference_is_accepted_by_somebody_else_and_until_its_cause_changes(c
     key, happens = LATER[case]
     made_head("何炳坤", days_ago=9)
     (question,) = [open_questions()[difference.key] for difference in differences() if key_of(difference) == key]
-    refused("不能核对自己", accept_difference, question, reason="代办", by=account(key[0]))
+    assert_refused("不能核对自己", accept_difference, question, reason="代办", by=account(key[0]))
     accept_difference(question, reason="到任前继续代办", by=account("aan"))
     assert key not in found_differences()
     happens()

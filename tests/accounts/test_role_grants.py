@@ -7,7 +7,8 @@ from sqlalchemy import select
 
 from tests.accounts.access import disable, end_role, enter_today, give, grant_of, lend
 from tests.cast import account, member, one, unit
-from tests.members.people import ago, refused
+from tests.days import ago
+from tests.members.people import assert_refused
 from tests.organisation.conftest import branch
 from xiqiao.accounts.grant_queries import (
     effective_grants,
@@ -48,11 +49,11 @@ def test_the_three_administrators_are_three_persons(held, wanted, split, allowed
 
 
 def test_what_cannot_be_given_or_ended_is_refused_with_a_sentence(context):
-    refused("不能给自己授权", give, "aan", Role.SECURITY_ADMIN, "樵东村")
-    refused("不能兼任", give, "zhou", Role.AUDIT_ADMIN, "西樵镇")
-    refused("已经有这项授权", give, "feng", Role.RECORDER, "东一")
-    refused("早于", give, "feng", Role.MEMBER, "东一", until=ago(1))
-    refused("不能终止自己", end_role, "gu", by="gu")
+    assert_refused("不能给自己授权", give, "aan", Role.SECURITY_ADMIN, "樵东村")
+    assert_refused("不能兼任", give, "zhou", Role.AUDIT_ADMIN, "西樵镇")
+    assert_refused("已经有这项授权", give, "feng", Role.RECORDER, "东一")
+    assert_refused("早于", give, "feng", Role.MEMBER, "东一", until=ago(1))
+    assert_refused("不能终止自己", end_role, "gu", by="gu")
 
 
 def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(in_db, visitor):
@@ -81,7 +82,7 @@ def test_a_grant_holds_from_its_first_day_to_its_last(context):
 def test_a_loan_is_not_lent_on_and_ends_with_the_lenders_role(person):
     lent = lend(until=92)
     assert [person("jie").holds("secretary", at=unit(short)) for short in ("东一", "西樵镇")] == [True, False]
-    refused(
+    assert_refused(
         "转委托", delegate, lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now()
     )
     assert end_role("wen") == 2
@@ -104,7 +105,7 @@ def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
         ({"to": "ashen"}, "不能兼任"),
         ({}, "已经有这项授权"),
     ]:
-        refused(sentence, lend, **values)
+        assert_refused(sentence, lend, **values)
     assert may_hold(give("jie", Role.SECRETARY, "樵东村")), "a loan does not exclude the role itself"
     assert [grant.since for grant in future_grants(account("jie").id)] == [today() + timedelta(days=7)]
     disable("wen")

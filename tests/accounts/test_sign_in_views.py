@@ -5,10 +5,11 @@ from datetime import timedelta
 
 import pyotp
 import pytest
-from sqlalchemy import select
 
 from tests.accounts.access import give, sign_in
 from tests.cast import account, one
+from tests.database import count_of
+from tests.log import log_entries
 from tests.visitor import Answer
 from xiqiao.accounts.authentication import WRONG, use_one_time_code
 from xiqiao.accounts.devices import DEVICE_COOKIE
@@ -48,7 +49,7 @@ def test_every_failure_looks_the_same_and_is_logged_without_what_was_typed(in_db
     assert all(WRONG in answer for answer in answers)
     assert len({masked(answer.html) for answer in answers}) == 1
     with in_db:
-        entries = db.session.scalars(select(Entry).where(Entry.act == "account.sign_in_failed")).all()
+        entries = log_entries("account.sign_in_failed")
         assert [entry.ref_title for entry in entries] == ["-", "冯月好", account("gu").name, account("ji").name]
         assert not any("secret" in entry.details for entry in entries)
 
@@ -239,7 +240,7 @@ def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled
     for _ in range(6):
         answer = person.post("/sign-in/second-factor", code="123456", status=422)
     assert "分钟后再试" in answer
-    assert in_db(lambda: db.session.query(FailedAttempt).count()) == 5, "later guesses are not even looked at"
+    assert in_db(lambda: count_of(FailedAttempt)) == 5, "later guesses are not even looked at"
 
 
 def test_a_remembered_member_who_becomes_a_recorder_signs_in_anew(in_db, visitor):

@@ -2,7 +2,8 @@
 
 from decimal import Decimal
 
-from tests.appraisal.rounds import account, entered, indicator, loaded, office, opened, place_of
+from tests.appraisal.rounds import entered, indicator, loaded, office, opened, place_of
+from tests.cast import person
 from tests.once import told_once
 from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.self_scores import save_self_marks
@@ -14,7 +15,7 @@ VETOES = "发生安全生产责任事故\n班子成员受党纪处分"
 
 
 def whole(key):
-    found = whole_stations(account("lin")).where(Station.id == key)
+    found = whole_stations(person("lin")).where(Station.id == key)
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().one()
 
 
@@ -39,4 +40,4 @@ def applying(*units, state=StationState.DRAFT, **more):
 def fill(station, round_, points):
     """Save self-scores, given by the numbers of their indicators."""
     scores = {indicator(round_, number): (value and Decimal(value), "") for number, value in points.items()}
-    save_self_marks(station, scores, drawn_from=station.version, by=account("feng"))
+    save_self_marks(station, scores, drawn_from=station.version, by=person("feng"))

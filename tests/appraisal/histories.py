@@ -6,7 +6,8 @@ from decimal import Decimal
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from tests.appraisal.rounds import JUDGES, account, indicator, judge_of, loaded, loaded_station
+from tests.appraisal.rounds import JUDGES, indicator, judge_of, loaded, loaded_station
+from tests.cast import person
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
@@ -40,7 +41,7 @@ class History:
     def __init__(self, round_):
         self.key = round_.id
         self.at = clock.now()
-        self.clerk = account("lin")
+        self.clerk = person("lin")
         self.stations = db.session.scalars(select(Station.id).where(Station.round_id == round_.id)).all()
 
     @property
@@ -184,7 +185,7 @@ def amend(history, n=0):
     if differences := unpublished_stars(round_):
         reasons = {each.station.id: "评审会议定" for each in differences}
         amendment = prepare_amendment(round_, reasons, "纪要6号", clock.local(history.at).date(), **history.office)
-        confirm_amendment(amendment, by=account("wu"), at=history.at)
+        confirm_amendment(amendment, by=person("wu"), at=history.at)
 
 
 def go_on(history, n=0):
@@ -193,7 +194,7 @@ def go_on(history, n=0):
     if round_.stage is Stage.NOTICE:
         history.at += timedelta(days=21)
     prepare_sign_off(round_, "纪要5号", clock.local(history.at).date(), **history.office)
-    confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=account("wu"), at=history.at)
+    confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=person("wu"), at=history.at)
     advance(round_, drawn_from=round_.version, **history.office)
 
 

@@ -9,7 +9,6 @@ from openpyxl import load_workbook
 from tests.appraisal.rounds import (
     FIGURES,
     RULES,
-    account,
     all_submitted,
     at_hand,
     indicator,
@@ -20,6 +19,7 @@ from tests.appraisal.rounds import (
     office,
     scoring,
 )
+from tests.cast import person
 from tests.meetings.papers import words_of
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
@@ -100,8 +100,8 @@ def adjustment(kind=AdjustmentKind.MALUS, points="2", reason="安全隐患", min
 def signed(round_: Round, at=None) -> None:
     """Prepared by the office, confirmed by the verifier."""
     at = at or now()
-    prepare_sign_off(round_, "纪要〔2026〕3号", today() if at <= now() else at.date(), by=account("lin"), at=at)
-    confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=account("wu"), at=at)
+    prepare_sign_off(round_, "纪要〔2026〕3号", today() if at <= now() else at.date(), by=person("lin"), at=at)
+    confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=person("wu"), at=at)
 
 
 @told_once(at_hand, FIGURES)

@@ -5,12 +5,11 @@ from decimal import Decimal
 from typing import Any
 
 import pytest
-from sqlalchemy import bindparam, func, select
+from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from tests.cast import unit as unit_named
+from tests.cast import person, unit
 from tests.once import told_once
-from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
@@ -99,16 +98,9 @@ def draft_received(name: str = "station") -> RubricDraft:
     )
 
 
-ACCOUNT = select(Account).where(Account.login == bindparam("login")).options(joinedload(Account.unit))
-
-
-def account(login: str) -> Account:
-    return with_grants(db.session.scalars(ACCOUNT, {"login": login}).one(), today())
-
-
 def office(login: str = "lin", at: datetime | None = None) -> dict[str, Any]:
     """Return `by` and `at` for an action of the office."""
-    return {"by": account(login), "at": at or now()}
+    return {"by": person(login), "at": at or now()}
 
 
 def judge_account(login: str) -> Account:
@@ -119,17 +111,17 @@ def judge_account(login: str) -> Account:
         )
         db.session.add(found)
         db.session.flush()
-        give_grant(found, Role.JUDGE, unit_named("西樵镇"), since=today(), until=None, reason="评审", by=None, at=now())
+        give_grant(found, Role.JUDGE, unit("西樵镇"), since=today(), until=None, reason="评审", by=None, at=now())
     return found
 
 
-def place_of(unit: str) -> Place:
+def place_of(short_name: str) -> Place:
     found = db.session.scalars(
-        select(Place).where(Place.name == f"{unit}服务站").options(joinedload(Place.unit)),
+        select(Place).where(Place.name == f"{short_name}服务站").options(joinedload(Place.unit)),
         execution_options={"populate_existing": True},
     ).first()
     return found or add_resource(
-        Place(name=f"{unit}服务站", kind=PlaceKind.SERVICE_STATION, unit=unit_named(unit)), by=None
+        Place(name=f"{short_name}服务站", kind=PlaceKind.SERVICE_STATION, unit=unit(short_name)), by=None
     )
 
 
@@ -323,7 +315,3 @@ def recused(round_: Round, station: Station, login: str, state=RecusalState.UPHE
 def refused(words: str):
     """Expect an action to be refused with these words."""
     return pytest.raises(RuleBroken, match=words)
-
-
-def count_of(model) -> int:
-    return db.session.scalar(select(func.count()).select_from(model))

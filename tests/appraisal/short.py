@@ -5,7 +5,8 @@ from datetime import date
 
 from sqlalchemy import select
 
-from tests.appraisal.rounds import account, judge_account, loaded, loaded_station, office, place_of, rubric_made
+from tests.appraisal.rounds import judge_account, loaded, loaded_station, office, place_of, rubric_made
+from tests.cast import person
 from tests.imports.books import book
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
@@ -50,7 +51,7 @@ def people_and_places():
 def chosen():
     return {
         "places": [str(place_of(unit).id) for unit in UNITS],
-        "judges": [str(account(login).id) for login in PANEL],
+        "judges": [str(person(login).id) for login in PANEL],
     }
 
 
@@ -74,7 +75,7 @@ def short_round(*guests: Guest) -> Round:
     new.is_short = True
     new.since = date(new.year, 1, 1)
     new.until = date(new.year, 12, 31)
-    accounts = [account(login) for login in PANEL]
+    accounts = [person(login) for login in PANEL]
     round_ = begin_round(new, places=[*map(place_of, UNITS)], accounts=accounts, guests=guests, **office())
     db.session.commit()
     return round_

@@ -3,7 +3,8 @@
 from dataclasses import replace
 
 from tests.appraisal.applications import applying, fill
-from tests.appraisal.rounds import LINES, account, indicator, moved_to, office, refused, rubric_made
+from tests.appraisal.rounds import LINES, indicator, moved_to, office, refused, rubric_made
+from tests.cast import person
 from tests.conftest import cases
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
 from xiqiao.appraisal.models import StationState
@@ -33,7 +34,7 @@ class TestSelfScores:
         round_, (station,) = applying("东一")
         for points in ("5", None, None):
             fill(station, round_, {"1": "0", "2": points})
-            write_note(station, "新建", drawn_from=station.version, by=account("feng"))
+            write_note(station, "新建", drawn_from=station.version, by=person("feng"))
         assert station.version == 4, "saving the same again is no change"
         assert self_totals([station]) == {station.id: 0}
         assert headings_of(station)[0].missing == 1
@@ -45,7 +46,7 @@ class TestSelfScores:
         with refused("待村审核"):
             fill(station, round_, {"1": "18"})
         with refused("待村审核"):
-            write_note(station, "补充", drawn_from=station.version, by=account("feng"))
+            write_note(station, "补充", drawn_from=station.version, by=person("feng"))
         move_station(station, StationState.RETURNED, opinion="请补", **office("liang"))
         fill(station, round_, {"1": "18"})
         move_station(station, StationState.WITHDRAWN, **office("feng"))
@@ -95,5 +96,5 @@ def test_a_late_draft_is_handed_in_until_scoring_begins_and_then_admitted_by_the
 def test_each_person_sees_the_stations_within_their_reach(context):
     applying("东一", "东二", "西一")
     for login, seen in cases(SEEN):
-        stations = db.session.scalars(visible_stations(account(login)))
+        stations = db.session.scalars(visible_stations(person(login)))
         assert [station.unit.short_name for station in stations] == seen.split(), login

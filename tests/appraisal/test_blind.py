@@ -17,8 +17,9 @@ from tests import engines
 from tests.appraisal.crawls import LEAK, Crawls, differing
 from tests.appraisal.papers import another_clerk, copied, paper_of
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, day_planned, filled, indicator, office, scoring, submitted
-from tests.meetings.ready import photograph
+from tests.appraisal.rounds import day_planned, filled, indicator, office, scoring, submitted
+from tests.cast import person
+from tests.files.samples import photograph
 from tests.turns import by_turns
 from xiqiao.accounts.cards import issue_card
 from xiqiao.appraisal.sheets.photographs import add_photograph
@@ -99,7 +100,7 @@ def prepare_round():
     where to talk.
     """
     round_, stations = scoring()
-    of_feng = select(Member).where(Member.id == account("feng").member_id)
+    of_feng = select(Member).where(Member.id == person("feng").member_id)
     guest = db.session.scalars(of_feng.options(joinedload(Member.branch))).one()
     tour = day_planned(round_, stations[:2], today(), [guest], starts=1438, ends=1439)
     sample = written(round_)

@@ -9,7 +9,6 @@ import pytest
 
 from tests.appraisal.rounds import (
     FIGURES,
-    account,
     at_hand,
     day_planned,
     filled,
@@ -20,6 +19,7 @@ from tests.appraisal.rounds import (
     recused,
     scoring,
 )
+from tests.cast import person
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.site_visits import days_of
@@ -96,7 +96,7 @@ def test_stations_come_in_the_order_of_visits_and_name_their_round_where_two_sha
     day_planned(round_, [first])
     day_planned(round_, [third], today() + timedelta(days=1))
     days_of(round_)[0].event.day = today()
-    lines = [(each.sheet_line.station.id, each.round_title) for each in day_lines(account(A).id)]
+    lines = [(each.sheet_line.station.id, each.round_title) for each in day_lines(person(A).id)]
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 

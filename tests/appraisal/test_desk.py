@@ -8,7 +8,6 @@ import pytest
 from tests.appraisal.applications import applying
 from tests.appraisal.results import DECIDED, announced, change, closed, concluded, decided, settled
 from tests.appraisal.rounds import (
-    account,
     day_planned,
     dismissed,
     entered,
@@ -25,7 +24,8 @@ from tests.appraisal.rounds import (
     set_stage,
     submitted,
 )
-from tests.cast import one
+from tests.cast import one, person
+from tests.visitor import links_on
 from xiqiao.appraisal import desk
 from xiqiao.appraisal.desk_queries import rounds_with_news
 from xiqiao.appraisal.models import ChangeKind, StarChange, StationState
@@ -41,10 +41,6 @@ from xiqiao.appraisal.stations import enter_station, move_station
 from xiqiao.calendar.date_format import short_day
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-
-
-def links(page):
-    return {link.get("href") for link in page.document.all("a")}
 
 
 @pytest.fixture
@@ -68,7 +64,7 @@ class TestAJudge:
         assert "评分表被退回：东一服务站" in page
         assert "林素芬：第3项看错了" in page
         assert "请提交评分表：" in page
-        assert {"/sheets/day#s1", "/sheets/day"} <= links(page)
+        assert {"/sheets/day#s1", "/sheets/day"} <= set(links_on(page))
 
     def test_owes_nothing_when_recused_absent_or_dismissed(self, in_db, desk_of):
         with in_db:
@@ -94,7 +90,7 @@ class TestAJudge:
         for login in ("judge-a", "lin"):
             page = desk_of(login)
             assert "1 项回避等您认定" in page
-            assert "/rounds/1/panel" in links(page)
+            assert "/rounds/1/panel" in links_on(page)
         in_db(lambda: setattr(judge_of(loaded(1), "judge-b"), "is_chair", True))  # not for their own
         for login in ("judge-b", "zhou"):
             assert "回避" not in desk_of(login)
@@ -115,7 +111,7 @@ def test_an_application_waits_for_its_unit_its_village_or_the_office(in_db, visi
     desks = {login: desk_of(login) for login in ("liang", "wen", "feng", "jie", "zhou")}
     assert {task: [login for login, page in desks.items() if task in page] for task in tasks} == tasks
     assert "审核" not in desks["jie"].words
-    assert "/rounds/1" in links(desks["wen"]) & links(desks["zhou"])
+    assert all("/rounds/1" in links_on(desks[login]) for login in ("wen", "zhou"))
     in_db(lambda: set_stage(Stage.STOPPED))
     assert "退回补正" not in desk_of("feng")
     assert "填写自评" not in visitor("feng").open("/stations/1")
@@ -132,7 +128,7 @@ class TestTheUnitOfAStation:
             place_of("东一")
         page = desk_of("feng")
         assert "东一服务站可以申报</b>" in page
-        assert "/rounds/1/stations/new" in links(page)
+        assert "/rounds/1/stations/new" in links_on(page)
         assert "申报还没有提交：东一经济社党群服务站" in page
         assert "东一服务站" in desk_of("wen")
         in_db(lambda: entered(loaded(1), "东一", state=StationState.APPLIED))
@@ -155,7 +151,7 @@ class TestTheUnitOfAStation:
         round_.signed_on, round_.signed_by_name = today(), "林素芬"
 
         def news(days):
-            return db.session.scalars(rounds_with_news(account("feng"), today() + timedelta(days=days))).all()
+            return db.session.scalars(rounds_with_news(person("feng"), today() + timedelta(days=days))).all()
 
         assert (news(14), news(15)) == ([round_], [])
         round_.stage = Stage.STOPPED
@@ -175,7 +171,7 @@ class TestTheUnitOfAStation:
         set_day(DECIDED)
         page = desk_of("feng")
         assert "限期整改：东一服务站</b> <small>标识破损" in page
-        assert "/stars/1" in links(page)
+        assert "/stars/1" in links_on(page)
         assert "限期整改" not in desk_of("jie"), "that station has closed"
         assert "摘牌：东二服务站" in desk_of("wen")
         assert "正在整改，期限是" in visitor("feng").open("/stations/1/star")
@@ -203,7 +199,7 @@ def test_the_office_is_led_to_the_next_step_of_each_round(in_db, desk_of):
     page = desk_of("lin")
     for words in ("星级名单等签字", "评定还在筹备</b> <small>筹备的一轮", "没有等镇初审的申报"):
         assert words in page
-    assert {"/rounds/1", "/rounds/2"} <= links(page)
+    assert {"/rounds/1", "/rounds/2"} <= set(links_on(page))
 
 
 def test_overdue_rectifications_and_yearly_checks_wait_for_the_office(in_db, desk_of, set_day):
@@ -212,7 +208,7 @@ def test_overdue_rectifications_and_yearly_checks_wait_for_the_office(in_db, des
         set_day(DECIDED, days)
         page = desk_of("lin")
         assert ("1 个站点的星级整改已逾期" in page, "个站点的星级待年度复核" in page) == (late, unchecked)
-        assert ("/stars" in links(page)) == late
+        assert ("/stars" in links_on(page)) == late
 
 
 def test_costs_a_read_for_each_role_and_nothing_for_others(in_db, visitor, statements):
@@ -230,9 +226,9 @@ def test_a_signature_waits_for_a_second_person(in_db, visitor, desk_of):
     for login in ("wu", "chen"):
         page = desk_of(login)
         assert "公示等您确认" in page
-        assert "/rounds/1" in links(page)
+        assert "/rounds/1" in links_on(page)
     assert "进入“公示”" not in desk_of("lin")
-    in_db(lambda: setattr(one(SignOff), "prepared_by_id", account("wu").id))
+    in_db(lambda: setattr(one(SignOff), "prepared_by_id", person("wu").id))
     assert "等您确认" not in desk_of("wu")
     assert "核对无误" not in visitor("wu").open("/rounds/1")
     visitor("chen").fill_in("/rounds/1/stop", reason="改期")
@@ -246,9 +242,9 @@ def test_a_downgrade_waits_for_a_second_person(in_db, desk_of):
     for login in ("wu", "chen"):
         page = desk_of(login)
         assert "东一服务站的降级等您确认" in page
-        assert "/stars/1" in links(page)
+        assert "/stars/1" in links_on(page)
     assert "等您确认" not in desk_of("lin")
-    in_db(lambda: setattr(one(StarChange), "by_id", account("chen").id))
+    in_db(lambda: setattr(one(StarChange), "by_id", person("chen").id))
     assert "等您确认" not in desk_of("chen")
     in_db(lambda: change(loaded_station(1), ChangeKind.WITHDRAWAL, reason="站点写错"))
     assert "等您确认" not in desk_of("wu")

@@ -7,9 +7,10 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.applications import applying, whole
-from tests.appraisal.rounds import count_of, office, opened, place_of, refused, scoring
+from tests.appraisal.rounds import office, opened, place_of, refused, scoring
 from tests.batches import actions, confirmed, rolled_back
 from tests.cast import one
+from tests.database import count_of
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.appraisal.models import Station, StationState, StationStep

@@ -5,7 +5,6 @@ from datetime import timedelta
 
 from tests.appraisal.results import closed
 from tests.appraisal.rounds import (
-    account,
     appointed,
     dismissed,
     entered,
@@ -22,7 +21,7 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
-from tests.cast import one
+from tests.cast import one, person
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.rounds import panel
@@ -49,7 +48,7 @@ class TestAppointing:
         judge = dismissed(round_, "judge-b")
         assert (judge.left_reason, own_judge(round_, judge.account_id)) == ("调离", None)
         assert not verdict("declare_recusal", judge.account, judge)
-        for action in (lambda: dismissed(round_, "judge-b"), lambda: name_chair(judge, by=account("lin"))):
+        for action in (lambda: dismissed(round_, "judge-b"), lambda: name_chair(judge, by=person("lin"))):
             with refused("已经不在评审组里"):
                 action()
         with refused("没有“评委”角色"):
@@ -64,9 +63,9 @@ class TestAppointing:
         for action, words in (
             (lambda: appointed(round_, "gu"), "不能再变"),
             (lambda: dismissed(round_, "judge-b"), "不能再变"),
-            (lambda: name_chair(judge, by=account("lin")), "不能再变"),
+            (lambda: name_chair(judge, by=person("lin")), "不能再变"),
             (lambda: note_absence(judge, station, "大雨", **office()), "只在评分阶段"),
-            (lambda: take_back_absence(judge, station, by=account("lin")), "不能再改"),
+            (lambda: take_back_absence(judge, station, by=person("lin")), "不能再改"),
             (lambda: recused(round_, station, "judge-b"), "由组长按"),
         ):
             with refused(words):
@@ -84,7 +83,7 @@ class TestAppointing:
         round_ = planned()
         assert [account.login for account in appointable_accounts(round_, today())] == ["gu"]
         assert appointable_accounts(round_, today() - timedelta(days=4000)) == []
-        gu = account("gu")
+        gu = person("gu")
         grant = one(Grant, account_id=gu.id, role=Role.JUDGE)
         grant.until = today()
         assert [appointable_accounts(round_, today() + timedelta(days=days)) for days in (0, 1)] == [[gu], []]
@@ -108,7 +107,7 @@ def test_a_judge_who_handed_in_a_sheet_cannot_be_absent_even_after_taking_it_bac
     sheet = submitted(round_, station, "judge-b")
     judge = judge_of(round_, "judge-b")
     with refused("没有登记未到站"):
-        take_back_absence(judge, station, by=account("lin"))
+        take_back_absence(judge, station, by=person("lin"))
     with refused("请组长退回以后"):
         note_absence(judge, station, "大雨", **office())
     take_back(sheet, **office("judge-b"))

@@ -10,7 +10,6 @@ from tests.appraisal.results import announced, closed, concluded
 from tests.appraisal.rounds import (
     FIGURES,
     LINES,
-    account,
     dismissed,
     entered,
     indicator,
@@ -24,6 +23,7 @@ from tests.appraisal.rounds import (
     refused,
     scoring,
 )
+from tests.cast import person
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
@@ -175,7 +175,7 @@ class TestStopping:
         with refused("没有下一个阶段"):
             go_on(round_)
         with refused("指标表不能再改"):
-            correct_words(round_, {}, drawn_from=round_.version, by=account("lin"))
+            correct_words(round_, {}, drawn_from=round_.version, by=person("lin"))
 
     def test_during_the_notice_is_final_and_leaves_what_was_published(self, in_db, visitor):
         in_db(announced)

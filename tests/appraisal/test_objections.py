@@ -5,10 +5,10 @@ from decimal import Decimal
 
 import pytest
 from flask import current_app
-from sqlalchemy import select
 
 from tests.appraisal.results import adjustment, announced, answer_corrected, answered, survey_corrected
 from tests.appraisal.rounds import FIGURES, JUDGES, indicator, office, refused
+from tests.log import log_entries
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, ObjectionState
 from xiqiao.appraisal.results.objection_views import ObjectionForm
@@ -26,7 +26,6 @@ from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.queries import submitted_sheets
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
-from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import working_days_between
 from xiqiao.core.clock import today
@@ -44,11 +43,6 @@ def received(number=None):
     """Return an objection to the result of 东一, or to this indicator, during the notice."""
     round_, (first, *_) = announced()
     return receive_objection(round_, facts_about(first, number and indicator(round_, number)), **office())
-
-
-def last_logged(act):
-    """Return the facts of the last log entry of this act."""
-    return db.session.scalars(select(Entry).where(Entry.act == act).order_by(Entry.seq.desc())).first().facts
 
 
 class TestAnObjection:
@@ -78,7 +72,7 @@ class TestAnObjection:
         for reply in ("属实", "经查属实"):
             answer_corrected(made, ObjectionState.UPHELD, reply)
             assert (made.reply, made.corrected_on, submitted_sheets(1)) == (reply, today(), [])
-        assert last_logged("objection.answer_corrected")["changes"] == {"答复": ["属实", "经查属实"]}
+        assert log_entries("objection.answer_corrected")[-1].facts["changes"] == {"答复": ["属实", "经查属实"]}
         assert made.recount_since == returned_sheets(made)[0].began_at, "since it was first upheld"
 
     @pytest.mark.parametrize(("days_ago", "is_late"), [(0, False), (1, True)])
@@ -161,7 +155,7 @@ class TestAnObjection:
         corrected_facts = ObjectionFacts(second, "何秀芬", "满意度偏低", today(), "13800008888", indicator(round_, "4"))
         correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
         assert {name: getattr(objection, name) for name in vars(corrected_facts)} == vars(corrected_facts)
-        log_entry = last_logged("objection.corrected")
+        log_entry = log_entries("objection.corrected")[-1].facts
         assert log_entry["changes"]["异议内容"] == ["党员作用分数偏低", "满意度偏低"]
         assert log_entry["changes"]["站点"] == [first.name, second.name]
         assert log_entry["changes"]["电话"] == ["138****9999", "138****8888"]

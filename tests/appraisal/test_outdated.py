@@ -6,7 +6,8 @@ from sqlalchemy import select
 from tests.appraisal import histories
 from tests.appraisal.histories import History
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, amended, announced, closed, decided, upheld
-from tests.appraisal.rounds import FIGURES, count_of, loaded, loaded_station, office, refused, set_stage
+from tests.appraisal.rounds import FIGURES, loaded, loaded_station, office, refused, set_stage
+from tests.database import count_of
 from tests.meetings.papers import words_of
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.adjustments import make_adjustment

@@ -1,11 +1,11 @@
 """纸质评分表: two people enter it unseen by each other; what both read becomes the judge's sheet."""
 
 import pytest
-from sqlalchemy import select
 
 from tests.appraisal.papers import copied
-from tests.appraisal.rounds import account, filled, indicator, judge_of, office, recused, refused, scoring, submitted
-from tests.cast import unit
+from tests.appraisal.rounds import filled, indicator, judge_of, office, recused, refused, scoring, submitted
+from tests.cast import person, unit
+from tests.log import log_entries
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import StationState
@@ -19,7 +19,6 @@ from xiqiao.appraisal.sheets.paper_sheets import code_of, disputed_marks, read_c
 from xiqiao.appraisal.sheets.queries import current_marks, is_marked
 from xiqiao.appraisal.sheets.seats import has_typed
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
@@ -69,7 +68,7 @@ class TestAnEntry:
 
     def test_is_a_mark_of_its_round_and_its_judge_alone(self, station):
         copied(station, A, "zhou")
-        assert [has_typed(account("zhou").id, [judge]) for judge in station.round.judges[:2]] == [True, False]
+        assert [has_typed(person("zhou").id, [judge]) for judge in station.round.judges[:2]] == [True, False]
         assert [is_marked(each) for each in (station.round, scoring("东一", title="另一轮")[0])] == [True, False]
 
     def test_is_made_anew_by_two_for_a_sheet_that_was_returned(self, station):
@@ -91,7 +90,7 @@ class TestAnEntry:
     def test_leaves_digests_in_the_log_and_no_value(self, station):
         for clerk in ("zhou", "lin"):
             copied(station, A, clerk, {"1": "1.5"})
-        logged = db.session.scalars(select(Entry).where(Entry.act.in_(("paper_sheet.entered", "mark.entered")))).all()
+        logged = log_entries("paper_sheet.entered", "mark.entered")
         assert len(logged) == 6
         assert all(
             "digest" in each.details and "1.5" not in each.details and "门牌" not in each.details for each in logged
@@ -137,7 +136,7 @@ class TestWhoTypedAPaper:
                 action()
         note_absence(judge, second, "没有到", **office(A))
         with refused("另一个人"):
-            take_back_absence(judge, second, by=account("lin"))
+            take_back_absence(judge, second, by=person("lin"))
         again = reopen_sheet(sheet, "看不清", **office(A))
         assert sheets_under_way(round_) == [], "its copies belong to the former sheet"
         with refused("另一个人"):
@@ -149,9 +148,9 @@ class TestWhoTypedAPaper:
     def test_becomes_no_judge_of_that_round(self, station):
         copied(station, B, "zhou")
         give_grant(
-            account("zhou"), Role.JUDGE, unit("西樵镇"), since=today(), until=None, reason="评审", by=None, at=now()
+            person("zhou"), Role.JUDGE, unit("西樵镇"), since=today(), until=None, reason="评审", by=None, at=now()
         )
         facts = {"background": "群众代表", "is_chair": False, "reason": "加人", **office()}
         with refused("录入过这一轮的纸质评分表"):
-            appoint_judge(station.round, account("zhou"), **facts)
-        appoint_judge(station.round, account("gu"), **facts)
+            appoint_judge(station.round, person("zhou"), **facts)
+        appoint_judge(station.round, person("gu"), **facts)

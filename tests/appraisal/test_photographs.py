@@ -4,10 +4,8 @@ import io
 import re
 
 import pytest
-from sqlalchemy import select
 
 from tests.appraisal.rounds import (
-    account,
     all_submitted,
     at_hand,
     indicator,
@@ -20,15 +18,15 @@ from tests.appraisal.rounds import (
     set_stage,
     submitted,
 )
-from tests.meetings.ready import photograph
+from tests.cast import person
+from tests.files.samples import photograph
+from tests.log import log_entries
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.photographs import add_photograph, remove_photograph
 from xiqiao.appraisal.sheets.queries import photographs_at, photographs_on
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.files.uploads import inspect
 
 A, B = "judge-a", "judge-b"
@@ -71,7 +69,7 @@ class TestAPhotograph:
 
     def test_leaves_neither_size_nor_digest_in_the_log(self, sheet):
         file = added(sheet).file
-        entry = db.session.scalars(select(Entry).where(Entry.act.in_(["photograph.added", "file.stored"]))).one()
+        (entry,) = log_entries("photograph.added", "file.stored")
         assert (entry.act, entry.ref_title) == ("photograph.added", "东一服务站评分表")
         assert file.digest[:8] not in entry.details
         assert str(file.octets) not in entry.details
@@ -87,14 +85,14 @@ class TestAPhotograph:
         picture = added(sheet)
         again = reopen_sheet(handed_in(), "异议", only=indicator(loaded(1), "3"), **office())
         with refused("只重看"):
-            remove_photograph(again, indicator(loaded(1), "1"), picture, by=account(A))
+            remove_photograph(again, indicator(loaded(1), "1"), picture, by=person(A))
 
     def test_is_copied_to_the_next_sheet_and_removed_from_that_alone(self, sheet):
         picture = added(sheet)
         again = take_back(handed_in(), **office(A))
         [copy] = photographs_on(again.id)[1]
         assert (copy.key, copy.file) == (KEYS[0], picture.file)
-        remove_photograph(again, indicator(loaded(1), "1"), copy, by=account(A))
+        remove_photograph(again, indicator(loaded(1), "1"), copy, by=person(A))
         assert (photographs_on(again.id), photographs_on(sheet.id)) == ({}, {1: [picture]})
 
 

@@ -1,7 +1,7 @@
 """Who keeps rounds and rubrics, applies, reviews, and tends the panel. The station is 东一's, below 樵东村."""
 
 from tests import policy
-from tests.appraisal.rounds import account, application_given, loaded, loaded_station
+from tests.appraisal.rounds import application_given, loaded, loaded_station
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.core.db import db
 
@@ -37,7 +37,7 @@ def test_each_cell_of_the_table(person):
     station = loaded_station(1)
 
     def seated(is_chair=False):
-        return Round(judges=[Judge(account_id=999), Judge(account_id=account("gu").id, is_chair=is_chair)])
+        return Round(judges=[Judge(account_id=999), Judge(account_id=person("gu").id, is_chair=is_chair)])
 
     records = {
         "station": lambda: (station,),
@@ -45,7 +45,7 @@ def test_each_cell_of_the_table(person):
         "round": lambda: (seated(),),
         "of-others": lambda: (loaded(station.round_id),),
         "led-by-gu": lambda: (seated(is_chair=True),),
-        "gu": lambda: (Judge(account_id=account("gu").id),),
+        "gu": lambda: (Judge(account_id=person("gu").id),),
         "other": lambda: (loaded(station.round_id).judges[0],),
     }
     with db.session.no_autoflush:

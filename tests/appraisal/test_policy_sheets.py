@@ -6,7 +6,8 @@
 import pytest
 
 from tests import policy
-from tests.appraisal.rounds import account, judge_of, loaded, scoring
+from tests.appraisal.rounds import judge_of, loaded, scoring
+from tests.cast import person
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.models import PaperEntry
@@ -36,7 +37,7 @@ def things(context):
     judge_of(round_, "judge-a").is_chair = False
     db.session.add_all(
         [
-            Judge(round_id=round_.id, account_id=account(login).id, name=login, letter=letter, is_chair=login == "gu")
+            Judge(round_id=round_.id, account_id=person(login).id, name=login, letter=letter, is_chair=login == "gu")
             for login, letter in (("gu", "X"), ("wen", "Y"))
         ]
     )
@@ -50,8 +51,8 @@ def things(context):
     return {
         "wen": lambda: (judge_of(round_, "wen"),),
         "round": lambda: (round_,),
-        "zhou_judges": lambda: (Round(judges=[Judge(account_id=account("zhou").id)]),),
-        "zhou_entered": lambda: ([PaperEntry(by_id=account("zhou").id)],),
+        "zhou_judges": lambda: (Round(judges=[Judge(account_id=person("zhou").id)]),),
+        "zhou_entered": lambda: ([PaperEntry(by_id=person("zhou").id)],),
         "open": lambda: at(Stage.SCORING, round_),
         "reviewed": lambda: at(Stage.DELIBERATING, round_),
         "decided": lambda: at(Stage.DECIDED, round_),

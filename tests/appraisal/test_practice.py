@@ -5,8 +5,9 @@ from datetime import timedelta
 import pytest
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, indicator, office, opened, planned, refused
-from tests.meetings.ready import photograph
+from tests.appraisal.rounds import indicator, office, opened, planned, refused
+from tests.cast import person
+from tests.files.samples import photograph
 from xiqiao.appraisal.practice_comparison import disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
@@ -42,7 +43,7 @@ class TestASample:
         round_.stage = Stage.DELIBERATING
         for action in (
             lambda: edit_sample(sample, texts, drawn_from=4, **office()),
-            lambda: remove_sample(sample, by=account("lin")),
+            lambda: remove_sample(sample, by=person("lin")),
         ):
             with refused("试评已经结束"):
                 action()

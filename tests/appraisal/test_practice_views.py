@@ -5,7 +5,8 @@ import re
 import pytest
 
 from tests.appraisal.practice import written
-from tests.appraisal.rounds import count_of, opened, set_stage
+from tests.appraisal.rounds import opened, set_stage
+from tests.database import count_of
 from xiqiao.appraisal.practice_models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rounds.stages import Stage
 

@@ -4,7 +4,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.appraisal.papers import copied
 from tests.appraisal.rounds import (
@@ -21,6 +20,7 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
+from tests.log import log_entries
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
@@ -28,8 +28,6 @@ from xiqiao.appraisal.sheets.progress import grid_of, progress_of
 from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back, withdraw_reopening
-from xiqiao.audit.models import Entry
-from xiqiao.core.db import db
 
 
 @pytest.fixture
@@ -92,7 +90,7 @@ class TestSendingBack:
         chair.fill_in(withdrawal, reason="", status=422)
         chair.fill_in(withdrawal, reason="评委住院")
         assert withdrawal not in chair.open(progress)
-        last = in_db(lambda: db.session.scalar(select(Entry.details).order_by(Entry.seq.desc()).limit(1)))
+        last = in_db(lambda: log_entries()[-1].details)
         assert "评委住院" in last
 
 

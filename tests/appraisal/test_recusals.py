@@ -8,7 +8,6 @@ from sqlalchemy import select
 from tests.appraisal.results import announced
 from tests.appraisal.rounds import (
     JUDGES,
-    account,
     appointed,
     entered,
     judge_account,
@@ -22,7 +21,7 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
-from tests.cast import unit
+from tests.cast import person, unit
 from xiqiao.appraisal.desk_queries import undecided_recusals
 from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.results.case_reader import case_of
@@ -70,7 +69,7 @@ class TestRecusals:
         round_ = opened()
         entered(round_, "东一", "西一", "樵园社区")
         judge = judge_of(round_, "judge-c")
-        hebo = account("hebo")
+        hebo = person("hebo")
         judge.account.member_id = hebo.member_id
         hebo.member_id = None
         member = db.session.get_one(Member, judge.account.member_id)
@@ -111,7 +110,7 @@ class TestRecusals:
         judge_account("judge-f").unit = unit("西一")
         entered(round_, "东一", "西一")
         assert recusals() == [("评委b", "东一服务站", RecusalState.UPHELD)]
-        account("judge-c").unit = unit("西一")
+        person("judge-c").unit = unit("西一")
         moved_to(round_, Stage.SCORING)
         assert recusals()[1:] == [("评委c", "西一服务站", RecusalState.UPHELD)]
         judge = appointed(loaded(round_.id), "judge-f")
@@ -140,7 +139,7 @@ def test_a_proposal_is_to_be_decided_only_where_a_sheet_can_count(context):
 def test_a_relation_of_a_judge_who_has_begun_a_sheet_is_proposed_once(context):
     round_, (station,) = scoring("东一")
     submitted(round_, station, "judge-b")
-    account("judge-b").unit = unit("东一")
+    person("judge-b").unit = unit("东一")
     propose_recusals(round_, **office())
     assert recusals() == [("评委b", "东一服务站", RecusalState.PROPOSED)]
     recused(round_, station, "judge-b", state=RecusalState.DISMISSED, is_pinned=True)

@@ -11,7 +11,6 @@ from tests.appraisal.rounds import (
     LINES,
     all_submitted,
     at_hand,
-    count_of,
     indicator,
     office,
     planned,
@@ -20,6 +19,7 @@ from tests.appraisal.rounds import (
     set_stage,
     submitted,
 )
+from tests.database import count_of
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds import next_steps, review_part, round_page
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge

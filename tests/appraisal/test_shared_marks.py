@@ -6,18 +6,8 @@ import pytest
 from sqlalchemy.orm.attributes import set_committed_value
 
 from tests.appraisal.results import MINUTE, closed, recomputed
-from tests.appraisal.rounds import (
-    FIGURES,
-    account,
-    indicator,
-    judge_of,
-    loaded,
-    office,
-    planned,
-    recused,
-    refused,
-    scoring,
-)
+from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, planned, recused, refused, scoring
+from tests.cast import person
 from xiqiao.appraisal.models import Inapplicable
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
@@ -124,11 +114,11 @@ class TestACollectedMark:
 
     def test_needs_a_second_person_of_the_office_or_of_this_panel(self, context):
         round_, (station, *_) = scoring()
-        appoint_judge(planned(title="另一轮"), account("gu"), background="", is_chair=False, **office())
-        disabled = account("judge-c")
+        appoint_judge(planned(title="另一轮"), person("gu"), background="", is_chair=False, **office())
+        disabled = person("judge-c")
         disabled.disabled_at, disabled.disabled_reason = now(), "调离"
         recused(round_, station, "judge-d")
-        assert set(other_collectors(station, account("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
+        assert set(other_collectors(station, person("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
 
     def test_is_not_asked_for_where_it_does_not_apply_nor_corrected_before_it_is_there(self, figure, visitor, in_db):
         assert "还没有录入" in visitor("lin").open("/stations/1/collecting/4/correction", status=409)

@@ -4,11 +4,11 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
 
 import pytest
-from sqlalchemy import func, select
 from sqlalchemy.exc import IntegrityError
 
 from tests.appraisal.papers import another_clerk, copied
 from tests.appraisal.rounds import at_hand, filled, indicator, judge_of, loaded_station, office, scoring
+from tests.database import count_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import Mark, PaperEntry, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import effective_sheet
@@ -51,18 +51,14 @@ def at_once(app, action):
         return list(pool.map(run, range(MANY)))
 
 
-def count(app, what, *conditions):
-    with app.app_context():
-        return db.session.scalar(select(func.count()).select_from(what).where(*conditions))
-
-
 def test_twenty_times_the_same_first_mark_is_one_sheet_and_one_mark(app):
     def action(round_, station):
         sheet = begin_sheet(station, judge_of(round_, A), at=now())
         return enter_mark(sheet, indicator(round_, "3"), MarkEntry("25"), **office(A)).number
 
     assert set(at_once(app, action)) == {1}
-    assert count(app, ScoreSheet) == count(app, Mark) == 1
+    with app.app_context():
+        assert count_of(ScoreSheet) == count_of(Mark) == 1
 
 
 def test_twenty_submissions_are_one(app, in_db):
@@ -76,8 +72,9 @@ def test_twenty_submissions_are_one(app, in_db):
         return sheet.state
 
     assert set(at_once(app, action)) == {SheetState.SUBMITTED}
-    assert count(app, ScoreSheet, ScoreSheet.is_effective, ScoreSheet.state == SheetState.SUBMITTED) == 1
-    assert count(app, Entry, Entry.act == "sheet.submitted") == 1
+    with app.app_context():
+        assert count_of(ScoreSheet, ScoreSheet.is_effective, ScoreSheet.state == SheetState.SUBMITTED) == 1
+        assert count_of(Entry, Entry.act == "sheet.submitted") == 1
 
 
 def test_of_twenty_second_entries_of_a_paper_one_counts(app, in_db):
@@ -93,8 +90,9 @@ def test_of_twenty_second_entries_of_a_paper_one_counts(app, in_db):
             return "已经提交" in error.sentence
 
     assert set(at_once(app, action)) == {True}
-    assert count(app, PaperEntry) == 2
-    assert count(app, Entry, Entry.act == "sheet.submitted") == 1
+    with app.app_context():
+        assert count_of(PaperEntry) == 2
+        assert count_of(Entry, Entry.act == "sheet.submitted") == 1
 
 
 def test_the_database_itself_refuses_a_second_effective_sheet(context):

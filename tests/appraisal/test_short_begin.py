@@ -4,9 +4,10 @@ import re
 
 import pytest
 
-from tests.appraisal.rounds import count_of, judge_account, loaded
+from tests.appraisal.rounds import judge_account, loaded
 from tests.appraisal.short import TABLE, chosen, file_of, hand_in, last_round, people_and_places
 from tests.cast import one, unit
+from tests.database import count_of
 from xiqiao.appraisal.rounds import begin_page, beginning, next_steps
 from xiqiao.appraisal.rounds.begin_defaults import last_choice, year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage

@@ -1,7 +1,8 @@
 """会签: two persons sign what is to be published; what they read before, and what is kept of it."""
 
 from tests.appraisal.results import announced, closed, concluded, decided, signed
-from tests.appraisal.rounds import account, loaded, office, refused
+from tests.appraisal.rounds import loaded, office, refused
+from tests.cast import person
 from xiqiao.appraisal.results.review import decide_star, decisions_about, latest_minute
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
 from xiqiao.appraisal.rounds.blockers import blockers
@@ -93,7 +94,7 @@ def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute
     path = "/rounds/1"
     for login in ("zhou", "wu", "chen", "ji"):
         page = visitor(login).open(path)
-        for words in ("会签记录", "纪要〔2026〕3号", "林素芬", in_db(lambda: account("wu").name), "公示", "定级"):
+        for words in ("会签记录", "纪要〔2026〕3号", "林素芬", in_db(lambda: person("wu").name), "公示", "定级"):
             assert words in page
         assert f"{path}/review" not in page.html
     assert "会签记录" not in visitor("feng").open(path)

@@ -5,7 +5,6 @@ from datetime import timedelta
 from sqlalchemy import func, select
 
 from tests.appraisal.rounds import (
-    account,
     day_planned,
     dismissed,
     divided,
@@ -18,6 +17,7 @@ from tests.appraisal.rounds import (
     scoring,
     set_stage,
 )
+from tests.cast import person
 from xiqiao.appraisal.rounds.panel import dismiss_judge, reinstate_judge
 from xiqiao.appraisal.rounds.site_visits import (
     cancel_day,
@@ -47,11 +47,11 @@ class TestADay:
         (day,) = days_of(round_)
         assert day.event.state is EventState.PUBLISHED
         assert "1. 东二服务站" in day.event.content
-        assert own_visits(account("judge-b").id) == {day: [second, first]}
+        assert own_visits(person("judge-b").id) == {day: [second, first]}
         assert unplanned_stations(round_) == days_of(planned(title="另一轮")) == []
         assert (local(day.event.starts_at).hour, local(day.event.ends_at).hour) == (9, 17)
         cancel_event(day.event, "暴雨", **office())
-        assert (unplanned_stations(round_), own_visits(account("judge-b").id)) == ([first, second], {})
+        assert (unplanned_stations(round_), own_visits(person("judge-b").id)) == ([first, second], {})
         day = day_planned(round_, [first])
         cancel_day(days_of(round_)[0], "暴雨", **office())
         assert day.event.state is EventState.CANCELLED
@@ -64,29 +64,29 @@ class TestADay:
         (day,) = days_of(round_)
         day.event.day = today()
         recused(round_, first, "judge-b")
-        assert list(own_visits(account("judge-b").id).values()) == [[second]]
+        assert list(own_visits(person("judge-b").id).values()) == [[second]]
         dismissed(round_, "judge-c")
-        assert not own_visits(account("judge-c").id)
+        assert not own_visits(person("judge-c").id)
         round_.stage = Stage.STOPPED
-        assert not own_visits(account("judge-b").id)
+        assert not own_visits(person("judge-b").id)
         with refused("不能安排实地评分"):
             day_planned(round_, [first])
         with refused("不能安排实地评分"):
             postpone_days([day], 1, "暴雨", drawn_from=day.event.version, **office())
         round_.stage = Stage.SCORING
         day.event.day -= timedelta(days=1)
-        assert not own_visits(account("judge-b").id)
+        assert not own_visits(person("judge-b").id)
 
     def test_invites_the_judges_who_are_members_while_they_are_on_the_panel(self, context):
         round_, stations = scoring()
-        hebo = account("hebo")
+        hebo = person("hebo")
         key = hebo.member_id
         hebo.member_id = None
         db.session.flush()
         judge = judge_of(round_, "judge-b")
         judge.account.member_id = key
         assert [member.id for member in members_for(round_, [])] == [key]
-        guest = db.session.get(Member, account("feng").member_id)
+        guest = db.session.get(Member, person("feng").member_id)
         invitees = [guest, *members_for(round_, [])]
         for days, station in zip((5, 3, 4), stations, strict=True):
             day_planned(round_, [station], today() + timedelta(days=days), invitees)
@@ -102,7 +102,7 @@ class TestADay:
         round_, stations = divided()
         assert judges_for(round_, stations[:2]) == round_.judges[:4]
         added = round_.judges[4]
-        added.account = account("hebo")
+        added.account = person("hebo")
         day = day_planned(round_, stations[:1], invitees=[])
         add_to_team(added, stations[0], "补位", **office())
         assert [member.id for member in day.event.invitees] == [added.account.member_id]
@@ -112,7 +112,7 @@ class TestThePages:
     def test_plan_a_day_in_the_order_that_was_typed(self, lin, in_db):
         with in_db:
             scoring()
-            account("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
+            person("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
         # Without `order_3`, as if that station had joined after the page was opened.
         plan = {"day": str(today() + timedelta(days=5)), "order_1": "2", "order_2": "1", "order_3": None}
         for fault in ({"day": str(today() - timedelta(days=1))}, {"order_1": "x"}):

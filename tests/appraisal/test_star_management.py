@@ -5,11 +5,12 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.appraisal.results import DECIDED, MINUTE, change, concluded, settled
-from tests.appraisal.rounds import account, add_past_star, loaded, loaded_station, office, place_of, refused
+from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
+from tests.cast import person
+from tests.log import log_entries
 from xiqiao.appraisal import star_views
 from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.review import decide_star
@@ -20,9 +21,7 @@ from xiqiao.appraisal.star_changes import change_star, confirm_change, present_r
 from xiqiao.appraisal.star_record import last_day
 from xiqiao.appraisal.stars import present_records, reminder_counts
 from xiqiao.appraisal.texts import short_title
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.actions import change_rule
 
@@ -129,8 +128,8 @@ class TestAStar:
             confirm_change(first, made.id, **office())
         confirm_change(first, made.id, **office("wu"))
         assert present_record(first).star == more.get("star", 0)
-        assert "star.changed" in db.session.scalars(select(Entry.act)).all()
-        assert (signs(first, DECIDED), made.confirmed_by_name) == ([], account("wu").name)
+        assert log_entries("star.changed")
+        assert (signs(first, DECIDED), made.confirmed_by_name) == ([], person("wu").name)
         assert present_record(first).is_recheck_due(A_YEAR_ON) == bool(more)
         with refused("重新打开"):
             confirm_change(first, made.id, **office("chen"))

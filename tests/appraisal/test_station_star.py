@@ -16,19 +16,9 @@ from tests.appraisal.results import (
     survey_corrected,
     upheld,
 )
-from tests.appraisal.rounds import (
-    JUDGES,
-    account,
-    filled,
-    indicator,
-    loaded,
-    loaded_station,
-    office,
-    recused,
-    refused,
-    scoring,
-)
+from tests.appraisal.rounds import JUDGES, filled, indicator, loaded, loaded_station, office, recused, refused, scoring
 from tests.appraisal.short import hand_in, last_round, short_round
+from tests.cast import person
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.indicator_lines import StationMarks, reasons_of
 from xiqiao.appraisal.results.models import Objection, ObjectionState
@@ -102,7 +92,7 @@ class TestAnObjectionOfTheStation:
         lin.fill_in(STAR, answer, outcome="dismissed", reply="查过签到表，没有活动")
         with in_db:
             for station_id, login in ((2, "feng"), (1, "wen")):
-                note_answers_read(db.session, station_id=station_id, account_id=account(login).id, at=now())
+                note_answers_read(db.session, station_id=station_id, account_id=person(login).id, at=now())
         assert "第 3 项的异议有答复了" in feng.open("/")
         assert "查过签到表，没有活动" in feng.open(STAR)
         assert "有答复了" not in feng.open("/"), "it was read"

@@ -1,17 +1,7 @@
 """评委分组: how teams are made, and what they mean for sheets and results."""
 
-from tests.appraisal.rounds import (
-    appointed,
-    count_of,
-    divided,
-    entered,
-    loaded,
-    office,
-    opened,
-    recused,
-    refused,
-    submitted,
-)
+from tests.appraisal.rounds import appointed, divided, entered, loaded, office, opened, recused, refused, submitted
+from tests.database import count_of
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers

@@ -9,11 +9,10 @@ import segno
 from sqlalchemy import bindparam, delete, select, update
 from sqlalchemy.orm import joinedload
 
+from tests import cast
 from tests.actions import edit_event, move_event, plan_event, publish_event
 from tests.cast import account, member, one
-from tests.cast import unit as unit_named
 from tests.visitor import Visitor
-from xiqiao.audit.models import Entry
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.event_plan import Plan, plan_of
@@ -65,10 +64,6 @@ def coming_day_off():
     return next(day for day in found if day + timedelta(days=1) not in DAYS_OFF)
 
 
-def soon(days=20):
-    return today() + timedelta(days=days)
-
-
 def invited(*names):
     """Return the arguments of `drawn_up` for a meeting of these people."""
     return {"audience": (), "audience_kind": Audience.INVITED, "invitees": list(map(member, names))}
@@ -92,14 +87,6 @@ def at(day, clock="14:30"):
     return start_of_day(day) + timedelta(minutes=minutes(clock))
 
 
-def log_of(row):
-    """Return the entries of the log about a row, as sentences."""
-    entries = select(Entry).filter_by(ref_kind=row.reference.kind, ref_id=row.id).order_by(Entry.seq)
-    return [
-        f"{entry.actor_name}{entry.sentence}{entry.facts.get('changes', '')}" for entry in db.session.scalars(entries)
-    ]
-
-
 def told_of(event):
     """Return what was announced about an event, in order: who, what, the day that it left, and the sentence."""
     return [
@@ -113,7 +100,7 @@ def events_of(series, unit=None):
         select(Event).where(Event.series_id == series.id).options(*WHOLE_EVENTS).order_by(Event.unit_id, Event.nominal)
     )
     if unit is not None:
-        query = query.where(Event.unit_id == unit_named(unit).id)
+        query = query.where(Event.unit_id == cast.unit(unit).id)
     return list(db.session.scalars(query, execution_options={"populate_existing": True}).unique())
 
 
@@ -135,9 +122,9 @@ def drawn_up(
     **more,
 ):
     """Return a plan with defaults: `drawn_up("东一", title="…", theme="主题党日", …)`."""
-    place = unit_named(unit)
+    place = cast.unit(unit)
     day = day or today() + timedelta(days=7)
-    for_units = [unit_named(name) for name in audience] if audience is not None else [place]
+    for_units = [cast.unit(name) for name in audience] if audience is not None else [place]
     return Plan(
         **{
             "title": "十二月主题党日",
@@ -172,7 +159,7 @@ def put_off(event, day, starts="14:30", ends="16:00", **more):
 
 
 def dissolve(name, on):
-    unit = unit_named(name)
+    unit = cast.unit(name)
     unit.ended_on, unit.ending, unit.ending_basis = on, Ending.DISSOLVED, "批复"
     return unit
 
@@ -206,10 +193,6 @@ def is_thumbnail(person, path):
 
 def qr_code(url):
     return segno.make(url, micro=False).svg_data_uri(scale=3, light="#fff")
-
-
-def links_on(page, prefix):
-    return [link["href"] for link in page.document.all("a") if link["href"].startswith(prefix)]
 
 
 def assert_light(reader, page):
@@ -253,7 +236,7 @@ def draw_series(context):
             until=until,
             starts_minute=minutes(starts),
             ends_minute=minutes(ends),
-            units=[unit_named(name) for name in units or [unit]],
+            units=[cast.unit(name) for name in units or [unit]],
             window_days=window_days,
             is_published=is_published,
         )

@@ -15,14 +15,13 @@ from tests.calendar.conftest import (
     invited,
     lecturer_named,
     loaded,
-    log_of,
     published,
     put_off,
     run_jobs,
     told_of,
-    unit_named,
 )
-from tests.cast import account, one
+from tests.cast import account, one, unit
+from tests.log import logged
 from xiqiao.calendar import acts
 from xiqiao.calendar.act_choice import allowed_events
 from xiqiao.calendar.act_models import OWN_HALL, ActEventState, ActKind, ActState
@@ -98,8 +97,8 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(repeat):
     assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=2))
     assert one(Job, kind=KEEP_UP), "a notice of holidays may have come meanwhile"
     assert told_of(dated)[-1] == f"周小敏恢复{new_day}|照原来的安排举行：{old_time}，东一党群服务站。"
-    assert log_of(dated)[-1] == f"周小敏把活动 党课 改回{old_time}（撤回“台风”）"
-    assert log_of(act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
+    assert logged(about=dated)[-1] == f"周小敏把活动 党课 改回{old_time}（撤回“台风”）"
+    assert logged(about=act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
 
 
 def test_each_other_act_and_its_undoing_are_told_and_leave_a_moved_event_as_it_was(context):
@@ -173,7 +172,7 @@ def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, monkeypatch)
 
 
 def test_what_cannot_follow_is_left_with_the_reason(context):
-    hall = hall_of(unit_named("东一"))
+    hall = hall_of(unit("东一"))
     gone, draft = (plan_event(drawn_up("东二", DAY, place=place)) for place in (None, hall))
     open_day, cancelled, closed = (
         published("机关一支部", DAY),
@@ -259,7 +258,7 @@ def test_drafts_are_published_at_one_moment_but_for_what_lacks_something(context
 
 
 def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds_another(context):
-    hall, lecturer = hall_of(unit_named("东一")), lecturer_named("何炳坤")
+    hall, lecturer = hall_of(unit("东一")), lecturer_named("何炳坤")
     roofless, silent = (
         published(day=DAY, place=hall, lecturer=one(Lecturer, id=2)),
         published("西一", DAY - ONE_DAY, place=one(Place, id=2), lecturer=lecturer),
@@ -306,7 +305,7 @@ def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named
 
 
 def test_a_hall_is_kept_beside_campaigns_what_moves_along_and_what_only_touches_its_hours(context):
-    hall = hall_of(unit_named("东一"))
+    hall = hall_of(unit("东一"))
     for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
         published("东二", NEXT, place=hall, starts=starts, ends=ends)
     week = published("东二", DAY, place=hall, ends="160:00")

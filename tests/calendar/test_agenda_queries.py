@@ -6,18 +6,9 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import enter, leave, member
-from tests.calendar.conftest import (
-    at,
-    drawn_up,
-    events_of,
-    invited,
-    lecturer_named,
-    published,
-    soon,
-    unit_named,
-    whole_days,
-)
-from tests.cast import one
+from tests.calendar.conftest import at, drawn_up, events_of, invited, lecturer_named, published, whole_days
+from tests.cast import one, unit
+from tests.days import soon
 from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope, scopes_for
 from xiqiao.calendar.agenda_lines import by_day, by_first_day
 from xiqiao.calendar.agenda_queries import events_of_line, lines, lines_up_to
@@ -68,7 +59,7 @@ def own_ids(name):
 
 
 def test_each_scope_shows_an_event_to_those_whom_it_concerns(agenda):
-    joint = published("东一", DAY, audience=["东一", "西一"], co_holders=[unit_named("西一")])
+    joint = published("东一", DAY, audience=["东一", "西一"], co_holders=[unit("西一")])
     table = (
         (published("东一", march(13)), OF_EAST_ONE, OF_EAST_ONE, OF_EAST, EVERYBODY),
         (published("樵东村", march(14)), OF_EAST, set(), OF_EAST, EVERYBODY),
@@ -138,7 +129,7 @@ def test_the_scopes_are_those_to_which_one_belongs_the_usual_one_first(person):
 
 
 def test_a_unit_views_the_calendar_as_part_of_those_above_it_and_keeps_those_below(context):
-    assert viewer_of_unit(unit_named("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
+    assert viewer_of_unit(unit("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
 
 
 # -- gathered

@@ -5,7 +5,8 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import events_of, invited, loaded, published, unit_named
+from tests.calendar.conftest import events_of, invited, loaded, published
+from tests.cast import unit
 from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.catalogue import kind_of
@@ -38,7 +39,7 @@ def test_the_cache_follows_changes_of_events_units_and_series(cached, repeat):
     assert cached("mai") == []
     series = repeat("樵东村", units=["东一", "东二"], since=DAY, until=DAY, title="党日")
     assert cached("mai") == ["党日 东一、东二"]
-    unit_named("东二").short_name = "东九"
+    unit("东二").short_name = "东九"
     assert cached("mai") == ["党日 东一、东九"]
     series.title = "学习"
     assert cached("mai") == ["学习 东一、东九"]

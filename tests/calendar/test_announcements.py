@@ -9,17 +9,8 @@ from docx import Document
 
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import activity
-from tests.calendar.conftest import (
-    at,
-    drawn_up,
-    invited,
-    lecturer_named,
-    pictures_on,
-    published,
-    qr_code,
-    unit_named,
-)
-from tests.cast import one
+from tests.calendar.conftest import at, drawn_up, invited, lecturer_named, pictures_on, published, qr_code
+from tests.cast import one, unit
 from xiqiao.calendar.announcement_views import poster_url
 from xiqiao.calendar.announcements import event_text, notice_paper
 from xiqiao.calendar.date_format import short_day
@@ -109,7 +100,7 @@ def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypa
 
 def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visitor):
     event = published(
-        day=DAY, title="党课", place=one(Place, name="听音湖广场"), place_words="东侧", co_holders=[unit_named("东二")]
+        day=DAY, title="党课", place=one(Place, name="听音湖广场"), place_words="东侧", co_holders=[unit("东二")]
     )
     for hour in range(15, 21):
         move_event(event, at(DAY, f"{hour}:00"), at(DAY, "21:00"), f"第{hour}号")

@@ -3,8 +3,10 @@
 import io
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, is_thumbnail, loaded, log_of, published, soon
-from tests.meetings.ready import photograph
+from tests.calendar.conftest import drawn_up, invited, is_thumbnail, loaded, published
+from tests.days import soon
+from tests.files.samples import photograph
+from tests.log import logged
 from xiqiao.calendar.artworks import collecting_events, send_artwork, why_closed
 from xiqiao.calendar.date_format import near_day_text
 from xiqiao.calendar.viewers import viewer_of
@@ -50,7 +52,7 @@ def test_a_member_sends_a_poem_and_a_picture_which_only_author_and_holder_see_un
     hebo.open(f"{EVENT}/artworks/2/file")  # it keeps its file
     hebo.fill_in(EVENT, f"{EVENT}/artworks/2/removal")
     assert "福字" not in feng.open(EVENT)
-    assert [line.replace("活动 第四季度党员大会和党课：", "") for line in log_of(loaded(1))[-7:]] == [
+    assert [line.replace("活动 第四季度党员大会和党课：", "") for line in logged(about=loaded(1))[-7:]] == [
         "何炳坤交了作品《鱼塘月色》（何炳坤）",
         "何炳坤交了作品《福字》（何炳坤）",
         "冯月好选用了作品《福字》（何炳坤）",

@@ -7,18 +7,10 @@ from sqlalchemy import select
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import activity, enter, excuse, member
-from tests.calendar.conftest import (
-    assert_light,
-    drawn_up,
-    hush,
-    invited,
-    lecturer_named,
-    log_of,
-    published,
-    put_off,
-    soon,
-)
+from tests.calendar.conftest import assert_light, drawn_up, hush, invited, lecturer_named, published, put_off
 from tests.cast import account
+from tests.days import soon
+from tests.log import logged
 from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.import_rows import UID_PREFIX
@@ -100,7 +92,9 @@ def test_an_answer_by_card_is_one_tap_and_leaves_who_and_how_and_its_reason_may_
     nobody.fill_in(path, f"{path}/reply", answer="excused", reason="外出务工")
     page = nobody.open(path)
     assert ("已回复：请假。" in page, "您已回复：请假（外出务工）。" in page, "东一党员" in page) == (True, True, True)
-    assert log_of(event)[2:] == [f"系统回复活动 党课：罗耀祥 {word}（罗耀祥，个人卡）" for word in ("参加", "请假")]
+    assert logged(about=event)[2:] == [
+        f"系统回复活动 党课：罗耀祥 {word}（罗耀祥，个人卡）" for word in ("参加", "请假")
+    ]
 
 
 def test_a_full_activity_offers_the_queue(card, nobody):
@@ -112,7 +106,7 @@ def test_a_full_activity_offers_the_queue(card, nobody):
     assert nobody.fill_in(card, f"{path}/sign-up").location == path
     assert "不用回复" in nobody.post(f"{path}/reply", status=422, answer="attend")
     nobody.post(f"{path}/withdrawal", status=303)
-    assert log_of(event)[3:] == [f"系统活动 游园：罗耀祥 {act}（罗耀祥，个人卡）" for act in ("候补", "退出报名")]
+    assert logged(about=event)[3:] == [f"系统活动 游园：罗耀祥 {act}（罗耀祥，个人卡）" for act in ("候补", "退出报名")]
 
 
 def test_a_form_without_its_token_is_refused_without_advice_to_sign_in(card, nobody):

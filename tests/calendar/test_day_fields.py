@@ -8,8 +8,8 @@ import pytest
 from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, published, unit_named
-from tests.cast import one
+from tests.calendar.conftest import drawn_up, invited, published
+from tests.cast import one, unit
 from xiqiao.calendar import date_views, day_fields, day_picker, free_days
 from xiqiao.calendar.day_fields import BlankDayField, PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
@@ -46,7 +46,7 @@ def facts(person):
     """What is said of a day to whoever looks for one: sign → words, with ! where it stands against the day."""
 
     def read(on, *units, who="feng", **search):
-        wanted = DaySearch([unit_named(name) for name in units], **search)
+        wanted = DaySearch([unit(name) for name in units], **search)
         (choice,) = days_to_choose(wanted, viewer_of(person(who)), on, on)
         return {fact.subject: f"{'!' * fact.is_clash}{fact.text}" for fact in choice.facts}
 
@@ -80,7 +80,7 @@ def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_p
     published("西一", date(2026, 2, 14), place=one(Place, id=1))
     published("樵西村", date(2026, 2, 15), ends="40:00", **invited("何炳坤"))
     days = days_to_choose(
-        DaySearch([unit_named("东一")], place_id=1), viewer_of(person("feng")), date(2026, 2, 12), date(2026, 2, 17)
+        DaySearch([unit("东一")], place_id=1), viewer_of(person("feng")), date(2026, 2, 12), date(2026, 2, 17)
     )
     assert [
         f"{day.description}|{day.mark}{day.palette}|{day.is_over:d}{day.is_free:d}{day.is_full:d}|{day.facts[0].text[:5]}"

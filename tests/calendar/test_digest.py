@@ -7,10 +7,12 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, plan_event, publish_event, restore_event
-from tests.calendar.conftest import at, drawn_up, hush, invited, published, put_off, run_jobs, soon
-from tests.cast import account, one
+from tests.calendar.conftest import at, drawn_up, hush, invited, published, put_off, run_jobs
+from tests.cast import one
 from tests.conftest import cases
+from tests.days import soon
 from tests.jobs.channels import stand_in
+from tests.rulebook.rules import set_rule
 from xiqiao.calendar import digest
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
@@ -22,8 +24,6 @@ from xiqiao.core.db import db
 from xiqiao.jobs import outbox, worker
 from xiqiao.jobs.models import Job, JobState, Outbox
 from xiqiao.jobs.outbox import after_quiet, send_next_message
-from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import last_row_id
 
 
 class Clock:
@@ -67,12 +67,6 @@ def town(day=None, **more):
 
 def jobs(kind, state=JobState.WAITING):
     return db.session.scalars(select(Job.due_at).where(Job.kind == kind, Job.state == state)).all()
-
-
-def set_rule(rule, value):
-    change_rule(
-        rule, value, soon(-9), source="通知", reason="试验", drawn_from=last_row_id(rule), by=account("lin"), at=now()
-    )
 
 
 def call_off(event, moment):
@@ -241,7 +235,7 @@ def test_there_is_one_a_day_however_often_the_worker_starts(group, clock):
 
 
 def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, clock):
-    set_rule(DIGEST_HOUR, 11)
+    set_rule(DIGEST_HOUR, 11, soon(-9))
     town(soon(1))
     ensure_digest()
     assert jobs(DIGEST) == [at(today(), "11:00")]
@@ -253,7 +247,7 @@ def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, clock):
 
 @pytest.mark.parametrize("kind", CHANNEL_RULES)
 def test_each_kind_can_be_kept_inside(group, clock, kind):
-    set_rule(CHANNEL_RULES[kind], False)
+    set_rule(CHANNEL_RULES[kind], False, soon(-9))
     moment = at(soon(-1), "15:00")
     town(soon(1), title="明天的")
     for _ in range(2):

@@ -22,14 +22,13 @@ from tests.calendar.conftest import (
     drawn_up,
     edit,
     lecturer_named,
-    log_of,
     published,
     put_off,
     told_of,
-    unit_named,
     whole_days,
 )
-from tests.cast import member, one
+from tests.cast import member, one, unit
+from tests.log import logged
 from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft, drop_events, invite_anew, revocable_ids, take_back_event
@@ -126,7 +125,7 @@ def test_each_step_is_told_old_and_new_and_logged_with_who_took_it(person):
         f"冯月好取消|{first}的活动取消。原因：暴雨",
         f"冯月好恢复|活动照常举行：{first}，祠堂。雨停",
     ]
-    assert log_of(event) == [
+    assert logged(about=event) == [
         f"冯月好安排了活动 党课（{first}）",
         f"冯月好发布了活动 党课（{first}）",
         "冯月好修改了活动 党课{'地点': ['', '祠堂']}",
@@ -150,7 +149,7 @@ def test_a_publication_is_taken_back_for_half_an_hour_unless_somebody_has_respon
     assert "请用“取消活动”" in refusal_of(usual(take_back_event), replied)
     usual(drop_events)([fresh], "排错了")
     assert fresh.version == 3
-    assert log_of(fresh)[2:] == ["系统撤回了刚发布的活动 十二月主题党日", "系统删除了活动草稿 十二月主题党日"]
+    assert logged(about=fresh)[2:] == ["系统撤回了刚发布的活动 十二月主题党日", "系统删除了活动草稿 十二月主题党日"]
 
 
 def test_what_is_not_ready_is_not_published(context):
@@ -188,10 +187,10 @@ def test_all_of_a_plan_is_stored_and_logged_and_people_are_told_what_matters_to_
         "reply_until": at(DAY, "7:00"),
         "artworks_until": DAY,
         "kinds": [one(Kind, name="党课")],
-        "co_holders": [unit_named("东二")],
+        "co_holders": [unit("东二")],
     }
     edit(event, **silent)
-    assert log_of(event)[-1] == (
+    assert logged(about=event)[-1] == (
         "系统修改了活动 党日{'内容': ['', 'content'], '回复截止': ['', '2026-12-05 07:00'], '外单位': ['', 'guest'], "
         "'承办': ['东一', '东一、东二'], '收作品到哪天': ['', '2026-12-05'], '教学内容': ['', 'teaching'], "
         "'类别': ['主题党日', '党课'], '联系人': ['', 'contact'], '讲师': ['', '何炳坤'], '费用来源': ['', 'cost'], "
@@ -241,7 +240,7 @@ def test_another_guest_in_place_of_one_is_a_change_and_is_told(context):
         usual(invite_anew)(invited, guests)
     assert (event.sequence, event.version, event.invitees, told_of(draft)) == (2, 4, guests, [])
     assert told_of(event)[-1] == "系统内容变更|参加范围：受邀人员 1 人 → 受邀人员 2 人。"
-    assert log_of(event)[-1].endswith("['受邀人员 1 人', '受邀人员 2 人']}")
+    assert logged(about=event)[-1].endswith("['受邀人员 1 人', '受邀人员 2 人']}")
     cancel_event(event, "停办")
     assert "不能再改" in refusal_of(usual(invite_anew), event, [])
 
@@ -316,9 +315,9 @@ def test_the_workflow_is_this_table(context):
             event = plan_event(drawn_up(day=DAY))
             for step in steps.split():
                 VERBS[step](event)
-            entries, version, changed_at = len(log_of(event)), event.version, event.changed_at
+            entries, version, changed_at = len(logged(about=event)), event.version, event.changed_at
             refusal = refusal_of(VERBS[verb], event)
-            is_done = len(log_of(event)) > entries
+            is_done = len(logged(about=event)) > entries
             state = event.state.value if event in db.session else "gone"
             assert (state if is_done else "-" if refusal else "=") == outcome, (steps, verb)
             is_changed = is_done and verb != "discard"
@@ -334,7 +333,7 @@ def test_another_place_or_lecturer_of_the_same_name_is_a_change(context):
         namesake.name = first.name
         event = published(**{name: first})
         edit(event, **{name: namesake})
-        assert "修改了活动" in log_of(event)[-1], name
+        assert "修改了活动" in logged(about=event)[-1], name
 
 
 def test_only_a_published_event_is_coming_until_it_begins_and_over_when_it_ends():

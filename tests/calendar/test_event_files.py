@@ -4,9 +4,10 @@ import io
 import re
 from datetime import date
 
-from tests.calendar.conftest import invited, is_thumbnail, loaded, log_of, pictures_on, published, unit_named
-from tests.cast import account
-from tests.meetings.ready import photograph
+from tests.calendar.conftest import invited, is_thumbnail, loaded, pictures_on, published
+from tests.cast import account, unit
+from tests.files.samples import photograph
+from tests.log import logged
 from xiqiao.calendar.photographs import (
     add_photographs,
     photographs_below,
@@ -76,7 +77,10 @@ def test_an_old_page_saves_only_what_was_changed_on_it(visitor):
     assert stored == [("会场", False), ("合影", False), ("", False)]
     feng.fill_in(path, **{first + "is_removed": "y"})
     assert len(pictures_on(feng.open(EVENT))) == 2
-    assert " ".join(re.findall("添加|修改|去掉", str(log_of(loaded(1))))) == "添加 添加 修改 修改 修改 添加 修改 去掉"
+    assert (
+        " ".join(re.findall("添加|修改|去掉", str(logged(about=loaded(1)))))
+        == "添加 添加 修改 修改 修改 添加 修改 去掉"
+    )
 
 
 def pictured(*args, **more):
@@ -95,7 +99,10 @@ def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
     pictured("西一", date(2030, 3, 10), audience=["东一"], title="第10项")
     monkeypatch.setattr("xiqiao.calendar.photographs.person_here", lambda: person("hebo"))
-    assert [photographs_below(unit_named(unit)) for unit in ("东一", "樵东村")] == [own[:4], [neighbours, *own[:3]]]
+    assert [photographs_below(unit(short_name)) for short_name in ("东一", "樵东村")] == [
+        own[:4],
+        [neighbours, *own[:3]],
+    ]
     beside = visitor("hebo").open("/calendar/month/2030/3").words.partition("3月的照片")[2]
     assert re.findall(r"第(\d+)项", beside) == ["10", "7", "6", "5", "4", "3"]
     assert "的照片" not in visitor("hebo").open("/calendar/month/2030/2")

@@ -6,8 +6,9 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, log_of, published
+from tests.calendar.conftest import drawn_up, published
 from tests.cast import account, one
+from tests.log import logged
 from xiqiao.calendar import desk
 from xiqiao.calendar.guides import (
     MonthlyGuide,
@@ -65,7 +66,7 @@ def test_a_guide_is_taken_once_and_stands_below_the_content_of_the_event(guide, 
     assert "先点名" in [copy.content for copy in copies], "another month has another guide"
     assert (event.guide_id, event.version) == (guide.id, 2)
     assert event.changed_at > event.created_at, "or its plan, come again, would write over it"
-    assert log_of(event)[1:] == ["冯月好活动 十二月主题党日 取用了2029年5月指引"]
+    assert logged(about=event)[1:] == ["冯月好活动 十二月主题党日 取用了2029年5月指引"]
     cancel_event(cancelled := published(), "停办")
     for refused, why in ((event, "已经取用过"), (cancelled, "不能再改")):
         with pytest.raises(RuleBroken, match=why):
@@ -119,7 +120,7 @@ def test_a_guide_is_written_published_and_taken_with_one_tap(visitor):
     assert "重温誓词" in feng.open(f"/calendar/events/{event.id}"), "who took it keeps it"
     assert "还没有发布" in zhou.post(f"{path}/withdrawal")
     guide = one(MonthlyGuide, year=2029, version=4)
-    assert re.findall("周小敏(..)了2029年5月指引", str(log_of(guide))) == ["编写", "发布", "编写", "撤回"]
+    assert re.findall("周小敏(..)了2029年5月指引", str(logged(about=guide))) == ["编写", "发布", "编写", "撤回"]
 
 
 def test_a_stale_guide_shows_both_versions(visitor):

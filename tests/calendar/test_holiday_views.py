@@ -5,9 +5,10 @@ from datetime import date
 
 import pytest
 
-from tests.calendar.conftest import coming_day_off, links_on, published
+from tests.calendar.conftest import coming_day_off, published
 from tests.calendar.notice_texts import enter_notice
 from tests.conftest import cases
+from tests.visitor import links_on
 from xiqiao.calendar import holiday_views
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.year_day import YearDay

@@ -8,14 +8,15 @@ from sqlalchemy import select, update
 
 from tests.actions import cancel_event, publish_event
 from tests.batches import actions, confirmed, outcomes, rolled_back
-from tests.calendar.conftest import loaded, published, put_off, soon
+from tests.calendar.conftest import loaded, published, put_off
 from tests.calendar.feeds import CANCELLED, event
 from tests.calendar.previews import preview, previewed
 from tests.cast import account, one, unit
 from tests.conftest import cases
+from tests.days import soon
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
-from tests.members.people import refused
+from tests.members.people import assert_refused
 from tests.organisation.conftest import branch, end
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act, undo_act
@@ -164,7 +165,7 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
         "1 项已经发布，请先在“一起办的”撤回发布。",
         "义诊：导入后又改过。",
     ]
-    refused("导入之后又有改动", roll_back, batch, by=lin, at=now())
+    assert_refused("导入之后又有改动", roll_back, batch, by=lin, at=now())
     take_back_event(talk, by=lin, at=now())
     assert actions(plan(earlier)) == [Action.UPDATE, Action.CONFLICT]
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]

@@ -17,16 +17,14 @@ from tests.calendar.conftest import (
     hush,
     lecturer_named,
     loaded,
-    log_of,
     published,
     put_off,
-    soon,
-    unit_named,
     week_without_holiday,
     whole_days,
 )
-from tests.cast import account, member, one
-from xiqiao.accounts.grant_queries import with_grants
+from tests.cast import account, member, one, person, unit
+from tests.days import soon
+from tests.log import logged
 from xiqiao.calendar.announcements import event_text
 from xiqiao.calendar.bookings import CLASHES_SHOWN
 from xiqiao.calendar.date_format import long_day_text, time_text
@@ -76,7 +74,7 @@ def lecture_asked(day=DAY, lecturer="何炳坤", **more):
     """Ask a lecturer for 樵西村 by the action, and return the event."""
     usual = {"title": TOPIC, "starts": "15:00", "ends": "17:00"}
     plan = drawn_up("樵西村", day, lecturer=lecturer_named(lecturer), **usual | more)
-    return ask_lecturer(plan, drawn_from=None, by=with_grants(account("jie"), today()), at=now())
+    return ask_lecturer(plan, drawn_from=None, by=person("jie"), at=now())
 
 
 def asked(**more):
@@ -93,7 +91,7 @@ def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor):
         f"【活动通知】{TOPIC}\n时间：{when}\n地点：樵西村党群服务中心\n参加人员：樵西村党员\n主讲人：何炳坤\n联系人：区文杰 13800000001\n樵西村"
     )
     assert (made.theme.name, made.kinds[0].name, made.place_words, made.guest) == ("听红色党课", "党课", "", "")
-    assert log_of(made)[1:] == [f"区文杰为活动 {TOPIC}（{when}）约请了何炳坤"]
+    assert logged(about=made)[1:] == [f"区文杰为活动 {TOPIC}（{when}）约请了何炳坤"]
     assert f"樵西村请您讲课，{when}，樵西村党群服务中心。请答复能不能来。" in hebo.open("/calendar/bell")
     assert "请您讲课" in hebo.open("/")
     page = jie.open(event)
@@ -138,8 +136,8 @@ def test_an_accepted_lecture_stands_in_the_calendar_of_both(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked()
     hebo.fill_in(event, lecture_path(event, "acceptance"))
-    for person in (jie, hebo):
-        assert "一名老党员的入党故事" in person.open(f"/calendar?day={DAY}&scope=mine")
+    for reader in (jie, hebo):
+        assert "一名老党员的入党故事" in reader.open(f"/calendar?day={DAY}&scope=mine")
     assert "请您讲课" not in hebo.open("/")
     for part in ("acceptance", "refusal"):
         assert "已经答复过了" in hebo.post(lecture_path(event, part), reason="有事")
@@ -166,11 +164,11 @@ def test_asking_a_lecturer_keeps_a_branch_within_the_days_that_its_village_gave(
 
 def test_after_a_refusal_the_planner_is_told_and_asks_somebody_else_with_the_same_words(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
-    event = ask(jie, content="有投影", unit_id=unit_named("西一").id)
+    event = ask(jie, content="有投影", unit_id=unit("西一").id)
     decline = lecture_path(event, "refusal")
     assert "请写明原因。" in hebo.fill_in(event, decline, status=422)
     assert hebo.fill_in(event, decline, reason="那天住院").location == "/calendar/lectures"
-    assert log_of(behind(event))[-1] == f"何炳坤活动 {TOPIC}：登记何炳坤不能来"
+    assert logged(about=behind(event))[-1] == f"何炳坤活动 {TOPIC}：登记何炳坤不能来"
     assert "何炳坤不能来：那天住院" in jie.open(event)
     assert f'"{event}"' in jie.open("/calendar/lectures")
     hebo.open(event, status=404)
@@ -224,7 +222,7 @@ def test_a_school_without_an_account_is_a_guest_for_whom_nobody_of_ours_is_told(
         assert "读懂党章" in zhou.open(f"{event}/{beside}"), beside
     zhou.fill_in(f"{event}/edit", title="读懂党章（初二）", audience_units=None)
     assert "读懂党章" not in visitor("mai").open(f"/calendar?day={DAY}"), "an edit makes it nobody else's"
-    event = ask(zhou, unit_id=unit_named("樵西村").id, guest="西樵中学", place_words="礼堂")
+    event = ask(zhou, unit_id=unit("樵西村").id, guest="西樵中学", place_words="礼堂")
     assert audience_text(behind(event)) == "樵西村党员", "a chosen unit listens, whatever the guest"
     assert "西樵中学请您讲课" in visitor("hebo").open("/calendar/bell")
 

@@ -5,7 +5,9 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import SEPTEMBER, at, drawn_up, loaded, log_of, published, unit_named
+from tests.calendar.conftest import SEPTEMBER, at, drawn_up, loaded, published
+from tests.cast import unit
+from tests.log import logged
 from xiqiao.calendar.event_texts import texts_of
 from xiqiao.calendar.models import EventState
 from xiqiao.calendar.month_copying import copy_month
@@ -19,7 +21,7 @@ OCTOBER = date(2026, 10, 1)
 @pytest.fixture
 def copy(person):
     def make(old=SEPTEMBER, new=OCTOBER):
-        copied = copy_month(unit_named("西一"), old, new, by=person("jie"), at=now())
+        copied = copy_month(unit("西一"), old, new, by=person("jie"), at=now())
         db.session.commit()
         return [loaded(event.id) for event in copied]
 
@@ -34,7 +36,7 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
         ends="40:00",
         reply_until=at(SEPTEMBER),
         artworks_until=SEPTEMBER,
-        co_holders=[unit_named("东一")],
+        co_holders=[unit("东一")],
     )
     (new,) = copy()
     assert (new.state, new.uid != old.uid) == (EventState.DRAFT, True)
@@ -43,7 +45,7 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
         "reply_until": "",
         "artworks_until": "",
     }
-    assert log_of(old.unit)[-1].endswith("沿用2026年9月的安排到2026年10月，1 次")
+    assert logged(about=old.unit)[-1].endswith("沿用2026年9月的安排到2026年10月，1 次")
 
 
 def test_a_day_off_is_put_later_but_stays_in_its_month(copy):

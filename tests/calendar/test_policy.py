@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from tests import policy
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, drawn_up, invited, lecturer_named, loaded, published, unit_named
-from tests.cast import member
+from tests.calendar.conftest import act_begun, drawn_up, invited, lecturer_named, loaded, published
+from tests.cast import member, unit
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.queries import visible_events
@@ -70,7 +70,7 @@ def things(person):
         "asked": plan_event(drawn_up("西一", lecturer=hebo)),
         "for-hebo": published("东一", **invited("何炳坤")),
         "of-town": published("西樵镇", **invited("何炳坤"), lecturer=lecturer_named("程晓岚")),
-        "together": published("西一", co_holders=[unit_named("东一")], **invited("何炳坤")),
+        "together": published("西一", co_holders=[unit("东一")], **invited("何炳坤")),
         "spoken": published(
             "西一", audience=["东一"], audience_kind=Audience.INVITED, invitees=[member("麦小苗")], lecturer=hebo
         ),
@@ -85,7 +85,7 @@ def things(person):
         {"of-feng": lambda: (db.session.get_one(Act, act),)}
         | {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
         | {
-            name: (lambda short=short: (unit_named(short),))
+            name: (lambda short=short: (unit(short),))
             for name, short in (("town", "西樵镇"), ("village", "樵东村"), ("branch", "东一"))
         }
     )

@@ -5,8 +5,9 @@ from datetime import date
 from sqlalchemy import delete
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, published, soon, unit_named
-from tests.cast import one
+from tests.calendar.conftest import drawn_up, invited, published
+from tests.cast import one, unit
+from tests.days import soon
 from xiqiao.calendar.catalogue import default_title, kind_finder, kind_of, kinds, usual_theme
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.planning_queries import (
@@ -49,9 +50,9 @@ def test_a_text_names_its_kinds_by_their_longest_names_in_its_own_order(context)
 
 def test_the_office_is_offered_the_units_directly_below_the_town(person):
 
-    assert unit_named("樵东村") in units_to_join(unit_named("西樵镇"))[0]
+    assert unit("樵东村") in units_to_join(unit("西樵镇"))[0]
     assert (
-        " ".join(unit.short_name for unit in units_to_plan_for(viewer_of(person("lin"))))
+        " ".join(branch.short_name for branch in units_to_plan_for(viewer_of(person("lin"))))
         == "西樵镇 樵乐社区 山根社区 东碧社区 机关一支部 西樵社区 樵东村 樵西村 樵园社区 樵泰社区"
     )
 

@@ -5,8 +5,9 @@ import re
 import pytest
 
 from tests.actions import cancel_event, plan_event, publish_event
-from tests.calendar.conftest import drawn_up, hush, published, put_off, soon
+from tests.calendar.conftest import drawn_up, hush, published, put_off
 from tests.cast import account, member
+from tests.days import soon
 from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import NoticeKind

@@ -6,18 +6,9 @@ import pytest
 
 from tests.actions import cancel_event, plan_event, publish_event, restore_event
 from tests.calendar.answers import activity, answer, enter, excuse, leave
-from tests.calendar.conftest import (
-    at,
-    drawn_up,
-    edit,
-    events_of,
-    hush,
-    lecturer_named,
-    published,
-    put_off,
-    soon,
-)
+from tests.calendar.conftest import at, drawn_up, edit, events_of, hush, lecturer_named, published, put_off
 from tests.cast import account, member, one
+from tests.days import soon
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.lectures import ask_lecturer
 from xiqiao.calendar.models import Audience, EventChange, NoticeKind

@@ -6,8 +6,10 @@ import pytest
 
 from tests.actions import plan_event
 from tests.calendar.answers import activity, answer, excuse, member
-from tests.calendar.conftest import at, drawn_up, invited, log_of, published, put_off, soon, unit_named
-from tests.cast import one
+from tests.calendar.conftest import at, drawn_up, invited, published, put_off
+from tests.cast import one, unit
+from tests.days import soon
+from tests.log import logged
 from xiqiao.calendar.own_replies import OwnReply, own_reply
 from xiqiao.calendar.participants import expected_people
 from xiqiao.calendar.replies import ReplySummary, may_answer, summary_of
@@ -39,7 +41,7 @@ def test_a_reply_keeps_its_last_reason_and_moment_and_the_log_no_reason(meeting)
     for reason, days in (("住院", 1), ("外出", 2), ("外出", 3)):
         row = excuse(meeting, "罗耀祥", reason, at=at(soon(days)))
     assert (row.reason, row.at) == ("外出", at(soon(2))), "said twice it is one"
-    assert log_of(meeting)[2:] == ["系统回复活动 十二月主题党日：罗耀祥 请假（罗耀祥）"] * 2
+    assert logged(about=meeting)[2:] == ["系统回复活动 十二月主题党日：罗耀祥 请假（罗耀祥）"] * 2
     assert answer(meeting, "罗耀祥", reason="住院").reason == ""
 
 
@@ -86,7 +88,7 @@ def test_a_meeting_of_the_committee_is_answered_by_its_members(context):
     post = one(Post, member_id=member("李丽华").id)
     post.until, post.left_basis = soon(1), "换届"
     assert names(expected_people(event)) == ["罗耀祥", "温家兴"]
-    post.unit_id, post.member_id, post.until = unit_named("东二").id, member("谭永福").id, None
+    post.unit_id, post.member_id, post.until = unit("东二").id, member("谭永福").id, None
     joint = published(kinds=("committee_meeting",), audience=["东一", "东二"])
     assert {"谭永福", "罗耀祥"} <= set(names(expected_people(joint)))
 
@@ -120,6 +122,6 @@ def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeti
     assert person not in expected_people(meeting)
     assert person in expected_people(published(day=today())), "a decision counts from the day after it"
     answer(meeting, "潘秀珍")
-    walk = activity("潘秀珍", unit="东二", audience=["东一"], co_holders=[unit_named("东一")])
+    walk = activity("潘秀珍", unit="东二", audience=["东一"], co_holders=[unit("东一")])
     assert expected_people(walk) == []
     assert "潘秀珍" in visitor("feng").open(f"/calendar/events/{walk.id}/replies")

@@ -4,7 +4,9 @@ from functools import partial
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import member
-from tests.calendar.conftest import at, drawn_up, log_of, pictures_on, published, put_off, qr_code, soon
+from tests.calendar.conftest import at, drawn_up, pictures_on, published, put_off, qr_code
+from tests.days import soon
+from tests.log import logged
 from xiqiao.calendar.arrivals import arrive, arrive_at_door, door_code
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.calendar.models import EventState
@@ -41,7 +43,7 @@ def test_the_code_says_who_came_on_the_day(visitor):
     assert f"{long_day_text(today())}14:30–16:00，东一党群服务站。" in page
     for _ in range(2):
         assert hebo.submit(page, path, status=303).location == f"/calendar/events/{event.id}"
-    assert log_of(event)[2:] == ["何炳坤活动 十二月主题党日：何炳坤 到场（何炳坤）"]
+    assert logged(about=event)[2:] == ["何炳坤活动 十二月主题党日：何炳坤 到场（何炳坤）"]
     page = visitor("feng").open(f"/calendar/events/{event.id}/arrivals")
     assert qr_code(f"http://localhost{path}") in pictures_on(page)
 

@@ -6,7 +6,9 @@ import pytest
 
 from tests.actions import cancel_event, restore_event
 from tests.calendar.answers import activity, enter, leave, member, states
-from tests.calendar.conftest import at, edit, log_of, published, put_off, soon
+from tests.calendar.conftest import at, edit, published, put_off
+from tests.days import soon
+from tests.log import logged
 from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.sign_ups import count_taken, promote, sign_ups_of
 from xiqiao.core.clock import now
@@ -44,7 +46,7 @@ def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_chang
     enter(full, "李丽华")
     leave(full, "罗耀祥")
     leave(full, "罗耀祥")
-    assert log_of(full)[6:] == [
+    assert logged(about=full)[6:] == [
         "系统活动 十二月主题党日：罗耀祥 退出报名（罗耀祥）",
         "系统活动 十二月主题党日：候补第 3 号递补",
     ]

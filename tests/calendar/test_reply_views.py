@@ -6,7 +6,10 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import activity, answer, came, enter, excuse, member, replies
-from tests.calendar.conftest import invited, log_of, published, put_off, soon, unit_named
+from tests.calendar.conftest import invited, published, put_off
+from tests.cast import unit
+from tests.days import soon
+from tests.log import logged
 from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Answer
@@ -72,7 +75,7 @@ def test_somebody_signs_up_waits_withdraws_and_is_told_each_time(visitor):
     assert "名额会给候补的人" in hebo.open(path_of(event)), "one tap gives nothing away"
     hebo.fill_in(path_of(event), path_of(event, "withdrawal"))
     assert "已报名（递补）。" in feng.open(path_of(event))
-    assert log_of(event)[4] == "何炳坤活动 十二月主题党日：何炳坤 退出报名（何炳坤）"
+    assert logged(about=event)[4] == "何炳坤活动 十二月主题党日：何炳坤 退出报名（何炳坤）"
 
 
 def test_an_account_of_no_member_has_nothing_to_answer(visitor):
@@ -145,7 +148,7 @@ def test_the_telephones_of_the_silent_are_shown_once_asked_for_and_leave_a_trace
     page = feng.open(path_of(event, "replies"))
     assert "tel:" not in page
     assert re.findall(r"tel:(\d+)", feng.submit(page, path_of(event, "phones")).html) == ["13800001014"]
-    assert log_of(event)[-1] == "冯月好查看了活动 十二月主题党日 未回复人员的电话，1 人"
+    assert logged(about=event)[-1] == "冯月好查看了活动 十二月主题党日 未回复人员的电话，1 人"
     assert "没有您可以查看的电话。" in visitor("liang").post(path_of(event, "phones")), "the village reads no numbers"
 
 
@@ -158,7 +161,7 @@ def shared(context):
         starts="23:58",
         ends="23:59",
         audience=["东一", "东二"],
-        co_holders=[unit_named("东一")],
+        co_holders=[unit("东一")],
         wants_reply=True,
     )
 
@@ -206,7 +209,7 @@ def test_the_recorder_keeps_the_sign_ups_for_people_also_after_the_deadline(visi
     feng.submit(page, f"{path}/{member('罗耀祥').id}/withdrawal", status=303)
     assert "已代罗耀祥退出报名。" in feng.open(listed)
     assert "备注 1 李丽华 正式党员 2 3" in feng.open(path_of(event, "sign-in-sheet")).words, "the next one moves up"
-    assert log_of(event)[4:6] == [
+    assert logged(about=event)[4:6] == [
         f"冯月好活动 十二月主题党日：{act}（冯月好）" for act in ("黄国权 候补", "罗耀祥 退出报名")
     ]
     for capacity, text in ((1, "没有人可以递补"), (3, "递补了 1 人。")):
@@ -220,7 +223,7 @@ def test_the_recorder_keeps_the_sign_ups_for_people_also_after_the_deadline(visi
 
 
 def test_a_joint_holder_signs_up_and_takes_out_its_own_people_only(visitor):
-    event = activity("谭永福", capacity=None, unit="东二", audience=["东一", "东二"], co_holders=[unit_named("东一")])
+    event = activity("谭永福", capacity=None, unit="东二", audience=["东一", "东二"], co_holders=[unit("东一")])
     feng, path = visitor("feng"), path_of(event, "sign-ups")
     assert "谭永福" not in feng.open(path_of(event, "replies"))
     assert "只能代本单位的党员报名" in feng.post(path, names="何炳坤、苏雪梅")
@@ -241,6 +244,6 @@ def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_bac
     feng.post(path, chosen=ticks("罗耀祥", "潘秀珍", "谭永福"), act="undo")
     assert "已撤销 2 人的到场。" in feng.open(path)
     assert came(event) == {"何炳坤"}
-    assert log_of(event)[3::2] == [
+    assert logged(about=event)[3::2] == [
         f"冯月好活动 十二月主题党日：{act}" for act in ("罗耀祥 到场（冯月好）", "撤销 罗耀祥 的到场")
     ]

@@ -15,14 +15,13 @@ from tests.calendar.conftest import (
     dissolve,
     edit,
     events_of,
-    log_of,
     published,
     put_off,
     told_of,
-    unit_named,
 )
 from tests.calendar.notice_texts import enter_notice
-from tests.cast import one
+from tests.cast import one, unit
+from tests.log import logged
 from xiqiao.calendar import series_upkeep
 from xiqiao.calendar.event_texts import audience_text
 from xiqiao.calendar.holidays import KEEP_UP
@@ -84,7 +83,7 @@ def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
             [],
             [],
         ]
-    assert log_of(series) == ["系统安排了系列活动 每月主题党日：每月5日，2 个单位，共 8 次"]
+    assert logged(about=series) == ["系统安排了系列活动 每月主题党日：每月5日，2 个单位，共 8 次"]
     for event in events[:2]:
         put_off(event, YEAR_END)
     assert [(event.day.day, count) for event, count in coming_days(series, date(2026, 11, 5))] == [
@@ -120,7 +119,7 @@ def test_a_series_that_contradicts_itself_or_is_too_large_is_refused(draw_series
 
 def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_days(draw_series, repeat):
     span = {"since": date(2030, 3, 2), "until": date(2030, 4, 20), "units": ["东一", "东二"]}
-    for title, unit, day in (
+    for title, short_name, day in (
         ("上月", "东一", "02-28"),
         ("月初", "东一", "03-01"),
         ("月初", "东一", "03-02"),
@@ -129,7 +128,7 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
         ("下月", "东一", "05-01"),
         ("别人的", "西一", "03-14"),
     ):
-        published(unit, date.fromisoformat(f"2030-{day}"), title=title)
+        published(short_name, date.fromisoformat(f"2030-{day}"), title=title)
     published(day=date(2030, 3, 14), kinds=["talk"])
     cancel_event(published(day=date(2030, 3, 14)), "停办")
     old = repeat(**span)
@@ -162,7 +161,7 @@ def test_a_series_goes_on_up_to_a_year_ahead_for_the_units_that_are_left_and_nob
 
 
 def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_event(repeat):
-    hall = hall_of(unit_named("东一"))
+    hall = hall_of(unit("东一"))
     series = repeat("樵东村", units=["东一", "东二"], place=hall, place_words="")
     repeat(since=date(2028, 1, 1))
     for name in ("东一", "东二"):
@@ -182,7 +181,7 @@ def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_ev
 
 
 def test_a_series_whose_place_has_closed_goes_on_as_drafts_if_all_its_events_were_cancelled(repeat):
-    hall = hall_of(unit_named("东一"))
+    hall = hall_of(unit("东一"))
     series = repeat(place=hall)
     for event in events_of(series):
         cancel_event(event, "装修")

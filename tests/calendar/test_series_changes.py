@@ -17,13 +17,12 @@ from tests.calendar.conftest import (
     at,
     edit,
     events_of,
-    log_of,
     put_off,
     run_jobs,
     told_of,
-    unit_named,
 )
-from tests.cast import account, one
+from tests.cast import account, one, unit
+from tests.log import logged
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import acts, series_rewriting
 from xiqiao.calendar.act_queries import ActCounts, counts_of
@@ -106,7 +105,7 @@ def test_what_people_know_keeps_its_identity_and_is_told_old_and_new(repeat, cha
         YEAR_END,
         "周小敏",
     )
-    assert log_of(series)[1] == "周小敏系列活动 每月主题党日 从2026年11月5日起改为每月12日：场地调整"
+    assert logged(about=series)[1] == "周小敏系列活动 每月主题党日 从2026年11月5日起改为每月12日：场地调整"
 
 
 def test_the_gap_of_a_deleted_draft_stays_a_gap_and_the_others_keep_their_dates(repeat, change, in_batches):
@@ -145,7 +144,7 @@ def test_what_was_changed_by_hand_or_cancelled_stays_and_the_rest_follows(repeat
         ends_at=at(date(2027, 1, 9), "24:00"),
         is_whole_day=True,
     )
-    edit(own_place, place_words="二楼", audience_units=[unit_named("东二")], reply_until=at(date(2026, 12, 6)))
+    edit(own_place, place_words="二楼", audience_units=[unit("东二")], reply_until=at(date(2026, 12, 6)))
     cancel_event(off, "停办")
     assert (own_place.is_own_way, off.is_provisional) == (False, False)
     following = change(series, date(2026, 12, 1), place_words="礼堂", rhythm=TWELFTH, until=series.until)
@@ -202,7 +201,7 @@ def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat):
         message(act, [], [])
         == f"【不再举行】每月主题党日从{short_day(monday)}起不再举行\n原因：停办\n\n{series.unit.name}　8月25日"
     )
-    assert log_of(series)[1] == "周小敏系列活动 每月主题党日 从2026年12月7日起不再举行，涉及 9 次：停办"
+    assert logged(about=series)[1] == "周小敏系列活动 每月主题党日 从2026年12月7日起不再举行，涉及 9 次：停办"
     undo_act(act, by=account("zhou"), at=LATE)
     assert (series.until, series.planned_until, series.version) == (None, date(2027, 9, 1), 3)
     assert counts_of(end(series, date(2028, 1, 1)).id) == ActCounts()

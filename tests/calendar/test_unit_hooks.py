@@ -6,19 +6,10 @@ import pytest
 from sqlalchemy import delete
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import (
-    YEAR_END,
-    drawn_up,
-    events_of,
-    loaded,
-    published,
-    put_off,
-    soon,
-    told_of,
-    unit_named,
-)
+from tests.calendar.conftest import YEAR_END, drawn_up, events_of, loaded, published, put_off, told_of
 from tests.calendar.subscriptions.conftest import subscribed
-from tests.cast import one
+from tests.cast import one, unit
+from tests.days import soon
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_texts import audience_text, texts_of
@@ -41,7 +32,7 @@ NOVEMBER = date(2026, 11, 1)
 @pytest.fixture
 def eastern(context):
     """A branch of its own beside those of the demonstration."""
-    return create_unit(UnitKind.COOPERATIVE_BRANCH, "樵东村东九支部", "东九", unit_named("樵东村"))
+    return create_unit(UnitKind.COOPERATIVE_BRANCH, "樵东村东九支部", "东九", unit("樵东村"))
 
 
 @pytest.fixture
@@ -49,7 +40,7 @@ def merge(person):
     """东九 goes into 东一 at the end of a day."""
 
     def make(on=None):
-        end_unit(unit_named("东九"), unit_named("东一"), on=on or today(), basis="批复", by=person("lin"))
+        end_unit(unit("东九"), unit("东一"), on=on or today(), basis="批复", by=person("lin"))
         db.session.commit()
 
     return make
@@ -65,8 +56,8 @@ def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, repeat
     assert obstacle(eastern) is None
     published("东九", today(), ends="40:00")
     plan_event(drawn_up("东一", SOON, audience=["东九"]))
-    for unit, holder, audience in (("东一", "东一", "东九"), ("东九", "东一", "东一"), ("东一", "东九", "东一")):
-        series = repeat(unit, units=[holder], audience=[audience])
+    for short_name, holder, audience in (("东一", "东一", "东九"), ("东九", "东一", "东一"), ("东一", "东九", "东一")):
+        series = repeat(short_name, units=[holder], audience=[audience])
         db.session.execute(delete(Event).where(Event.series_id == series.id))
         assert "还有 2 项活动、1 个系列活动与" in obstacle(eastern)
         series.until = today()
@@ -113,7 +104,7 @@ def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_on
         ("东二", "已发布"),
         ("东九", "已取消"),
     }
-    assert (both.unit.short_name, both.units, own.version) == ("樵东村", [unit_named("东一"), unit_named("东二")], 2)
+    assert (both.unit.short_name, both.units, own.version) == ("樵东村", [unit("东一"), unit("东二")], 2)
     assert (
         own.units
         == own.audience_units

@@ -38,3 +38,8 @@ def imports(path: Path) -> set[str]:
             assert node.level == 0, f"{path}: relative import"
             found |= {node.module or ""} | {f"{node.module}.{alias.name}" for alias in node.names}
     return found
+
+
+def subclasses_of(base: type) -> set[type]:
+    """Return the direct and indirect subclasses of `base`."""
+    return {subclass for child in base.__subclasses__() for subclass in (child, *subclasses_of(child))}

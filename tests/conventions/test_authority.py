@@ -8,14 +8,15 @@ import pytest
 from tests import engines
 from tests.appraisal.practice import written
 from tests.appraisal.results import contested
-from tests.appraisal.rounds import account, application_given, draft_received, loaded
+from tests.appraisal.rounds import application_given, draft_received, loaded
 from tests.calendar.conftest import act_begun
 from tests.calendar.conftest import loaded as loaded_event
+from tests.cast import person, unit
 from tests.conventions.routes import LOGINS, filled, rows
 from tests.database import digests
 from tests.home.handing_over import handover_sent
 from tests.matters.telling import begun, reported
-from tests.meetings.conftest import task_given, unit_named
+from tests.meetings.conftest import task_given
 from tests.meetings.templates import template_added
 from tests.outreach.telling import arranged, heard
 from tests.turns import TURNS, by_turns
@@ -66,7 +67,7 @@ def furnish(app):
         draft_received()  # draft 1
         reported()  # matter 1 of 东一, held by 樵东村, with steps 1 to 6
         begun()  # matter 2, a decision of 樵东村
-        send_artwork(loaded_event(1), None, title="诗", text="月", by=account("hebo"), at=now(), today=today())
+        send_artwork(loaded_event(1), None, title="诗", text="月", by=person("hebo"), at=now(), today=today())
         lesson, url = Lesson(version=0), "https://example.cn/"  # lesson 1
         save_lesson(
             lesson,
@@ -76,13 +77,13 @@ def furnish(app):
             address=url,
             file=None,
             drawn_from=0,
-            by=account("zhou"),
+            by=person("zhou"),
         )
         arranged()  # the team of 樵东村, with chen
         heard()  # visit 2
-        plan_visit(db.session.get_one(Member, 3), "春节前慰问", today(), by=account("feng"))  # visit 3
+        plan_visit(db.session.get_one(Member, 3), "春节前慰问", today(), by=person("feng"))  # visit 3
         for year in (today().year - 1, today().year):  # in January the page opens the former year
-            submit_yearbook(unit_named("东一"), year, b"book", by=account("feng"), at=now())
+            submit_yearbook(unit("东一"), year, b"book", by=person("feng"), at=now())
         act_begun()  # act 1, of feng on an event of 东一
         handover_sent()  # handover 1, of feng to mai
         db.session.commit()

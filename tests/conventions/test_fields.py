@@ -7,6 +7,7 @@ import pytest
 from werkzeug.datastructures import MultiDict
 from wtforms import DecimalField, IntegerField, StringField
 
+from tests.conventions.sources import subclasses_of
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.config import ROOT
 from xiqiao.core.filters import QueryForm
@@ -17,10 +18,6 @@ pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 #: Controls that are no fields of a form.
 WRITTEN_BY_HAND = {"appraisal/_control.html", "appraisal/_signing.html", "errors/_sign_in.html"}
 PHONE = re.compile(r"^(?!.*或).*(电话|手机号?)$")
-
-
-def kinds_of(form):
-    return {each for kind in form.__subclasses__() for each in (kind, *kinds_of(kind))}
 
 
 class Everything(MultiDict):
@@ -38,7 +35,7 @@ class Everything(MultiDict):
 
 def typed_fields(base, typed):
     """Yield each text field of each form, filled with this text: its name, the form, the field."""
-    for kind in kinds_of(base):
+    for kind in subclasses_of(base):
         if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind:
             form = kind(*((IDLE_MINUTES,) if kind is RuleForm else ()), formdata=Everything(typed))
             yield from (

@@ -10,6 +10,7 @@ from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, RadioField, StringField
 
 from tests.cast import account
+from tests.conventions.sources import subclasses_of
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refusals, refuse, refuse_all, required_text
@@ -26,12 +27,8 @@ from xiqiao.resources.models import PlaceAccess
 from xiqiao.rulebook.views import RuleForm
 
 
-def kinds_of(form):
-    return {each for kind in form.__subclasses__() for each in (kind, *kinds_of(kind))}
-
-
 def named_kinds_of(form):
-    return [kind for kind in kinds_of(form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
+    return [kind for kind in subclasses_of(form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
 
 
 def test_a_text_that_is_missing_in_what_was_posted_is_the_same_as_an_empty_one(app):

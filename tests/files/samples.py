@@ -7,9 +7,20 @@ import io
 from PIL import Image
 
 
-def picture(image_format="JPEG", size=(64, 48), **options):
+def picture(image_format="JPEG", size=(64, 48), colour=(200, 16, 46), **options):
     target = io.BytesIO()
-    Image.new("RGB", size, (200, 16, 46)).save(target, image_format, **options)
+    Image.new("RGB", size, colour).save(target, image_format, **options)
+    return target.getvalue()
+
+
+def photograph(colour="white", size=(300, 400)):
+    """Return a photograph of a page. Pages differ by colour."""
+    return picture("JPEG", size, colour)
+
+
+def transparent_picture(image_format, mode):
+    target = io.BytesIO()
+    Image.new("RGBA", (40, 40), (1, 2, 3, 0)).convert(mode).save(target, image_format)
     return target.getvalue()
 
 

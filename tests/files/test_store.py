@@ -17,11 +17,11 @@ from PIL import Image, ImageOps
 from werkzeug.datastructures import FileStorage
 
 from tests.cast import account
-from tests.files.samples import pdf, picture
+from tests.database import count_of
+from tests.files.samples import pdf, picture, transparent_picture
 from tests.imports.books import archive
-from xiqiao.audit.models import Entry
+from tests.log import log_entries
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files import chosen, uploads
 from xiqiao.files.models import File
@@ -115,9 +115,7 @@ def test_large_pictures_are_made_small_one_at_a_time_and_before_anything_copies_
 
 @pytest.mark.parametrize(("image_format", "mode"), [("PNG", "RGBA"), ("WEBP", "RGBA"), ("PNG", "P")])
 def test_transparency_and_palettes_survive(image_format, mode):
-    target = io.BytesIO()
-    Image.new("RGBA", (8, 8), (1, 2, 3, 0)).convert(mode).save(target, image_format)
-    assert Image.open(io.BytesIO(inspect(target.getvalue(), "x").content)).has_transparency_data
+    assert Image.open(io.BytesIO(inspect(transparent_picture(image_format, mode), "x").content)).has_transparency_data
 
 
 def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
@@ -183,9 +181,9 @@ def test_the_same_bytes_are_kept_once_with_a_row_for_each_upload(context):
     content = pdf()
     first, second = stored_file(content, "一.pdf"), stored_file(content, "二.pdf")
     assert first.digest == second.digest == hashlib.sha256(path_of(first.digest).read_bytes()).hexdigest()
-    assert db.session.query(File).count() == 2
+    assert count_of(File) == 2
     assert (first.octets, first.stored_by_id) == (len(content), account("feng").id)
-    entry = db.session.query(Entry).order_by(Entry.seq.desc()).first()
+    entry = log_entries()[-1]
     assert (entry.act, entry.ref_title) == ("file.stored", "二.pdf")
 
 

@@ -3,9 +3,8 @@
 from sqlalchemy import select, update
 from sqlalchemy.orm import joinedload
 
-from tests import cast
-from tests.cast import account, unit
-from tests.matters.telling import ago
+from tests.cast import account, member, unit
+from tests.days import ago
 from tests.members.people import enter
 from xiqiao.accounts.grant_queries import effective_grants, open_grants
 from xiqiao.accounts.models import Account, Grant
@@ -21,7 +20,7 @@ from xiqiao.members.models import Member, PostKind
 from xiqiao.members.posts import take_post
 
 
-def member(login):
+def member_by_login(login):
     """Return the member who has this account."""
     statement = select(Member).join(Account, Account.member_id == Member.id).where(Account.login == login)
     return db.session.scalars(statement.options(joinedload(Member.branch))).one()
@@ -38,7 +37,7 @@ def roles_of(login, on=None):
 
 def secretary(name="温家兴"):
     """Make a member 书记 of 樵东村 since a year ago."""
-    return take_post(cast.member(name), unit("樵东村"), PostKind.SECRETARY, since=ago(400), basis="批复", by=None)
+    return take_post(member(name), unit("樵东村"), PostKind.SECRETARY, since=ago(400), basis="批复", by=None)
 
 
 def leaver_of(login):
@@ -78,7 +77,7 @@ def held(role, login):
 
 
 def die(login):
-    enter(member(login), FactKind.DIED, today().isoformat())
+    enter(member_by_login(login), FactKind.DIED, today().isoformat())
 
 
 def elect(office, name, on=None):

@@ -8,9 +8,9 @@ from sqlalchemy import delete, update
 from tests import cast
 from tests.accounts.access import give
 from tests.calendar.conftest import published
-from tests.cast import account, unit
-from tests.home.handing_over import die, member, without_password
-from tests.matters.telling import ago, soon
+from tests.cast import account, member, unit
+from tests.days import ago, soon
+from tests.home.handing_over import die, member_by_login, without_password
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import ADMINISTRATORS, Role
@@ -29,7 +29,7 @@ from xiqiao.organisation.models import Unit
 
 
 def move(to="东二", days_ago=0, login="mai"):
-    transfer_member(member(login), unit(to), since=ago(days_ago), basis="介绍信", by=None, at=now())
+    transfer_member(member_by_login(login), unit(to), since=ago(days_ago), basis="介绍信", by=None, at=now())
 
 
 def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administrators(visitor, in_db):
@@ -60,8 +60,12 @@ def test_the_account_follows_a_member_to_another_branch_and_back(context):
 
 def test_the_clerk_is_reminded_of_the_post_of_who_left_the_town(visitor, in_db):
     with in_db:
-        take_post(member("hebo"), unit("东一"), PostKind.ORGANISATION_OFFICER, since=today(), basis="选举", by=None)
-        transfer_member(member("hebo"), None, since=today(), destination="乐从镇", basis="介绍信", by=None, at=now())
+        take_post(
+            member_by_login("hebo"), unit("东一"), PostKind.ORGANISATION_OFFICER, since=today(), basis="选举", by=None
+        )
+        transfer_member(
+            member_by_login("hebo"), None, since=today(), destination="乐从镇", basis="介绍信", by=None, at=now()
+        )
 
     assert "何炳坤已转出本镇，还登记着组织委员" in visitor("feng").open("/")
 
@@ -82,7 +86,7 @@ def grants(login, **values):
 
 
 def head_of_village(name, kind=PostKind.SECRETARY):
-    take_post(cast.member(name), unit("樵东村"), kind, since=today(), basis="选举", by=None)
+    take_post(member(name), unit("樵东村"), kind, since=today(), basis="选举", by=None)
 
 
 def accept_posts():

@@ -8,7 +8,8 @@ from sqlalchemy import select, update
 from tests.accounts.access import disable, give, lend
 from tests.appraisal.rounds import planned
 from tests.calendar.conftest import published
-from tests.cast import account, member, one, unit
+from tests.cast import account, member, one, person, unit
+from tests.days import ago, soon
 from tests.home.handing_over import (
     confirmed,
     die,
@@ -23,15 +24,14 @@ from tests.home.handing_over import (
     withdraw,
     without_password,
 )
-from tests.matters.telling import ago, soon
+from tests.log import log_entries
 from tests.meetings.conftest import task_given
 from tests.members.people import enter
 from xiqiao.accounts.cards import issue_card
-from xiqiao.accounts.grant_queries import open_grants, with_grants
+from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.rounds.panel import appoint_judge
-from xiqiao.audit.models import Entry
 from xiqiao.calendar.feeds import FeedKind, make_feed
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.series import Series
@@ -278,7 +278,7 @@ def work_of_every_kind():
     """Give 冯月好 a second role, a seat, tasks of her own and of others, what names her as contact, a feed and a card."""
     round_, lin = planned(), {"by": account("lin"), "at": now()}
     give("feng", Role.JUDGE, "西樵镇")
-    appoint_judge(round_, with_grants(account("feng"), today()), background="党代表", is_chair=False, **lin)
+    appoint_judge(round_, person("feng"), background="党代表", is_chair=False, **lin)
     lend(to="hebo", by="feng")
     for owner in ("冯月好", "冯月好、麦小苗", "冯月好"):
         task = task_given("东一", owner=owner)
@@ -338,7 +338,7 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     assert (past.contact, namesake.contact, one(Series, contact="麦小苗").id) == ("冯月好", "冯月好", planned.series_id)
     assert {phone: event.contact_phone for phone, event in events.items()} == phones
     assert {(event.contact, event.version - past.version) for event in events.values()} == {("麦小苗", 1)}
-    told = db.session.scalars(select(Entry).where(Entry.act == "event.contact_handed_on")).first().facts
+    told = log_entries("event.contact_handed_on")[0].facts
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 

@@ -7,8 +7,8 @@ from flask_login import login_user
 
 from tests.accounts.access import disable
 from tests.cast import account, member, unit
+from tests.days import soon
 from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for
-from tests.matters.telling import soon
 from tests.meetings.conftest import task_given
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today

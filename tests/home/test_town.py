@@ -9,7 +9,8 @@ from tests.accounts.access import give
 from tests.appraisal.results import announced, closed
 from tests.appraisal.rounds import at_hand, office, scoring, submitted
 from tests.cast import account
-from tests.matters.telling import accepted, ago, done, rated, reported, soon
+from tests.days import ago, soon
+from tests.matters.telling import accepted, done, rated, reported
 from tests.meetings.conftest import task_given
 from tests.meetings.duties import bare, enable, final
 from xiqiao.accounts.roles import Role

@@ -1,15 +1,12 @@
 """A list is taken in and read, as the worker does it; and what was read, for tests of what becomes of it."""
 
 import io
-import json
 from datetime import date
 
-from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 
 from tests.cast import account
 from tests.imports.books import raw_sheet
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports import batch_queries, batches
@@ -78,12 +75,6 @@ def stored_batch(**fields):
     db.session.add(batch)
     db.session.flush()
     return batch
-
-
-def last_entry():
-    """Return the act, the person and the details of the latest entry in the audit log."""
-    entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
-    return entry.act, entry.actor_name, json.loads(entry.details)
 
 
 def attempt(reader, cell):

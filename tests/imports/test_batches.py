@@ -13,7 +13,8 @@ from sqlalchemy import select
 from tests.batches import confirmed, outcomes
 from tests.cast import account, member
 from tests.imports.books import HE, LU, roster
-from tests.imports.staged import last_entry, read_now, staged_rows, stored_batch
+from tests.imports.staged import read_now, staged_rows, stored_batch
+from tests.log import log_entries
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -32,7 +33,12 @@ def test_a_roster_is_previewed_and_confirmed(take_in):
     batch = take_in(roster(HE, LU))
     assert outcomes(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
     confirmed(batch)
-    assert last_entry() == ("import.confirmed", "林素芬", {"kind": "党员", "new": 2, "updated": 0})
+    entry = log_entries()[-1]
+    assert (entry.act, entry.actor_name, entry.facts) == (
+        "import.confirmed",
+        "林素芬",
+        {"kind": "党员", "new": 2, "updated": 0},
+    )
     assert not [*folder().iterdir()]
     enrolled = member("陆阿金")
     assert (enrolled.standing, enrolled.branch.short_name) == (Standing.FULL, "东二")
@@ -71,7 +77,8 @@ def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in):
 def test_a_discarded_batch_leaves_no_row_and_no_file(take_in):
     batch, other = take_in(roster(HE)), take_in(roster(LU))
     discard(batch, by=account("lin"))
-    assert last_entry()[:2] == ("import.discarded", "林素芬")
+    entry = log_entries()[-1]
+    assert (entry.act, entry.actor_name) == ("import.discarded", "林素芬")
     assert ({*db.session.scalars(select(StagedRow.batch_id))}, [*folder().iterdir()]) == (
         {other.id},
         [sheets_path(other.id)],
@@ -90,7 +97,12 @@ def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(context)
     batch, digest = send("名册.xlsx"), hashlib.sha256(content).hexdigest()
     read_again(batch, {}, at=now())  # also before its first reading
     assert (batch.by_id, batch.by_name, batch.received_at) == (account("lin").id, "林素芬", at)
-    assert last_entry() == ("import.received", "林素芬", {"kind": "党员", "digest": digest})
+    entry = log_entries()[-1]
+    assert (entry.act, entry.actor_name, entry.facts) == (
+        "import.received",
+        "林素芬",
+        {"kind": "党员", "digest": digest},
+    )
     with pytest.raises(RuleBroken, match="名册日期不能在今天以后"):
         send("名册.xlsx", day=date(2026, 3, 3))
     assert send("假期.xlsx", importer=importers()["days"], day=date(2027, 1, 1))

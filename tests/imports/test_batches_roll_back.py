@@ -6,7 +6,8 @@ from sqlalchemy import select
 from tests.batches import confirmed, rolled_back
 from tests.cast import account, member, unit
 from tests.imports.books import HE, LU, book, roster
-from tests.imports.staged import last_entry, stored_batch
+from tests.imports.staged import stored_batch
+from tests.log import log_entries
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -28,7 +29,8 @@ def test_a_batch_is_taken_back_whole(take_in):
     back = member("陆阿金")
     assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
     assert batch.received_at <= batch.confirmed_at <= batch.rolled_back_at
-    assert last_entry() == ("import.rolled_back", "林素芬", {"kind": "党员"})
+    entry = log_entries()[-1]
+    assert (entry.act, entry.actor_name, entry.facts) == ("import.rolled_back", "林素芬", {"kind": "党员"})
     assert [trace["title"] for trace in traces_of(batch)] == ["陆阿金", "卢阿银"]
     assert roll_back_obstacles(batch, []) == ["这份名单没有导入，或者已经撤回。"]
     assert f"撤回导入（第 {batch.id} 批）" in str([(fact.basis, fact.superseded_reason) for fact in facts_of(back.id)])

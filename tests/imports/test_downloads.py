@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from tests.appraisal.applications import applying
 from tests.batches import actions, confirmed
 from tests.imports.books import book
-from tests.imports.staged import last_entry
+from tests.log import log_entries
 from xiqiao.appraisal.models import PastStar, StationState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -71,11 +71,10 @@ def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor,
     assert download("lecturers/template") == ("讲师团模板.xlsx", 0)
     name, count = download("lecturers/list")
     assert (name, count > 0) == (f"讲师团 {today()}.xlsx", True)
-    assert in_db(last_entry) == (
-        "access.list_exported",
-        "林素芬",
-        {"kind": "讲师团", "count": count},
-    )
+    with in_db:
+        entry = log_entries()[-1]
+        assert (entry.act, entry.actor_name) == ("access.list_exported", "林素芬")
+        assert entry.facts == {"kind": "讲师团", "count": count}
     assert office.client.get("/imports/members/list").headers["Location"].endswith("/roster"), "where a reason is asked"
     for page in ("list", "template", "new"):
         visitor("feng").open(f"/imports/lecturers/{page}", 403)

@@ -9,6 +9,7 @@ import pytest
 
 from tests.batches import confirmed, outcomes
 from tests.cast import account, one
+from tests.database import count_of
 from tests.imports.books import HE, LU, roster
 from tests.jobs.conftest import killed_while, never_ends
 from xiqiao.audit.queries import first_fault
@@ -30,15 +31,11 @@ def waiting_roster(context):
     db.session.commit()
 
 
-def count(model):
-    return db.session.query(model).count()
-
-
 def test_a_batch_whose_worker_was_killed_is_read_whole_by_the_next_one(tmp_path, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(staging, "insert", lambda _: never_ends(tmp_path / "stuck"))
         killed_while(run_next_job, tmp_path / "stuck")
-    assert (one(Batch).state, count(StagedRow)) == (BatchState.READING, 0)
+    assert (one(Batch).state, count_of(StagedRow)) == (BatchState.READING, 0)
     assert run_next_job()
     assert one(Batch).state is BatchState.READY
     assert outcomes(one(Batch))[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
@@ -46,7 +43,7 @@ def test_a_batch_whose_worker_was_killed_is_read_whole_by_the_next_one(tmp_path,
 
 def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(tmp_path, monkeypatch):
     assert run_next_job()
-    members, facts = count(Member), count(Fact)
+    members, facts = count_of(Member), count_of(Fact)
 
     def before_it_commits(*_, **__):
         db.session.flush()
@@ -55,6 +52,6 @@ def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(tmp_
     with monkeypatch.context() as patch:
         patch.setattr(batches, "record", before_it_commits)
         killed_while(lambda: confirmed(one(Batch)), tmp_path / "stuck")
-    assert (count(Member), count(Fact)) == (members, facts)
+    assert (count_of(Member), count_of(Fact)) == (members, facts)
     confirmed(one(Batch))
-    assert (count(Member), first_fault()) == (members + 2, None)
+    assert (count_of(Member), first_fault()) == (members + 2, None)

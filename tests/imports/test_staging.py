@@ -8,7 +8,8 @@ from sqlalchemy import delete, select
 from tests.batches import confirmed
 from tests.cast import member
 from tests.imports.books import HE, HEAD, LU, book, roster, table
-from tests.imports.staged import last_entry, staged_rows
+from tests.imports.staged import staged_rows
+from tests.log import log_entries
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken
@@ -62,7 +63,7 @@ def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_importe
     batch = read_again(batch, units={"东九": ""})
     assert [*batch.questions] == ["东九"]
     confirmed(batch)
-    assert last_entry()[2] == {"kind": "党员", "new": 1, "updated": 0}
+    assert log_entries()[-1].facts == {"kind": "党员", "new": 1, "updated": 0}
 
 
 def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take_in, monkeypatch):

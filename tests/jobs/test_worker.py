@@ -13,8 +13,8 @@ from sqlalchemy import select
 
 from tests.cast import one
 from tests.forked import until
-from tests.imports.staged import last_entry
 from tests.jobs.conftest import worker_lock
+from tests.log import log_entries
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.clock import now
@@ -60,7 +60,7 @@ def test_a_due_job_is_done_once_with_its_arguments():
     assert run_next_job()
     assert not run_next_job()
     assert (stored_job().state, entry_count()) == (JobState.DONE, former_count + 1)
-    assert last_entry()[2] == {"name": "名", "octets": 1}
+    assert log_entries()[-1].facts == {"name": "名", "octets": 1}
 
 
 def test_the_job_of_an_action_that_was_undone_is_not_run():

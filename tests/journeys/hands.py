@@ -130,7 +130,7 @@ def type_chinese(page: Page, *words: tuple[str, str], pause: float = 0) -> None:
     method.detach()
 
 
-def photograph(number, size):
+def noisy_photograph(number, size):
     """Return a picture of noise, different for each number."""
     target = io.BytesIO()
     Image.effect_noise(size, 60 + number).save(target, "JPEG")

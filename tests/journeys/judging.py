@@ -7,17 +7,8 @@ from decimal import Decimal as D
 from playwright.sync_api import Page, expect
 from sqlalchemy import func, select
 
-from tests.appraisal.rounds import (
-    account,
-    at_hand,
-    entered,
-    judge_of,
-    moved_to,
-    planned,
-    recusals_settled,
-    rubric_made,
-)
-from tests.calendar.conftest import unit_named
+from tests.appraisal.rounds import at_hand, entered, judge_of, moved_to, planned, recusals_settled, rubric_made
+from tests.cast import person, unit
 from tests.once import told_once
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import Account
@@ -99,10 +90,10 @@ def begin(app):
 @told_once(int)
 def judged_by_two(lines: tuple[DraftLine, ...]) -> int:
     round_ = moved_to(planned(rubric=rubric_made(*lines, name=f"{len(lines)} 项")), Stage.APPLYING)
-    town = unit_named("西樵镇")
-    give_grant(account("mai"), Role.JUDGE, town, since=today(), until=None, reason="评审", by=None, at=now())
+    town = unit("西樵镇")
+    give_grant(person("mai"), Role.JUDGE, town, since=today(), until=None, reason="评审", by=None, at=now())
     for login in ("gu", "mai"):
-        appoint_judge(round_, account(login), background="群众代表", is_chair=False, by=account("lin"), at=now())
+        appoint_judge(round_, person(login), background="群众代表", is_chair=False, by=person("lin"), at=now())
     entered(round_, "东一", "西一")
     moved_to(recusals_settled(round_, RecusalState.DISMISSED), Stage.SCORING)
     db.session.commit()

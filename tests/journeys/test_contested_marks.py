@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.appraisal.rounds import account
+from tests.cast import person
 from tests.journeys.hands import go_on
 from tests.journeys.judging import calm, card, line, marks_of, tap
 from xiqiao.accounts.models import Account
@@ -167,7 +167,7 @@ class TestHandingIn:
             (sheet,) = db.session.scalars(whole_sheets())
             for indicator in judged_indicators(sheet.station.round):
                 entry = {"tier": "A", "yesno": "是", "survey": "8,1"}.get(indicator.kind.value, "0")
-                enter_mark(sheet, indicator, MarkEntry(entry, "都好"), by=account("gu"), at=now())
+                enter_mark(sheet, indicator, MarkEntry(entry, "都好"), by=person("gu"), at=now())
             db.session.commit()
         gu.open("/sheets/1")
         gu.context.route("**/marks/**", lambda route: route.abort())

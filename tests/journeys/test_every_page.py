@@ -11,18 +11,17 @@ from itertools import chain, groupby
 import pytest
 from flask_login import login_user
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from tests import engines
 from tests.actions import reopen
-from tests.appraisal.rounds import account, draft_received
+from tests.appraisal.rounds import draft_received
+from tests.cast import person
 from tests.journeys.browser_user import DESKTOP, PHONE, measures
 from tests.journeys.server import Server
 from tests.matters.telling import code_of, switch
 from tests.turns import TURNS, by_turns, turn
 from xiqiao.accounts.actions import issue_slip
 from xiqiao.accounts.cards import Card
-from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.practice_models import Sample
@@ -186,8 +185,7 @@ def everything_offered(app):
     ways = (*BAR, *BESIDE_MEETINGS, *chain(*GROUPS.values()))
     for login in (each.login for each in CAST):
         with app.test_request_context():
-            account = select(Account).where(Account.login == login).options(joinedload(Account.unit))
-            login_user(with_grants(db.session.scalars(account).one(), today()))
+            login_user(person(login))
             offered = dict.fromkeys(way.url for way in open_links(ways))
         yield from ((login, path) for path in [*offered, *OTHERS.get(login, ())])
 
@@ -196,7 +194,7 @@ def open_to_strangers(app):
     """Return the pages that a printed code leads to."""
     with app.app_context():
         switch(True)
-        slip, _ = issue_slip(account("mai"), by=account("axi"), at=now())
+        slip, _ = issue_slip(person("mai"), by=person("axi"), at=now())
         card = db.session.scalars(select(Card).where(Card.revoked_at.is_(None))).first().code
         paths = "/activate", f"/activate/{slip}", f"/c/{card}", f"/c/{card}/events/1", f"/s/{code_of()}"
         db.session.commit()

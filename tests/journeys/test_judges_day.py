@@ -12,7 +12,7 @@ from tests.appraisal.rounds import JUDGES, judge_account
 from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, let_in
 from tests.journeys.conftest import ARGUMENTS
-from tests.journeys.hands import photograph
+from tests.journeys.hands import noisy_photograph
 from tests.journeys.judging import SHORT, calm, line, marks_of, prepare, rate, tap
 from xiqiao.accounts.authentication import set_password
 from xiqiao.appraisal.models import Station
@@ -72,7 +72,9 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         page.get_by_role("link", name="西一服务站").click()
         expect(page.locator("[data-done]:visible")).to_have_text("2")
         rate(page, ("值班在岗", "站点标识"))
-        page.locator("fieldset.score-card:visible input[type=file]").last.set_input_files(photograph(1, (200, 250)))
+        page.locator("fieldset.score-card:visible input[type=file]").last.set_input_files(
+            noisy_photograph(1, (200, 250))
+        )
         expect(page.locator("fieldset.score-card:visible img")).to_have_count(1)
         page.get_by_role("button", name="提交").click()
         expect(page.get_by_text("✓ 交了。没有网络，先存在手机里，有网络自己发出去。")).to_be_visible()

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.hands import photograph
+from tests.journeys.hands import noisy_photograph
 from tests.journeys.judging import begin, calm, card, deduct, line, marks_of, prepare, tap
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import Photograph
@@ -51,7 +51,7 @@ def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker,
             const put = xiqiao.photographs.put;
             xiqiao.photographs.put = (...all) => new Promise(done => setTimeout(done, 1000)).then(() => put(...all));
         }""")
-        choose(gu, "公开栏", photograph(1, (1700, 100)), photograph(2, (100, 1700)), NO_PICTURE)
+        choose(gu, "公开栏", noisy_photograph(1, (1700, 100)), noisy_photograph(2, (100, 1700)), NO_PICTURE)
         gu.sees("正在保存照片，先别关这一页")
         gu.sees("通知.jpg：这里只收照片")
         gu.sees_not("正在保存照片")
@@ -81,7 +81,7 @@ def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker,
 def test_a_device_without_space_says_so_and_loses_no_mark(gu, house):
     gu.page.evaluate("() => { xiqiao.photographs.put = () => Promise.reject(new Error('full')); }")
     tap(gu, "公开栏", "−1")
-    choose(gu, "公开栏", photograph(1, SMALL))
+    choose(gu, "公开栏", noisy_photograph(1, SMALL))
     gu.sees("这台设备存不下照片，分数不受影响")
     expect(card(gu, "公开栏").get_by_role("link", name="照片")).to_be_visible()
     line(gu, "已保存")
@@ -94,7 +94,7 @@ def test_a_photograph_that_never_arrives_does_not_hold_up_the_sheet(walker, hous
     gu = walker("gu", size=PHONE).open("/sheets/day#s1")
     gu.context.route("**/photographs/**", lambda route: route.fulfill(status=413, body="too large"))
     tap(gu, "站点标识", "不扣")
-    choose(gu, "站点标识", photograph(1, SMALL))
+    choose(gu, "站点标识", noisy_photograph(1, SMALL))
     gu.press("提交")
     expect(gu.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ", timeout=30_000)
     gu.follow("站点")

@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.hands import photograph
+from tests.journeys.hands import noisy_photograph
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import ready
 
@@ -23,7 +23,7 @@ def test_pages_photographed_with_a_phone_appear_on_the_desk(walker, house):
     phone.arrives("拍照上传")
     phone.step("phone")
     for numbers in ((1, 2), (3,)):
-        phone.page.locator("#photo").set_input_files([photograph(number, (200, 250)) for number in numbers])
+        phone.page.locator("#photo").set_input_files([noisy_photograph(number, (200, 250)) for number in numbers])
         phone.sees(f"已收到 {numbers[-1]} 张")
 
     feng.sees("共 3 个附件")  # by itself, without anybody pressing anything

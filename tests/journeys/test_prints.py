@@ -3,11 +3,11 @@
 import subprocess
 
 from tests.appraisal.rounds import at_hand, judge_of
+from tests.cast import unit
 from tests.journeys.browser_user import PHOTOGRAPHS, photograph_of
 from tests.journeys.judging import LINES, judged_by_two
 from tests.matters import telling
 from tests.matters.deciding import consulted, meeting_held
-from tests.meetings.conftest import unit_named
 from tests.meetings.ready import a_vote, finalised, ready
 from tests.office_suite import sheets_of
 from tests.turns import by_turns
@@ -55,7 +55,7 @@ def ballots():
 def book_of_a_year():
     for month in range(1, 13):
         finalised("东一", day=today().replace(LAST_YEAR, month, 8), title=f"{month}月会")
-    return f"/meetings/books/{unit_named('东一').id}/book?year={LAST_YEAR}"
+    return f"/meetings/books/{unit('东一').id}/book?year={LAST_YEAR}"
 
 
 def form_of_a_decision():

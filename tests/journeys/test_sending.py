@@ -1,13 +1,11 @@
 """Feedback on a press of a button, and uploads of photographs."""
 
-import io
-
-from PIL import Image
 from playwright.sync_api import expect
 from sqlalchemy import select
 
+from tests.files.samples import picture
 from tests.journeys.browser_user import PHONE
-from tests.journeys.hands import photograph
+from tests.journeys.hands import noisy_photograph
 from tests.matters import telling
 from tests.matters.telling import code_of, switch
 from xiqiao.accounts.models import Account
@@ -64,15 +62,14 @@ def test_photographs_of_a_report_are_shrunk_and_go_on_after_a_break(walker, hous
         db.session.commit()
         station = f"/s/{code_of()}"
     house.app.config["MAX_CONTENT_LENGTH"] = 2_000_000
-    large = io.BytesIO()
-    Image.new("RGB", (1000, 800), "orange").save(large, "PNG", compress_level=0)
-    assert len(large.getvalue()) > house.app.config["MAX_CONTENT_LENGTH"]
+    large = picture("PNG", (1000, 800), compress_level=0)
+    assert len(large) > house.app.config["MAX_CONTENT_LENGTH"]
     villager = walker(size=PHONE, has_touch=True).open(station)
     villager.fill("什么事", "井盖松了")
     villager.forgiven = ("ERR_",)
     villager.page.route("**/photographs", lambda route: route.abort())
-    cover = {"name": "井盖.png", "mimeType": "image/png", "buffer": large.getvalue()}
-    villager.page.locator("#photo").set_input_files([cover, photograph(2, (200, 250))])
+    cover = {"name": "井盖.png", "mimeType": "image/png", "buffer": large}
+    villager.page.locator("#photo").set_input_files([cover, noisy_photograph(2, (200, 250))])
     villager.sees("没有传上去，会再试")
     villager.press("提交")
     villager.sees("传完会自动提交")

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.hands import photograph
+from tests.journeys.hands import noisy_photograph
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import ready
 from xiqiao.meetings.models import TaskNote
@@ -17,7 +17,7 @@ def test_uploads_go_on_after_a_break(walker, house):
         key = ready("东一").id
     feng = walker("feng", size=PHONE).open(f"/meetings/{key}/files").on_a_slow_line()
     scan = {"name": "签到表.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4\n" + b"0" * 40_000}
-    picture = photograph(1, (200, 250))
+    picture = noisy_photograph(1, (200, 250))
     text = {"name": "说明.exe", "mimeType": "application/octet-stream", "buffer": b"MZ"}
     feng.forgiven = ("ERR_",)
     with house.breaking():

@@ -8,9 +8,9 @@ from playwright.sync_api import expect
 from sqlalchemy import select, update
 
 from tests.calendar.conftest import published
+from tests.files.samples import photograph
 from tests.journeys.hands import Hands
 from tests.meetings.conftest import started
-from tests.meetings.ready import photograph
 from tests.members.people import enrol
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import today

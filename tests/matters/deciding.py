@@ -2,7 +2,8 @@
 
 from tests.actions import confirm
 from tests.cast import account
-from tests.matters.telling import ago, begun, done, edit, load, posted
+from tests.days import ago
+from tests.matters.telling import begun, done, edit, load, posted
 from tests.meetings.conftest import loaded as record_loaded
 from tests.meetings.ready import made_ready
 from tests.once import told_once

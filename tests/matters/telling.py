@@ -1,15 +1,14 @@
 """Matters for tests, prepared by the actions of the product."""
 
 import re
-from datetime import timedelta
 from decimal import Decimal
 
 import pytest
 from sqlalchemy import func, select
 
-from tests.cast import account, one, unit
+from tests.cast import account, one, person, unit
 from tests.database import InDatabase
-from xiqiao.accounts.grant_queries import with_grants
+from tests.days import ago, soon
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -115,13 +114,9 @@ def enter(person, key, **fields):
     return person.fill_in(f"/matters/{key}", step_url(InDatabase(person.app), key), **fields)
 
 
-def ago(days):
-    return today() - timedelta(days=days)
-
-
 def edit(matter, by="wen"):
     """Return the edit of somebody who has just opened the page of the matter. `by` None: a villager."""
-    return Edit(by and with_grants(account(by), today()), now(), matter.version)
+    return Edit(by and person(by), now(), matter.version)
 
 
 def refusal(act, *arguments, **keywords):
@@ -152,10 +147,6 @@ def objected(matter):
 def taken_up_again(matter):
     reopen(matter, "还是要办", edit(matter))
     return read_whole(matter)
-
-
-def soon(days):
-    return today() + timedelta(days=days)
 
 
 def plan(project, milestones, last=100, reason="雨季", to="樵东村", **facts):

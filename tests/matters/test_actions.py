@@ -6,9 +6,9 @@ from functools import partial
 import pytest
 
 from tests.cast import account, unit
+from tests.days import ago
 from tests.matters.telling import (
     accepted,
-    ago,
     begun,
     done,
     dropped,

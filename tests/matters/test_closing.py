@@ -3,8 +3,8 @@
 import pytest
 
 from tests.cast import unit
+from tests.days import ago
 from tests.matters.telling import (
-    ago,
     answered,
     done,
     dropped,

@@ -1,7 +1,8 @@
 """Pages on which a decision is begun and entered, also weeks after it was made."""
 
 from tests.cast import unit
-from tests.matters.telling import ago, enter, load, soon, step_url, taken_back
+from tests.days import ago, soon
+from tests.matters.telling import enter, load, step_url, taken_back
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.figures import complete_decisions

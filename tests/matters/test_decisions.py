@@ -6,8 +6,9 @@ import pytest
 from flask import current_app
 
 from tests.cast import unit
+from tests.days import ago
 from tests.matters.deciding import consulted, reviewed, voted
-from tests.matters.telling import ago, begun, done, dropped, edit, planned, posted, refusal
+from tests.matters.telling import begun, done, dropped, edit, planned, posted, refusal
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.closing import add_round

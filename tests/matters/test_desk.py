@@ -1,10 +1,10 @@
 """Lines of 办事 on the desk, for whoever holds a matter, whoever brought it, and the office once it is late."""
 
 from tests.cast import account, unit
+from tests.days import ago
 from tests.matters.telling import (
     LINE,
     accepted,
-    ago,
     answered,
     begun,
     done,

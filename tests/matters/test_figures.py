@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 
 from tests.cast import unit
+from tests.days import ago, soon
 from tests.matters.telling import (
     accepted,
-    ago,
     answered,
     done,
     dropped,
@@ -16,7 +16,6 @@ from tests.matters.telling import (
     objected,
     rejected,
     reported,
-    soon,
     taken_back,
     taken_up_again,
 )

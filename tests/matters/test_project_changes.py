@@ -5,8 +5,8 @@ from decimal import Decimal
 
 import pytest
 
+from tests.days import ago, soon
 from tests.matters.telling import (
-    ago,
     begun,
     chosen,
     done,
@@ -17,7 +17,6 @@ from tests.matters.telling import (
     planned,
     refusal,
     snapshot_today,
-    soon,
     taken_back,
     taken_up_again,
 )

@@ -9,7 +9,8 @@ import pytest
 from docx import Document
 from openpyxl import load_workbook
 
-from tests.matters.telling import ago, begun, chosen, done, enter, load, planned, reported, soon, step_url
+from tests.days import ago, soon
+from tests.matters.telling import begun, chosen, done, enter, load, planned, reported, step_url
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.matters.models import Track

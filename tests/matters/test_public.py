@@ -7,9 +7,11 @@ import pytest
 from sqlalchemy import update
 
 from tests.cast import one
+from tests.database import count_of
+from tests.days import ago
+from tests.files.samples import photograph
 from tests.matters.telling import (
     accepted,
-    ago,
     answered,
     begun,
     code_of,
@@ -22,7 +24,6 @@ from tests.matters.telling import (
     switch,
     taken_back,
 )
-from tests.meetings.ready import photograph
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.step_acts import add_note
@@ -108,7 +109,7 @@ def test_a_station_refuses_programs_and_more_reports_than_its_daily_limit(visito
     villager = visitor()
     page = villager.open(station)
     villager.submit(page, station, status=422, text="买药请点这里", website="http://example.com")
-    assert not in_db(lambda: db.session.query(Matter).count())
+    assert not in_db(lambda: count_of(Matter))
     visitor("hebo").fill_in("/matters/new", text="井盖松了")  # does not count
     for number in range(3):
         villager.submit(page, station, status=303, text=f"第 {number} 盏路灯不亮")

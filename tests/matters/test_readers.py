@@ -9,11 +9,11 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.conventions.routes import filled, rows
+from tests.log import log_entries
 from tests.matters.telling import enter, reported, step_url
 from tests.meetings.conftest import task_given
 from tests.outreach import telling as telling_outreach
 from tests.turns import by_turns
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, Track
@@ -166,12 +166,12 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
             cells = str(list(load_workbook(io.BytesIO(book.data)).active.values))
             assert "东一，" in cells or login == "jie"
             assert not any(word in cells for word in (NAME, PHONE, "井盖"))
-    log = in_db(lambda: "".join(entry.details + entry.ref_title for entry in db.session.scalars(select(Entry))))
+    log = in_db(lambda: "".join(entry.details + entry.ref_title for entry in log_entries()))
     assert (NAME in log, PHONE in log) == (False, False)
     shown = visitor("wen").fill_in(f"/matters/{key}", f"/matters/{key}/reporter", status=200)
     assert NAME in shown
     assert PHONE in shown
-    assert "matter.reporter_read" in in_db(lambda: [entry.act for entry in db.session.scalars(select(Entry))])
+    assert in_db(lambda: log_entries("matter.reporter_read"))
 
 
 def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in_db):

@@ -3,8 +3,9 @@
 import pytest
 
 from tests.cast import unit
+from tests.days import ago
 from tests.matters.deciding import consulted, record_begun
-from tests.matters.telling import accepted, ago, edit, funded, load, posted, refusal, reported, taken_back
+from tests.matters.telling import accepted, edit, funded, load, posted, refusal, reported, taken_back
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today

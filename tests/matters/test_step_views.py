@@ -2,14 +2,13 @@
 
 import io
 
-from sqlalchemy import select
-
 from tests.cast import unit
+from tests.days import ago
+from tests.log import log_entries
 from tests.matters.deciding import consulted
 from tests.matters.telling import (
     LAMP,
     accepted,
-    ago,
     answered,
     begun,
     chosen,
@@ -25,9 +24,7 @@ from tests.matters.telling import (
     step_url,
     unfolded,
 )
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.matters.steps import steps_now
 
@@ -76,7 +73,7 @@ def test_a_corrected_title_leaves_the_name_in_it_nowhere(visitor, in_db):
     assert "文化楼后面的臭水沟" in listed
     assert "李秀英" not in listed
     assert "没有符合条件的事项" in visitor("feng").open("/matters?words=李秀英"), "she reads the line, not the report"
-    assert "李秀英" not in in_db(lambda: "".join(db.session.scalars(select(Entry.details))))
+    assert "李秀英" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
 def test_a_matter_dropped_at_any_step_has_no_form_and_quotes_what_an_old_page_sent(visitor, in_db):

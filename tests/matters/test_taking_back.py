@@ -3,11 +3,11 @@
 import pytest
 from flask import current_app
 
-from tests.cast import account, unit
+from tests.cast import account, person, unit
+from tests.days import ago
 from tests.matters.deciding import ALL_FOR, finished, taken_over, voted
 from tests.matters.telling import (
     accepted,
-    ago,
     answered,
     begun,
     done,
@@ -23,7 +23,6 @@ from tests.matters.telling import (
     taken_back,
     taken_up_again,
 )
-from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.closing import rate
@@ -42,7 +41,7 @@ pytestmark = pytest.mark.usefixtures("context")
 
 
 def offered(matter, by="wen"):
-    return [step.name for step in steps_to_take_back(matter, with_grants(account(by), today()))]
+    return [step.name for step in steps_to_take_back(matter, person(by))]
 
 
 def defaults(matter):

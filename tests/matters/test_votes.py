@@ -7,6 +7,7 @@ from flask import current_app
 
 from tests.actions import confirm, reopen, void
 from tests.cast import one
+from tests.days import ago, soon
 from tests.matters.deciding import (
     all_there,
     consulted,
@@ -17,7 +18,7 @@ from tests.matters.deciding import (
     vote_in,
     voted,
 )
-from tests.matters.telling import ago, dropped, enter, load, refusal, soon, step_url, taken_back, taken_up_again
+from tests.matters.telling import dropped, enter, load, refusal, step_url, taken_back, taken_up_again
 from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import today
 from xiqiao.matters.queries import read_whole

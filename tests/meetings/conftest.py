@@ -6,19 +6,15 @@ from sqlalchemy import select
 from sqlalchemy.orm.attributes import instance_state
 
 from tests.actions import give_task, start_record
-from tests.calendar.conftest import at, unit_named
+from tests.calendar.conftest import at
+from tests.cast import unit
 from tests.once import told_once
-from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.meetings.queries import TASK_ORIGIN, WHOLE, load_meeting
-
-
-def ago(days: int) -> date:
-    return today() - timedelta(days)
 
 
 def kinds_of(*keys: str) -> list[Kind]:
@@ -49,7 +45,7 @@ def outlined(*units: str, kinds=("members_meeting",), day: date | None = None, s
         **{
             "title": "十一月党员大会",
             "kinds": kinds_of(*kinds),
-            "units": [unit_named(name) for name in units or ("东一",)],
+            "units": [unit(name) for name in units or ("东一",)],
             "starts_at": at(day, starts),
             "place": "东一党群服务站",
             **more,
@@ -70,13 +66,6 @@ def task_given(*units: str, owner="村外的人", due: date | None = None, probl
     task = give_task(meeting, meeting.sitting.items[0], order)
     db.session.commit()
     return db.session.scalars(select(Task).where(Task.id == task.id).options(*TASK_ORIGIN)).one()
-
-
-def logged(*acts: str) -> list[str]:
-    """Return the sentences of the log for these acts, the oldest first."""
-    return [
-        entry.sentence for entry in db.session.scalars(select(Entry).where(Entry.act.in_(acts)).order_by(Entry.seq))
-    ]
 
 
 @pytest.fixture

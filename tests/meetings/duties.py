@@ -4,8 +4,8 @@ from datetime import date
 
 from sqlalchemy import delete, update
 
-from tests.cast import account
-from tests.meetings.conftest import at, kinds_of, unit_named
+from tests.cast import account, unit
+from tests.meetings.conftest import at, kinds_of
 from tests.members.people import enrol
 from xiqiao.accounts.grants import give_grant
 from xiqiao.calendar.models import Event, EventState
@@ -37,7 +37,7 @@ def bare(*, is_planned=False):
 
 def enable(*names, on=date(YEAR, 1, 1)):
     for name in names:
-        unit_named(name).enabled_on = on
+        unit(name).enabled_on = on
     db.session.commit()
 
 
@@ -53,7 +53,7 @@ def final(short, on, *kinds, state=MeetingState.FINAL, title="会议", **more):
     sitting = Sitting(title=title, day=on, starts_at=at(on), kinds=kinds_of(*(kinds or ("members_meeting",))))
     meeting = Meeting(
         sitting=sitting,
-        unit=unit_named(short),
+        unit=unit(short),
         day=on,
         state=state,
         created_at=now(),
@@ -69,21 +69,21 @@ def final(short, on, *kinds, state=MeetingState.FINAL, title="会议", **more):
 
 
 def board(short="东一", shown=WHOLE):
-    return board_of([unit_named(short).path], shown, all_records=True)
+    return board_of([unit(short).path], shown, all_records=True)
 
 
 def sit_on_committee(short, people=3, since=date(YEAR, 1, 1)):
     """Fill the three posts of a committee with this number of people."""
-    unit = unit_named(short)
+    branch = unit(short)
     members = [enrol(f"{short}委员{number}", short=short) for number in range(people)]
     for number, kind in enumerate(SEATS):
         member = members[min(number, people - 1)]
-        db.session.add(Post(unit_id=unit.id, member_id=member.id, kind=kind, since=since, basis="选举"))
+        db.session.add(Post(unit_id=branch.id, member_id=member.id, kind=kind, since=since, basis="选举"))
     db.session.commit()
 
 
 def unit_id(in_db, short):
-    return in_db(lambda: unit_named(short).id)
+    return in_db(lambda: unit(short).id)
 
 
 def kind_id(in_db, key):
@@ -92,7 +92,7 @@ def kind_id(in_db, key):
 
 def grant(login, role, short):
     """Give a person one more role, from today on."""
-    give_grant(account(login), role, unit_named(short), since=today(), until=None, reason="兼任", by=None, at=now())
+    give_grant(account(login), role, unit(short), since=today(), until=None, reason="兼任", by=None, at=now())
 
 
 def rule_changed(rule, value, since):

@@ -6,11 +6,8 @@ from urllib.parse import unquote
 
 from docx import Document
 from openpyxl import load_workbook
-from sqlalchemy import select
 
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.meetings.documents.template_filling import example_record
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.votes.models import TALLIES
@@ -85,9 +82,3 @@ def sheets_in(answer, year):
         lines.append(f"# {sheet.title}")
         lines += ["|".join("" if cell is None else str(cell) for cell in row).rstrip("|") for row in sheet.values]
     return "\n".join(lines).replace(str(today()), "TODAY").replace(str(year), "YEAR")
-
-
-def logged(in_db, prefix: str) -> list[str]:
-    """Return actor and sentence of each entry of the log whose act begins so."""
-    entries = select(Entry).where(Entry.act.startswith(prefix)).order_by(Entry.seq)
-    return in_db(lambda: [entry.actor_name + entry.sentence for entry in db.session.scalars(entries)])

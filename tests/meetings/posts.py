@@ -13,9 +13,10 @@ from typing import Any
 from flask import current_app, url_for
 
 from tests.actions import give_task
-from tests.cast import account
-from tests.meetings.conftest import loaded, unit_named
-from tests.meetings.ready import photograph, ready, with_pages
+from tests.cast import account, unit
+from tests.files.samples import photograph
+from tests.meetings.conftest import loaded
+from tests.meetings.ready import ready, with_pages
 from tests.meetings.votes import polled
 from tests.members.people import enrol
 from tests.once import told_once
@@ -85,7 +86,7 @@ POSTS: dict[str, Callable[[Meeting], Fields]] = {
     "attendance.sheet": of_sheet,
     "minutes.mark_absent": of_absences,
     "attendance.refresh": lambda _: {},
-    "meeting.change_unit": lambda _: {"unit_id": unit_named("东二").id},
+    "meeting.change_unit": lambda _: {"unit_id": unit("东二").id},
     "minutes.save_facts": of_facts,
     "minutes.add": lambda _: {"title": "其他"},
     "minutes.save": of_item,

@@ -2,13 +2,10 @@
 
 import zlib
 from datetime import date, timedelta
-from io import BytesIO
-
-from PIL import Image
 
 from tests.actions import ask_confirmation, confirm
-from tests.cast import account
-from tests.cast import member as member_named
+from tests.cast import account, member
+from tests.files.samples import photograph
 from tests.meetings.conftest import committed, loaded, started
 from tests.members.people import enter
 from tests.once import told_once
@@ -32,13 +29,6 @@ BY_FIGURES = DecisionRule(
 )
 
 
-def photograph(colour: str = "white", size: tuple[int, int] = (300, 400)) -> bytes:
-    """Return a photograph of a page. Pages differ by colour."""
-    target = BytesIO()
-    Image.new("RGB", size, colour).save(target, "JPEG")
-    return target.getvalue()
-
-
 def page_called(name: str) -> Received:
     """Return an uploaded picture. Each name has a picture of its own."""
     return Received(name, inspect(photograph(size=(100 + zlib.crc32(name.encode()) % 1000, 100)), name))
@@ -57,7 +47,7 @@ def made_ready(meeting: Meeting, chair: str = "温家兴", absent: int = 1) -> M
         line.presence = Presence.PRESENT
     for line in [each for each in meeting.attendance if each.is_expected and each.name != chair][::-1][:absent]:
         line.presence, line.absence, line.note = Presence.ABSENT, AbsenceReason.ILLNESS, "住院"
-    meeting.chair_id, meeting.chair_name = member_named(chair).id, chair
+    meeting.chair_id, meeting.chair_name = member(chair).id, chair
     meeting.recorder_name = "冯月好"
     db.session.add(
         AgendaItem(
@@ -132,4 +122,4 @@ def a_vote(**more) -> Vote:
 
 def leaves(name, kind):
     """Register that a member died or left the Party today."""
-    enter(member_named(name), kind, str(today()))
+    enter(member(name), kind, str(today()))

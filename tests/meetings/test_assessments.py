@@ -2,9 +2,10 @@
 
 import pytest
 
+from tests.log import logged_facts
 from tests.meetings.conftest import committed, kinds_of
 from tests.meetings.duties import rule_changed
-from tests.meetings.votes import line_of, logged, mark, refusal, voters
+from tests.meetings.votes import field_refusal, line_of, mark, voters
 from xiqiao.core.clock import today
 from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment
@@ -36,13 +37,13 @@ def test_missing_grades_and_more_优秀_than_a_third_are_pointed_out(meeting):
         "还有 2 名正式党员没有评定等次（郭美玲、温家兴）。",
         "评定为优秀的 3 人，多于正式党员 8 人的 1/3（2 人）；一般不超过这个比例，请核对。",
     ]
-    assert logged("assessment.saved") == [("系统", 9), ("系统", 8)]
+    assert logged_facts("assessment.saved") == [("系统", 9), ("系统", 8)]
 
 
 def test_there_are_no_more_sheets_than_members_who_came_and_only_full_members_get_any(meeting):
     line_of(meeting, "何炳坤").is_entitled = False  # 留党察看 takes the vote, not the grade
-    assert "正式党员" in refusal(saved, meeting, 麦小苗={"basic": 1})
-    assert refusal(saved, meeting, 何炳坤={"excellent": 1, "qualified": 2, "unqualified": 3, "invalid": 5}) == (
+    assert "正式党员" in field_refusal(saved, meeting, 麦小苗={"basic": 1})
+    assert field_refusal(saved, meeting, 何炳坤={"excellent": 1, "qualified": 2, "unqualified": 3, "invalid": 5}) == (
         "excellent_3: 何炳坤：优秀 1 + 合格 2 + 基本合格 0 + 不合格 3 + 废票 5 = 11 票，多于到会的 10 人。"
     )
     meeting = saved(meeting, 李丽华={"basic": 10}, 何炳坤={"basic": 9}, 冯月好={"basic": 8})

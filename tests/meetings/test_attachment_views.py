@@ -7,10 +7,11 @@ import pytest
 from PIL import Image
 
 from tests.actions import confirm, reopen
-from tests.files.samples import pdf
+from tests.files.samples import pdf, photograph, transparent_picture
+from tests.log import logged
 from tests.meetings.conftest import loaded
-from tests.meetings.papers import logged
-from tests.meetings.ready import page_called, photograph, ready, with_pages
+from tests.meetings.ready import page_called, ready, with_pages
+from tests.visitor import links_on
 from xiqiao.files.secrecy import MARKED
 from xiqiao.meetings.attachments import last_removal
 from xiqiao.meetings.documents.record_papers import as_jpeg
@@ -35,13 +36,13 @@ def in_word():
     return Image.open(io.BytesIO(as_jpeg(loaded(1).files[0].file.digest)))
 
 
-def links(page):
-    return [link["href"] for link in page.document.all("a") if "/files/" in link["href"]]
+def file_links(page):
+    return [link for link in links_on(page) if "/files/" in link]
 
 
 def test_papers_are_added_shown_small_and_opened(feng, in_db):
     upload(feng, ("第一页.jpg", photograph(size=(1500, 2000))), ("扫描.pdf", pdf()))
-    picture, paper = links(feng.open(RECORD))
+    picture, paper = file_links(feng.open(RECORD))
     assert len(feng.client.get(f"{picture}?small=y").data) < len(feng.client.get(picture).data)
     assert feng.client.get(paper).data == pdf()
     assert in_db(in_word).size == (900, 1200)
@@ -50,9 +51,7 @@ def test_papers_are_added_shown_small_and_opened(feng, in_db):
 
 @pytest.mark.parametrize("mode", ["RGBA", "LA", "P"])
 def test_the_transparent_ground_of_a_picture_is_white_in_word(feng, in_db, mode):
-    picture = io.BytesIO()
-    Image.new("RGBA", (40, 40)).convert(mode).save(picture, "PNG")
-    upload(feng, ("透明.png", picture.getvalue()))
+    upload(feng, ("透明.png", transparent_picture("PNG", mode)))
     assert in_db(in_word).getpixel((0, 0)) == (255, 255, 255)
 
 
@@ -82,7 +81,7 @@ def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in
     feng.open(f"{FILES}/1", status=404)
     assert in_db(lambda: last_removal(loaded(other))) is None
     assert "共 2 个附件" in feng.post(f"{FILES}/putting-back", htmx=True)
-    assert logged(in_db, "meeting.file")[2:] == [
+    assert in_db(lambda: logged("meeting.file"))[2:] == [
         "冯月好给会议记录 十一月党员大会 添加了附件 三.jpg（电脑上传）",
         "冯月好从会议记录 十一月党员大会 去掉了附件 二.jpg",
         "冯月好从会议记录 十一月党员大会 去掉了附件 一.jpg",
@@ -92,7 +91,7 @@ def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in
 
 def test_who_may_read_the_record_opens_its_papers_and_nobody_else(visitor, feng, in_db):
     upload(feng, ("一.jpg", photograph()))
-    (path,) = links(feng.open(RECORD))
+    (path,) = file_links(feng.open(RECORD))
     for login, status in (("ji", 200), ("liang", 200), ("hebo", 404), ("jie", 404), ("axi", 404)):
         assert visitor(login).client.get(path).status_code == status, login
     assert visitor().client.get(path).status_code == 303
@@ -109,7 +108,7 @@ def test_papers_of_a_record_with_criticism_are_for_the_branch_and_the_office(vis
     visitor("liang").open(FILES, status=403)  # although he keeps records
     visitor("liang").post(f"{RECORD}/phone", status=403)
     in_db(lambda: confirm(loaded(1)))
-    path, (frozen_path,) = f"{FILES}/1", links(visitor("feng").open(VERSION))
+    path, (frozen_path,) = f"{FILES}/1", file_links(visitor("feng").open(VERSION))
     for login, reads in (("feng", True), ("mai", True), ("liang", False)):
         somebody = visitor(login)
         for address in (path, f"{path}?small=y", frozen_path, f"/meetings/photographs/{digest}"):
@@ -130,7 +129,7 @@ def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_ta
         confirm(meeting)
         reopen(meeting, "换一张清楚的")
     feng.post(f"{FILES}/1/removal", status=303)
-    first, second = links(feng.open(VERSION))
+    first, second = file_links(feng.open(VERSION))
     assert feng.client.get(first).data == page_called("一.jpg").inspected.content
     assert feng.client.get(second).data == page_called("二.jpg").inspected.content
     assert re.search(r"一.jpg [^，]*，冯月好 SHA", visitor("liang").open(VERSION).words)
@@ -150,7 +149,7 @@ def test_the_check_against_the_paper_says_who_and_when_and_can_be_taken_back(vis
     wen.post(CHECKING, act="undo")
     wen.post(CHECKING, status=409, act="undo")
     assert "已与纸质记录核对" not in feng.open(RECORD)
-    assert logged(in_db, "meeting.")[-2:] == [
+    assert in_db(lambda: logged("meeting."))[-2:] == [
         "冯月好与纸质记录核对了会议记录 十一月党员大会",
         "温家兴撤销了会议记录 十一月党员大会 的已核对",
     ]

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.meetings.votes import refusal
+from tests.meetings.votes import field_refusal
 from xiqiao.meetings.attendance import AbsenceReason, Attendance, Counts, Presence, counts, unmarked
 from xiqiao.meetings.attendance_actions import AttendanceMark, read_fingerprints, refuse_mark
 
@@ -51,7 +51,7 @@ def test_figures(options, present, entitled, entitled_present):
 )
 def test_marks_that_contradict_each_other_are_refused_at_their_field(presence, marks, words):
     mark = AttendanceMark(7, presence, **marks)
-    assert words in refusal(refuse_mark, mark, name="甲", meeting_day=date(2026, 5, 4), today=date(2026, 5, 6))
+    assert words in field_refusal(refuse_mark, mark, name="甲", meeting_day=date(2026, 5, 4), today=date(2026, 5, 6))
 
 
 def test_fingerprints_without_an_id_are_skipped():

@@ -4,8 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from tests.meetings.conftest import ago, loaded
-from tests.meetings.votes import logged, swap_of, versions
+from tests.days import ago
+from tests.log import logged_facts
+from tests.meetings.conftest import loaded
+from tests.meetings.votes import swap_of, versions
 from tests.members.people import enrol
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
@@ -58,7 +60,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(feng, marks, 
     assert "（线上，19:50" in feng.open("/meetings/1/documents/print")
     feng.fill_in(SHEET, act="save")
     with in_db:
-        assert logged("meeting.attendance_marked") == [("冯月好", 2), ("冯月好", 1)]
+        assert logged_facts("meeting.attendance_marked") == [("冯月好", 2), ("冯月好", 1)]
         assert loaded(1).version == 3, "a save without a change is none"
     feng.fill_in(SHEET, act="rest", **of(GUAN, made_up_on=today()), **of(LI, note="带了孙女"))
     stored = marks()
@@ -146,4 +148,4 @@ def test_an_outdated_roll_is_pointed_out_and_refreshed(feng, in_db):
     assert feng.submit(page, "/meetings/1/roll").location == SHEET
     assert "名册已重新核对，加入黄示例。" in feng.open(SHEET)
     assert "没有变化" in feng.open(feng.post("/meetings/1/arrivals").location), "the former button"
-    assert in_db(lambda: logged("meeting.roll_refreshed")) == [("冯月好", "黄示例", "无"), ("冯月好", "无", "无")]
+    assert in_db(lambda: logged_facts("meeting.roll_refreshed")) == [("冯月好", "黄示例", "无"), ("冯月好", "无", "无")]

@@ -2,14 +2,13 @@
 
 import pytest
 from flask import current_app
-from sqlalchemy import func, select
 
 from tests.actions import confirm, usual, void
 from tests.cast import member
+from tests.database import count_of
 from tests.meetings.conftest import loaded
 from tests.meetings.posts import POSTS, TRIED_ELSEWHERE, full_record, sound_post
 from xiqiao.audit.models import Entry
-from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.snapshot import digest_now
 from xiqiao.meetings.transitions import archive
@@ -36,7 +35,7 @@ def wen(visitor, in_db):
 def stored():
     """Return everything that a post could change, and the length of the log."""
     meeting = loaded(1)
-    return digest_now(meeting), meeting.state, len(meeting.versions), db.session.scalar(select(func.count(Entry.seq)))
+    return digest_now(meeting), meeting.state, len(meeting.versions), count_of(Entry)
 
 
 def test_every_address_of_a_record_that_takes_a_post_is_tried(context):

@@ -5,9 +5,11 @@ from datetime import date, timedelta
 
 from tests.actions import cancel_event, give_task, reopen, start_record, void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import ago, at, committed, kinds_of, loaded, outlined, started, task_given, unit_named
+from tests.cast import unit
+from tests.days import ago
+from tests.meetings.conftest import at, committed, kinds_of, loaded, outlined, started, task_given
 from tests.meetings.ready import finalised
-from tests.meetings.votes import refusal
+from tests.meetings.votes import field_refusal
 from tests.members.people import enrol
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
 from xiqiao.calendar.models import Event, EventState
@@ -85,11 +87,11 @@ def test_the_monthly_guide_stands_beside_the_record_and_not_in_it(person):
 
 def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
     """That it ends may have been decided there."""
-    branch = unit_named("东一")
+    branch = unit("东一")
     branch.ended_on, branch.ending = ago(2), Ending.DISSOLVED
     assert start_record(outlined("东一", day=ago(2)))
-    assert "后已经不在" in refusal(start_record, outlined("东一", day=ago(1)))
-    assert "后已经不在" in refusal(move_to_unit, started("东二", day=ago(1)), branch, by=None, at=now())
+    assert "后已经不在" in field_refusal(start_record, outlined("东一", day=ago(1)))
+    assert "后已经不在" in field_refusal(move_to_unit, started("东二", day=ago(1)), branch, by=None, at=now())
 
 
 def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbers(context):
@@ -103,7 +105,7 @@ def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbe
 def test_a_void_record_leaves_its_joint_sitting_and_is_not_corrected(start):
     meeting = start("东一", "东二")
     void(meeting, "重复")
-    assert "已作废" in refusal(correct, meeting, chair_name="何炳坤")
+    assert "已作废" in field_refusal(correct, meeting, chair_name="何炳坤")
     assert sibling_records(loaded(2)) == []
 
 
@@ -132,17 +134,17 @@ def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(person):
     (own,), (other,) = start_record(outlined(), event=event, by=feng), start_record(outlined("东二"), event=event)
     assert (own.recorder_id, own.created_by_name) == (feng.member_id, "冯月好")
     joint, cancelled = started("西一", "东二"), published("东一")
-    assert "东一已经有这次活动" in refusal(start_record, outlined(), event=event)
-    assert "东一已经有这次活动" in refusal(move_to_unit, loaded(other.id), unit_named("东一"), by=None, at=now())
-    assert "东二已经有这次活动" in refusal(link_event, loaded(joint.id), event, by=feng, at=now())
+    assert "东一已经有这次活动" in field_refusal(start_record, outlined(), event=event)
+    assert "东一已经有这次活动" in field_refusal(move_to_unit, loaded(other.id), unit("东一"), by=None, at=now())
+    assert "东二已经有这次活动" in field_refusal(link_event, loaded(joint.id), event, by=feng, at=now())
     cancel_event(cancelled, "台风")
     for unheld in (cancelled, Event(state=EventState.DRAFT)):
-        assert "不能开始记录" in refusal(start_record, outlined(), event=unheld)
+        assert "不能开始记录" in field_refusal(start_record, outlined(), event=unheld)
 
 
 def test_a_record_is_begun_from_an_hour_before_its_meeting_until_ten_years_after(context):
     outline = outlined()
     for distance in (timedelta(hours=-1), timedelta(days=3660)):
         refuse_outline(outline, outline.starts_at + distance)
-    assert "还没有开" in refusal(start_record, outline, at=outline.starts_at - timedelta(minutes=61))
-    assert "结束时间" in refusal(start_record, outlined(ends_at=outline.starts_at))
+    assert "还没有开" in field_refusal(start_record, outline, at=outline.starts_at - timedelta(minutes=61))
+    assert "结束时间" in field_refusal(start_record, outlined(ends_at=outline.starts_at))

@@ -4,8 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
+from tests.log import logged_facts
 from tests.meetings.conftest import at, committed, kinds_of
-from tests.meetings.votes import line_of, logged, mark, polled, refusal, set_rule
+from tests.meetings.votes import field_refusal, line_of, mark, polled
+from tests.rulebook.rules import set_rule
 from xiqiao.meetings.readiness import finalising_errors
 from xiqiao.meetings.votes.deciding import correct_vote, take_vote, withdraw_vote
 from xiqiao.meetings.votes.display import ShownVote, shown_votes
@@ -86,7 +88,7 @@ def test_a_vote_has_to_fit_its_rule_and_its_meeting(meeting):
         ("admission", {"in_favour": 8, "issued": 8}, "发出和收回"),
         ("admission", {"in_favour": 8, "written_against": 1, "written_abstained": 1}, "书面意见 2"),
     ):
-        assert words in refusal(taken, meeting, decision, **figures)
+        assert words in field_refusal(taken, meeting, decision, **figures)
 
 
 def test_ballots_follow_from_the_votes_where_everybody_returned_one(meeting):
@@ -106,7 +108,7 @@ def test_an_election_stores_the_result_of_each_candidate(meeting):
         CandidateResult("丙同志", 7),
         CandidateResult("丁", 1),
     ]
-    assert "发出和收回" in refusal(taken, meeting, "election", seats=4, candidates=stood[2:], invalid=1)
+    assert "发出和收回" in field_refusal(taken, meeting, "election", seats=4, candidates=stood[2:], invalid=1)
     vote = taken(meeting, "election", seats=4, candidates=stood, invalid=1, teller="丁")
     assert [vote.against_and_abstained(one) for one in vote.candidates] == [(1, 1), (0, 1), (0, 0), ("—", "—")]
     deferred = taken(meeting, "election", seats=2, candidates=stood[2:], issued=8, returned=8, is_deferred=True)
@@ -119,7 +121,7 @@ def test_an_election_stores_the_result_of_each_candidate(meeting):
         "当选 3 人",
         ["候选人 ", "丁：只写", "计票人丁"],
     )
-    assert logged("vote.")[0] == ("系统", vote.sentence, "修村道")
+    assert logged_facts("vote.")[0] == ("系统", vote.sentence, "修村道")
 
 
 def test_nobody_votes_before_or_after_the_meeting(meeting):

@@ -8,7 +8,8 @@ import pytest
 from tests.actions import close_task, give_task, reopen
 from tests.calendar.conftest import published
 from tests.cast import account, member
-from tests.meetings.conftest import ago, loaded, started
+from tests.days import ago
+from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import WHOLE, bare, begin, board, enable, final, grant, rule_changed
 from tests.members.people import enter
 from xiqiao.accounts.roles import Role

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import delete, false, update
 
-from tests.meetings.conftest import unit_named
+from tests.cast import unit
 from tests.meetings.duties import (
     WHOLE,
     YEAR,
@@ -54,7 +54,7 @@ def test_before_the_first_day_of_use_a_record_counts_but_none_is_asked_for():
     begin(date(YEAR, 11, 12))
     final("东一", date(YEAR, 3, 5), "party_day", source=Source.WORKBOOK)
     final("东一", date(YEAR, 4, 5), "party_day", state=MeetingState.DRAFT)
-    branch, found = unit_named("东一"), board()
+    branch, found = unit("东一"), board()
     late = late_duties([branch.path], date(YEAR + 1, 1, 5))
     assert {duty.period.label_in_year for duty in late} == {"11月", "12月", "第4季度", "全年"}
     assert [duty.is_met for duty in counted(found, "party_day")] == [True, False, False]
@@ -63,9 +63,9 @@ def test_before_the_first_day_of_use_a_record_counts_but_none_is_asked_for():
 
 
 def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branchs_board():
-    create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit_named("东一"), founded_on=date(YEAR, 2, 1))
+    create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit("东一"), founded_on=date(YEAR, 2, 1))
     assert counted(board(), "group_meeting", "东一新小组") == []
-    assert branches_not_enabled(unit_named("东一新小组")) == ["东一"]
+    assert branches_not_enabled(unit("东一新小组")) == ["东一"]
     enable("东一", on=date(YEAR, 4, 1))
     final("东一新小组", date(YEAR, 5, 3), "group_meeting")
     for short in ("东一", "东一新小组"):
@@ -80,7 +80,7 @@ def test_functional_branches_and_villages_owe_nothing():
         UnitKind.RESIDENTIAL_BRANCH,
         "功能型小区支部",
         "小区支部",
-        unit_named("樵园社区"),
+        unit("樵园社区"),
         is_functional=True,
         enabled_on=WHOLE.since,
     )
@@ -89,7 +89,7 @@ def test_functional_branches_and_villages_owe_nothing():
     assert "樵东村" not in {duty.debtor.name for duty in board("樵东村").duties}
     functional.enabled_on = None
     assert branches_not_enabled(functional) == []
-    assert branches_not_enabled(unit_named("樵东村")) == ["东一", "东二"]
+    assert branches_not_enabled(unit("樵东村")) == ["东一", "东二"]
 
 
 @pytest.mark.both_engines
@@ -137,14 +137,14 @@ def test_the_board_of_the_town_takes_few_reads_and_is_cached_until_one_of_its_ta
 
 def test_a_branch_that_ended_owes_until_it_ended():
     enable("东一")
-    unit = unit_named("东一")
-    unit.ended_on, unit.ending, unit.ending_basis = date(YEAR, 7, 15), Ending.DISSOLVED, "撤销"
-    db.session.query(UnitState).filter_by(unit_id=unit.id).update({"until": date(YEAR, 7, 15)})
+    branch = unit("东一")
+    branch.ended_on, branch.ending, branch.ending_basis = date(YEAR, 7, 15), Ending.DISSOLVED, "撤销"
+    db.session.query(UnitState).filter_by(unit_id=branch.id).update({"until": date(YEAR, 7, 15)})
     db.session.commit()
     assert [duty.period.since.month for duty in counted(board(), "party_day")] == [1, 2, 3, 4, 5, 6]
-    unit.enabled_on = None
-    assert branches_not_enabled(unit_named("樵东村")) == ["东二"]
-    assert unit.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
+    branch.enabled_on = None
+    assert branches_not_enabled(unit("樵东村")) == ["东二"]
+    assert branch.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
 
 
 def test_meetings_are_asked_for_from_the_first_enabled_unit_on_and_always_for_the_last_quarter():
@@ -156,13 +156,13 @@ def test_meetings_are_asked_for_from_the_first_enabled_unit_on_and_always_for_th
     ):
         enable("东一", on=enabled_on)
         assert asked_period(["/"], date(YEAR, 5, 9)) == Period(since, months)
-    assert asked_period([unit_named("东二").path], date(YEAR, 5, 9)).months == 6
+    assert asked_period([unit("东二").path], date(YEAR, 5, 9)).months == 6
 
 
 def test_completion_counts_whole_periods_and_a_village_sums_up_its_branches():
     enable("东一", "东二")
     final("东一", date(YEAR, 3, 31), "party_day")
-    village, branch = unit_named("樵东村"), unit_named("东一")
+    village, branch = unit("樵东村"), unit("东一")
     found = completion_by_unit(PARTY_DAY, [village, branch], date(YEAR, 1, 2), date(YEAR, 4, 29))
     assert found[branch.id] == (1, 2, ("2026年2月 东一 主题党日：没有记录", "2026年3月 东一 主题党日：2026年3月31日"))
     assert found[village.id][:2] == (1, 4)

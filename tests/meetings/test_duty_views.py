@@ -6,7 +6,9 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.meetings.conftest import loaded, logged, started, unit_named
+from tests.cast import unit
+from tests.log import log_entries, logged
+from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import YEAR, bare, enable, final, grant, sit_on_committee, unit_id
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import today
@@ -30,7 +32,7 @@ def branch(in_db):
     with in_db:
         bare()
         enable("东一", "东二", on=date(BEFORE, 1, 1))
-        return unit_named("东一").id
+        return unit("东一").id
 
 
 def test_the_entry_leads_a_recorder_to_the_branch_a_secretary_to_the_village_and_the_office_to_the_town(visitor, in_db):
@@ -125,7 +127,7 @@ def test_the_office_waives_a_duty_with_a_reason_and_takes_it_back(visitor, branc
     assert zhou.fill_in(answer.location, f"{path}/withdrawal").location == answer.location
     assert in_db(lambda: db.session.scalars(select(Waiver.by_name)).all()) == ["周小敏"] * 2
     name = "中共西樵镇樵东村东一经济社支部委员会"
-    assert in_db(lambda: logged("duty.waived", "duty.unwaived")[2:]) == [
+    assert in_db(lambda: [entry.sentence for entry in log_entries("duty.waived", "duty.unwaived")[2:]]) == [
         f"{name} {BEFORE}年5月的主题党日免计：全体参加防汛",
         f"取消 {name} {BEFORE}年5月的主题党日免计（原因原为：全体参加防汛）",
     ]

@@ -6,9 +6,11 @@ from tests.actions import cancel_event
 from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
 from tests.cast import account
-from tests.meetings.conftest import ago, loaded, logged, started
+from tests.days import ago
+from tests.log import logged
+from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import bare, enable, final
-from tests.meetings.votes import refusal
+from tests.meetings.votes import field_refusal
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.meetings.event_records import (
@@ -108,4 +110,4 @@ def test_an_event_is_held_while_a_final_record_is_linked(person):
     assert [records_to_choose(each) for each in (event, cancelled, published("东一"))] == [None] * 3
     unlink_event(loaded(draft), cancelled, **acting)
     assert loaded(draft).sitting.event_id == event.id
-    assert "还没有开始" in refusal(link_event, loaded(done), published("东一"), **acting)
+    assert "还没有开始" in field_refusal(link_event, loaded(done), published("东一"), **acting)

@@ -7,8 +7,9 @@ from operator import attrgetter, itemgetter
 import pytest
 
 from tests.actions import reopen
-from tests.cast import one
-from tests.meetings.conftest import committed, kinds_of, loaded, logged, unit_named
+from tests.cast import one, unit
+from tests.log import logged
+from tests.meetings.conftest import committed, kinds_of, loaded
 from tests.meetings.duties import YEAR, bare, enable, final, kind_id, unit_id
 from tests.meetings.papers import name_of
 from tests.meetings.posts import of_facts
@@ -56,7 +57,7 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
     ]
     answer = feng.fill_in(path, starts="19:07", **fields)
     assert in_db(lambda: logged("meeting.briefed")) == [
-        f"简录会议 支部党员大会（{day(ON)}），应到 12 实到 10，材料在{PAPER}"
+        f"冯月好简录会议 支部党员大会（{day(ON)}），应到 12 实到 10，材料在{PAPER}"
     ]
     shown = feng.open(answer.location)
     for words in ("简录（纸质另存）", PAPER, "应到 12 人，实到 10 人", f"支部党员大会，{ON.year}年第2季度", "19:07"):
@@ -71,7 +72,7 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
 
 
 def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visitor, path, fields):
-    by_roll = in_db(lambda: expected_by_roll(unit_named("东一"), kinds_of("members_meeting"), ON))
+    by_roll = in_db(lambda: expected_by_roll(unit("东一"), kinds_of("members_meeting"), ON))
     feng, fields["present"] = visitor("feng"), "1"
     del fields["expected"]
     answer = feng.fill_in(path, **fields)

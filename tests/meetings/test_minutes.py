@@ -4,9 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.meetings.conftest import ago, loaded, task_given
+from tests.days import ago
+from tests.log import logged_facts
+from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import a_vote
-from tests.meetings.votes import logged, refusal
+from tests.meetings.votes import field_refusal
 from xiqiao.core.clock import now
 from xiqiao.meetings.minutes import add_item, mentions_criticism, only_item, remove_item, write_item
 from xiqiao.meetings.models import AgendaItem, Task
@@ -32,7 +34,7 @@ def test_a_run_of_saves_by_one_person_is_logged_once(start, person):
     item = add_item(meeting, "修路", by=feng, at=begun)
     for by, minutes, text in ((feng, 1, "甲"), (feng, 31, "乙"), (feng, 62, "丙"), (wen, 63, "丁"), (feng, 64, "丁")):
         write_item(meeting, item, {"text": text}, drawn_from=item.version, by=by, at=begun + timedelta(minutes=minutes))
-    assert logged("meeting.item_") == [("冯月好", "修路"), ("冯月好", 2), ("冯月好", 2), ("温家兴", 2)]
+    assert logged_facts("meeting.item_") == [("冯月好", "修路"), ("冯月好", 2), ("冯月好", 2), ("温家兴", 2)]
     assert (item.version, item.changed_by_name, item.changed_at) == (5, "温家兴", begun + timedelta(minutes=63))
     write_item(meeting, item, {"text": "互评"}, drawn_from=5, by=None, at=begun)
     assert item.is_criticism
@@ -44,10 +46,10 @@ def test_only_an_empty_item_is_removed_and_an_agenda_has_a_limit(context):
     meeting.votes.append(a_vote(item_id=with_vote.id))
     written.points, meeting.checked_at = "同意", now()
     for item in (with_task, with_vote, written):
-        assert "删除" in refusal(remove_item, meeting, item, by=None)
-    assert refusal(add_item, meeting, "其他", by=None, at=now()) == "title: 一次会议最多 60 项议题。"
+        assert "删除" in field_refusal(remove_item, meeting, item, by=None)
+    assert field_refusal(add_item, meeting, "其他", by=None, at=now()) == "title: 一次会议最多 60 项议题。"
     remove_item(meeting, empty, by=None)
-    assert (logged("meeting.item_removed"), meeting.checked_at) == ([("系统", "3")], None)
+    assert (logged_facts("meeting.item_removed"), meeting.checked_at) == ([("系统", "3")], None)
     assert add_item(meeting, "其他", by=None, at=now()).position == 61
 
 

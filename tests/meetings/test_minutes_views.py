@@ -4,8 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from tests.log import logged_facts
 from tests.meetings.conftest import kinds_of, loaded
-from tests.meetings.votes import logged, swap_of, versions
+from tests.meetings.votes import swap_of, versions
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import MeetingState
 
@@ -93,7 +94,7 @@ def test_items_are_added_moved_and_removed_and_an_old_page_writes_into_no_other(
     assert "已删除议题“修路”" in feng.open(feng.post(f"{SECOND}/removal").location)
     refused = feng.submit(page, SECOND, status=409, **typed(2, text="先修东边。\n再修西边。"))
     assert ("刚被别人删除" in refused, "再修西边。" in refused, stored("text")) == (True, True, ["", ""])
-    assert in_db(lambda: logged("meeting.item_")) == [("冯月好", "其他"), ("冯月好", "修路")]
+    assert in_db(lambda: logged_facts("meeting.item_")) == [("冯月好", "其他"), ("冯月好", "修路")]
     feng.open("/meetings/1/changes", 204)
 
 

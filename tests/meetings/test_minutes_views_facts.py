@@ -4,8 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from tests.meetings.conftest import ago, kinds_of, loaded
-from tests.meetings.votes import logged, versions
+from tests.days import ago
+from tests.log import logged_facts
+from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.votes import versions
 from xiqiao.core.clock import today
 
 MINUTES, FACTS = "/meetings/1/minutes", "/meetings/1/facts"
@@ -58,7 +60,7 @@ def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_d
     feng.fill_in(MINUTES, FACTS, htmx=True, status=204, act="save", **typed)
     page = feng.open(MINUTES)
     assert ("已保存。东一名册：加入冯月好" in page, page.html.count("meeting:1:facts")) == (True, 2), "the draft may go"
-    assert in_db(lambda: logged("meeting.facts_changed"))[0][0] == "冯月好"
+    assert in_db(lambda: logged_facts("meeting.facts_changed"))[0][0] == "冯月好"
     assert shown(feng).items() >= (typed | {"title": "支部党员大会"}).items(), "a title made of the kind follows it"
     assert in_db(lambda: (loaded(1).chair_id, loaded(1).recorder_id)) == (7, 3)
     feng.fill_in(MINUTES, FACTS, title="商量修路")

@@ -6,10 +6,13 @@ from datetime import timedelta
 import pytest
 
 from tests.actions import confirm
-from tests.meetings.conftest import ago, loaded, started
+from tests.cast import member
+from tests.days import ago
+from tests.log import logged
+from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import rule_changed
-from tests.meetings.papers import ADMITTED, logged, name_of, words_of
-from tests.meetings.ready import a_vote, criticised, finalised, member_named, ready
+from tests.meetings.papers import ADMITTED, name_of, words_of
+from tests.meetings.ready import a_vote, criticised, finalised, ready
 from xiqiao.core.clock import today
 from xiqiao.core.paper import text_of
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers
@@ -26,7 +29,7 @@ def with_votes_and_grades():
     meeting = ready("东一")
     meeting.votes += [a_vote(), a_vote(position=2, subject="接收梁某", **ADMITTED)]
     meeting.assessments.append(
-        Assessment(position=1, name="何炳坤", member_id=member_named("何炳坤").id, grade=Grade.EXCELLENT)
+        Assessment(position=1, name="何炳坤", member_id=member("何炳坤").id, grade=Grade.EXCELLENT)
     )
     confirm(meeting)
     return meeting
@@ -102,7 +105,7 @@ def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(vi
         feng.open(f"{address}/{path}", status=404)
     assert 'id="vote-2"' in feng.open("/meetings/1")
     feng.client.get("/meetings/1/versions/1/record.docx")
-    assert logged(in_db, "access.") == [
+    assert in_db(lambda: logged("access.")) == [
         "冯月好导出了会议 十一月党员大会 的会议记录，内有 1 人的测评票数和等次",
         "冯月好导出了会议 十一月党员大会 的民主评议汇总表，1 人",
         "冯月好导出了会议 十一月党员大会 的民主评议汇总表，1 人",
@@ -114,7 +117,7 @@ def test_a_record_without_grades_has_no_summary_and_leaves_no_trace(visitor, beg
     address, feng = f"/meetings/{begin()}/documents", visitor("feng")
     assert "没有登记民主测评" in feng.open(f"{address}/assessment-summary", status=409)
     assert re.match("草稿，.+ 冯月好打印", words_of(feng.client.get(f"{address}/record.docx").data))
-    assert logged(in_db, "access.") == []
+    assert in_db(lambda: logged("access.")) == []
 
 
 @pytest.mark.parametrize("kind", ["life_meeting", "member_review"])

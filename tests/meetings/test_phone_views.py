@@ -7,12 +7,12 @@ import pytest
 from sqlalchemy import select, update
 
 from tests.actions import confirm
-from tests.cast import account, one
-from tests.files.samples import pdf
-from tests.meetings.conftest import loaded, started, unit_named
-from tests.meetings.papers import logged
-from tests.meetings.ready import photograph, ready
-from tests.meetings.votes import set_rule
+from tests.cast import account, one, unit
+from tests.files.samples import pdf, photograph
+from tests.log import logged
+from tests.meetings.conftest import loaded, started
+from tests.meetings.ready import ready
+from tests.rulebook.rules import set_rule
 from tests.visitor import HTMX
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
@@ -93,7 +93,9 @@ def test_the_phone_closes_its_code_and_counts_anew_with_the_next(code, phone, in
     form = send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
     hand.open(code, status=404)
-    assert logged(in_db, "meeting.phone_closed") == ["冯月好会议记录 十一月党员大会 的手机上传二维码失效：手机端已完成"]
+    assert in_db(lambda: logged("meeting.phone_closed")) == [
+        "冯月好会议记录 十一月党员大会 的手机上传二维码失效：手机端已完成"
+    ]
     second = in_db(new_code)
     send(hand, second, photograph("red"))
     phone().open(second, status=404)  # a photograph that was there already binds the code too
@@ -114,7 +116,7 @@ def disable_issuer():
 
 
 def remove_role():
-    db.session.execute(update(Grant).values(unit_id=unit_named("西一").id).filter_by(role=Role.RECORDER))
+    db.session.execute(update(Grant).values(unit_id=unit("西一").id).filter_by(role=Role.RECORDER))
 
 
 @pytest.mark.parametrize("end", [expire, finalise, disable_issuer, remove_role])
@@ -138,7 +140,7 @@ def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, code, ph
     phone().open(second)
     feng.post("/meetings/1/phone/closing")
     phone().open(second, status=404)
-    assert logged(in_db, "meeting.phone_closed") == [
+    assert in_db(lambda: logged("meeting.phone_closed")) == [
         "冯月好会议记录 十一月党员大会 的手机上传二维码失效：重新生成了二维码",
         "冯月好会议记录 十一月党员大会 的手机上传二维码失效：记录人关闭",
     ]
@@ -169,7 +171,7 @@ def test_the_code_stands_in_no_table_and_in_no_line_of_the_log(code, phone, in_d
             [vars(row) for model in (Entry, PhoneUpload) for row in db.session.scalars(select(model))]
         )
         until = moment(one(PhoneUpload).expires_at)
-    assert logged(in_db, "meeting.")[-2:] == [
+    assert in_db(lambda: logged("meeting."))[-2:] == [
         f"冯月好为会议记录 十一月党员大会 生成了手机拍照上传的二维码，{until} 前有效",
         "冯月好给会议记录 十一月党员大会 添加了附件 IMG_1.jpg（手机上传）",
     ]

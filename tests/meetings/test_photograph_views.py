@@ -8,10 +8,11 @@ import pytest
 from docx import Document
 from sqlalchemy import update
 
-from tests.files.samples import pdf
-from tests.meetings.conftest import ago, loaded
+from tests.days import ago
+from tests.files.samples import pdf, photograph
+from tests.meetings.conftest import loaded
 from tests.meetings.papers import words_of
-from tests.meetings.ready import photograph, ready
+from tests.meetings.ready import ready
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.taking_back import RememberedAct

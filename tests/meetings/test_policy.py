@@ -13,8 +13,8 @@ from sqlalchemy.orm import selectinload
 from tests import policy
 from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
-from tests.meetings.conftest import loaded, started, task_given, unit_named
-from tests.meetings.ready import member_named
+from tests.cast import member, unit
+from tests.meetings.conftest import loaded, started, task_given
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
@@ -86,14 +86,14 @@ def things(context):
     db.session.commit()
     keys = {"draft": draft.id, "final": final.id}
     events = {
-        "together": published("西一", co_holders=[unit_named("东一")]).id,
+        "together": published("西一", co_holders=[unit("东一")]).id,
         "village's": published("樵东村", audience=["东一", "东二"]).id,
         "town's": published("西樵镇").id,
     }
     return (
         {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
         | {
-            name: (lambda short=short: (unit_named(short),))
+            name: (lambda short=short: (unit(short),))
             for name, short in (("town", "西樵镇"), ("village", "樵东村"), ("branch", "东一"), ("beside", "东二"))
         }
         | {name: (lambda key=key: (loaded_event(key),)) for name, key in events.items()}
@@ -115,7 +115,7 @@ UNITS = ("西樵镇", "樵东村", "东一", "第一小组", "东二", "西一")
 
 def somebody(role, short, member_id):
     """Who holds this role at this unit and nothing else."""
-    grants = (Grant(role=role, unit=unit_named(short)),) if role else ()
+    grants = (Grant(role=role, unit=unit(short)),) if role else ()
     person = Account(id=1, member_id=member_id)
     person.effective = grants
     return person
@@ -132,7 +132,7 @@ def records(context):
         meeting.state, meeting.finalised_at = state, now() if state is MeetingState.FINAL else None
         keys.append(meeting.id)
     chaired = started("东二", title="温家兴主持")
-    chaired.chair_id = member_named("温家兴").id
+    chaired.chair_id = member("温家兴").id
     keys.append(chaired.id)
     db.session.commit()
     return [loaded(key) for key in keys]
@@ -140,7 +140,7 @@ def records(context):
 
 def test_criticism_is_found_by_exactly_those_who_may_read_it(records):
     """The condition of the search and the rule are one, for every role at every level, member of the branch or none."""
-    members = (None, member_named("何炳坤").id, member_named("温家兴").id)
+    members = (None, member("何炳坤").id, member("温家兴").id)
     people = [(None, "东一", member_id) for member_id in members]
     for (place, role), (level, short) in product(enumerate(Role), enumerate(UNITS)):  # each two of the three meet
         people.append((role, short, members[(place + level) % len(members)]))

@@ -4,7 +4,8 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.meetings.conftest import ago, at, kinds_of
+from tests.days import ago
+from tests.meetings.conftest import at, kinds_of
 from tests.meetings.ready import a_vote, ready
 from tests.meetings.votes import line_of, mark
 from xiqiao.core.text import moment

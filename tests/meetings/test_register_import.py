@@ -3,11 +3,12 @@
 from datetime import date
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.actions import reopen
 from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.cast import account
+from tests.database import count_of
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
 from tests.meetings.conftest import kinds_of, loaded
@@ -63,7 +64,7 @@ def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in,
     assert first.finalised_at == first.created_at == batch.confirmed_at
     assert actions(take_in(ASSEMBLY, COMMITTEE)) == [Action.SAME, Action.SAME], "sent again"
     rolled_back(batch)
-    assert (records(), db.session.scalar(select(func.count(Sitting.id)))) == ([], 0)
+    assert (records(), count_of(Sitting)) == ([], 0)
 
 
 def test_the_register_that_goes_out_has_the_final_records_of_its_year(context, person):

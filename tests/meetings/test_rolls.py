@@ -6,8 +6,10 @@ from tests.actions import start_record
 from tests.calendar.answers import answer, excuse
 from tests.calendar.conftest import published
 from tests.cast import member, one, unit
-from tests.meetings.conftest import ago, at, committed, kinds_of
-from tests.meetings.votes import line_of, logged, refusal
+from tests.days import ago
+from tests.log import logged_facts
+from tests.meetings.conftest import at, committed, kinds_of
+from tests.meetings.votes import field_refusal, line_of
 from tests.members.people import enrol, enter, probationer
 from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.models import Reply
@@ -71,7 +73,11 @@ def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
         changes = refresh_roll(meeting, by=person("feng"))
         meeting = committed(meeting)
     assert changes == ["加入冯月好、关树根、罗耀祥、黄国权、温家兴", "去掉苏雪梅、谭永福"]
-    assert logged("meeting.roll_refreshed")[1] == ("冯月好", "冯月好、关树根、罗耀祥、黄国权、温家兴", "苏雪梅、谭永福")
+    assert logged_facts("meeting.roll_refreshed")[1] == (
+        "冯月好",
+        "冯月好、关树根、罗耀祥、黄国权、温家兴",
+        "苏雪梅、谭永福",
+    )
     assert [mark_of(line) for line in meeting.attendance[:2]] == marks
     assert (meeting.version, meeting.marks_before) == (4, None)
 
@@ -112,9 +118,9 @@ def test_a_committee_is_called_with_the_secretary_first_and_each_member_once(sta
 
 
 def test_a_roll_has_somebody_and_not_too_many_and_nobody_who_died(context, monkeypatch):
-    assert "没有在册的人员" in refusal(call_roll, unit("东一"), [], date(1930, 1, 1))
+    assert "没有在册的人员" in field_refusal(call_roll, unit("东一"), [], date(1930, 1, 1))
     monkeypatch.setattr("xiqiao.meetings.rolls.LONGEST_ROLL", 10)
-    assert "在册 11 人" in refusal(call_roll, unit("东一"), [], today())
+    assert "在册 11 人" in field_refusal(call_roll, unit("东一"), [], today())
     enter(member("关树根"), FactKind.DIED, "2026-03-01")
     assert len(call_roll(unit("东一"), [], today())) == 10
 

@@ -3,7 +3,8 @@
 import pytest
 
 from tests.cast import one
-from tests.meetings.conftest import logged, task_given
+from tests.log import logged
+from tests.meetings.conftest import task_given
 from xiqiao.core.db import Reference
 from xiqiao.meetings import task_targets
 from xiqiao.meetings.models import Task
@@ -51,7 +52,10 @@ def test_the_recorder_says_which_matter_it_became(visitor, in_db):
     feng.submit(page, TARGET, status=303, target="")
     assert in_db(stored_target) is None
     feng.fill_in(PAGE, TARGET)
-    assert in_db(lambda: logged("task.pointed")) == ["任务 把路量好 转为：修村口的桥", "任务 把路量好 转为：无"]
+    assert in_db(lambda: logged("task.pointed")) == [
+        "冯月好任务 把路量好 转为：修村口的桥",
+        "冯月好任务 把路量好 转为：无",
+    ]
 
 
 def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told(visitor, in_db, monkeypatch):

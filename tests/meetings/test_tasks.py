@@ -8,7 +8,9 @@ import pytest
 
 from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
-from tests.meetings.conftest import ago, loaded, logged, started, task_given
+from tests.days import ago
+from tests.log import logged
+from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.ready import made_ready
 from tests.members.people import enrol
 from xiqiao.audit.models import Entry
@@ -42,7 +44,7 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     answer = feng.submit(page, address, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
     shown = feng.open(answer.location)
     assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
-    assert in_db(lambda: logged("task.given")) == [f"交办任务 量路：甲/何炳坤，期限 {day(held)}"]
+    assert in_db(lambda: logged("task.given")) == [f"冯月好交办任务 量路：甲/何炳坤，期限 {day(held)}"]
     assert in_db(lambda: (one(Task).item_id, one(TaskOwner).member_id) == (1, member("何炳坤").id))
     for text, status in (("", 422), ("买灯", 200)):
         fields = page.form(address)["fields"] | {"text": text, "owner_name": "甲"}
@@ -84,10 +86,10 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     feng.post(f"/tasks/{given}/closing", status=303, done_on=str(today()))
     assert in_db(lambda: one(Task).version) == 4
     assert in_db(lambda: logged("task.noted", "task.closed", "task.reopened")) == [
-        "登记了任务 把路量好 的进展",
-        "办结任务 把路量好：路已量好",
-        "重开任务 把路量好：量错了",
-        "办结任务 把路量好：办好了",
+        "何炳坤登记了任务 把路量好 的进展",
+        "冯月好办结任务 把路量好：路已量好",
+        "冯月好重开任务 把路量好：量错了",
+        "冯月好办结任务 把路量好：办好了",
     ]
 
 
@@ -170,7 +172,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
     other = in_db(lambda: give_task(loaded(record), None, Task(text="买灯", owner_name="甲")).id)
     feng.fill_in(f"/tasks/{other}/edit", f"/tasks/{other}/withdrawal")
-    assert in_db(lambda: (one(Task).id, logged("task.withdrawn"))) == (task, ["撤销了任务 买灯"])
+    assert in_db(lambda: (one(Task).id, logged("task.withdrawn"))) == (task, ["冯月好撤销了任务 买灯"])
 
 
 def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_old_name(visitor, in_db):
@@ -192,7 +194,7 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     assert ("把路量好" in hebo.open("/tasks"), in_db(lambda: one(Task).version)) == (True, 4)
     assert (
         in_db(lambda: logged("task.handed_on")[0])
-        == f"任务 把路量好 从 {day(HELD)} 起由 温家兴 改由 冯月好、甲 办理：换届"
+        == f"冯月好任务 把路量好 从 {day(HELD)} 起由 温家兴 改由 冯月好、甲 办理：换届"
     )
     assert "温家兴：把路量好" in feng.open(f"/meetings/{record}"), "as the paper has it"
     with in_db:

@@ -3,12 +3,12 @@
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.actions import close_task, give_task, void
-from tests.meetings.conftest import ago, committed, started
-from tests.meetings.papers import logged, name_of, sheets_in, words_of
-from xiqiao.audit.models import Entry
+from tests.days import ago
+from tests.log import log_entries, logged
+from tests.meetings.conftest import committed, started
+from tests.meetings.papers import name_of, sheets_in, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
 from xiqiao.core.text import day
@@ -115,7 +115,9 @@ def test_the_list_of_a_year_has_each_problem_with_its_state_but_none_of_a_void_r
 2|灯暗|修好|何某|没有定|未完成|东一，YEAR-05-02
 说明：冯月好 于 TODAY 生成，共 2 项。含个人信息，用后妥善保管。"""
     )
-    assert logged(in_db, "access.") == [f"冯月好导出了 中共西樵镇樵东村东一经济社支部委员会 {year}年的整改清单，2 项"]
+    assert in_db(lambda: logged("access.")) == [
+        f"冯月好导出了 中共西樵镇樵东村东一经济社支部委员会 {year}年的整改清单，2 项"
+    ]
 
 
 def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(context):
@@ -129,7 +131,7 @@ def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(contex
     db.session.refresh(task, ["notes"])
     reopen_task(task, "账目又没有公开", by=None, at=now())
     hand_on_task(task, "甲", "不懂账目", by=None, at=now())
-    entries = db.session.scalars(select(Entry).where(Entry.ref_kind == "task", Entry.ref_id == task.id)).all()
+    entries = log_entries(about=task)
     assert len(entries) == 6
     for entry in entries:
         for words in ("公开站务", "账目", WENT_WELL, "站务公开不及时"):

@@ -9,8 +9,9 @@ from sqlalchemy import select
 
 from tests.actions import confirm, reopen
 from tests.files.words import hostile, word
+from tests.log import logged
 from tests.meetings.conftest import kinds_of, loaded, started
-from tests.meetings.papers import LOST, awkward, logged, name_of, words_of
+from tests.meetings.papers import LOST, awkward, name_of, words_of
 from tests.meetings.ready import criticised, finalised, ready
 from tests.meetings.templates import template_added
 from xiqiao.core.db import db
@@ -187,7 +188,7 @@ def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold
     assert re.search("已停用模板.*现在用通用格式.*起：通用格式（周.*起：第 1 版", clerk.open(PAGE).html, re.DOTALL)
     assert "表样" not in record_words(visitor, key)
     assert "不在用" in clerk.post(f"{version}/withdrawal")
-    assert [sentence.partition("（校验码")[0] for sentence in logged(in_db, "template.")] == [
+    assert [sentence.partition("（校验码")[0] for sentence in in_db(lambda: logged("template."))] == [
         "周小敏上传了支部党员大会的会议记录模板第 1 版：表样.docx",
         "周小敏启用了支部党员大会的会议记录模板第 1 版",
         "周小敏把支部党员大会的会议记录恢复为通用格式，停用模板第 1 版",

@@ -3,7 +3,8 @@
 import pytest
 
 from tests.actions import confirm, reopen
-from tests.meetings.conftest import ago, loaded
+from tests.days import ago
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import a_vote, awaiting, criticised, finalised, leaves, ready
 from tests.members.people import enrol
 from xiqiao.meetings.models import Meeting, MeetingState

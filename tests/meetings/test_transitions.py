@@ -5,10 +5,12 @@ from datetime import date, timedelta
 from tests.actions import ask_confirmation, cancel_event, confirm, give_task, reopen, restore, start_record, usual, void
 from tests.calendar.conftest import published
 from tests.cast import account
-from tests.meetings.conftest import ago, committed, kinds_of, loaded, logged, outlined, started, task_given
+from tests.days import ago
+from tests.log import log_entries
+from tests.meetings.conftest import committed, kinds_of, loaded, outlined, started, task_given
 from tests.meetings.duties import final
 from tests.meetings.ready import finalised, made_ready, newest, ready
-from tests.meetings.votes import refusal
+from tests.meetings.votes import field_refusal
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day, moment
@@ -24,19 +26,19 @@ from xiqiao.meetings.transitions import archive, finalise_external, give_back
 def test_a_record_is_submitted_or_finalised_only_if_it_is_complete_and_its_meeting_is_over(context):
     meeting = ready("东一")
     for action in (ask_confirmation, confirm, usual(finalise_external)):
-        assert "才结束" in refusal(action, meeting, at=meeting.sitting.ends_at - timedelta(seconds=1))
+        assert "才结束" in field_refusal(action, meeting, at=meeting.sitting.ends_at - timedelta(seconds=1))
     meeting.chair_name = ""
-    assert "还没有写明主持人" in refusal(confirm, meeting)
-    assert "才能归档" in refusal(usual(archive), meeting)
+    assert "还没有写明主持人" in field_refusal(confirm, meeting)
+    assert "才能归档" in field_refusal(usual(archive), meeting)
     meeting.source = Source.PLATFORM
     for action in (ask_confirmation, confirm):
-        assert "材料另存" in refusal(action, meeting)
+        assert "材料另存" in field_refusal(action, meeting)
 
 
 def test_the_paper_is_signed_between_the_day_of_the_meeting_and_today(context):
     meeting = ready("东一")
     for signed_on, words in ((None, "请填写"), (ago(4), "早于"), (today() + timedelta(days=1), "晚于")):
-        assert words in refusal(confirm, meeting, Confirmation.PAPER, signed_on=signed_on)
+        assert words in field_refusal(confirm, meeting, Confirmation.PAPER, signed_on=signed_on)
     version = confirm(meeting, Confirmation.PAPER, signed_on=meeting.day, at=meeting.sitting.ends_at)
     assert content_in(version)["confirmation"]["signed_on"] == str(meeting.day)
     assert meeting.finalised_at == meeting.sitting.ends_at
@@ -45,7 +47,7 @@ def test_the_paper_is_signed_between_the_day_of_the_meeting_and_today(context):
 def test_the_recorder_does_not_confirm_in_the_place_of_a_dead_chair(context):
     meeting, secretary = ready("东一", chair="何炳坤"), account("wen")
     meeting.recorder_id = secretary.member_id
-    assert "why_not: 您是记录人" in refusal(
+    assert "why_not: 您是记录人" in field_refusal(
         confirm, meeting, Confirmation.DELEGATE, why_chair_cannot="已去世", by=secretary
     )
     meeting.recorder_id = secretary.member_id = None  # two people outside the register are not the same
@@ -81,7 +83,7 @@ def test_each_step_is_logged_and_outdates_open_forms(context):
     restore(meeting)
     assert (meeting.version, meeting.finalised_at, frozen.reopen_reason) == (version + 7, None, "漏记")
     acts = ("started", "finalised", "archived", "reopened", "awaiting", "voided", "restored")
-    assert logged(*(f"meeting.{act}" for act in acts)) == [
+    assert [entry.sentence for entry in log_entries(*(f"meeting.{act}" for act in acts))] == [
         f"开始记录会议 甲（{day(meeting.day)}）",
         f"会议记录 甲 定稿：第 1 版，主持人已在纸质签字，签字日期 {day(meeting.day)}，校验码 {frozen.sha256}",
         "归档会议记录 甲",
@@ -96,10 +98,10 @@ def test_tasks_of_a_final_record_are_fixed_and_those_of_a_void_one_stay_closed(c
     meeting = ready("东一")
     task = give_task(meeting, None, Task(text="量路", owner_name="甲"))
     confirm(meeting)
-    assert "已定稿" in refusal(withdraw_task, task, by=None)
-    assert "已定稿" in refusal(correct_task, task, task, drawn_from=task.version, by=None)
+    assert "已定稿" in field_refusal(withdraw_task, task, by=None)
+    assert "已定稿" in field_refusal(correct_task, task, task, drawn_from=task.version, by=None)
     void(meeting, "重复")
-    assert "已经作废" in refusal(usual(reopen_task), task, "再办")
+    assert "已经作废" in field_refusal(usual(reopen_task), task, "再办")
 
 
 def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhere_fill_the_gaps(context):
@@ -144,7 +146,7 @@ def test_an_event_is_held_while_its_record_is_final_and_not_void(context):
     assert event.state is EventState.HELD
     void(meeting, "重复")
     second = committed(start_record(outlined(), event=event)[0])
-    assert "已经有这次活动的记录" in refusal(restore, loaded(1))
+    assert "已经有这次活动的记录" in field_refusal(restore, loaded(1))
     void(second, "重复")
     cancel_event(event, "台风")
     restore(loaded(1))
@@ -173,7 +175,7 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
         assert content_of(meeting) == before
         assert (open_task.closed_on, done.closing_note) == (None, "买好了")
         assert (other.is_void, open_task.is_void) == (True, False)
-    assert "没有作废" in refusal(restore, meeting)
+    assert "没有作废" in field_refusal(restore, meeting)
     assert loaded(later.id).sitting.items[0].followed == [kept], "tasks of a void record leave later agendas"
 
 

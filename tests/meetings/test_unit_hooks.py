@@ -5,11 +5,12 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from tests.actions import close_task
-from tests.cast import account
-from tests.meetings.conftest import ago, loaded, started, task_given, unit_named
+from tests.cast import account, person, unit
+from tests.days import ago
+from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.duties import enable, grant
 from tests.meetings.ready import finalised, ready
-from xiqiao.accounts.grant_queries import open_grants, with_grants
+from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.grants import end_grant
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
@@ -26,25 +27,25 @@ from xiqiao.organisation.units import create_unit
 
 
 def test_the_successor_has_the_open_tasks_and_the_record_stays(context, person):
-    branch = unit_named("东一")
+    branch = unit("东一")
     group = create_unit(UnitKind.PARTY_GROUP, "东一经济社党支部第三小组", "第三小组", branch)
     open_task, done = task_given("东一"), task_given("东一", title="另一次")
     for task in (open_task, done):
         task.unit_id = group.id
     other = task_given("东二")
     close_task(db.session.get_one(Task, done.id), "办好了", by=person("lin"))
-    end_unit(group, unit_named("第一小组"), on=today(), basis="支部决定", by=person("lin"))
+    end_unit(group, unit("第一小组"), on=today(), basis="支部决定", by=person("lin"))
     db.session.commit()
     units = dict(db.session.execute(select(Task.id, Task.unit_id)).all())
-    assert units == {open_task.id: unit_named("第一小组").id, done.id: group.id, other.id: other.unit_id}
+    assert units == {open_task.id: unit("第一小组").id, done.id: group.id, other.id: other.unit_id}
     assert loaded(open_task.meeting_id).unit_id == branch.id
 
 
 def merge_east_one():
     """东一 goes into 东二, whose clerk is 冯月好 from now on."""
-    for held in open_grants(Grant.unit_id == unit_named("东一").id, Grant.role != Role.MEMBER):
+    for held in open_grants(Grant.unit_id == unit("东一").id, Grant.role != Role.MEMBER):
         end_grant(held, "合并", by=account("ashen"), at=now())
-    end_unit(unit_named("东一"), unit_named("东二"), on=ago(1), basis="镇党委批复", by=account("lin"))
+    end_unit(unit("东一"), unit("东二"), on=ago(1), basis="镇党委批复", by=account("lin"))
     grant("feng", Role.RECORDER, "东二")
 
 
@@ -58,7 +59,7 @@ def test_the_successor_follows_up_the_tasks_and_late_duties_of_the_old_branch(vi
     with in_db:
         for short, days, count in (("东二", 0, 1), ("东二", 1, 0), ("西一", 0, 0)):
             assert len(started(short, day=ago(days), starts="00:00").sitting.items) == count, (short, days)
-        hidden = hidden_late_duties(unit_named("东二"), Period(date.min, 3), today())
+        hidden = hidden_late_duties(unit("东二"), Period(date.min, 3), today())
         assert "东一" in {duty.debtor.name for duty in hidden}
 
 
@@ -75,8 +76,8 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
     assert in_db(lambda: loaded(draft).unit.short_name) == "东一"
     with in_db:
         loaded(settled).finalised_at = now() - timedelta(days=3)
-        clerk = with_grants(account("feng"), today())
+        clerk = person("feng")
         kept = db.session.scalars(finalised_records(clerk, is_ticked=False)).all()
         assert [meeting.id for meeting in kept] == [draft], "what was final before the merger stays behind"
         assert not verdict("keep_meeting", clerk, loaded(settled))
-        assert verdict("record_meeting_at", clerk, unit_named("东一")), "its meetings may be entered late"
+        assert verdict("record_meeting_at", clerk, unit("东一")), "its meetings may be entered late"

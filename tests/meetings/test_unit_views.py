@@ -3,7 +3,9 @@
 import pytest
 
 from tests.actions import give_task, reopen, void
-from tests.meetings.conftest import committed, loaded, logged, started, task_given, unit_named
+from tests.cast import unit
+from tests.log import logged
+from tests.meetings.conftest import committed, loaded, started, task_given
 from tests.meetings.duties import unit_id
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
@@ -42,20 +44,20 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert [(item.position, item.text) for item in meeting.sitting.items] == [(1, ""), (2, "学习公报。")]
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
         assert [task.text for task in meeting.sitting.items[0].followed] == ["把路量好"]
-        assert logged("meeting.handed_to_unit") == ["把会议记录 十一月党员大会 从樵东村换到东一"]
+        assert logged("meeting.handed_to_unit") == ["温家兴把会议记录 十一月党员大会 从樵东村换到东一"]
 
 
 def test_a_record_that_was_final_or_that_the_other_unit_has_already_is_not_moved(context):
     joint, once_final = started("东一", "东二"), finalised("东一", title="定过稿")
     reopen(once_final, "漏记")
     void(loaded(sibling_records(joint)[0].id), "重复")
-    for meeting, unit, why in (
+    for meeting, short_name, why in (
         (once_final, "东二", "定过稿的记录不能换单位"),
         (joint, "东二", "东二已经有这次会议的记录"),
         (joint, "东一", "东一已经有这次会议的记录"),
     ):
         with pytest.raises(RuleBroken, match=why):
-            move_to_unit(loaded(meeting.id), unit_named(unit), by=None, at=now())
+            move_to_unit(loaded(meeting.id), unit(short_name), by=None, at=now())
 
 
 def test_attendance_is_there_again_when_a_mistaken_change_of_unit_is_taken_back(context):
@@ -63,10 +65,10 @@ def test_attendance_is_there_again_when_a_mistaken_change_of_unit_is_taken_back(
     for line in meeting.attendance:
         line.presence, line.note = Presence.ABSENT, f"{line.name}去广州"
     before = {line.name: line.note for line in meeting.attendance}
-    move_to_unit(meeting, unit_named("东二"), by=None, at=now())
+    move_to_unit(meeting, unit("东二"), by=None, at=now())
     there = committed(meeting)
     assert [line.note for line in there.attendance if line.name not in before] == [""] * len(there.attendance)
-    move_to_unit(there, unit_named("东一"), by=None, at=now())
+    move_to_unit(there, unit("东一"), by=None, at=now())
     back = committed(there)
     assert {line.name: line.note for line in back.attendance} == before
     assert (back.chair_name, back.chair_id) == ("温家兴", member_id_on_roll(back, "温家兴"))

@@ -3,9 +3,9 @@
 import re
 from datetime import date
 
+from tests.log import logged
 from tests.meetings.conftest import loaded
 from tests.meetings.duties import final
-from tests.meetings.papers import logged
 from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"
@@ -32,7 +32,7 @@ def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first
     assert "已取消 1 份" in feng.open(PAGE)
     assert (listed(feng), listed(feng, "?ticked=y")) == ("1", "42")
     assert in_db(lambda: [loaded(key).on_platform_by_name for key in (1, 2)]) == ["", "冯月好"]
-    assert logged(in_db, "meeting.o")[2:] == [
+    assert in_db(lambda: logged("meeting.o"))[2:] == [
         "冯月好勾选会议 会议 已录上级平台",
         "冯月好取消会议 会议 已录上级平台的勾选",
     ]

@@ -10,7 +10,9 @@ from sqlalchemy.orm import joinedload
 
 from tests.actions import void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import ago, kinds_of, loaded, started, task_given, unit_named
+from tests.cast import unit
+from tests.days import ago
+from tests.meetings.conftest import kinds_of, loaded, started, task_given
 from tests.meetings.duties import final, kind_id, unit_id
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
@@ -58,13 +60,18 @@ def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visito
 
 
 @pytest.mark.parametrize(
-    ("unit", "more"), [("东二", {"co_holders": ["东一"]}), ("樵东村", {"audience": ["东一", "东二"]})]
+    ("short_name", "more"), [("东二", {"co_holders": ["东一"]}), ("樵东村", {"audience": ["东一", "东二"]})]
 )
-def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_db, unit, more):
+def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_db, short_name, more):
     with in_db:
-        holders = [unit_named(short) for short in more.get("co_holders", ())]
+        holders = [unit(short) for short in more.get("co_holders", ())]
         event_id = published(
-            unit, YESTERDAY, kinds=("members_meeting",), ends="24:00", online="微信", **{**more, "co_holders": holders}
+            short_name,
+            YESTERDAY,
+            kinds=("members_meeting",),
+            ends="24:00",
+            online="微信",
+            **{**more, "co_holders": holders},
         ).id
     feng = visitor("feng")
     both = visitor("wen").post(f"/meetings/start/{event_id}").location
@@ -227,7 +234,7 @@ def test_pasted_minutes_take_the_year_of_the_missed_duty_and_yield_to_typed_fact
 
 def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_db):
     with in_db:
-        units, kind = [unit_named(name).id for name in ("东一", "东二")], kinds_of("party_day")[0].id
+        units, kind = [unit(name).id for name in ("东一", "东二")], kinds_of("party_day")[0].id
         db.session.execute(update(Grant).filter_by(role=Role.RECORDER, unit_id=units[0]).values(unit_id=units[1]))
     feng, action = visitor("feng"), f"/meetings/new?unit={units[1]}"
     begun = feng.fill_in(action, **new_fields(kind, units=units, text="全体党员到会。"))

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.meetings.votes import RULES, refusal
+from tests.meetings.votes import RULES, field_refusal
 from xiqiao.meetings.attendance import Attendance, Presence
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.results import has_attendance_changed
@@ -59,7 +59,7 @@ def test_the_rule_and_the_minute_say_who_is_counted():
     ],
 )
 def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_time(who, decision, words):
-    refused = refusal(voting_roll_requiring_time, [line(2), who], RULES[decision], None)
+    refused = field_refusal(voting_roll_requiring_time, [line(2), who], RULES[decision], None)
     assert words in refused if words else not refused
 
 

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 import pytest
 
-from tests.meetings.votes import RULES, polled, refusal
+from tests.meetings.votes import RULES, field_refusal, polled
 from tests.members.people import enrol, probationer
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.notation import ShareKind, Threshold, VotingRuleKind, parse_rule
@@ -129,4 +129,4 @@ def test_only_a_dismissal_may_come_before_the_day_on_which_the_probation_ends(st
         (enrol("麦小谷", joined="", confirmed="").id, "confirmation", "党小组会不能决定"),
         (early, "dismissal", "党小组会不能决定"),
     ):
-        assert words in refusal(take_vote, meeting, **polled(decision, member_id=member_id), by=None)
+        assert words in field_refusal(take_vote, meeting, **polled(decision, member_id=member_id), by=None)

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 import pytest
 
-from tests.meetings.votes import RULES, refusal
+from tests.meetings.votes import RULES, field_refusal
 from tests.meetings.voting_rows import BOTH_BASES, ELECTIONS, ROWS
 from xiqiao.meetings.votes.models import Method, Outcome
 from xiqiao.meetings.votes.voting import (
@@ -104,7 +104,7 @@ REFUSED = [
 
 @pytest.mark.parametrize(("method", "came", "votes", "ballots", "words"), REFUSED)
 def test_impossible_figures_are_refused_with_the_equation(method, came, votes, ballots, words):
-    assert words in refusal(refuse_figures, RULES["admission"], figures_of(came, votes, **ballots), method)
+    assert words in field_refusal(refuse_figures, RULES["admission"], figures_of(came, votes, **ballots), method)
 
 
 @pytest.mark.parametrize(
@@ -121,7 +121,7 @@ def test_impossible_figures_are_refused_with_the_equation(method, came, votes, b
 )
 def test_an_impossible_election_is_refused_with_the_equation(seats, stood, more, words):
     figures = replace(Figures(25, 22, issued=22, returned=22), **more)
-    assert words in refusal(refuse_election, RULES["election"], figures, BALLOT, seats, candidates_of(stood))
+    assert words in field_refusal(refuse_election, RULES["election"], figures, BALLOT, seats, candidates_of(stood))
 
 
 def test_an_election_by_hands_is_compared_with_the_people_present():
@@ -129,7 +129,9 @@ def test_an_election_by_hands_is_compared_with_the_people_present():
         (CandidateResult("甲", 5, None, -1), "不能是负数"),
         (CandidateResult("甲", 9), "多于实到有选举权的 8 人"),
     ):
-        assert words in refusal(refuse_election, RULES["election"], Figures(9, 8, issued=0), HANDS, 1, [candidate])
+        assert words in field_refusal(
+            refuse_election, RULES["election"], Figures(9, 8, issued=0), HANDS, 1, [candidate]
+        )
 
 
 @pytest.mark.parametrize(

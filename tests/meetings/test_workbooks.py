@@ -7,10 +7,12 @@ import pytest
 from openpyxl import load_workbook
 
 from tests.actions import close_task
-from tests.cast import account
-from tests.meetings.conftest import ago, at, loaded, task_given, unit_named
+from tests.cast import account, unit
+from tests.days import ago
+from tests.log import logged
+from tests.meetings.conftest import at, loaded, task_given
 from tests.meetings.duties import bare, enable, final, twice_a_month
-from tests.meetings.papers import logged, name_of, rows_in, sheets_in
+from tests.meetings.papers import name_of, rows_in, sheets_in
 from tests.meetings.ready import ready
 from xiqiao.core.clock import now, today
 from xiqiao.imports.exports import Sheet, write_workbook
@@ -45,7 +47,7 @@ def test_the_list_of_records_has_a_row_for_each_record_that_the_filter_finds(vis
     monkeypatch.setattr("xiqiao.meetings.documents.workbooks.MOST_ROWS", 1)
     assert [row[2] for row in rows_in(feng.client.get("/meetings/list.xlsx?state=final"))] == ["甲会", None]
     assert "请先按年度" in feng.open("/meetings/list.xlsx", status=409)
-    assert logged(in_db, "access.")[-1] == "冯月好导出了会议记录列表，1 份（状态=已定稿）"
+    assert in_db(lambda: logged("access."))[-1] == "冯月好导出了会议记录列表，1 份（状态=已定稿）"
 
 
 def test_only_what_a_person_may_read_is_in_the_list(visitor, begin):
@@ -79,7 +81,7 @@ def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, in_db):
     assert name_of(answer).endswith(f" {today()}.xlsx")
     closed, _ = rows_in(feng.client.get("/tasks/list.xlsx?which=closed"))
     assert closed[2:8] == [None, "冯月好", "没有定", "已办结", None, str(today())]
-    assert logged(in_db, "access.") == [
+    assert in_db(lambda: logged("access.")) == [
         "冯月好导出了会议任务列表，1 项（情况=没有办结）",
         "冯月好导出了会议任务列表，1 项（情况=已办结）",
     ]
@@ -94,7 +96,7 @@ def keys(in_db):
         twice_a_month("party_day", "branches", date(LAST, 1, 1))
         for month, day in ((5, 9), (5, 10), (6, 9)):
             final("东一", date(LAST, month, day), "party_day")
-        return unit_named("东一").id, unit_named("樵东村").id
+        return unit("东一").id, unit("樵东村").id
 
 
 def test_the_workbook_of_a_branch_has_each_duty_with_its_records(visitor, keys, in_db):
@@ -113,7 +115,9 @@ def test_the_workbook_of_a_branch_has_each_duty_with_its_records(visitor, keys, 
 东一|支委会|YEAR年第2季度|YEAR-06-30|1|不计|||YEAR年第2季度没有一个整月有支委会（正式党员达到规定人数，委员至少 3 人），不计。
 说明：冯月好 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。"""
     )
-    assert logged(in_db, "access.") == [f"冯月好导出了 中共西樵镇樵东村东一经济社支部委员会 {LAST}年第2季度的应开会议"]
+    assert in_db(lambda: logged("access.")) == [
+        f"冯月好导出了 中共西樵镇樵东村东一经济社支部委员会 {LAST}年第2季度的应开会议"
+    ]
 
 
 def test_the_workbook_of_a_village_has_totals_and_the_duties_that_are_not_met(visitor, keys, monkeypatch):

@@ -5,9 +5,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.meetings.conftest import unit_named
+from tests.cast import unit
+from tests.log import logged
 from tests.meetings.duties import begin, enable, final, unit_id
-from tests.meetings.papers import logged, name_of, words_of
+from tests.meetings.papers import name_of, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.documents.yearbook import branches_to_remind, last_submission, missing_yearbooks, submit_yearbook
@@ -21,7 +22,7 @@ MAY = date(YEAR, 5, 8)
 def enabled():
     """Enable three branches for the whole year, and return the id of 东一."""
     enable("西一", "东二", "东一", on=date(YEAR, 1, 1))
-    return unit_named("东一").id
+    return unit("东一").id
 
 
 def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, in_db):
@@ -47,10 +48,11 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
     assert name_of(file) == f"支部工作手册 东一 {YEAR}年.docx"
     words = words_of(file.data)
     assert ("五月会" in words, "后来的会" in words, "没有写完" in words) == (True, False, False)
-    (sentence,) = logged(in_db, "book.submitted")
+    (sentence,) = in_db(lambda: logged("book.submitted"))
     assert sentence.endswith(f"{YEAR}年的支部工作手册，校验码 {hashlib.sha256(file.data).hexdigest()}")
     assert (
-        logged(in_db, "access.")[-1] == f"梁彩霞下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册"
+        in_db(lambda: logged("access."))[-1]
+        == f"梁彩霞下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册"
     )
 
 
@@ -73,7 +75,7 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
         return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}
 
     enabled()
-    village, branch, other = map(unit_named, ("樵东村", "东一", "东二"))
+    village, branch, other = map(unit, ("樵东村", "东一", "东二"))
     finalised_at = final("东一", MAY).finalised_at
     final("东二", MAY, state=MeetingState.VOID)
     final("东二", MAY.replace(YEAR - 1))
@@ -87,8 +89,8 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
     assert missing() == ([], {"东一": "定稿"})
     newest = submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at)
     final("东一", MAY.replace(YEAR - 1))
-    for unit, year in ((unit_named("西一"), YEAR), (branch, YEAR - 1)):
-        submit_yearbook(unit, year, b"book", by=person("feng"), at=now())
+    for sender, year in ((unit("西一"), YEAR), (branch, YEAR - 1)):
+        submit_yearbook(sender, year, b"book", by=person("feng"), at=now())
     assert (missing(), last_submission(branch, YEAR)) == (([], {}), newest)
     other.enabled_on = MAY
     final("东二", MAY)

@@ -6,20 +6,12 @@
 
 import re
 
-from sqlalchemy import select
-
-from tests.cast import account
 from tests.meetings.conftest import committed
-from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.votes.models import Candidate, Method, Vote
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import DECISIONS
-from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import last_row_id
 
 #: The voting rules as the program brings them, by decision.
 RULES = {
@@ -28,25 +20,13 @@ RULES = {
 }
 
 
-def refusal(action, *args, **more):
+def field_refusal(action, *args, **more):
     """Return the field and sentence with which an action is refused, as `seats: 请填写…`; "" if it is not."""
     try:
         action(*args, **more)
     except RuleBroken as error:
         return f"{error.field}: {error.sentence}"
     return ""
-
-
-def logged(act):
-    """Return the actor and the facts (in the order of their names) of each entry whose act begins so."""
-    entries = db.session.scalars(select(Entry).where(Entry.act.startswith(act)).order_by(Entry.seq))
-    return [(entry.actor_name, *entry.facts.values()) for entry in entries]
-
-
-def set_rule(definition, value, on):
-    """Change a rule from that day on, as the office does."""
-    latest = last_row_id(definition)
-    change_rule(definition, value, on, source="办公室", reason="试", drawn_from=latest, by=account("lin"), at=now())
 
 
 def versions(page):

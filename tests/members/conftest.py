@@ -3,7 +3,6 @@
 import pytest
 from sqlalchemy import select
 
-from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
 
@@ -21,10 +20,6 @@ def stored(app):
             return list(db.session.scalars(statement))
 
     return ask
-
-
-def acts(stored, count=1):
-    return stored(select(Entry.act).order_by(Entry.seq.desc()).limit(count))
 
 
 def stored_member(stored, key):

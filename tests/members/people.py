@@ -1,11 +1,12 @@
 """Members and facts for tests, entered by the real actions with one line each."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from sqlalchemy import func, select
 
 from tests.cast import member, unit
+from tests.database import count_of
+from tests.days import ago
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate, later
@@ -19,16 +20,12 @@ from xiqiao.members.models import Sex
 from xiqiao.members.posts import take_post
 
 
-def refused(sentence, action, *arguments, **options):
+def assert_refused(sentence, action, *arguments, **options):
     """The action is refused with this sentence, and nothing is written."""
-    old_count = db.session.scalar(select(func.count(Entry.seq)))
+    old_count = count_of(Entry)
     with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
         action(*arguments, **options)
-    assert db.session.scalar(select(func.count(Entry.seq))) == old_count, sentence
-
-
-def ago(days):
-    return today() - timedelta(days=days)
+    assert count_of(Entry) == old_count, sentence
 
 
 def partial(text):

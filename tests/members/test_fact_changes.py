@@ -1,10 +1,11 @@
 """Actions that enter, correct and withdraw facts about a member, and refuse contradictory ones with a sentence."""
 
 import pytest
-from sqlalchemy import select
 
 from tests.cast import one, unit
-from tests.members.people import ago, enrol, enter, partial, refused, transfer
+from tests.days import ago
+from tests.log import log_entries
+from tests.members.people import assert_refused, enrol, enter, partial, transfer
 from tests.organisation.conftest import end, group_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
@@ -77,16 +78,16 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
         ({"kind": K.PARTICIPATION}, "功能型"),
         ({"group": unit("第一小组")}, "组织关系所在支部的党小组"),
     ]:
-        refused(sentence, enrol, "莫新人", **values)
+        assert_refused(sentence, enrol, "莫新人", **values)
 
 
 def test_the_same_name_and_month_of_birth_is_the_same_person(person):
     enrol("陆阿金", birth="1980-05")
-    refused("名册里已有陆阿金（1980-05生）", enrol, "陆阿金", short="东二", birth="1980-05-02")
-    refused("名册里已有", enrol, "陆阿金", birth="", by=person("lin"))
-    refused("^镇内名册已有同名同月的人，请与党建办核对。$", enrol, "陆阿金", birth="", by=person("feng"))
+    assert_refused("名册里已有陆阿金（1980-05生）", enrol, "陆阿金", short="东二", birth="1980-05-02")
+    assert_refused("名册里已有", enrol, "陆阿金", birth="", by=person("lin"))
+    assert_refused("^镇内名册已有同名同月的人，请与党建办核对。$", enrol, "陆阿金", birth="", by=person("feng"))
     enrol("陆阿银", birth="", joined=str(today()), confirmed="", since=str(today()))
-    refused("名册里已有陆阿银（预备", enrol, "陆阿银")
+    assert_refused("名册里已有陆阿银（预备", enrol, "陆阿银")
     assert enrol("陆阿金", birth="1980-06").id
     assert enrol("陆阿金（重新入党）", birth="1980-05", joined="2010-07-15", confirmed="2010-07").id
 
@@ -106,10 +107,10 @@ def test_a_fact_that_cannot_be_is_refused():
         (K.PARTICIPATION, "2026-01-01", {"place": unit("东二")}, "功能型"),
         (K.HOSTED, "2026-01-01", {"place": unit("西一")}, "组织关系以外"),
     ]:
-        refused(sentence, enter, member, kind, since, **more)
+        assert_refused(sentence, enter, member, kind, since, **more)
     enter(member, K.DIED, "2026-05-01", is_rough=True)
     enter(member, K.OUT_OF_TOUCH, "2026-05-10", "2026-05-20")
-    refused("去世，之后不能有", enter, member, K.OUT_OF_TOUCH, "2026-06-01")
+    assert_refused("去世，之后不能有", enter, member, K.OUT_OF_TOUCH, "2026-06-01")
     member.joined = partial("1977-08")  # a living member would be asked for the day
     assert (member.standing, date_warnings(member)) == (Standing.DIED, [])
 
@@ -117,14 +118,14 @@ def test_a_fact_that_cannot_be_is_refused():
 def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
     member = enrol("莫更正")
     away = enter(member, K.AWAY, "2025-01-01", approval="大会通过")
-    refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
+    assert_refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
     correction = new_fact(member, K.AWAY, away.since, until=ago(9), basis="", by=None, at=now())
     assert correct_fact(member, away, correction, "登记错了", by=None, at=now()).approval == "大会通过"
     assert (away.superseded_reason, correction.replaces_id, spans(member, K.AWAY)[0][2]) == ("登记错了", away.id, 9)
     transfer(member, None, 5, "顺德")
     affiliation = correct(member, K.AFFILIATION, until=ago(4))
     assert member.version == 5, "each change counts"
-    acts = db.session.scalars(select(Entry.act).where(Entry.ref_title == "莫更正").order_by(Entry.seq)).all()
+    acts = [entry.act for entry in log_entries() if entry.ref_title == "莫更正"]
     assert acts == [f"member.{act}" for act in ("enrolled", "fact_added", "fact_corrected", "moved", "fact_corrected")]
     papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
     assert papers == ["介绍信", ""]
@@ -141,11 +142,11 @@ def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
     db.session.flush()
     valid(member, K.AFFILIATION)[0].since = partial("2009-01-01").first
     correct(member, K.JOINED, since=partial("2010-06-01").first)  # the 组织关系 still begins before it
-    refused("已经登记过", enter, member, K.CONFIRMED, "2013-07-01")
+    assert_refused("已经登记过", enter, member, K.CONFIRMED, "2013-07-01")
     withdraw_fact(member, duplicate, "导入重复", by=None, at=now())
     db.session.add(new_fact(member, K.JOINED, ago(9), basis="导入", by=None, at=now()))
     take_back(member, K.JOINED)
-    refused("不能撤回，只能更正", take_back, member, K.JOINED)
+    assert_refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 
 def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
@@ -159,7 +160,7 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
         ("樵西村", 60, "只能落在党支部"),
         (None, 60, "请写明转到哪里"),
     ]:
-        refused(sentence, transfer, member, to, days)
+        assert_refused(sentence, transfer, member, to, days)
     transfer(member, "西一", 60)
     assert (member.branch_id, member.group_id) == (unit("西一").id, None)
     assert [is_expected("东二", member, ago(days)) for days in (61, 60)] == [False, False], "left out, then gone"
@@ -167,7 +168,7 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     assert [spans(member, kind)[0][2] for kind in (K.AWAY, K.LEFT_OUT, K.GROUP)] == [61, 61, 61]
     transfer(member, None, 30, "顺德区乐从镇")
     assert (member.standing, member.branch_id) == (Standing.MOVED_OUT, unit("西一").id)
-    refused("已经不在本镇", transfer, member, None, 9, "三水区")
+    assert_refused("已经不在本镇", transfer, member, None, 9, "三水区")
     transfer(member, "西一", 5)
     assert [is_expected("西一", member, ago(days)) for days in (31, 30, 5)] == [True, False, True]
 
@@ -175,7 +176,7 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
 def test_who_died_is_transferred_only_from_a_day_before():
     member = enrol("莫不在")
     enter(member, K.DIED, str(ago(30)))
-    refused("不能转接", transfer, member, "东二", 0)
+    assert_refused("不能转接", transfer, member, "东二", 0)
     transfer(member, "东二", 40)
     assert member.branch_id == unit("东二").id
 
@@ -220,12 +221,12 @@ def test_nobody_comes_to_a_branch_after_its_last_day():
     old, new = unit("东二"), unit("西一")
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     transfer(arrived := enrol("莫转来"), "东二", 30)
-    refused("莫转来：.*才到东二", end, old, new, ago(31))
+    assert_refused("莫转来：.*才到东二", end, old, new, ago(31))
     end(old, new, ago(20))
     enter(enrol("莫流动"), K.HOSTED, str(ago(20)), str(ago(20)), place=old)
-    refused("撤销或并入", enter, arrived, K.HOSTED, str(ago(19)), place=old)
+    assert_refused("撤销或并入", enter, arrived, K.HOSTED, str(ago(19)), place=old)
     for member in (arrived, moved):
-        refused("东二已于.*转接", take_back, member, K.AFFILIATION)
+        assert_refused("东二已于.*转接", take_back, member, K.AFFILIATION)
 
 
 def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_successor():
@@ -242,7 +243,7 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     transfer(member, "西一", 9)
     correct(member, K.AFFILIATION, since=ago(8))
     transfer(member, "东一", 5)
-    refused(r"组织关系（东一），请先撤回那一条", take_back, member, K.AFFILIATION, 0)
+    assert_refused(r"组织关系（东一），请先撤回那一条", take_back, member, K.AFFILIATION, 0)
     for _ in range(2):
         take_back(member, K.AFFILIATION)
     assert {kind: spans(member, kind) for kind in old_spans} == old_spans
@@ -265,7 +266,7 @@ def test_another_group_that_is_taken_back_leaves_the_one_before():
     for place, days in ((second_group, 2), (group, 1), (second_group, 1)):
         assign_group(place, [member], since=ago(days), by=None, at=now())
     assert [span[2] for span in spans(member, K.GROUP)] == [3, 2, None]
-    refused("党小组（另一组）", take_back, member, K.GROUP, 0)
+    assert_refused("党小组（另一组）", take_back, member, K.GROUP, 0)
     take_back(member, K.GROUP)
     assert member.group_id == group.id, "also a stay that was replaced on its first day"
 
@@ -279,8 +280,8 @@ def test_an_edit_names_what_changed_and_masks_the_phone():
     assert entry.unit_path == unit("西一").path
     assert entry.facts["changes"] == {"姓名": ["陆阿金", "陆阿钰"], "手机": ["139****2222", "139****3333"]}
     edit(member, birth=partial("2010-07-01"))
-    refused("早于出生", edit, member, birth=partial("2012-01"))
-    refused("名册里已有", edit, member, name="何炳坤", birth=None)
+    assert_refused("早于出生", edit, member, birth=partial("2012-01"))
+    assert_refused("名册里已有", edit, member, name="何炳坤", birth=None)
 
 
 def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person):
@@ -288,4 +289,6 @@ def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person)
     transfer(member, "东一", 5)
     former_stay = valid(member, K.AFFILIATION)[0]
     correction = copy_of(former_stay, since=ago(99), until=former_stay.until, by=None, at=now())
-    refused("请党建办办理", correct_fact, member, former_stay, correction, "登记错了", by=person("feng"), at=now())
+    assert_refused(
+        "请党建办办理", correct_fact, member, former_stay, correction, "登记错了", by=person("feng"), at=now()
+    )

@@ -6,8 +6,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
+from tests.days import ago
 from tests.members.conftest import BRANCH, HEBO, SHUGEN, stored_member
-from tests.members.people import ago, enter, probationer
+from tests.members.people import enter, probationer
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later

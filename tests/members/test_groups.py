@@ -3,8 +3,9 @@
 from datetime import date
 
 from tests.cast import member, unit
+from tests.days import ago
 from tests.members.conftest import BRANCH, GROUP, VILLAGE
-from tests.members.people import ago, enrol, refused
+from tests.members.people import assert_refused, enrol
 from xiqiao.core.clock import now
 from xiqiao.members.affiliations import assign_group
 from xiqiao.members.roll_queries import roll
@@ -39,4 +40,4 @@ def test_at_a_branch_with_several_groups_one_is_chosen(visitor, in_db):
 
 def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):
     late = enrol("卢阿银", short="东一", since="2026-12-01")
-    refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())
+    assert_refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())

@@ -6,8 +6,9 @@ from datetime import timedelta
 import pytest
 
 from tests.cast import member
+from tests.days import ago
 from tests.members.conftest import BRANCH, HEBO
-from tests.members.people import ago, enrol, enter, probationer
+from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_of

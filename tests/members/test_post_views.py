@@ -7,8 +7,10 @@ from flask import current_app
 from sqlalchemy import select
 
 from tests.cast import account, member, unit
-from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE, acts
-from tests.members.people import ago, appoint, enrol, enter, refused
+from tests.days import ago
+from tests.log import log_entries
+from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE
+from tests.members.people import appoint, assert_refused, enrol, enter
 from tests.organisation.conftest import BASIS, end, group_of
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
@@ -36,7 +38,7 @@ def leave(post, until):
     leave_post(post, until=until, basis="换届", by=None)
 
 
-def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(visitor, stored):
+def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(visitor, stored, in_db):
     person, yesterday = visitor("lin"), ago(1)
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
@@ -54,7 +56,8 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     assert "还没有登记书记" in person.open(f"/units/{BRANCH}")
     person.submit(page, f"{leaving}/withdrawal", status=303)
     assert [(post.until, post.left_basis) for post in stored(select(Post).where(Post.id == key))] == [(None, "")]
-    assert acts(stored, 4) == ["post.returned", "post.withdrawn", "post.taken", "post.left"]
+    acts = in_db(lambda: [entry.act for entry in log_entries()[-4:]])
+    assert acts == ["post.left", "post.taken", "post.withdrawn", "post.returned"]
     person.submit(page, f"{leaving}/withdrawal", status=409)
 
 
@@ -87,7 +90,7 @@ def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored
 def test_a_post_is_held_from_the_day_of_confirmation_on(context):
     """预备党员 cannot be elected (党章第七条)."""
     person = enrol("莫任职", short="东一", confirmed="2011-07")
-    refused("预备党员没有表决权", appoint, person, PostKind.DEPUTY_SECRETARY, "2011-06-30")
+    assert_refused("预备党员没有表决权", appoint, person, PostKind.DEPUTY_SECRETARY, "2011-06-30")
     assert appoint(person, PostKind.DEPUTY_SECRETARY, "2011-07-01").member is person
 
 
@@ -101,9 +104,9 @@ def test_a_post_that_cannot_be_held_is_refused(context):
         (person, PostKind.SECRETARY, "2026-06-01", "已经任"),
         (dead, PostKind.DEPUTY_SECRETARY, "2026-06-01", "已去世"),
     ]:
-        refused(sentence, appoint, candidate, kind, since, "东二")
-    refused("没有“书记”", appoint, person, PostKind.SECRETARY, short="党建办")
-    refused("最早提前", leave, post, date(2100, 1, 1))
+        assert_refused(sentence, appoint, candidate, kind, since, "东二")
+    assert_refused("没有“书记”", appoint, person, PostKind.SECRETARY, short="党建办")
+    assert_refused("最早提前", leave, post, date(2100, 1, 1))
 
 
 def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
@@ -117,7 +120,7 @@ def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
     deputy = appoint(person, PostKind.DEPUTY_SECRETARY, short="东二")
     leave(deputy, date(2026, 4, 30))
     appoint(person, PostKind.DEPUTY_SECRETARY, "2026-05-01", "东二")
-    refused("莫任职从2026年5月1日起任副书记", leave, deputy, date(2026, 5, 1))
+    assert_refused("莫任职从2026年5月1日起任副书记", leave, deputy, date(2026, 5, 1))
     appoint(enrol("莫同任", short="东二"), PostKind.DEPUTY_SECRETARY, "2026-02-01", "东二")
     for former, last_day in product((deputy, post), (post.since, date(2026, 4, 30))):
         leave(former, last_day)
@@ -137,9 +140,9 @@ def test_posts_end_with_their_unit_at_the_earliest_on_their_first_day(context):
     posts = posts_of(holder.id)
     assert [post.until for post in posts] == [today(), ago(20), ago(40)]
     assert posts[1].left_basis == f"{branch.name}并入{unit('西一').name}：{BASIS}"
-    refused("已经撤销", return_to_post, posts[1], by=None)
-    refused("已经撤销", appoint, holder, PostKind.SECRETARY, short="东二")
-    refused("已经撤销", enter_term, branch, {}, began_on=today(), due_on=None, basis="批复", by=None)
+    assert_refused("已经撤销", return_to_post, posts[1], by=None)
+    assert_refused("已经撤销", appoint, holder, PostKind.SECRETARY, short="东二")
+    assert_refused("已经撤销", enter_term, branch, {}, began_on=today(), due_on=None, basis="批复", by=None)
 
 
 def test_the_search_does_not_find_the_holder_of_a_post_in_a_dissolved_unit(person):
@@ -158,7 +161,7 @@ def test_a_guest_holds_a_post_only_in_a_functional_branch(context):
     assert committee_of(garden, today()) == [post]
     assert guest in people_to_offer(garden, "", chosen_id=None, limit=9)[0]
     assert committee_of(unit("第一小组"), today()) == []
-    refused("不能任职", appoint, guest, PostKind.COMMITTEE_MEMBER)
+    assert_refused("不能任职", appoint, guest, PostKind.COMMITTEE_MEMBER)
 
 
 def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context):
@@ -193,7 +196,7 @@ def test_on_the_day_of_an_election_the_new_committee_meets(context):
 
 def test_a_term_is_withdrawn_with_its_own_posts_only(context):
     branch, first_day = unit("东二"), date(2026, 6, 1)
-    refused("换届又有变动", withdraw_term, branch, "", by=None)
+    assert_refused("换届又有变动", withdraw_term, branch, "", by=None)
     begin_term(branch, began_on=first_day, due_on=None, basis="批复", by=None)
     posts = []
     for short, since, basis in (("西一", 1, "批复"), ("东二", 2, "批复"), ("东二", 1, "补选")):
@@ -215,4 +218,4 @@ def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
     (post,) = posts_held(branch.id, date(2026, 6, 1))
     leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")
-    refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)
+    assert_refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)

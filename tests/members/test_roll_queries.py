@@ -1,7 +1,8 @@
 """The figures of a roll by the units below are those of the rolls themselves."""
 
 from tests.cast import unit
-from tests.members.people import ago, enrol, enter
+from tests.days import ago
+from tests.members.people import enrol, enter
 from tests.organisation.conftest import move
 from xiqiao.core.clock import today
 from xiqiao.members.fact_queries import facts_of

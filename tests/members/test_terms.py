@@ -5,8 +5,9 @@ from datetime import date
 from sqlalchemy import func, select
 
 from tests.cast import member, unit
+from tests.days import ago
 from tests.members.conftest import BRANCH
-from tests.members.people import ago, enrol, enter
+from tests.members.people import enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind

@@ -5,7 +5,8 @@ import re
 from sqlalchemy import func, select
 
 from tests.cast import member
-from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN, acts
+from tests.log import log_entries
+from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN
 from tests.rulebook.rules import set_rule
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
@@ -64,14 +65,14 @@ def test_members_see_themselves_and_cannot_change_anything(visitor):
     person.open(f"/members/{SHUGEN}", status=404)
 
 
-def test_the_page_masks_the_phone_and_showing_it_leaves_a_trace_without_the_number(visitor, stored):
+def test_the_page_masks_the_phone_and_showing_it_leaves_a_trace_without_the_number(visitor, stored, in_db):
     person = visitor("feng")
     page = person.open(f"/members/{HEBO}")
     assert PHONE not in page
     assert "138****1014" in page
     answer = person.submit(page, f"/members/{HEBO}/phone", status=200)
     assert PHONE in answer
-    assert acts(stored) == ["member.phone_read"]
+    assert in_db(lambda: log_entries()[-1].act) == "member.phone_read"
     assert not [details for details in stored(select(Entry.details)) if PHONE in details]
     liang = visitor("liang")
     assert "查看手机号" not in liang.open(f"/members/{HEBO}"), "a reviewer reads the rest"

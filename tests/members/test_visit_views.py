@@ -7,8 +7,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.members.conftest import HEBO, SHUGEN, acts
-from tests.members.people import ago, enter, refused
+from tests.days import ago
+from tests.log import log_entries
+from tests.members.conftest import HEBO, SHUGEN
+from tests.members.people import assert_refused, enter
 from tests.organisation.conftest import end
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
@@ -35,7 +37,7 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
     write(visitor("feng"))
     plan(visitor("feng"), purpose="送助行器")
     visitor("feng").post("/visits/2/withdrawal", status=303)
-    assert acts(stored, 2) == ["member.edited", "visit.planned"]
+    assert in_db(lambda: [entry.act for entry in log_entries()[-2:]]) == ["visit.planned", "member.edited"]
     for login in ("feng", "wen", "liang", "lin"):
         assert "助行器" in visitor(login).open("/visits/1")
     for login in ("jie", "hebo", "axi", "ashen", "ji", "chen"):
@@ -102,8 +104,8 @@ def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stor
 
 def test_another_branch_neither_plans_nor_registers_visits(person):
     visit = db.session.scalar(open_visits(person("feng")))
-    refused("请勾选", make_visits, [visit], made_on=today(), made_by="冯月好", by=person("jie"))
-    refused("请勾选", plan_visits, [visit.member], purpose="慰问", planned_for=today(), by=person("jie"))
+    assert_refused("请勾选", make_visits, [visit], made_on=today(), made_by="冯月好", by=person("jie"))
+    assert_refused("请勾选", plan_visits, [visit.member], purpose="慰问", planned_for=today(), by=person("jie"))
 
 
 @pytest.mark.parametrize(

@@ -2,12 +2,9 @@
 
 from io import BytesIO
 
-from PIL import Image
-from sqlalchemy import select
-
+from tests.files.samples import picture
+from tests.log import log_entries
 from tests.members.conftest import HEBO, VILLAGE
-from xiqiao.audit.models import Entry
-from xiqiao.core.db import db
 
 PLEDGE = "每天早上扫一遍祠堂前的路。"
 
@@ -16,7 +13,7 @@ def test_a_card_is_shown_with_its_branch_and_its_words_stay_out_of_the_log(visit
     wen = visitor("wen")
     assert PLEDGE in wen.open(wen.fill_in("/pledges/own", pledge=PLEDGE).location)
     assert [PLEDGE in visitor("mai").open(f"/pledges?unit={short}") for short in ("东一", "西一")] == [True, False]
-    assert "祠堂" not in in_db(lambda: "".join(db.session.scalars(select(Entry.details))))
+    assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
 def test_a_member_writes_a_card_and_withdraws_it(visitor):
@@ -30,12 +27,6 @@ def test_a_member_writes_a_card_and_withdraws_it(visitor):
     visitor("gu").open("/pledges/own", status=403)  # an account of no member
 
 
-def picture():
-    content = BytesIO()
-    Image.new("RGB", (40, 30), "orange").save(content, "PNG")
-    return content.getvalue()
-
-
 def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visitor):
     wen, path = visitor("wen"), f"/units/{VILLAGE}/brand"
     assert "写樵东村的" in wen.open("/brands")
@@ -43,8 +34,8 @@ def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visi
     refusal = wen.fill_in(path, status=422, **fields, upload=(BytesIO(b"no picture"), "a.jpg"))
     assert "这里只收照片" in refusal
     assert refusal.form(path)["fields"]["brand"] == "党群同心圆"
-    assert "请填写特色项目" in wen.fill_in(path, status=422, upload=(BytesIO(picture()), "a.png"))
-    wen.fill_in(path, **fields, upload=(BytesIO(picture()), "a.png"))
+    assert "请填写特色项目" in wen.fill_in(path, status=422, upload=(BytesIO(picture("PNG")), "a.png"))
+    wen.fill_in(path, **fields, upload=(BytesIO(picture("PNG")), "a.png"))
     assert "党群同心圆" in visitor("mai").open("/brands")
     assert wen.client.get(f"{path}/photograph").mimetype == "image/png"
     assert "一村一品" in wen.open(f"/units/{VILLAGE}")

@@ -6,8 +6,9 @@ from datetime import date
 from sqlalchemy import update
 
 from tests.cast import member, one, unit
+from tests.days import ago
 from tests.members.conftest import BRANCH, VILLAGE
-from tests.members.people import ago, appoint, enter, transfer
+from tests.members.people import appoint, enter, transfer
 from tests.organisation.conftest import elect
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind

@@ -4,7 +4,8 @@ import pytest
 
 from tests.cast import unit
 from tests.conftest import cases
-from tests.members.people import ago, enrol, enter, transfer
+from tests.days import ago
+from tests.members.people import enrol, enter, transfer
 from tests.network.counting import D, figures
 from tests.organisation.conftest import branch, move
 from xiqiao.core.clock import now

@@ -6,8 +6,9 @@ from datetime import datetime, timedelta
 
 import pytest
 from flask import current_app
-from sqlalchemy import func, select, update
+from sqlalchemy import select, update
 
+from tests.database import count_of
 from xiqiao.accounts.models import ActivationSlip, FailedAttempt, Session
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import digest
@@ -150,13 +151,13 @@ def test_sweeping_keeps_what_is_young_and_what_waits_for_a_person(context):
     add(Outbox, 400, state=MessageState.FAILED)
     add(Outbox, 400, state=MessageState.UNKNOWN)
     db.session.commit()
-    entries = db.session.scalar(select(func.count(Entry.seq)))
+    entries = count_of(Entry)
     kinds = (FailedAttempt, Session, ActivationSlip, Job, Outbox)
-    former_counts = [db.session.scalar(select(func.count(kind.id))) for kind in kinds]
+    former_counts = [count_of(kind) for kind in kinds]
     sweep(at)
-    counts = [db.session.scalar(select(func.count(kind.id))) for kind in kinds]
+    counts = [count_of(kind) for kind in kinds]
     assert [old - new for old, new in zip(former_counts, counts, strict=True)] == [2, 1, 1, 2, 2]
-    assert db.session.scalar(select(func.count(Entry.seq))) == entries
+    assert count_of(Entry) == entries
 
 
 def test_a_round_that_runs_again_tells_what_it_found_once(context, monkeypatch):

@@ -15,8 +15,8 @@ from sqlalchemy.exc import OperationalError
 
 from tests import engines
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import account, indicator, judge_of, office, scoring, submitted
-from tests.cast import member, unit
+from tests.appraisal.rounds import indicator, judge_of, office, scoring, submitted
+from tests.cast import member, person, unit
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import finalised, newest, ready
 from tests.meetings.votes import polled, voters
@@ -231,7 +231,7 @@ def test_up_down_up_loses_no_row_that_should_stay(context, in_db):
         assert (rows(), children()) == (former_rows, None)
 
 
-def stored_rows() -> dict[str, list[tuple[object, ...]]]:
+def reflected_rows() -> dict[str, list[tuple[object, ...]]]:
     """All rows of whatever tables there are, without the models, which know the newest only."""
     tables = MetaData()
     tables.reflect(db.engine)
@@ -245,12 +245,12 @@ def stored_rows() -> dict[str, list[tuple[object, ...]]]:
 
 def test_what_the_first_release_knew_survives_the_way_up_and_down(context):
     migrate(downgrade, FIRST_RELEASE)
-    released = stored_rows()
+    released = reflected_rows()
     assert released["unit"]
     migrate(upgrade, "head")
     assert schema.why_not_served() is None
     migrate(downgrade, FIRST_RELEASE)
-    assert stored_rows() == released
+    assert reflected_rows() == released
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -281,9 +281,9 @@ def test_facts_of_members_without_a_day_of_approval_stay_so_and_frozen_records_p
     version = newest(finalised("东一"))
     key, sha256 = version.id, version.sha256
     migrate(downgrade, FIRST_RELEASE)
-    former_rows = stored_rows()
+    former_rows = reflected_rows()
     migrate(upgrade, "head")
-    new_rows = stored_rows()
+    new_rows = reflected_rows()
     assert new_rows["meeting_version"] == former_rows["meeting_version"]
     assert len(new_rows["member_fact"]) == len(former_rows["member_fact"]) > 0
     assert not db.session.scalars(
@@ -301,7 +301,7 @@ def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
     heard()
     facts = {"name": "东三党支部", "is_functional": False, "founded_on": None, "enabled_on": "2026-01-01"}
     mapping = {"columns": {"组织全称": "name"}}
-    lin, branches = account("lin"), {"old": unit("东一").id, "new": unit("东二").id}
+    lin, branches = person("lin"), {"old": unit("东一").id, "new": unit("东二").id}
     batch = Batch(
         kind="units", name="单位.xlsx", digest="", day=today(), answers=mapping, by_id=lin.id, by_name=lin.name
     )
@@ -357,7 +357,7 @@ def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
 
 def test_cards_that_had_expired_open_again_unless_another_replaced_them(context):
     kept_card, lost_card, newer = (
-        issue_card(member(name), by=account("lin"), at=now()) for name in ("何炳坤", "罗耀祥", "罗耀祥")
+        issue_card(member(name), by=person("lin"), at=now()) for name in ("何炳坤", "罗耀祥", "罗耀祥")
     )
     codes = [card.code for card in (kept_card, lost_card, newer)]
     db.session.commit()
@@ -372,7 +372,7 @@ def test_cards_that_had_expired_open_again_unless_another_replaced_them(context)
 def test_a_sheet_that_is_out_for_one_indicator_stays_so(context):
     round_, _ = announced()
     sheet, contested = submitted_sheets(1)[0], indicator(round_, "3")
-    reopening = reopen_sheet(sheet, "异议成立", only=contested, by=account("lin"), at=now())
+    reopening = reopen_sheet(sheet, "异议成立", only=contested, by=person("lin"), at=now())
     db.session.commit()
     key, expected = reopening.id, {contested.id}
     migrate(downgrade, "0066")

@@ -1,11 +1,9 @@
 """Helpers that found, change, move and end units with one line each."""
 
 import pytest
-from sqlalchemy import select
 
 from tests.cast import account, unit
 from tests.members.people import enrol
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.organisation.mergers import end_unit_with_undo
@@ -53,10 +51,3 @@ def member_of(branch_, name="陆阿金"):
 
 def names(units):
     return " ".join(place.short_name for place in units)
-
-
-def logged(act):
-    """Return the latest entry of this act in the log, with its actor."""
-    db.session.commit()
-    entry = db.session.scalar(select(Entry).where(Entry.act == act).order_by(Entry.seq.desc()))
-    return entry.actor_name + entry.sentence

@@ -10,9 +10,11 @@ from tests.batches import actions, confirmed, rolled_back
 from tests.cast import one, unit
 from tests.conftest import cases
 from tests.database import stored_rows
+from tests.days import ago
 from tests.imports.staged import read_now
-from tests.members.people import ago, refused
-from tests.organisation.conftest import branch, change, elect, end, group_of, logged
+from tests.log import logged
+from tests.members.people import assert_refused
+from tests.organisation.conftest import branch, change, elect, end, group_of
 from tests.organisation.previews import previewed, take_in
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -45,9 +47,9 @@ def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(offi
     old_rows = stored_rows()
     batch = confirmed(previewed(NEW))
     assert [trace["title"] for trace in traces_of(batch)][:2] == ["新一小组", "新涌村新一经济社党支部"]
-    assert logged("unit.founded").startswith(office.name)
+    assert logged("unit.founded")[-1].startswith(office.name)
     for act in ("unit.edited", "unit.term_began"):
-        assert re.match(f"{office.name}.*：导入单位", logged(act))
+        assert re.match(f"{office.name}.*：导入单位", logged(act)[-1])
     elect(unit("新苑"), ago(1)).ended_on = ago(1)
     records = {row["short_name"]: row for row in importers()["units"].current_records(today(), office)}
     assert records["新一"] == {
@@ -183,6 +185,6 @@ def test_units_that_were_changed_since_are_not_taken_back(office):
     batch = confirmed(take_in(f"党组织全称,成立日期\n新涌村党总支,{today()}"))
     assert unit("新涌村").founded_on == today()
     elect(unit("新涌村"), today())
-    refused("别的记录用到了", roll_back, batch, by=office, at=now())
+    assert_refused("别的记录用到了", roll_back, batch, by=office, at=now())
     change(unit("新涌村"), phone="86880001")
     assert importers()["units"].why_not_undo(traces_of(batch)) == ["新涌村党总支：导入后又改过。"]

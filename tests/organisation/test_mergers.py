@@ -3,19 +3,19 @@
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.calendar.conftest import loaded
-from tests.cast import account, unit
+from tests.cast import account, person, unit
 from tests.conftest import cases
 from tests.database import stored_rows
+from tests.days import ago
+from tests.log import log_entries, logged
 from tests.meetings.conftest import task_given
-from tests.members.people import ago, enter, refused, transfer
-from tests.organisation.conftest import BASIS, branch, change, elect, end, group_of, logged, member_of, move
-from xiqiao.accounts.grant_queries import with_grants
+from tests.members.people import assert_refused, enter, transfer
+from tests.organisation.conftest import BASIS, branch, change, elect, end, group_of, member_of, move
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
-from xiqiao.audit.models import Entry
 from xiqiao.calendar.event_actions import cancel_event, restore_event
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
@@ -44,8 +44,8 @@ def test_a_unit_does_not_end_before_its_last_change_or_before_its_last_lower_uni
     change(village, name="新涌村党总支", since=ago(9), basis=BASIS)
     move(branch("新一", "新涌村"), "樵西村")
     move(branch("新二", "新涌村"), "樵西村", ago(5))
-    refused("早于上一次变更", end, village, on=ago(10))
-    refused("还有下级单位", end, village, on=ago(2))
+    assert_refused("早于上一次变更", end, village, on=ago(10))
+    assert_refused("还有下级单位", end, village, on=ago(2))
     end(village, on=ago(1))
     assert [state.until for state in states_of(village)] == [ago(1), ago(10)]
 
@@ -54,21 +54,21 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(context):
     place = branch("西二")
     member = member_of(place)
     enter(member_of(place, "莫去世"), FactKind.DIED, str(ago(9)))
-    refused("1 名党员", end, place)
-    refused("下面还有 2 个单位", end, unit("樵东村"))
-    refused("项授权", end, unit("东一"))
-    refused("镇党委", end, unit("西樵镇"))
-    refused("今天以后", end, place, on=ago(-1))
+    assert_refused("1 名党员", end, place)
+    assert_refused("下面还有 2 个单位", end, unit("樵东村"))
+    assert_refused("项授权", end, unit("东一"))
+    assert_refused("镇党委", end, unit("西樵镇"))
+    assert_refused("今天以后", end, place, on=ago(-1))
     transfer(member, "西一")
-    refused("最后一天以后才离开", end, place, on=ago(30))
+    assert_refused("最后一天以后才离开", end, place, on=ago(30))
     term = elect(place, today())
     end(place, on=ago(1))
     assert (term.ended_on, place.ending, place.ending_basis, place.version) == (today(), Ending.DISSOLVED, BASIS, 2)
-    refused("已经撤销的单位", end, unit("西一"), place)
-    refused("已经撤销", end, place)
-    refused("已经撤销", group_of, place)
-    refused("已经撤销", change, place, phone="86880001")
-    refused("已经撤销", move, place, "樵东村")
+    assert_refused("已经撤销的单位", end, unit("西一"), place)
+    assert_refused("已经撤销", end, place)
+    assert_refused("已经撤销", group_of, place)
+    assert_refused("已经撤销", change, place, phone="86880001")
+    assert_refused("已经撤销", move, place, "樵东村")
 
 
 def test_a_unit_does_not_come_back_below_an_ended_one_or_beside_a_namesake(office):
@@ -81,7 +81,7 @@ def test_a_unit_does_not_come_back_below_an_ended_one_or_beside_a_namesake(offic
     end(old_branch)
     branch("西二")
     for ended_unit in (group, old_branch):
-        refused("又有变动", undo_ending, ended_unit, by=office, at=now())
+        assert_refused("又有变动", undo_ending, ended_unit, by=office, at=now())
 
 
 def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, person):
@@ -92,18 +92,18 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, per
     past_days = {"since": date(2025, 1, 1), "until": date(2025, 12, 31), "reason": "x", "by": None, "at": now()}
     grants = [give_grant(person("gu"), role, old, **past_days) for role in (Role.MEMBER, Role.SECRETARY)]
     namesake = group_of(joint)
-    refused("联合一还没有成立", end, old, joint, ago(2))
-    refused("联合一下面已有“第一小组”", end, old, joint, ago(1))
+    assert_refused("联合一还没有成立", end, old, joint, ago(2))
+    assert_refused("联合一下面已有“第一小组”", end, old, joint, ago(1))
     change(namesake, short_name="老小组")
-    last_seq = db.session.scalar(select(func.max(Entry.seq)))
+    old_count = len(log_entries())
     end(old, joint, ago(1))
-    assert set(db.session.scalars(select(Entry.actor_id).where(Entry.seq > last_seq))) == {office.id}
+    assert {entry.actor_id for entry in log_entries()[old_count:]} == {office.id}
     assert (member.branch_id, group.parent_id, states_of(group)[0].basis) == (joint.id, joint.id, BASIS)
     assert (old.ended_on, old.successor_id, old.ending) == (ago(1), joint.id, Ending.MERGED)
     assert [term.ended_on for term in terms_of(old.id)] == [ago(1), date(2026, 3, 1)]
     assert [state_on(group, ago(days)).parent_id for days in (1, 0)] == [old.id, joint.id]
     assert {(grant.ended_at, grant.unit) for grant in grants} == {(None, old)}, "their time was over"
-    assert logged("unit.ended") == (
+    assert logged("unit.ended")[-1] == (
         f"{office.name}{old.name} 并入其他组织（{joint.name}），最后一天 {day(ago(1))}：{BASIS}"
     )
 
@@ -111,7 +111,7 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, per
 def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_branch(context):
     group_of(unit("西一"), "西一小组")
     for short, successor, sentence in cases(MERGERS):
-        refused(sentence, end, unit(short), unit(successor))
+        assert_refused(sentence, end, unit(short), unit(successor))
     end(unit("第二小组"), unit("第一小组"))
 
 
@@ -122,12 +122,12 @@ def test_a_merger_by_mistake_is_taken_back_whole_within_thirty_days_and_once(off
     db.session.commit()
     changed = {name for name, rows in stored_rows().items() if rows != old_rows[name]}
     assert {"account", "event", "member", "member_fact", "role_grant", "task", "unit"} <= changed
-    refused("三十天以内", undo_ending, old_branch, by=office, at=now() + timedelta(days=31))
+    assert_refused("三十天以内", undo_ending, old_branch, by=office, at=now() + timedelta(days=31))
     assert undoable_ending(unit("东二"), now()) is None
     undo_ending(old_branch, by=office, at=now() + timedelta(days=29))
-    assert logged("unit.merger_undone").startswith(f"{office.name}撤回了 {old_branch.name} {day(today())} 起的合并")
+    assert logged("unit.merger_undone")[-1].startswith(f"{office.name}撤回了 {old_branch.name} {day(today())} 起的合并")
     assert stored_rows() == old_rows
-    refused("三十天以内", undo_ending, old_branch, by=office, at=now())
+    assert_refused("三十天以内", undo_ending, old_branch, by=office, at=now())
 
 
 def test_a_merger_is_taken_back_after_a_later_change_was_taken_back_too(office):
@@ -157,7 +157,7 @@ def test_a_merger_with_which_somebody_went_on_is_not_taken_back(office):
 
 def test_nobody_reads_more_after_a_merger(visitor, in_db):
     def held(short):
-        accounts = [with_grants(account(login), today()) for login in ("feng", "hebo")]
+        accounts = [person(login) for login in ("feng", "hebo")]
         roles = Role.RECORDER, Role.MEMBER
         return [
             (holder.login, role.value) for holder in accounts for role in roles if holder.holds(role, at=unit(short))

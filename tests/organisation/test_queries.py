@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.members.people import ago
+from tests.days import ago
 from tests.organisation.conftest import branch, change, end, group_of, names
 from xiqiao.core.db import db
 from xiqiao.organisation import queries

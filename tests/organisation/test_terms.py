@@ -5,8 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from tests.cast import unit
-from tests.members.people import refused
-from tests.organisation.conftest import BASIS, branch, elect, logged, names
+from tests.log import logged
+from tests.members.people import assert_refused
+from tests.organisation.conftest import BASIS, branch, elect, names
 from tests.rulebook.rules import set_rule
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
@@ -27,7 +28,7 @@ def test_villages_have_five_years_and_others_three_by_the_rule_of_the_election_d
     set_rule(TERM_YEARS, 4, date(2026, 3, 11))
     places = ["樵东村", "樵园社区", "东一", "樵园花园", "机关一支部"]
     assert [elect(unit(short), MARCH).due_on for short in places] == [date(2031, 3, 10)] * 4 + [date(2029, 3, 10)]
-    assert logged("unit.term_began") == (
+    assert logged("unit.term_began")[-1] == (
         f"{office.name}登记了 中共西樵镇机关第一支部委员会 新一届，2026年3月10日 至 2029年3月10日：{BASIS}"
     )
 
@@ -37,10 +38,10 @@ def test_a_new_term_ends_the_one_before_the_day_before():
     first, second = elect(place, date(2023, 3, 1)), elect(place, MARCH)
     assert (first.ended_on, second.ended_on, second.basis) == (date(2026, 3, 9), None, BASIS)
     assert [present_term(place.id, day) for day in (first.ended_on, MARCH)] == [first, second]
-    refused("上一届（2026年3月10日）", elect, place, MARCH)
-    refused("届满日期", elect, place, today(), today())
+    assert_refused("上一届（2026年3月10日）", elect, place, MARCH)
+    assert_refused("届满日期", elect, place, today(), today())
     last_day = later(today(), months=3)
-    refused("最早提前 3 个月", elect, place, last_day + timedelta(days=1))
+    assert_refused("最早提前 3 个月", elect, place, last_day + timedelta(days=1))
     third = elect(place, last_day)
     assert "西二" not in due(second.due_on)
     other = elect(unit("西一"), MARCH)

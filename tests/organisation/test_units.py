@@ -6,8 +6,10 @@ import pytest
 
 from tests.cast import one, unit
 from tests.conftest import cases
-from tests.members.people import ago, refused, transfer
-from tests.organisation.conftest import BASIS, branch, change, group_of, logged, member_of, move
+from tests.days import ago
+from tests.log import logged
+from tests.members.people import assert_refused, transfer
+from tests.organisation.conftest import BASIS, branch, change, group_of, member_of, move
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -66,13 +68,15 @@ def test_what_cannot_be_is_neither_founded_nor_the_result_of_a_change():
         ({"short_name": "东一"}, "简称"),
         ({"founded_on": ago(-1)}, "成立日期"),
     ]:
-        refused(sentence, create_unit, CO_OP, parent=unit("樵东村"), **{"name": "某某", "short_name": "某"} | values)
-        refused(sentence, change, unit("东二"), **values)
-    refused("上级应是", branch, "某", "西樵镇")
-    refused("要有上级", create_unit, UnitKind.VILLAGE, "某村", "某村", None)
-    refused("今天以后", change, unit("东二"), since=ago(-1), basis=BASIS)
+        assert_refused(
+            sentence, create_unit, CO_OP, parent=unit("樵东村"), **{"name": "某某", "short_name": "某"} | values
+        )
+        assert_refused(sentence, change, unit("东二"), **values)
+    assert_refused("上级应是", branch, "某", "西樵镇")
+    assert_refused("要有上级", create_unit, UnitKind.VILLAGE, "某村", "某村", None)
+    assert_refused("今天以后", change, unit("东二"), since=ago(-1), basis=BASIS)
     group_of(organ := unit("机关一支部"))
-    refused("先撤销党小组", change, organ, form=UnitForm.GENERAL_BRANCH)
+    assert_refused("先撤销党小组", change, organ, form=UnitForm.GENERAL_BRANCH)
 
 
 def test_a_branch_with_groups_may_become_a_joint_one_and_still_has_members():
@@ -86,13 +90,13 @@ def test_a_move_that_cannot_be_is_refused():
     branch("西二", founded_on=today())
     branch("新村", "西樵镇", UnitKind.VILLAGE, founded_on=today())
     for short, parent, sentence in cases(MOVES):
-        refused(sentence, move, unit(short), parent, ago(1))
-    refused("今天以后", move, unit("西二"), "樵东村", ago(-1))
-    refused("简称", move, create_unit(CO_OP, "另一个东二", "东二", unit("樵西村")), "樵东村")
+        assert_refused(sentence, move, unit(short), parent, ago(1))
+    assert_refused("今天以后", move, unit("西二"), "樵东村", ago(-1))
+    assert_refused("简称", move, create_unit(CO_OP, "另一个东二", "东二", unit("樵西村")), "樵东村")
     lower = branch("车间", "樵西村", UnitKind.ENTERPRISE_BRANCH)
     firm = branch("公司", "樵西村", UnitKind.ENTERPRISE_BRANCH, form=UnitForm.GENERAL_BRANCH)
     move(firm, "樵东村", MARCH)
-    refused("2026年3月1日", move, lower, "公司", date(2026, 2, 28))
+    assert_refused("2026年3月1日", move, lower, "公司", date(2026, 2, 28))
     move(lower, "公司", MARCH)
 
 
@@ -100,10 +104,10 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     place = branch("西二", founded_on=date(2020, 1, 1))
     change(place, short_name="改错了", since=MARCH, basis=BASIS)
     assert one(Entry, act="unit.edited", ref_id=place.id).facts["changes"] == {"简称": ["西二", "改错了"]}
-    refused("上一次变更（2026年3月1日）", change, place, short_name="太早", since=date(2026, 2, 28), basis=BASIS)
+    assert_refused("上一次变更（2026年3月1日）", change, place, short_name="太早", since=date(2026, 2, 28), basis=BASIS)
     change(place, short_name="又错了", since=MARCH, basis="另一份")
     change(place, short_name="西贰", name="榕树头党支部")
-    assert "（更正）：更正录入" in logged("unit.edited")
+    assert "（更正）：更正录入" in logged("unit.edited")[-1]
     change(place, short_name="西贰", since=today(), basis="什么也没变")
     assert (place.version, states_of(place)[0].name, find_units("榕树头 西贰")) == (4, "榕树头党支部", [place])
     for year in (2010, 2015):
@@ -120,15 +124,17 @@ def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     for day, inside in (MARCH, [new]), (date(2026, 2, 28), [old]):
         assert [village for village in (old, new) if group.id in unit_ids_below(village, day)] == inside
         assert group.id in unit_ids_below(place, day)
-    assert logged("unit.moved") == f"{office.name}把 {place.name} 从{old.name}移到{new.name}，2026年3月1日 起：{BASIS}"
+    assert (
+        logged("unit.moved")[-1] == f"{office.name}把 {place.name} 从{old.name}移到{new.name}，2026年3月1日 起：{BASIS}"
+    )
 
 
 def test_a_branch_with_affiliations_does_not_become_functional():
     place = branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH)
     member = member_of(place)
-    refused("1 名党员的组织关系在这里", change, place, is_functional=True, since=today(), basis=BASIS)
+    assert_refused("1 名党员的组织关系在这里", change, place, is_functional=True, since=today(), basis=BASIS)
     transfer(member, "西一")
-    refused("党员", change, place, is_functional=True)  # a correction holds for yesterday too
+    assert_refused("党员", change, place, is_functional=True)  # a correction holds for yesterday too
     old_roll = roll(place, ago(1))
     change(place, is_functional=True, since=today(), basis=BASIS)
     for is_functional in (False, True):  # corrections now hold from today on
@@ -142,7 +148,7 @@ def test_the_tree_is_not_endless():
     top = "西樵镇"
     for level in range(8):
         top = branch(f"机关{level}", top, UnitKind.ORGAN_BRANCH).short_name
-    refused("最多设 8 级", branch, "机关太深", top, UnitKind.ORGAN_BRANCH)
+    assert_refused("最多设 8 级", branch, "机关太深", top, UnitKind.ORGAN_BRANCH)
 
 
 def test_the_sizes_of_branches_are_those_of_the_regulation():

@@ -3,8 +3,9 @@
 from datetime import timedelta
 
 from tests.cast import member, unit
-from tests.members.people import ago
-from tests.organisation.conftest import branch, logged
+from tests.days import ago
+from tests.log import logged
+from tests.organisation.conftest import branch
 from xiqiao.core.clock import now, today
 from xiqiao.core.json_values import to_json_value
 from xiqiao.core.text import day
@@ -32,7 +33,7 @@ def test_a_unit_is_founded(visitor, in_db):
     assert person.fill_in(path, **NEW).location == f"/units/{EAST}"
     with in_db:
         assert stored_fields("东九") == NEW
-        assert logged("unit.founded") == f"林素芬设立了经济社党支部 {NEW['name']}（联合党支部）"
+        assert logged("unit.founded")[-1] == f"林素芬设立了经济社党支部 {NEW['name']}（联合党支部）"
 
 
 def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in_db):
@@ -60,7 +61,7 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     person.submit(form, path, short_name="晚了一步", status=409)
     assert "请写明变更的依据。" in person.fill_in(path, short_name="东头", since=str(today()), status=422)
     person.fill_in(path, short_name="东头", since=str(ago(1)), basis="批复")
-    assert in_db(lambda: logged("unit.edited")).startswith(f"林素芬变更了 {NEW['name']}（{day(ago(1))}）：批复")
+    assert in_db(lambda: logged("unit.edited")[-1]).startswith(f"林素芬变更了 {NEW['name']}（{day(ago(1))}）：批复")
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
@@ -74,7 +75,7 @@ def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
     with in_db:
         state = states_of(unit("东一"))[0]
         assert (state.parent_id, state.since, state.basis) == (6, ago(1), "区划调整")
-        assert logged("unit.moved").startswith("林素芬")
+        assert logged("unit.moved")[-1].startswith("林素芬")
 
 
 def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_db):
@@ -96,7 +97,7 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_
     person.submit(page, f"{path}/withdrawal", status=303)
     assert "已撤回：" in person.open(f"/units/{SECOND}")
     with in_db:
-        assert logged("unit.ended")[:3] == logged("unit.merger_undone")[:3] == "林素芬"
+        assert logged("unit.ended")[-1][:3] == logged("unit.merger_undone")[-1][:3] == "林素芬"
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
 
 

@@ -1,7 +1,7 @@
 """Teams, themes and visits for tests, prepared by the actions of the product."""
 
 from tests.cast import account, member, unit
-from tests.matters.telling import soon
+from tests.days import soon
 from tests.once import told_once
 from xiqiao.calendar.series import Series
 from xiqiao.core.clock import now, today

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.cast import unit
-from tests.matters.telling import soon
+from tests.days import soon
 from tests.organisation.conftest import BASIS
 from tests.outreach.telling import arranged, heard, themed
 from xiqiao.calendar.models import EventState

@@ -5,7 +5,7 @@ from sqlalchemy.orm import joinedload
 
 from tests import policy
 from tests.cast import unit
-from tests.matters.telling import ago
+from tests.days import ago
 from tests.outreach.telling import arranged, heard
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import visible_events

@@ -3,14 +3,12 @@
 import re
 
 import pytest
-from sqlalchemy import select
 
 from tests.cast import one
-from tests.matters.telling import ago, soon
+from tests.days import ago, soon
+from tests.log import log_entries
 from tests.outreach.telling import HEARD, arranged, heard, themed
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.matters.models import Matter
 from xiqiao.members.models import Visit
@@ -58,7 +56,7 @@ def test_a_note_is_read_by_the_team_the_village_and_the_office_alone(visitor, in
         reader.open(NOTE, status=404)
         reader.post(TO_MATTER, status=404)
     assert HEARD not in visitor("zhou").open("/visits"), "走访慰问 is a list of its own"
-    assert "路灯" not in in_db(lambda: "".join(db.session.scalars(select(Entry.details))))
+    assert "路灯" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
 def test_an_empty_or_future_note_is_refused(visitor, team):

@@ -1,9 +1,8 @@
 """What the tests of this feature share."""
 
 import pytest
-from sqlalchemy import func, select
 
-from xiqiao.audit.models import Entry
+from tests.log import log_entries
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.resources.queries import all_lecturers, all_places
@@ -22,12 +21,11 @@ def lecturer(context):
 @pytest.fixture
 def new_entries(context):
     """Return a function for the acts that were recorded since its last call."""
-    seen = [db.session.scalar(select(func.max(Entry.seq)))]
+    seen = log_entries()
 
     def ask():
-        db.session.flush()
-        entries = db.session.scalars(select(Entry).where(Entry.seq > seen[0]).order_by(Entry.seq)).all()
-        seen[0] += len(entries)
+        entries = log_entries()[len(seen) :]
+        seen.extend(entries)
         return [entry.act for entry in entries]
 
     return ask

@@ -6,8 +6,9 @@ from sqlalchemy import select
 
 from tests.calendar.conftest import published
 from tests.cast import unit
-from tests.matters.telling import refusal, soon
-from xiqiao.audit.models import Entry
+from tests.days import soon
+from tests.log import log_entries
+from tests.matters.telling import refusal
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated
@@ -58,7 +59,7 @@ def test_the_log_has_the_topics_of_a_lecturer_but_no_whole_phone(lecturer):
     change(speaker, topics=("三", "一"), phone="13900000001")
     assert [*db.session.scalars(select(LecturerTopic.words).filter_by(lecturer_id=speaker.id))] == ["三", "一"]
     assert speaker.search_key.endswith("三 一")
-    changes = db.session.scalar(select(Entry).order_by(Entry.seq.desc())).facts["changes"]
+    changes = log_entries()[-1].facts["changes"]
     assert (changes["课题"], changes["手机"][1]) == (["一、二、三", "三、一"], "139****0001")
 
 

@@ -2,9 +2,8 @@
 
 import io
 
-from tests.meetings.ready import photograph
-from xiqiao.audit.models import Entry
-from xiqiao.core.db import db
+from tests.files.samples import photograph
+from tests.log import log_entries
 
 NEW, VIDEO = "/lessons/new", "https://video.example.cn/v/1?id=2#t=3"
 
@@ -46,5 +45,5 @@ def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
     assert "有人刚刚改过" in office.submit(page, edit, minutes="50", status=409)
     office.fill_in(edit, "/lessons/1/removal")
     assert "还没有慕课" in office.open("/lessons")
-    acts = in_db(lambda: [entry.act for entry in db.session.query(Entry).order_by(Entry.seq.desc()).limit(2)])
+    acts = in_db(lambda: [entry.act for entry in reversed(log_entries()[-2:])])
     assert acts == ["lesson.removed", "lesson.saved"]

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from xiqiao.audit.models import Entry
+from tests.log import log_entries
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.resources.actions import add_resource, edit_resource
@@ -49,7 +49,7 @@ def test_a_removed_stop_is_in_the_log_and_its_id_is_not_reused(route):
         remove_stop(stop, drawn_from=0, by=None)
     remove_stop(stop, drawn_from=1, by=None)
     assert (order(route), "丙" in route.search_key) == ("甲乙", False)
-    entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
+    entry = log_entries()[-1]
     assert entry.facts["stop"] == "丙"
     assert entry.facts["changes"] == {"名称": ["丙", "无"], "故事": ["丙的故事", "无"]}
     added = add_stop(route, Stop(name="丁"), by=None)

@@ -7,8 +7,8 @@ import pytest
 
 from tests.calendar.conftest import published
 from tests.cast import account, one, unit
-from tests.matters.telling import ago
-from tests.meetings.ready import photograph
+from tests.days import ago
+from tests.files.samples import photograph
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.organisation.mergers import end_unit

@@ -3,7 +3,8 @@
 from datetime import date, timedelta
 
 from tests.cast import one
-from tests.members.people import ago, refused
+from tests.days import ago
+from tests.members.people import assert_refused
 from tests.rulebook.rules import set_rule
 from xiqiao import create_app
 from xiqiao.accounts.settings import IDLE_MINUTES, SLIP_DAYS
@@ -42,7 +43,7 @@ def test_later_first_values_hold_from_their_own_day(context):
 
 def test_a_new_source_alone_is_a_change_and_the_same_once_more_is_refused(context):
     set_rule(SLIP_DAYS, 7)
-    refused("相同", set_rule, SLIP_DAYS, 7)
+    assert_refused("相同", set_rule, SLIP_DAYS, 7)
 
 
 VALUES = {"value": "45", "source": "等保测评意见", "reason": "老同志反映太短"}

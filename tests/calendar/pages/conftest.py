@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.calendar.conftest import published, unit_named, week_without_holiday
-from tests.cast import one
+from tests.calendar.conftest import published, week_without_holiday
+from tests.cast import one, unit
 from xiqiao.calendar.models import Kind, Theme
 
 SOON = week_without_holiday(12)
@@ -16,8 +16,8 @@ def ids(context):
     return {
         "theme_id": one(Theme, name="主题党日").id,
         "kinds": [one(Kind, key="party_day").id],
-        "east": unit_named("东一").id,
-        "village": unit_named("樵东村").id,
+        "east": unit("东一").id,
+        "village": unit("樵东村").id,
     }
 
 

@@ -5,11 +5,12 @@ import re
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import events_of, links_on, loaded, published, run_jobs, unit_named
+from tests.calendar.conftest import events_of, loaded, published, run_jobs
 from tests.calendar.notice_texts import enter_notice
 from tests.calendar.pages.conftest import SOON
 from tests.calendar.subscriptions.conftest import subscribed
-from tests.cast import one
+from tests.cast import one, unit
+from tests.visitor import links_on
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.feeds import FeedKind
@@ -74,7 +75,7 @@ def sequences(calendar):
 
 
 def test_a_place_closes_after_what_is_planned_there_has_moved(visitor):
-    hall, other = (hall_of(unit_named(name)) for name in ("东一", "樵东村"))
+    hall, other = (hall_of(unit(name)) for name in ("东一", "樵东村"))
     event, path, lin = published("东一", SOON, place=hall), f"/places/{hall.id}/close", visitor("lin")
     refusal = lin.fill_in(path, status=422, reason="危房")
     (link,) = links_on(refusal, "/calendar/acts/new/place")
@@ -85,9 +86,9 @@ def test_a_place_closes_after_what_is_planned_there_has_moved(visitor):
 
 def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers_ones_last_for_a_day(visitor):
     people = {login: visitor(login) for login in ("lin", "wen", "feng", "jie")}
-    for login, unit in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
-        people[login].fill_in(f"/calendar/acts/new/cancel?chosen={published(unit, SOON).id}")
-    one(Act, id=4).unit = unit_named("机关一支部")
+    for login, branch in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
+        people[login].fill_in(f"/calendar/acts/new/cancel?chosen={published(branch, SOON).id}")
+    one(Act, id=4).unit = unit("机关一支部")
     one(Act, id=3).at -= ONE_DAY
     for login, listed, last in (("lin", "4321", ""), ("wen", "321", ""), ("feng", "21", "2"), ("jie", "4", "4")):
         for path, acts in (("acts", listed), ("month", last)):
@@ -98,8 +99,10 @@ def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers
 
 
 def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_not_come_back(visitor):
-    hall, lin = hall_of(unit_named("东一")), visitor("lin")
-    events = roofless, edited, _, open_day = [published(unit, SOON) for unit in ("东一", "东二", "东二", "西一")]
+    hall, lin = hall_of(unit("东一")), visitor("lin")
+    events = roofless, edited, _, open_day = [
+        published(short_name, SOON) for short_name in ("东一", "东二", "东二", "西一")
+    ]
     roofless.place, open_day.is_provisional = hall, True
     published("东二", SOON + ONE_DAY, place=hall)
     done = lin.fill_in(

@@ -5,19 +5,10 @@ from datetime import date
 from functools import partial
 
 from tests.actions import cancel_event, mark_held, plan_event
-from tests.calendar.conftest import (
-    coming_day_off,
-    drawn_up,
-    events_of,
-    loaded,
-    published,
-    soon,
-    told_of,
-    unit_named,
-    whole_days,
-)
+from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, published, told_of, whole_days
 from tests.calendar.pages.conftest import SOON
-from tests.cast import one
+from tests.cast import one, unit
+from tests.days import soon
 from xiqiao.calendar import act_choice, act_views
 from xiqiao.calendar.act_models import Act, ActState
 from xiqiao.calendar.models import EventState
@@ -251,7 +242,7 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
 
 def test_a_month_is_copied(visitor):
     published("东一", date(2029, 12, 14), title="照旧的")
-    feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit_named('东一').id}"
+    feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit('东一').id}"
     page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)
     assert [int(page.form(path)["fields"][name]) for name in ("year", "month")] == [next_month.year, next_month.month]
     assert "应在 1 到 12 之间" in feng.submit(page, path, status=422, month=13)

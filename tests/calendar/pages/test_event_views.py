@@ -13,14 +13,13 @@ from tests.calendar.conftest import (
     drawn_up,
     invited,
     lecturer_named,
-    links_on,
     loaded,
     published,
     whole_days,
 )
 from tests.calendar.pages.conftest import NEW, SOON, offered
-from tests.cast import member, one
-from tests.cast import unit as unit_named
+from tests.cast import member, one, unit
+from tests.visitor import links_on
 from xiqiao.calendar import event_views
 from xiqiao.calendar.date_format import event_time_text, time_text
 from xiqiao.calendar.event_texts import audience_text
@@ -66,13 +65,13 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
 
 
 def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids):
-    for unit, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", None, "3 4 5", "6")):
-        page = visitor("wen").open(path := NEW.format(ids[unit]))
+    for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", None, "3 4 5", "6")):
+        page = visitor("wen").open(path := NEW.format(ids[unit_key]))
         assert list(map(page.form(path)["fields"].get, ("contact", "day", "wants_reply", "audience_units"))) == [
             "温家兴",
             str(today() + 7 * ONE_DAY),
             wants_reply,
-            str(ids[unit]),
+            str(ids[unit_key]),
         ]
         assert (offered(page, "audience_units"), offered(page, "co_holders")) == (audience, neighbours)
         assert page.document.all("optgroup")[0]["label"] == "樵东村", "own places first"
@@ -108,7 +107,7 @@ def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
 
 
 def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
-    feng, west, gone = visitor("feng"), unit_named("西一"), member("周外来")
+    feng, west, gone = visitor("feng"), unit("西一"), member("周外来")
     gone.standing = Standing.MOVED_OUT
     closed = {"place": one(Place, id=1), "route": one(Route, id=1), "lecturer": one(Lecturer, id=1)}
     for resource in closed.values():
@@ -131,12 +130,10 @@ def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
     feng, path = visitor("feng"), NEW.format(ids["east"])
     saved = feng.fill_in(
         path,
-        **event_said(
-            ids, co_holders=unit_named("东二").id, co_named="西一支部，机关一支部 东一支部", audience_units=None
-        ),
+        **event_said(ids, co_holders=unit("东二").id, co_named="西一支部，机关一支部 东一支部", audience_units=None),
     )
     assert audience_text(event_at(saved)) == "东一、东二、西一、机关一支部党员"
-    feng.fill_in(f"{saved.location}/edit", co_holders=unit_named("西一").id)
+    feng.fill_in(f"{saved.location}/edit", co_holders=unit("西一").id)
     assert audience_text(event_at(saved)) == "东一、西一党员"
 
 
@@ -248,7 +245,7 @@ def test_planners_see_the_guide_of_the_events_month_and_that_the_lecturer_cannot
 
 
 def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_closed(visitor):
-    feng, hall = visitor("feng"), hall_of(unit_named("樵东村"))
+    feng, hall = visitor("feng"), hall_of(unit("樵东村"))
     path, draft = f"/calendar/events/{published('东一', SOON, place=hall).id}", plan_event(drawn_up(place=hall))
     close(hall, today())
     assert "只用到" in feng.fill_in(f"{path}/move", status=422, reason="台风", starts="9:00")

@@ -4,9 +4,9 @@ import re
 from datetime import date
 from operator import attrgetter
 
-from tests.calendar.conftest import events_of, published, unit_named
+from tests.calendar.conftest import events_of, published
 from tests.calendar.pages.conftest import offered
-from tests.cast import one
+from tests.cast import one, unit
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
@@ -70,7 +70,7 @@ def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(vis
     assert (series.rhythm_text, series.audience, series.units) == (
         "每月5日 14:30–16:30",
         Audience.INVITED,
-        [unit_named("东一"), unit_named("东二")],
+        [unit("东一"), unit("东二")],
     )
 
 
@@ -104,13 +104,13 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
 
 
 def test_a_unit_offers_all_its_branches_at_once_and_each_by_name_if_they_are_few(visitor, ids, monkeypatch):
-    for unit, most, units, audience in (
+    for unit_key, most, units, audience in (
         ("village", 2, "0 3 4 5", "3 4 5"),
         ("village", 1, "0 3", "3 4 5"),
         ("east", 2, "4", "4 15 16"),
     ):
         monkeypatch.setattr("xiqiao.calendar.series_forms.MOST_NAMED", most)
-        page = visitor("wen").open(f"/calendar/series/new?unit={ids[unit]}")
+        page = visitor("wen").open(f"/calendar/series/new?unit={ids[unit_key]}")
         assert (offered(page, "units"), offered(page, "audience_units")) == (units, audience)
 
 

@@ -1,7 +1,7 @@
 """Themes and kinds of events, written by the office."""
 
-from tests.calendar.conftest import log_of
 from tests.cast import one
+from tests.log import logged
 from xiqiao.calendar.catalogue import kinds, kinds_by_ids, themes
 from xiqiao.calendar.models import Kind, Theme, Whose
 
@@ -14,7 +14,7 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou.fill_in(path, **values, until_year="2026", needs_teaching="y")
     theme = themes()[0]
     assert theme == one(Theme, **values, needs_teaching=True)
-    assert log_of(theme)[0].startswith("周小敏维护了主题 学榜样")
+    assert logged(about=theme)[0].startswith("周小敏维护了主题 学榜样")
     assert ["学榜样" in zhou.open(f"/calendar/year/{year}") for year in (2025, 2026, 2027)] == [False, True, False]
     zhou.fill_in(f"/calendar/themes/{theme.id}", since_year=2020, until_year="2021")
     assert "学榜样 2020年至2021年" in zhou.open("/calendar/themes").words
@@ -25,7 +25,7 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou.fill_in(old)  # unchanged, which makes no page stale
     zhou.submit(early, old, status=303, explanation="先改的")
     conflict = zhou.submit(late, old, status=409, explanation="后改的")
-    assert ("先改的" in conflict, len(log_of(one(Theme, name="主题党日")))) == (True, 1)
+    assert ("先改的" in conflict, len(logged(about=one(Theme, name="主题党日")))) == (True, 1)
 
 
 def test_a_kind_is_added_and_taken_out_of_use(visitor):
@@ -40,4 +40,4 @@ def test_a_kind_is_added_and_taken_out_of_use(visitor):
     zhou.submit(page, path, status=409, position=7)
     assert "学习沙龙" in zhou.open("/calendar/themes")
     assert (kinds()[0].name, kinds_by_ids([kind.id])) == ("读书会", [kind])
-    assert log_of(kind)[1:] == ["周小敏维护了活动类别 学习沙龙{'在用': ['是', '否']}"]
+    assert logged(about=kind)[1:] == ["周小敏维护了活动类别 学习沙龙{'在用': ['是', '否']}"]

@@ -7,8 +7,9 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import activity
-from tests.calendar.conftest import assert_light, events_of, invited, links_on, published
+from tests.calendar.conftest import assert_light, events_of, invited, published
 from tests.calendar.pages.conftest import SOON
+from tests.visitor import links_on
 from xiqiao.core.clock import today
 
 VIEWS = ("", "/month", "/week", "/year")

@@ -3,7 +3,8 @@
 import pytest
 from flask import current_app
 
-from tests.calendar.conftest import apart, published, unit_named
+from tests import cast
+from tests.calendar.conftest import apart, published
 from tests.cast import account, one
 from xiqiao.calendar.feeds import FeedKind, make_feed
 from xiqiao.calendar.models import Theme
@@ -15,7 +16,7 @@ LOGIN, NAME = "hebo", "何炳坤"
 def subscribed(kind, login=LOGIN, unit=None, about=None):
     """Make a feed of this person's, as the page does."""
     theme = about and one(Theme, name=about)
-    return make_feed(kind, unit=unit and unit_named(unit), theme=theme, by=account(login), at=now())
+    return make_feed(kind, unit=unit and cast.unit(unit), theme=theme, by=account(login), at=now())
 
 
 @pytest.fixture

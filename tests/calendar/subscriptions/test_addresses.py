@@ -3,9 +3,9 @@
 import re
 
 from tests.calendar.answers import member
-from tests.calendar.conftest import log_of
 from tests.calendar.subscriptions.conftest import LOGIN, NAME, read, subscribed
 from tests.cast import account, one
+from tests.log import logged
 from xiqiao.accounts.cards import card_of, issue_card
 from xiqiao.calendar.feeds import Feed, FeedKind, feed_by_code, revoke_feed
 from xiqiao.core.clock import now
@@ -55,7 +55,7 @@ def test_revoking_is_done_by_its_owner_on_the_page(visitor):
     visitor("mai").post(revocation, status=404)
     hebo.fill_in("/calendar/feeds", revocation)
     assert read(address).status_code == 404
-    assert log_of(feed) == [
+    assert logged(about=feed) == [
         "何炳坤建立了订阅 西樵党建：我的活动",
         "何炳坤作废了订阅 西樵党建：我的活动",
     ]

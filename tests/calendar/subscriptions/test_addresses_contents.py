@@ -7,9 +7,10 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import activity, answer, enter, leave, member
-from tests.calendar.conftest import at, drawn_up, invited, lecturer_named, loaded, published, put_off, soon, whole_days
+from tests.calendar.conftest import at, drawn_up, invited, lecturer_named, loaded, published, put_off, whole_days
 from tests.calendar.subscriptions.conftest import NAME, read, subscribed
 from tests.cast import one
+from tests.days import soon
 from xiqiao.calendar.feed_events import as_feed_event
 from xiqiao.calendar.feeds import FeedKind, events_in
 from xiqiao.calendar.ical import FeedEvent, FeedStatus

@@ -4,10 +4,11 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import answer
-from tests.calendar.conftest import drawn_up, loaded, published, soon
+from tests.calendar.conftest import drawn_up, loaded, published
 from tests.calendar.loopback import SyncClient, served
 from tests.calendar.subscriptions.conftest import read, subscribed
 from tests.cast import one
+from tests.days import soon
 from xiqiao.calendar import feed_views
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import DAYS_BACK, Feed, FeedKind, events_in

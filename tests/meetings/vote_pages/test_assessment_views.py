@@ -1,7 +1,8 @@
 """民主测评: tallies of all members are typed at once."""
 
+from tests.log import logged_facts
 from tests.meetings.conftest import loaded
-from tests.meetings.votes import logged, versions
+from tests.meetings.votes import versions
 
 ADDRESS = "/meetings/1/assessments"
 
@@ -19,7 +20,7 @@ def test_tallies_of_all_members_are_typed_at_once_and_others_are_合格_if_the_r
     assert feng.open(ADDRESS).form(ADDRESS)["fields"].items() >= typed.items()
     summaries = in_db(lambda: [row.summary_text for row in loaded(1).assessments])
     assert summaries == ["优秀 3、合格 2、废票 1；评定为优秀", *["评定为合格"] * 8]
-    assert in_db(lambda: logged("assessment.saved")) == [("冯月好", 9)]
+    assert in_db(lambda: logged_facts("assessment.saved")) == [("冯月好", 9)]
     assert "麦小苗：参加测评，不评定等次" in feng.open("/meetings/1")
 
 

@@ -2,9 +2,10 @@
 
 import pytest
 
+from tests.log import logged_facts
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import EDIT, fields_of, take
-from tests.meetings.votes import logged, mark, versions
+from tests.meetings.votes import mark, versions
 
 
 @pytest.fixture(autouse=True)
@@ -23,7 +24,7 @@ def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, 
         feng.post(withdrawal, status=409, version=wrong)
     assert "已撤销" in feng.open(feng.fill_in(EDIT, withdrawal).location)
     feng.post(withdrawal, status=404)
-    assert in_db(lambda: logged("vote.")) == [
+    assert in_db(lambda: logged_facts("vote.")) == [
         ("冯月好", old, "修村道"),
         ("温家兴", old, old, "修桥"),
         ("冯月好", old, new, "修村道"),

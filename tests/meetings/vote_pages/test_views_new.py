@@ -2,7 +2,7 @@
 
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import fields_of, follow, url
-from tests.meetings.votes import set_rule
+from tests.rulebook.rules import set_rule
 from xiqiao.meetings.votes.settings import DECISIONS
 
 

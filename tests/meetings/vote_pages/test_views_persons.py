@@ -1,7 +1,8 @@
 """A vote on a person knows whom it is about, asks when it was too soon, and leads on to the register."""
 
 from tests.actions import confirm
-from tests.meetings.conftest import ago, loaded
+from tests.days import ago
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import made_ready
 from tests.meetings.vote_pages.conftest import EDIT, fields_of, follow, take, url
 from tests.meetings.votes import line_of
