@@ -69,6 +69,12 @@ def test_a_sheet_has_title_headers_rows_and_footer_and_a_text_never_becomes_a_fo
     )
 
 
+def test_nothing_that_people_typed_is_a_formula_or_a_link():
+    typed = ("+1", "-2+3", "@SUM(A1)", '=HYPERLINK("http://192.0.2.1","x")', "\t=1+1", "=cmd|' /C calc'!A0")
+    (page,) = pages_of(write_workbook([Sheet("表", ["列"] * len(typed), [typed])]))
+    assert {(cell.data_type, cell.number_format, cell.hyperlink) for cell in page[2]} == {("s", "@", None)}
+
+
 def test_columns_are_as_wide_and_rows_as_high_as_their_texts():
     rows = [["字" * 11, "甲\n乙a", Formula("=1")], ["字" * 10], ["甲\n\n乙"], ["字" * 999]]
     (page,) = pages_of(write_workbook([Sheet("表", ["甲", "乙", "丙", "很长的表头", "头" * 11], rows, widest=20)]))

@@ -1,10 +1,8 @@
 """The lists of records, tasks and 应开会议 as workbooks, and their entries in the log."""
 
-import io
 from datetime import date
 
 import pytest
-from openpyxl import load_workbook
 
 from tests.actions import close_task
 from tests.cast import account, unit
@@ -15,7 +13,6 @@ from tests.meetings.duties import bare, enable, final, twice_a_month
 from tests.meetings.papers import name_of, rows_in, sheets_in
 from tests.meetings.ready import ready
 from xiqiao.core.clock import now, today
-from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.meetings.models import Source
 from xiqiao.meetings.upper_platform import set_platform_tick
 
@@ -147,24 +144,3 @@ def test_the_workbook_of_a_village_has_totals_and_the_duties_that_are_not_met(vi
     for most, status in ((5, 200), (4, 409)):
         monkeypatch.setattr("xiqiao.meetings.documents.workbooks.MOST_ROWS", most)
         wen.open(address, status=status)
-
-
-TYPED = ("=1+1", "+1", "-2+3", "@SUM(A1)", '=HYPERLINK("http://192.0.2.1","x")', "\t=1+1", "=cmd|' /C calc'!A0")
-
-
-def opened(*rows):
-    return load_workbook(io.BytesIO(write_workbook([Sheet("表", ["列"] * len(rows[0]), rows, "题", ["尾"])]))).active
-
-
-def test_nothing_that_people_typed_is_a_formula():
-    assert {(cell.data_type, cell.number_format, cell.hyperlink) for cell in opened(TYPED)[3]} == {("s", "@", None)}
-
-
-def test_a_sheet_prints_whole_on_a4_and_its_columns_are_wide_enough_or_wrapped():
-    page = opened(["路", "路"], ["修路" * 5, "修路" * 200])
-    setup = page.page_setup
-    assert page.print_area.replace("$", "").endswith(page.dimensions)
-    assert (str(setup.paperSize), setup.orientation, setup.fitToHeight) == (page.PAPERSIZE_A4, "landscape", 0)
-    assert page.sheet_properties.pageSetUpPr.fitToPage
-    assert page.column_dimensions["A"].width >= 20
-    assert page["B4"].alignment.wrap_text
