@@ -198,33 +198,41 @@ def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visi
         assert sentence in this_browser.post("/me/password", current=PASSWORD, status=422, **NEW_PASSWORD)
 
 
-def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db, visitor):
-    person = visitor("feng")
-    page = person.open("/me/second-factor")
-    secret = page.document.text("code")
-    assert person.submit(page, "/me/second-factor", code="000000", status=422)
-    code = pyotp.TOTP(secret).at(now() + timedelta(seconds=30))  # of a phone that runs ahead
-    person.submit(page, "/me/second-factor", code=code, status=303)
-    assert "已经启用" in person.submit(page, "/me/second-factor", code=code, status=422)
-
+def test_the_second_factor_is_enrolled_with_a_code_that_is_then_used_up(visitor):
+    feng = visitor("feng")
+    page = feng.open("/me/second-factor")
+    feng.submit(page, "/me/second-factor", code="000000", status=422)
+    code = pyotp.TOTP(page.document.text("code")).at(now() + timedelta(seconds=30))  # of a phone that runs ahead
+    feng.submit(page, "/me/second-factor", code=code, status=303)
+    assert "已经启用" in feng.submit(page, "/me/second-factor", code=code, status=422)
     second_browser = visitor()
     assert sign_in(second_browser).location == "/sign-in/second-factor"
-    second_browser.open("/me", status=303)  # half a sign-in opens nothing
-    step = second_browser.open("/sign-in/second-factor")
-    assert second_browser.submit(step, "/sign-in/second-factor", code=code).status == 422, "the enrolment's code again"
+    second_browser.fill_in("/sign-in/second-factor", code=code, status=422)
 
-    def let_pass():
-        with in_db:
-            account("feng").totp_last_step -= 3
 
-    let_pass()
-    assert second_browser.submit(step, "/sign-in/second-factor", code=pyotp.TOTP(secret).now()).location == "/"
-    page = second_browser.open("/suggestions/new")
-    second_browser.post("/sign-out")
-    dialog = second_browser.submit(page, "/suggestions/new", text="字太小", htmx=True, status=401)
-    let_pass()
-    for code, status in (("", 422), (pyotp.TOTP(secret).now(), 200)):
-        second_browser.submit(dialog, "/sign-in/again", htmx=True, password=PASSWORD, code=code, status=status)
+@pytest.fixture
+def authenticator(in_db):
+    """The app on the phone of 冯月好, who has enrolled."""
+    with in_db:
+        secret = account("feng").totp_secret = pyotp.random_base32()
+    return pyotp.TOTP(secret)
+
+
+def test_a_sign_in_opens_nothing_until_the_second_factor_is_given(visitor, authenticator):
+    feng = visitor()
+    sign_in(feng)
+    feng.open("/me", status=303)
+    assert feng.fill_in("/sign-in/second-factor", code=authenticator.now()).location == "/"
+    feng.open("/me")
+
+
+def test_signing_in_again_within_a_page_asks_for_the_second_factor(visitor, authenticator):
+    feng = visitor("feng")
+    page = feng.open("/suggestions/new")
+    feng.post("/sign-out")
+    dialog = feng.submit(page, "/suggestions/new", text="字太小", htmx=True, status=401)
+    for code, status in (("", 422), (authenticator.now(), 200)):
+        feng.submit(dialog, "/sign-in/again", htmx=True, password=PASSWORD, code=code, status=status)
 
 
 def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled(app, in_db, visitor):

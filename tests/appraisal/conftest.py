@@ -1,6 +1,7 @@
 import pytest
 
 from tests.appraisal import rounds
+from tests.appraisal.results import announced
 
 
 @pytest.fixture(autouse=True)
@@ -14,3 +15,9 @@ def no_figures():
 def lin(visitor):
     """The head of the office, signed in."""
     return visitor("lin")
+
+
+@pytest.fixture
+def notice_up(in_db):
+    """Round 1 in 公示. 东一: five judges gave 20 to 24 for item 3, whose id is 3; 冯月好 is clerk there."""
+    in_db(lambda: announced({"东一": ["20", "21", "22", "23", "24"], "东二": ["25"] * 5, "西一": ["10"] * 5}))

@@ -2,6 +2,8 @@
 
 import io
 
+import pytest
+
 from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import drawn_up, invited, is_thumbnail, loaded, published
 from tests.days import soon
@@ -23,40 +25,64 @@ def take_works(days=3):
     loaded(1).artworks_until = soon(days)
 
 
-def test_a_member_sends_a_poem_and_a_picture_which_only_author_and_holder_see_until_chosen(visitor):
+@pytest.fixture
+def hebo(visitor):
+    """The author of work 1, a poem, and of work 2, a picture."""
     take_works()
-    hebo, mai, feng = visitor("hebo"), visitor("mai"), visitor("feng")
+    hebo = visitor("hebo")
+    hebo.fill_in(SEND, **POEM, author="冒名的")
+    hebo.fill_in(SEND, title="福字", upload=(io.BytesIO(photograph("red", (900, 900))), "书法.jpg"))
+    return hebo
+
+
+def latest_in_log(count):
+    return [line.replace("活动 第四季度党员大会和党课：", "") for line in logged(about=loaded(1))[-count:]]
+
+
+def test_a_member_finds_the_form_and_sends_works_under_his_own_name(hebo):
     assert f"{EVENT}#artworks" in hebo.open("/calendar/artworks")
     assert SEND in hebo.open(EVENT)
-    hebo.fill_in(SEND, **POEM, author="冒名的")
-    picture = (io.BytesIO(photograph("red", (900, 900))), "书法.jpg")
-    hebo.fill_in(SEND, title="福字", upload=picture)
-    for person, sees in ((hebo, True), (feng, True), (mai, False)):
-        page = person.open(EVENT)
+    assert latest_in_log(2) == ["何炳坤交了作品《鱼塘月色》（何炳坤）", "何炳坤交了作品《福字》（何炳坤）"]
+
+
+def test_only_author_and_holder_see_a_work_that_is_not_chosen(visitor, hebo):
+    mai = visitor("mai")
+    for reader, sees in ((hebo, True), (visitor("feng"), True), (mai, False)):
+        page = reader.open(EVENT)
         assert ("灯连渔火夜生凉" in page, f"{EVENT}/artworks/2/file" in page) == (sees, sees)
     assert is_thumbnail(hebo, f"{EVENT}/artworks/2/file?small=y")
     for path in ("file", "edit"):
         mai.open(f"{EVENT}/artworks/2/{path}", status=404)
+
+
+def test_a_work_that_the_holder_chooses_stands_first_and_is_seen_by_all(visitor, hebo):
+    feng = visitor("feng")
     hebo.post(f"{EVENT}/artworks/1/choice", status=403, chosen="y")
     for chosen, titles in (("y", ["福字", "鱼塘月色"]), ("", ["鱼塘月色", "福字"])):
         feng.post(f"{EVENT}/artworks/2/choice", chosen=chosen)
         assert sorted(titles, key=hebo.open(EVENT).html.index) == titles
     for _ in range(2):
         feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
-    page = mai.open(EVENT)
+    page = visitor("mai").open(EVENT)
     assert ("灯连渔火夜生凉" in page, "入选" in page, "福字" in page) == (True, True, False)
-    mai.post(f"{EVENT}/artworks/1/removal", status=403)
+    assert latest_in_log(3) == [
+        "冯月好选用了作品《福字》（何炳坤）",
+        "冯月好不再选用作品《福字》（何炳坤）",
+        "冯月好选用了作品《鱼塘月色》（何炳坤）",
+    ]
+
+
+def test_the_author_changes_and_withdraws_a_work_until_it_is_chosen(visitor, hebo):
+    feng = visitor("feng")
+    feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
+    visitor("mai").post(f"{EVENT}/artworks/1/removal", status=403)
     hebo.post(f"{EVENT}/artworks/1/removal", status=409)  # others have seen it
     assert "已经选用" in hebo.fill_in(f"{EVENT}/artworks/1/edit", status=422, title="改了")
     hebo.fill_in(f"{EVENT}/artworks/2/edit", title="福字一幅")
     hebo.open(f"{EVENT}/artworks/2/file")  # it keeps its file
     hebo.fill_in(EVENT, f"{EVENT}/artworks/2/removal")
     assert "福字" not in feng.open(EVENT)
-    assert [line.replace("活动 第四季度党员大会和党课：", "") for line in logged(about=loaded(1))[-7:]] == [
-        "何炳坤交了作品《鱼塘月色》（何炳坤）",
-        "何炳坤交了作品《福字》（何炳坤）",
-        "冯月好选用了作品《福字》（何炳坤）",
-        "冯月好不再选用作品《福字》（何炳坤）",
+    assert latest_in_log(3) == [
         "冯月好选用了作品《鱼塘月色》（何炳坤）",
         "何炳坤修改了作品《福字一幅》（何炳坤）",
         "何炳坤收回了作品《福字一幅》（何炳坤）",

@@ -207,23 +207,31 @@ def test_a_lecturer_who_is_taken_is_refused_naming_the_hours_but_not_who_asked(v
     ask(wen)
 
 
-def test_a_school_without_an_account_is_a_guest_for_whom_nobody_of_ours_is_told(visitor):
+def test_the_office_asks_a_lecturer_for_a_guest_that_it_must_name(visitor):
     zhou = visitor("zhou")
     assert zhou.open(NEW).form(NEW)["fields"]["place_words"] == "", "the office has no hall"
     assert "请写明是哪个单位请的。" in ask(zhou, CHENG, place_words="礼堂", status=422)
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     edit = lecture_path(event, "edit")
     assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
-    zhou.fill_in(event, lecture_path(event, "acceptance"))
 
+
+def test_a_lecture_for_a_guest_has_its_papers_and_stands_in_no_members_calendar(visitor):
+    zhou = visitor("zhou")
+    event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
+    zhou.fill_in(event, lecture_path(event, "acceptance"))
     assert (behind(event).layer, audience_text(behind(event))) == (Layer.TOWN, "西樵中学")
     assert "读懂党章" not in zhou.open(f"{NEW}?lecturer=1")
     for beside in ("text", "poster", "replies", "sign-in-sheet"):
         assert "读懂党章" in zhou.open(f"{event}/{beside}"), beside
     zhou.fill_in(f"{event}/edit", title="读懂党章（初二）", audience_units=None)
     assert "读懂党章" not in visitor("mai").open(f"/calendar?day={DAY}"), "an edit makes it nobody else's"
+
+
+def test_a_chosen_unit_listens_and_the_guest_is_named_as_who_asks(visitor):
+    zhou = visitor("zhou")
     event = ask(zhou, unit_id=unit("樵西村").id, guest="西樵中学", place_words="礼堂")
-    assert audience_text(behind(event)) == "樵西村党员", "a chosen unit listens, whatever the guest"
+    assert audience_text(behind(event)) == "樵西村党员"
     assert "西樵中学请您讲课" in visitor("hebo").open("/calendar/bell")
 
 

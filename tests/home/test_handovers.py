@@ -293,9 +293,9 @@ def work_of_every_kind():
     disable("mai")
 
 
-def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_db):
+def test_the_form_lists_all_work_of_a_person_that_its_reader_may_hand_over(visitor, in_db):
     in_db(work_of_every_kind)
-    path, lin, aan = FENG, visitor("lin"), visitor("aan")
+    path, lin = FENG, visitor("lin")
     on, end, own = " 交给接手的人 不动", " 终止 不动", " 交给接手的人 终止 不动"
     role, seat = f"评委（西樵镇）{own} ", f"2026年星级评定的评委 接手的人要回避的，按名册自动提出。{own} "
     work = (
@@ -307,9 +307,15 @@ def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_
         page = visitor(login).open(path).words
         assert f"（没有，只终止） 何炳坤（1948-03生） {more}从哪天起" in page, login
         assert f"手上的事 {first}{work}{last}1 个日历订阅{end} 个人卡{end} 送出交接" in page, login
-    first_page, heir, key = lin.open(path), *in_db(lambda: (str(account("hebo").id), account("feng").member_id))
+    first_page, key = lin.open(path), in_db(lambda: account("feng").member_id)
     assert first_page.form(path)["fields"]["card"] == "stays"
     assert lin.open(f"/members/{key}/handover").words == first_page.words
+
+
+def test_all_work_of_a_person_goes_or_ends_and_comes_back(visitor, in_db):
+    in_db(work_of_every_kind)
+    path, lin, aan = FENG, visitor("lin"), visitor("aan")
+    first_page, heir = lin.open(path), in_db(lambda: str(account("hebo").id))
     sent = lin.submit(first_page, path, status=303, heir_id=heir, basis="调令", feeds="end", card="end").location
     aan.fill_in(sent, f"{sent}/confirmation")
     assert "2026年星级评定的评委：交给接手的人 1 个日历订阅：终止 个人卡：终止" in lin.open(sent).words

@@ -44,7 +44,7 @@ def choose_and_plan(lin, **fields):
     enter(lin, 2, goal="新增 80 个车位", ends_on=soon(60), lines=milestones, planned="12.5万", **fields)
 
 
-def test_a_need_becomes_a_project_whose_progress_reaches_the_bulletin(visitor, in_db, candidate):
+def test_a_need_is_proposed_once_and_waits_among_the_projects_of_this_year(visitor, in_db, candidate):
     lin, wen = visitor("lin"), visitor("wen")
     with in_db:
         load(2).begun_on = date(2020, 1, 1)
@@ -52,11 +52,21 @@ def test_a_need_becomes_a_project_whose_progress_reaches_the_bulletin(visitor, i
     assert "樵东村 温家兴" in lin.open(candidate)
     need = wen.open("/matters/1")
     assert "待筛选" in need
-    assert "/proposal" not in need, "it is proposed once"
-    choose_and_plan(lin)
+    assert "/proposal" not in need
+
+
+def test_the_list_of_projects_shows_the_next_milestone(visitor, candidate):
+    wen = visitor("wen")
+    choose_and_plan(visitor("lin"))
     assert "完成设计" in wen.open("/projects")
     enter(wen, 2)  # nothing to fill in
     assert "验收" in wen.open("/projects")
+
+
+def test_the_progress_of_a_project_reaches_the_bulletin(visitor, candidate):
+    lin, wen = visitor("lin"), visitor("wen")
+    choose_and_plan(lin)
+    enter(wen, 2)
     address = f"{candidate}/progress"
     assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=soon(1))
     wen.fill_in(address, spent="1,000元", text="付了设计费。", problem="要补图纸。")
@@ -85,31 +95,45 @@ def test_a_refused_plan_comes_back_with_what_was_typed(visitor, in_db):
         assert all(words in refused for words in (why, text, "加车位")), text
 
 
-def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db, monkeypatch):
-    """Planned in the month before last, late at the end of the last, reached and paid today."""
-    last = eve(today().replace(day=1))
-    begun_on = last - timedelta(days=40)
+LAST_MONTHS_END = eve(today().replace(day=1))
+BEGUN_ON = LAST_MONTHS_END - timedelta(days=40)
+
+
+@pytest.fixture
+def finished_late(in_db):
+    """The id of a project that was planned in the month before last, late at the end of the last, and finished today."""
     with in_db:
         project = planned([(30, "完成设计")])
         for step in project.steps:
-            step.since = step.since and begun_on
-            step.done_on = step.done_on and begun_on
-        project.begun_on = begun_on
-        next_step(project.steps).until = last
-        key = done(project, "").id
-    zhou = visitor("zhou")
+            step.since = step.since and BEGUN_ON
+            step.done_on = step.done_on and BEGUN_ON
+        project.begun_on = BEGUN_ON
+        next_step(project.steps).until = LAST_MONTHS_END
+        return done(project, "").id
+
+
+def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, finished_late):
+    zhou, last = visitor("zhou"), LAST_MONTHS_END
     then = word_text(zhou, f"/projects/{last.year}/{last.month}/bulletin.docx")
     assert "共有 1 个项目：滞后 1 个。" in then
     assert f"{last.month}.{last.day} 完成设计\n" in then, "not reached by then"
     now = zhou.open(f"/projects/{today().year}/{today().month}")
     assert "共有 1 个项目：已完成 1 个。" in now
-    assert "早于上一步" in enter(zhou, key, status=422, text="好", satisfaction="fairly", on=last)
+    before = eve(BEGUN_ON.replace(day=1))
+    assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
+
+
+def test_a_finished_project_is_rated_and_a_bad_rating_stands_in_the_list(visitor, in_db, finished_late):
+    zhou, key = visitor("zhou"), finished_late
+    assert "早于上一步" in enter(zhou, key, status=422, text="好", satisfaction="fairly", on=LAST_MONTHS_END)
     enter(zhou, key, text="车位不够。", satisfaction="dissatisfied", remark="走访三十户")
     step = in_db(lambda: attrgetter("text", "remark", "done_on")(load(key).steps[-1]))
     assert step == ("车位不够。", "走访三十户", today())
-    assert "不满意" in zhou.open("/projects"), "finished, and not good"
-    before = eve(begun_on.replace(day=1))
-    assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
+    assert "不满意" in zhou.open("/projects")
+
+
+def test_only_months_that_have_begun_have_a_bulletin(visitor, monkeypatch):
+    zhou = visitor("zhou")
     monkeypatch.setattr("xiqiao.matters.project_views.today", lambda: date(2026, 3, 1))
     for month, status in (("2026/3", 200), ("2026/4", 404), ("2025/13", 404), ("2027/1", 404)):
         zhou.open(f"/projects/{month}", status)

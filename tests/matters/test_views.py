@@ -79,24 +79,33 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
         assert (load(4).unit.short_name, load(4).origin) == ("东一", MatterOrigin.ACCOUNT)
 
 
-def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db):
+def test_a_refused_report_for_a_caller_comes_back_with_the_caller_in_sight(visitor, in_db):
     feng = visitor("feng")
-    fields = {"text": "井盖松了", "name": "佘赛花", "phone": "139888877771"}  # another's name says it too
-    refused = feng.fill_in("/matters/new", status=422, **fields)
+    refused = feng.fill_in("/matters/new", status=422, text="井盖松了", name="佘赛花", phone="139888877771")
     assert "手机号有 11 位，这里是 12 位。" in refused
     assert "佘赛花" in unfolded(feng.submit(refused, "/matters/new", status=422, text="", phone=""))
-    sent = feng.submit(refused, "/matters/new", status=303, phone="13988887777.0")
-    page = feng.open(sent.location)
-    assert "来电来访" in page
+    feng.submit(refused, "/matters/new", status=303, phone="13988887777.0")
+    assert in_db(lambda: load(1).origin) == MatterOrigin.CALL
+
+
+def test_only_the_holder_of_a_matter_learns_who_called(visitor):
+    feng = visitor("feng")
+    address = feng.fill_in("/matters/new", text="井盖松了", name="佘赛花", phone="13988887777").location
+    page = feng.open(address)
+    assert "来电来访" in page, "another person's name marks a call"
     assert "佘赛花" not in page
     assert "看反映人和电话" not in page  # the village holds it now
-    assert "佘赛花" in visitor("wen").post(f"{sent.location}/reporter")
-    for person, fields, page in (
-        (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),  # the receipt is the caller's
+    assert "佘赛花" in visitor("wen").post(f"{address}/reporter")
+
+
+def test_the_receipt_is_shown_only_to_those_who_report_for_themselves(visitor):
+    feng = visitor("feng")
+    for reporter, fields, page in (
+        (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),
         (feng, {"name": "冯月好", "is_direct": "y"}, "m"),
         (visitor("chen"), {}, "m"),
     ):
-        assert person.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
+        assert reporter.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
 
 
 def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_db, monkeypatch):

@@ -98,12 +98,6 @@ def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(vi
 /votes/2/request 报党委的请示"""
     )
     assert '复制<span class="visually-hidden">会议决议</span>' in page
-    assert [">李某<" in feng.open(f"{address}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
-    assert ["沿虚线" in feng.open(f"{address}/{key}") for key in ("votes/2/ballot", "votes/2")] == [True, False]
-    assert name_of(feng.client.get(f"{address}/votes/2/request.docx")).startswith("报党委的请示 接收梁某 十一月")
-    for path in ("votes/99", "votes/1/request", "other"):
-        feng.open(f"{address}/{path}", status=404)
-    assert 'id="vote-2"' in feng.open("/meetings/1")
     feng.client.get("/meetings/1/versions/1/record.docx")
     assert in_db(lambda: logged("access.")) == [
         "冯月好导出了会议 十一月党员大会 的会议记录，内有 1 人的测评票数和等次",
@@ -111,6 +105,16 @@ def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(vi
         "冯月好导出了会议 十一月党员大会 的民主评议汇总表，1 人",
         "冯月好导出了会议 十一月党员大会 的会议记录，内有 1 人的测评票数和等次",
     ]
+
+
+def test_ballots_and_papers_of_a_vote_are_found_by_their_addresses(visitor, hold):
+    address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
+    assert [">李某<" in feng.open(f"{address}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
+    assert ["沿虚线" in feng.open(f"{address}/{key}") for key in ("votes/2/ballot", "votes/2")] == [True, False]
+    assert name_of(feng.client.get(f"{address}/votes/2/request.docx")).startswith("报党委的请示 接收梁某 十一月")
+    for path in ("votes/99", "votes/1/request", "other"):
+        feng.open(f"{address}/{path}", status=404)
+    assert 'id="vote-2"' in feng.open("/meetings/1")
 
 
 def test_a_record_without_grades_has_no_summary_and_leaves_no_trace(visitor, begin, in_db):

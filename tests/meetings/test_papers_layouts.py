@@ -206,7 +206,7 @@ def test_the_sign_in_sheet_has_the_roll_and_the_guests():
     )
 
 
-def test_the_upper_platform_gets_each_field_that_is_filled_and_the_whole_text_nothing_twice():
+def test_the_upper_platform_gets_the_whole_text_with_nothing_twice():
     record = awkward()
     record.content.update(votes=[], tasks=[])
     assert (
@@ -245,6 +245,9 @@ def test_the_upper_platform_gets_each_field_that_is_filled_and_the_whole_text_no
         "1. 听取党群服务站修缮方案\n2. 补选支部委员",
         "同意。\n甲\t乙\n样例乙当选支部委员。",
     ]
+
+
+def test_the_upper_platform_gets_no_field_that_is_empty():
     assert (
         " ".join(platform_fields(varied(**BRIEF, ends_at=None, figures={"expected": None, "present": 0})))
         == "会议类型 会议名称 开始时间 地点 主持人 记录人 实到人数 列席人员"

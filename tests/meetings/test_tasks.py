@@ -46,6 +46,11 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
     assert in_db(lambda: logged("task.given")) == [f"冯月好交办任务 量路：甲/何炳坤，期限 {day(held)}"]
     assert in_db(lambda: (one(Task).item_id, one(TaskOwner).member_id) == (1, member("何炳坤").id))
+
+
+def test_a_task_that_is_given_in_place_is_answered_in_the_list_of_tasks(visitor, begin):
+    feng, address = visitor("feng"), f"/meetings/{begin('东一', headings=['修路'])}/tasks/new?item=1"
+    page = feng.open(address)
     for text, status in (("", 422), ("买灯", 200)):
         fields = page.form(address)["fields"] | {"text": text, "owner_name": "甲"}
         part = feng.client.post(address, data=fields, headers=feng.headers(True) | {"HX-Target": "tasks"})
@@ -64,7 +69,7 @@ def test_lateness_is_counted_in_working_days_while_a_task_is_open(context):
         assert working_days_late(task, due + timedelta(days), known_days()) == late, days
 
 
-def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, given, in_db):
+def test_the_owner_of_a_task_may_only_note_progress(visitor, given, in_db):
     hebo, feng = visitor("hebo"), visitor("feng")
     page = hebo.open(f"/tasks/{given}")
     assert f"/tasks/{given}/closing" not in page
@@ -75,8 +80,13 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
         hebo.post(f"/tasks/{given}/{action}", status=403)
     page = feng.open(f"/tasks/{given}")
     assert '量了一半</span> <span class="soft">何炳坤' in page
-    assert "还没有办结" in feng.post(f"/tasks/{given}/reopening", text="再办")
     assert "请写明情况" in feng.submit(page, f"/tasks/{given}/notes", status=422, text="")
+    assert in_db(lambda: logged("task.noted")) == ["何炳坤登记了任务 把路量好 的进展"]
+
+
+def test_the_branch_closes_and_reopens_a_task(visitor, given, in_db):
+    feng = visitor("feng")
+    assert "还没有办结" in feng.post(f"/tasks/{given}/reopening", text="再办")
     feng.post(f"/tasks/{given}/closing", status=303, text="路已量好", done_on=str(HELD))
     for how, more in (("closing", {}), ("notes", {}), ("notes", {"due_on": "明天"}), ("owner", {"owner_name": "甲"})):
         assert "已经办结" in feng.post(f"/tasks/{given}/{how}", status=422, text="又", reason="又", **more), how
@@ -86,7 +96,6 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     feng.post(f"/tasks/{given}/closing", status=303, done_on=str(today()))
     assert in_db(lambda: one(Task).version) == 4
     assert in_db(lambda: logged("task.noted", "task.closed", "task.reopened")) == [
-        "何炳坤登记了任务 把路量好 的进展",
         "冯月好办结任务 把路量好：路已量好",
         "冯月好重开任务 把路量好：量错了",
         "冯月好办结任务 把路量好：办好了",
@@ -112,9 +121,7 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db,
     assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}")
 
 
-def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db, begin):
-    held = ago(1)
-    later = begin(day=held)
+def test_a_task_is_put_off_with_the_reason(visitor, given, in_db):
     feng, notes = visitor("feng"), f"/tasks/{given}/notes"
     due = today() + timedelta(days=30)
     visitor("hebo").post(notes, status=403, text="下雨", due_on=str(due))
@@ -123,6 +130,11 @@ def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next
     assert in_db(lambda: (one(Task).due_on, one(Task).version)) == (due, 2)
     assert f"期限从{day(DUE)}改为{day(due)}：下雨没干成" in feng.open(f"/tasks/{given}")
     assert in_db(lambda: one(Entry, act="task.corrected").facts["changes"]) == {"期限": [day(DUE), day(due)]}
+
+
+def test_a_task_is_closed_with_one_press_at_the_next_meeting(visitor, given, in_db, begin):
+    feng, held = visitor("feng"), ago(1)
+    later = begin(day=held)
     answer = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
     assert answer.location.startswith(f"/meetings/{later}/minutes")
     assert in_db(lambda: one(Task).closed_on) == held
@@ -149,7 +161,7 @@ def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, 
     visitor("jie").open(f"/tasks/{given}", status=404)
 
 
-def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor, in_db, begin):
+def test_a_task_is_corrected_as_long_as_its_record_is_open(visitor, in_db, begin):
     record = begin("东一")
     task = in_db(lambda: give_task(loaded(record), None, Task(text="量路", owner_name="何炳坤、罗耀样、")).id)
     feng, address = visitor("feng"), f"/tasks/{task}/edit"
@@ -168,6 +180,11 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
         ]
     feng.submit(page, address, status=409, owner_name="别人")
     assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
+
+
+def test_a_task_is_withdrawn_unless_a_later_meeting_has_followed_it_up(visitor, in_db, begin):
+    feng, record = visitor("feng"), begin("东一")
+    task = in_db(lambda: give_task(loaded(record), None, Task(text="量路", owner_name="何炳坤")).id)
     begin("东一", day=ago(1))
     assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
     other = in_db(lambda: give_task(loaded(record), None, Task(text="买灯", owner_name="甲")).id)

@@ -195,23 +195,33 @@ def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold
     ]
 
 
-def test_a_record_of_two_kinds_follows_the_template_of_the_kind_that_is_chosen(visitor, hold, in_db):
-    key, feng = hold(ready, "东一", kinds=("members_meeting", "party_day")), visitor("feng")
+def test_the_version_that_was_put_in_use_last_replaces_earlier_ones(visitor, in_db):
     with in_db:
-        template_added("另有{{ 一并召开 }}。", kind="party_day", is_used=True)
-        for kind in ("members_meeting", "party_day"):
-            template_added("请签到：{{ 会议类别 }}", kind=kind, document=DocumentKind.SIGN_IN, is_used=True)
         for _ in range(2):
             template_added(is_used=True)
         _, first = uses_of(1, DocumentKind.RECORD)
         assert templates_in_use(first.began_at, kinds_of("members_meeting"))[1, DocumentKind.RECORD].number == 1
     clerk = visitor("zhou")
-    assert "不在用" in clerk.post("/meetings/templates/versions/4/withdrawal")
+    assert "不在用" in clerk.post("/meetings/templates/versions/1/withdrawal")
     clerk.fill_in(PAGE, file=(io.BytesIO(word("{{ 地点 }}")), "表样.docx"))
     assert re.search("还没有启用.*现在用第 2 版.*第 3 版.*第 2 版 在用.*第 1 版", clerk.open(PAGE).words)
-    links = re.findall(
-        r'/((?:record|minutes|sign-in).docx[^"]*)"[^>]*>([^<]+)', feng.open(f"/meetings/{key}/documents").html
-    )
+
+
+@pytest.fixture
+def of_two_kinds(hold, in_db):
+    """The id of a record of 支部党员大会 and 主题党日, with templates for both."""
+    key = hold(ready, "东一", kinds=("members_meeting", "party_day"))
+    with in_db:
+        template_added("另有{{ 一并召开 }}。", kind="party_day", is_used=True)
+        for kind in ("members_meeting", "party_day"):
+            template_added("请签到：{{ 会议类别 }}", kind=kind, document=DocumentKind.SIGN_IN, is_used=True)
+        template_added(is_used=True)
+    return key
+
+
+def test_a_record_of_two_kinds_offers_the_template_of_each(visitor, of_two_kinds):
+    page = visitor("feng").open(f"/meetings/{of_two_kinds}/documents")
+    links = re.findall(r'/((?:record|minutes|sign-in).docx[^"]*)"[^>]*>([^<]+)', page.html)
     assert (
         "\n".join(map(" ".join, links))
         == """\
@@ -222,15 +232,18 @@ minutes.docx 会议纪要（Word）
 sign-in.docx?kind=members_meeting 签到表（Word，支部党员大会的模板）
 sign-in.docx?form=plain 签到表（Word，通用格式）"""
     )
-    assert record_words(visitor, key, path="documents/sign-in").strip() == "请签到：支部党员大会"
+    assert record_words(visitor, of_two_kinds, path="documents/sign-in").strip() == "请签到：支部党员大会"
+
+
+def test_a_settled_record_of_two_kinds_follows_the_chosen_template_also_of_a_retired_kind(visitor, of_two_kinds, in_db):
     with in_db:
-        confirm(loaded(key))
+        confirm(loaded(of_two_kinds))
         kind = kinds_of("party_day")[0]
         kind.name, kind.is_active = "改了名的党日", False
     assert "改了名的党日（停用）" in visitor("zhou").open("/meetings/templates")
-    assert record_words(visitor, key, "?kind=party_day").strip() == "另有支部党员大会。"
+    assert record_words(visitor, of_two_kinds, "?kind=party_day").strip() == "另有支部党员大会。"
     for path in ("documents/record", "versions/1/record"):
-        assert "主持人（签字）" in record_words(visitor, key, path=path)
+        assert "主持人（签字）" in record_words(visitor, of_two_kinds, path=path)
 
 
 @pytest.mark.parametrize("name", ["text", "points", "decision"])

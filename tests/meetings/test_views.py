@@ -159,18 +159,30 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
         key = key_in(feng.submit(asked, action, status=303, is_another="y", **chosen))
         with in_db:
             assert {each.unit_id for each in sat_together(key)} == holders
+
+
+def test_a_meeting_of_a_group_that_is_begun_from_its_event_is_asked_whose_it_is(visitor, in_db):
+    feng = visitor("feng")
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
     assert "哪个党小组" in feng.open(answer.location)
+
+
+def test_the_only_group_of_a_branch_need_not_be_chosen(visitor, in_db):
+    feng, action = visitor("feng"), f"/meetings/new?unit={unit_id(in_db, '东一')}"
+    page = feng.open(action)
     with in_db:
-        other = started("东一", kinds=("group_meeting",)).id
         db.session.execute(
             update(Unit).filter_by(short_name="第二小组").values(ended_on=ago(9), ending=Ending.DISSOLVED)
         )
-    begun = feng.submit(page, action, status=303, **new_fields(kind, is_another="y"))
-    assert in_db(lambda: loaded(key_in(begun)).unit_id) == group, "the only group need not be chosen"
-    assert "记在东一名下不计入应开会议" in feng.open(f"/meetings/{other}/minutes"), "however it came there"
+    begun = feng.submit(page, action, status=303, **new_fields(kind_id(in_db, "group_meeting")))
+    assert in_db(lambda: loaded(key_in(begun)).unit_id) == unit_id(in_db, "第一小组")
+
+
+def test_a_meeting_of_a_group_that_stands_under_its_branch_says_that_it_does_not_count(visitor, begin):
+    key = begin("东一", kinds=("group_meeting",))
+    assert "记在东一名下不计入应开会议" in visitor("feng").open(f"/meetings/{key}/minutes")
 
 
 def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visitor, in_db):

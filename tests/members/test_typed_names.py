@@ -39,6 +39,9 @@ def test_a_space_divides_names_with_rare_characters(context):
 def test_whoever_is_not_known_is_named_without_the_number(context):
     with pytest.raises(RuleBroken, match="没有认出来：查无此人（名册里没有）。"):
         members_named("1. 麦小苗\n2. 查无此人", "names")
+
+
+def test_who_has_left_is_known_only_if_already_chosen_and_is_no_namesake(context):
     former_member = member("何炳坤")
     former_member.standing, former_member.name = Standing.MOVED_OUT, f"{FENG}（大）"
     db.session.flush()
@@ -49,8 +52,12 @@ def test_whoever_is_not_known_is_named_without_the_number(context):
     assert names_of([member(MAI), *members_named(FENG, "names")]) == f"{MAI}\n{FENG}", "who left is no namesake"
     former_member.name = "何炳坤"
     assert members_named("何炳坤", "names", already_chosen=[former_member]) == [former_member]
-    former_member.standing = Standing.GUEST
-    assert members_named("何炳坤", "names") == [former_member], "a guest is known too"
+
+
+def test_a_guest_is_known(context):
+    guest = member("何炳坤")
+    guest.standing = Standing.GUEST
+    assert members_named("何炳坤", "names") == [guest]
 
 
 def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name(context):
@@ -68,15 +75,19 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
         members_named(FENG, "names")
     namesake.birth = None
     assert members_named(names_of(people), "names") == people
+
+
+def test_a_note_in_brackets_of_either_width_tells_namesakes_apart(context):
+    namesake = member("何炳坤")
     namesake.name = f"{FENG}（大）"
-    assert members_named(f"{FENG}(大)", "names") == [namesake], "brackets of either width"
+    assert members_named(f"{FENG}(大)", "names") == [namesake]
     assert members_named(f"{FENG} （大）", "names") == [namesake]
     member("关树根").name = f"欧{FENG}"
     assert members_named(f"欧{FENG}（大）", "names") == [member(f"欧{FENG}")]
     namesake.name = f"{FENG}(大)"
     assert members_named(names_of([namesake]), "names") == [namesake]
-    assert members_named(MAI, "names") == people[1:]
-    assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, people[1]]
+    assert members_named(MAI, "names") == [member(MAI)]
+    assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, member(MAI)]
 
 
 def test_a_name_with_a_note_is_never_taken_for_a_namesake(context):

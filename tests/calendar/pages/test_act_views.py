@@ -30,41 +30,75 @@ def party_day(repeat):
     return [event.id for event in events_of(series) if event.nominal == events_of(series)[0].nominal]
 
 
-def test_a_move_of_many_and_its_undoing_reach_phones_replies_and_reminders(visitor, party_day):
-    event = loaded(party_day[0])
-    uid, day, line = event.uid, event.day, f"/calendar/day/{event.day:%Y/%-m/%-d}?scope=town&series={event.series_id}"
-    path, address = f"/calendar/events/{event.id}", f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics"
-    zhou, hebo = visitor("zhou"), visitor("hebo")
+def move_form(zhou, event):
+    """Return the address of the form that moves the party day of all branches."""
+    page = zhou.open(f"/calendar/day/{event.day:%Y/%-m/%-d}?scope=town&series={event.series_id}")
+    return links_on(page, "/calendar/acts/new/move")[0]
+
+
+def move_all(zhou, event):
+    """Move the party day of all branches, and return the address of the act."""
+    act_url = zhou.fill_in(move_form(zhou, event)).location
+    run_jobs()
+    return act_url
+
+
+def undo(zhou, act_url):
+    zhou.post(f"{act_url}/taking-back")
+    run_jobs()
+
+
+def test_a_move_of_many_is_found_from_the_calendar_until_it_is_undone(visitor, party_day):
+    zhou, event = visitor("zhou"), loaded(party_day[0])
+    old_day, form = event.day, move_form(zhou, event)
+    act_url = move_all(zhou, event)
+    new_day = loaded(event.id).day
+    assert {loaded(key).day for key in party_day} == {new_day} != {old_day}
+    assert f"改到：{short_day(new_day)} 14:30–16:00\n地点：东一党群服务站\n请重新回复" in zhou.open(act_url)
+    assert act_url in zhou.open("/calendar/month")
+    assert "/calendar/acts" in zhou.open(form), "instead of the day from which they were moved"
+    undo(zhou, act_url)
+    assert act_url not in zhou.open("/calendar/month")
+
+
+def test_a_move_of_many_and_its_undoing_reach_phones(visitor, party_day):
+    zhou, event = visitor("zhou"), loaded(party_day[0])
+    feed, uid = f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics", event.uid
+
+    def on_phone():
+        return visitor().open(feed).response.text.partition(f"UID:{uid}")[2].partition("END:VEVENT")[0]
+
+    before = on_phone()
+    act_url = move_all(zhou, event)
+    moved = on_phone()
+    assert f"{loaded(event.id).day:%Y%m%d}T" in moved
+    undo(zhou, act_url)
+    back = on_phone()
+    assert VERSION.sub("", back) == VERSION.sub("", before)
+    assert sequences(back) > sequences(moved) > sequences(before)
+
+
+def test_who_replied_is_asked_again_after_a_move_of_many_and_no_more_after_its_undoing(visitor, party_day):
+    zhou, hebo, path = visitor("zhou"), visitor("hebo"), f"/calendar/events/{party_day[0]}"
+
+    def is_counted():
+        return "<b>1</b> 参加" in zhou.open(f"{path}/replies")
+
+    def reminders():
+        return re.findall(rf'>(\w+)</span>\s*<a href="{path}"', hebo.open("/calendar/bell").html)
+
     hebo.post(f"{path}/reply", answer="attend")
+    assert is_counted()
+    act_url = move_all(zhou, loaded(party_day[0]))
+    assert (is_counted(), reminders()) == (False, ["已改期"])
+    undo(zhou, act_url)
+    assert (is_counted(), reminders()) == (True, ["恢复"])
 
-    def seen():
-        """His phone; whether his answer counts; how his reminders are headed."""
-        heads = re.findall(rf'>(\w+)</span>\s*<a href="{path}"', hebo.open("/calendar/bell").html)
-        entry = visitor().open(address).response.text.partition(f"UID:{uid}")[2].partition("END:VEVENT")[0]
-        return entry, "<b>1</b> 参加" in zhou.open(f"{path}/replies"), heads
 
-    calendar, is_answered, _ = seen()
-    assert is_answered
-
-    tab = links_on(zhou.open(line), "/calendar/acts/new/move")[0]
-    done = zhou.fill_in(tab).location
-    run_jobs()
-    new = loaded(event.id).day
-    moved, is_answered, heads = seen()
-    assert {loaded(key).day for key in party_day} == {new} != {day}
-    assert f"改到：{short_day(new)} 14:30–16:00\n地点：东一党群服务站\n请重新回复" in zhou.open(done)
-    assert (f"{new:%Y%m%d}T" in moved, is_answered, heads) == (True, False, ["已改期"])
-
-    assert done in zhou.open("/calendar/month"), "the calendar leads to it"
-    assert "/calendar/acts" in zhou.open(tab), "instead of the day from which they were moved"
-    zhou.post(f"{done}/taking-back")
-    run_jobs()
-    assert done not in zhou.open("/calendar/month")
-    back, is_answered, heads = seen()
-    assert VERSION.sub("", back) == VERSION.sub("", calendar)
-    assert sequences(back) > sequences(moved) > sequences(calendar)
-    assert (is_answered, heads) == (True, ["恢复"]), "told once, and no more that it was moved"
-
+def test_events_give_way_to_holidays_again_once_their_move_is_undone(visitor, party_day):
+    zhou, event = visitor("zhou"), loaded(party_day[0])
+    day = event.day
+    undo(zhou, move_all(zhou, event))
     enter_notice(day.year, f"春节：{day.month}月{day.day}日放假。")
     run_jobs()
     assert {(loaded(key).day != day, loaded(key).is_own_way) for key in party_day} == {(True, False)}
