@@ -246,11 +246,11 @@ def divided(stage: Stage = Stage.APPLYING) -> tuple[Round, list[Station]]:
     return at_hand(round_.id, [station.id for station in stations])
 
 
-def day_planned(round_: Round, stations: list[Station], day: date | None = None, invitees=None):
+def day_planned(round_: Round, stations: list[Station], day: date | None = None, invitees=None, **hours):
     """Plan a day of visits; by default in three days, with one member invited."""
     plan = {"day": day or today() + timedelta(days=3), "starts": 540, "ends": 1020, "meeting_point": "镇政府门口"}
     people = db.session.scalars(select(Member).limit(1)).all() if invitees is None else invitees
-    visit_day = plan_visit_day(round_, stations, people, **plan, **office())
+    visit_day = plan_visit_day(round_, stations, people, **plan | hours, **office())
     db.session.commit()
     return visit_day
 
