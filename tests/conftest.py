@@ -142,6 +142,12 @@ def visitor(app: Intranet) -> Callable[..., Visitor]:
 
 
 @pytest.fixture
+def lin(visitor: Callable[..., Visitor]) -> Visitor:
+    """The head of the office, signed in."""
+    return visitor("lin")
+
+
+@pytest.fixture
 def person(context: None) -> Callable[[str], Account]:
     """Open an application context and return `cast.person`."""
     return cast.person

@@ -2,12 +2,13 @@
 
 import random
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
+from tests.days import ago
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result
@@ -49,7 +50,7 @@ class Fixed(random.Random):
 @pytest.mark.parametrize("fate", [0.01, 0.025, 0.035], ids=["away", "died", "moved"])
 def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(context, fate, days):
     def before(count):
-        return PartialDate.of(today() - timedelta(days=count))
+        return PartialDate.of(ago(count))
 
     builder = TownshipMaker(Fixed(fate, days), "", now())
     branches = db.session.scalars(select(Unit).where(Unit.short_name.in_(["东一", "东二"])).order_by(Unit.id)).all()

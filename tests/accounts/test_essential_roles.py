@@ -1,12 +1,12 @@
 """Essential roles are never empty, and people who left are shut out."""
 
 import re
-from datetime import timedelta
 
 import pytest
 
 from tests.accounts.access import CODE, activate, disable, end_role, enter_today, give, grant_of, sign_in
 from tests.cast import account, member
+from tests.days import soon
 from tests.members.people import assert_refused, enrol, enter
 from xiqiao.accounts.essential_roles import is_shut_out, vacancies
 from xiqiao.accounts.roles import Role
@@ -46,8 +46,8 @@ def test_the_last_holder_of_an_essential_role_stays_until_there_is_a_successor(c
 
 NO_SUCCESSORS = {
     "disabled": lambda successor: disable(successor.account.login),
-    "for a month": lambda successor: setattr(successor, "until", today() + timedelta(days=30)),
-    "from next week on": lambda successor: setattr(successor, "since", today() + timedelta(days=7)),
+    "for a month": lambda successor: setattr(successor, "until", soon(30)),
+    "from next week on": lambda successor: setattr(successor, "since", soon(7)),
     "left the Party": lambda successor: leave_the_party(successor.account),
 }
 

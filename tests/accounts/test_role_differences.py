@@ -1,17 +1,14 @@
 """Differences between roles and the register of posts are reported, and can be accepted."""
 
-from datetime import timedelta
-
 import pytest
 
 from tests.accounts.access import disable, end_role, enter_today, give, grant_of
 from tests.cast import account, member, one, unit
-from tests.days import ago
+from tests.days import ago, soon
 from tests.members.people import appoint, assert_refused, transfer
 from xiqiao.accounts.role_differences import differences, heads_without_account
 from xiqiao.accounts.role_review import accept_difference, open_questions
 from xiqiao.accounts.roles import Role
-from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind, Standing
 
@@ -69,8 +66,8 @@ STORIES = {
 
 def served(role_since, post_until, kind=PostKind.SECRETARY):
     """温家兴 has the role from one day on, and had a post until another, counted from today."""
-    grant_of("wen").since = today() + timedelta(days=role_since)
-    made_head("温家兴", days_ago=9, kind=kind).until = today() + timedelta(days=post_until)
+    grant_of("wen").since = soon(role_since)
+    made_head("温家兴", days_ago=9, kind=kind).until = soon(post_until)
 
 
 @pytest.mark.parametrize("story", STORIES)
@@ -87,7 +84,7 @@ def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
     give("hebo", Role.SECRETARY, "东一")
     key = ("hebo", Role.SECRETARY, "东一")
     assert key not in found_differences()
-    one(Post, unit_id=unit("东一").id, kind=PostKind.SECRETARY).until = today() - timedelta(days=1)
+    one(Post, unit_id=unit("东一").id, kind=PostKind.SECRETARY).until = ago(1)
     made_head("罗耀祥", "东一")
     assert found_differences()[key] == "现任书记是罗耀祥"
 
@@ -110,7 +107,7 @@ def test_the_security_administrator_ends_and_gives_a_role_from_the_review(visito
 
 def replaced(by):
     """The 书记 of 樵东村 is followed today."""
-    one(Post, unit_id=unit("樵东村").id).until = today() - timedelta(days=1)
+    one(Post, unit_id=unit("樵东村").id).until = ago(1)
     made_head(by)
 
 
@@ -178,7 +175,7 @@ def test_it_can_be_accepted_that_a_secretary_has_no_account(visitor, in_db):
 def test_only_a_secretary_who_is_in_office_and_here_needs_an_account(context):
     post = made_head("罗耀祥", days_ago=9)
     for days, expected in ((-1, []), (0, [post])):
-        post.until = today() + timedelta(days=days)
+        post.until = soon(days)
         assert heads_without_account() == expected
     post.member.standing = Standing.DIED
     assert heads_without_account() == []

@@ -12,12 +12,19 @@ def no_figures():
 
 
 @pytest.fixture
-def lin(visitor):
-    """The head of the office, signed in."""
-    return visitor("lin")
-
-
-@pytest.fixture
 def notice_up(in_db):
     """Round 1 in 公示. 东一: five judges gave 20 to 24 for item 3, whose id is 3; 冯月好 is clerk there."""
     in_db(lambda: announced({"东一": ["20", "21", "22", "23", "24"], "东二": ["25"] * 5, "西一": ["10"] * 5}))
+
+
+@pytest.fixture
+def station(context):
+    """The first of the three stations of a round in which judges score."""
+    return rounds.scoring()[1][0]
+
+
+@pytest.fixture
+def scoring_with_figures(in_db):
+    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
+    rounds.FIGURES["东二"] = (11, 12, ("三月党员大会",))
+    in_db(rounds.scoring)

@@ -20,6 +20,7 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from tests.cast import person
+from tests.days import soon
 from tests.meetings.papers import words_of
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
@@ -53,7 +54,7 @@ from xiqiao.files.store import path_of
 
 MINUTE = "纪要〔2026〕5号"
 #: The day of the 定级 of `concluded`.
-DECIDED = today() + timedelta(days=21)
+DECIDED = soon(21)
 #: What the judges give for indicator 3: 东一 five stars, 东二 four, 西一 three.
 POINTS = {"东一": ["30", "29", "28", "30", "10"], "东二": ["20"] * 5, "西一": ["5"] * 5}
 #: Two stations that nothing tells apart, and a round with one place for them at the top.

@@ -1,6 +1,6 @@
 """Rounds for tests: a small rubric, three stations, five judges, in any stage."""
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
@@ -9,6 +9,7 @@ from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from tests.cast import person, unit
+from tests.days import soon
 from tests.once import told_once
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import Account
@@ -248,7 +249,7 @@ def divided(stage: Stage = Stage.APPLYING) -> tuple[Round, list[Station]]:
 
 def day_planned(round_: Round, stations: list[Station], day: date | None = None, invitees=None, **hours):
     """Plan a day of visits; by default in three days, with one member invited."""
-    plan = {"day": day or today() + timedelta(days=3), "starts": 540, "ends": 1020, "meeting_point": "镇政府门口"}
+    plan = {"day": day or soon(3), "starts": 540, "ends": 1020, "meeting_point": "镇政府门口"}
     people = db.session.scalars(select(Member).limit(1)).all() if invitees is None else invitees
     visit_day = plan_visit_day(round_, stations, people, **plan | hours, **office())
     db.session.commit()

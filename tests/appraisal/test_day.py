@@ -8,7 +8,6 @@ from datetime import timedelta
 import pytest
 
 from tests.appraisal.rounds import (
-    FIGURES,
     at_hand,
     day_planned,
     filled,
@@ -20,6 +19,7 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from tests.cast import person
+from tests.days import soon
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.site_visits import days_of
@@ -32,16 +32,11 @@ from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
+pytestmark = pytest.mark.usefixtures("scoring_with_figures")
+
 A = "judge-a"
 FULL = {"1": "0", "2": "A", "3": "25", "5": "20"}
 SEEN = dict.fromkeys(FULL, 1)
-
-
-@pytest.fixture(autouse=True)
-def round_(in_db):
-    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
-    FIGURES["东二"] = (11, 12, ("三月党员大会",))
-    in_db(scoring)
 
 
 def told(page, station):
@@ -94,7 +89,7 @@ def test_stations_come_in_the_order_of_visits_and_name_their_round_where_two_sha
     round_, (first, second, third) = at_hand(1, [1, 2, 3])
     filled(round_, second, A, {})
     day_planned(round_, [first])
-    day_planned(round_, [third], today() + timedelta(days=1))
+    day_planned(round_, [third], soon(1))
     days_of(round_)[0].event.day = today()
     lines = [(each.sheet_line.station.id, each.round_title) for each in day_lines(person(A).id)]
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]

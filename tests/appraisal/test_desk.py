@@ -25,6 +25,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from tests.cast import one, person
+from tests.days import soon
 from tests.visitor import links_on
 from xiqiao.appraisal import desk
 from xiqiao.appraisal.desk_queries import rounds_with_news
@@ -79,7 +80,7 @@ class TestAJudge:
         assert "9 张评分表没有交" in desk_of("lin")
 
     def test_is_told_of_the_next_visit(self, in_db, desk_of):
-        visit = today() + timedelta(days=20)
+        visit = soon(20)
         in_db(lambda: day_planned(*scoring(), visit, invitees=[]))
         assert re.search(f"{short_day(visit)}实地评分.*镇政府门口集合", desk_of("judge-b").words)
 
@@ -151,7 +152,7 @@ class TestTheUnitOfAStation:
         round_.signed_on, round_.signed_by_name = today(), "林素芬"
 
         def news(days):
-            return db.session.scalars(rounds_with_news(person("feng"), today() + timedelta(days=days))).all()
+            return db.session.scalars(rounds_with_news(person("feng"), soon(days))).all()
 
         assert (news(14), news(15)) == ([round_], [])
         round_.stage = Stage.STOPPED

@@ -22,6 +22,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from tests.cast import one, person
+from tests.days import ago, soon
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.rounds import panel
@@ -82,11 +83,11 @@ class TestAppointing:
     def test_offers_accounts_with_the_role_that_are_not_on_the_panel(self, context):
         round_ = planned()
         assert [account.login for account in appointable_accounts(round_, today())] == ["gu"]
-        assert appointable_accounts(round_, today() - timedelta(days=4000)) == []
+        assert appointable_accounts(round_, ago(4000)) == []
         gu = person("gu")
         grant = one(Grant, account_id=gu.id, role=Role.JUDGE)
         grant.until = today()
-        assert [appointable_accounts(round_, today() + timedelta(days=days)) for days in (0, 1)] == [[gu], []]
+        assert [appointable_accounts(round_, soon(days)) for days in (0, 1)] == [[gu], []]
         db.session.commit()
         for row, values in (
             (gu, {"disabled_at": now(), "disabled_reason": "调离"}),

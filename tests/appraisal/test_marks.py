@@ -42,12 +42,6 @@ from xiqiao.core.clock import now
 A = "judge-a"
 
 
-@pytest.fixture
-def station(context):
-    """The first of the three stations of a round in which judges score."""
-    return scoring()[1][0]
-
-
 def enter(sheet, number, entry, **more):
     return enter_mark(sheet, indicator(sheet.station.round, number), MarkEntry(entry, **more), **office(A))
 

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from tests.appraisal.results import amended, announced, signed
 from tests.appraisal.rounds import loaded, loaded_station, office, refused
+from tests.days import ago
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import last_objection_day, published_amendments, published_notice_end
@@ -46,7 +47,7 @@ class TestTheLastDay:
         for met_on, sentence in (
             (until, "要在这以后召开"),
             (later_day + timedelta(days=1), "在今天以后"),
-            (today() - timedelta(days=1), "早于进入“公示”"),
+            (ago(1), "早于进入“公示”"),
         ):
             with refused(sentence) as refusal:
                 prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=at_hour(later_day, 12)))

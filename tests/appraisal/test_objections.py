@@ -8,6 +8,7 @@ from flask import current_app
 
 from tests.appraisal.results import adjustment, announced, answer_corrected, answered, survey_corrected
 from tests.appraisal.rounds import FIGURES, JUDGES, indicator, office, refused
+from tests.days import ago, soon
 from tests.log import log_entries
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, ObjectionState
@@ -78,7 +79,7 @@ class TestAnObjection:
     @pytest.mark.parametrize(("days_ago", "is_late"), [(0, False), (1, True)])
     def test_that_is_overdue_is_called_so_until_it_is_answered(self, in_db, visitor, days_ago, is_late):
         with in_db:
-            received().due_on = today() - timedelta(days=days_ago)
+            received().due_on = ago(days_ago)
         listed = "/rounds/1/objections"
         lin = visitor("lin")
         assert ("逾期未答复" in lin.open(listed)) is is_late
@@ -92,7 +93,7 @@ class TestAnObjection:
         round_, (first, *_) = announced()
         for days, sentence in ((1, "今天以后"), (-1, "早于公示")):
             with refused(sentence):
-                receive_objection(round_, facts_about(first, day=today() + timedelta(days=days)), **office())
+                receive_objection(round_, facts_about(first, day=soon(days)), **office())
 
     def test_is_corrected_although_its_period_has_moved(self, context):
         made = received()
@@ -100,15 +101,13 @@ class TestAnObjection:
         correct_objection(made, facts_about(made.station, day=made.received_on), "听错", drawn_from=1, **office())
         assert working_days_between(made.received_on, made.due_on, known_days()) == 5
         with refused("早于公示"):
-            correct_objection(
-                made, facts_about(made.station, day=today() - timedelta(1)), "听错", drawn_from=2, **office()
-            )
+            correct_objection(made, facts_about(made.station, day=ago(1)), "听错", drawn_from=2, **office())
 
     def test_holds_up_the_decision(self, context):
         objection = received()
         round_ = objection.round
         assert "公示还没有结束" in "".join(blockers(round_))
-        later_day = today() + timedelta(days=21)
+        later_day = soon(21)
         assert blockers(round_, later_day) == ["还有 1 件异议没有答复。", "还没有登记镇党委会议纪要。"]
         answered(objection, ObjectionState.DISMISSED)
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]

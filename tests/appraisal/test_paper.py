@@ -25,12 +25,6 @@ from xiqiao.core.db import db
 A, B = "judge-a", "judge-b"
 
 
-@pytest.fixture
-def station(context):
-    """The first of the three stations of a round in which judges score."""
-    return scoring()[1][0]
-
-
 class TestAPaperEnteredTwice:
     def test_is_not_handed_in_by_one_person_however_often_they_try(self, station):
         copied(station, A, "lin", {"3": "26"})

@@ -6,19 +6,14 @@ import pytest
 import segno
 
 from tests.appraisal.papers import FULL, another_clerk, copied, fields
-from tests.appraisal.rounds import FIGURES, indicator, loaded, loaded_station, office, scoring
+from tests.appraisal.rounds import indicator, loaded, loaded_station, office
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.paper_sheets import code_of
 
+pytestmark = pytest.mark.usefixtures("scoring_with_figures")
+
 A, B = "judge-a", "judge-b"
-
-
-@pytest.fixture(autouse=True)
-def round_(in_db):
-    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
-    FIGURES["东二"] = (11, 12, ("三月党员大会",))
-    in_db(scoring)
 
 
 @pytest.fixture

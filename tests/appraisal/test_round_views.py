@@ -2,7 +2,6 @@
 
 import re
 from dataclasses import replace
-from datetime import timedelta
 
 import pytest
 
@@ -20,6 +19,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from tests.database import count_of
+from tests.days import soon
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds import next_steps, review_part, round_page
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
@@ -223,7 +223,7 @@ class TestMovingOn:
         in_db(announced)
         assert '/rounds/1/signing"' not in lin.open("/rounds/1")
         for module in (next_steps, review_part, round_page):
-            monkeypatch.setattr(module, "today", lambda: today() + timedelta(days=30))
+            monkeypatch.setattr(module, "today", lambda: soon(30))
         page = lin.open("/rounds/1")
         assert ("公示期满" in page, '/rounds/1/signing"' in page) == (True, True)
 

@@ -1,13 +1,12 @@
 """What stands on every sheet is corrected with a reason; after the close by the meeting's minute, to be computed anew."""
 
-from datetime import timedelta
-
 import pytest
 from sqlalchemy.orm.attributes import set_committed_value
 
 from tests.appraisal.results import MINUTE, closed, recomputed
 from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, planned, recused, refused, scoring
 from tests.cast import person
+from tests.days import soon
 from xiqiao.appraisal.models import Inapplicable
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
@@ -148,7 +147,7 @@ def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_
 
 
 def test_figures_are_counted_until_today(context, monkeypatch):
-    round_, _ = scoring(until=today() + timedelta(days=9))
+    round_, _ = scoring(until=soon(9))
     days = []
     source = DataSource("test.rate", "", lambda units, since, until: days.append(until) or {})
     monkeypatch.setattr("xiqiao.appraisal.sheets.system_figures.registered_sources", lambda: {source.key: source})

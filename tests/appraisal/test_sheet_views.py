@@ -4,18 +4,13 @@ import pytest
 
 from tests.appraisal.papers import FULL, fields, saved
 from tests.appraisal.results import downloaded
-from tests.appraisal.rounds import FIGURES, loaded, office, scoring
+from tests.appraisal.rounds import loaded, office
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 
+pytestmark = pytest.mark.usefixtures("scoring_with_figures")
+
 A, B = "judge-a", "judge-b"
-
-
-@pytest.fixture(autouse=True)
-def round_(in_db):
-    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
-    FIGURES["东二"] = (11, 12, ("三月党员大会",))
-    in_db(scoring)
 
 
 @pytest.fixture

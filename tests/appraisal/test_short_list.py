@@ -11,6 +11,7 @@ from openpyxl import load_workbook
 
 from tests.appraisal.rounds import dismissed, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import chosen, hand_in, last_round, short_round
+from tests.days import ago, soon
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.published import last_day_to_object, published_notice_end
 from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
@@ -115,7 +116,7 @@ def test_a_list_is_signed_once_on_a_possible_day_and_the_signing_can_be_withdraw
     old = lin.open(ROUND)
     assert "签字日期要在" in lin.submit(old, SIGNING, status=422, met_on="2020-1-1")
     with refused("到今天之间"), in_db:
-        sign_list(loaded(1), today() + timedelta(days=1), **office())
+        sign_list(loaded(1), soon(1), **office())
     lin.submit(old, SIGNING, status=303)
     assert "又有变动" in lin.submit(old, SIGNING, status=422), "an old page"
     assert "已经签好" in lin.fill_in(ROUND, SIGNING, status=422)
@@ -263,7 +264,7 @@ def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(lin, s
     assert "重新签字" in lin.open(ROUND)
     with in_db:
         last_round().stage_since -= timedelta(days=30)
-    before_the_first = str(today() - timedelta(days=1))
+    before_the_first = str(ago(1))
     assert "签字日期要在" in lin.fill_in(ROUND, SIGNING, status=422, met_on=before_the_first)
     lin.fill_in(ROUND, SIGNING)
     assert "已签字，星级已生效" in lin.open(ROUND)

@@ -18,6 +18,7 @@ from tests.appraisal.rounds import (
     set_stage,
 )
 from tests.cast import person
+from tests.days import ago, soon
 from xiqiao.appraisal.rounds.panel import dismiss_judge, reinstate_judge
 from xiqiao.appraisal.rounds.site_visits import (
     cancel_day,
@@ -89,10 +90,10 @@ class TestADay:
         guest = db.session.get(Member, person("feng").member_id)
         invitees = [guest, *members_for(round_, [])]
         for days, station in zip((5, 3, 4), stations, strict=True):
-            day_planned(round_, [station], today() + timedelta(days=days), invitees)
+            day_planned(round_, [station], soon(days), invitees)
         assert [day.id for day in days_of(round_)] == [day.id for day in own_visits(judge.account_id)] == [2, 3, 1]
         coming, past, held = (day.event for day in days_of(round_))
-        coming.day, past.day, held.state = today(), today() - timedelta(days=1), EventState.HELD
+        coming.day, past.day, held.state = today(), ago(1), EventState.HELD
         dismiss_judge(judge, "调离", **office())
         assert (coming.invitees, len(past.invitees), len(held.invitees)) == ([guest], 2, 2)
         reinstate_judge(judge, "点错了", **office())
@@ -114,8 +115,8 @@ class TestThePages:
             scoring()
             person("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
         # Without `order_3`, as if that station had joined after the page was opened.
-        plan = {"day": str(today() + timedelta(days=5)), "order_1": "2", "order_2": "1", "order_3": None}
-        for fault in ({"day": str(today() - timedelta(days=1))}, {"order_1": "x"}):
+        plan = {"day": str(soon(5)), "order_1": "2", "order_2": "1", "order_3": None}
+        for fault in ({"day": str(ago(1))}, {"order_1": "x"}):
             lin.fill_in(NEW_DAY, status=422, meeting_point="镇政府", **plan | fault)
         lin.fill_in(NEW_DAY, meeting_point="镇政府", starts="晚上7点", ends="9点", **plan)
         page = lin.open(TOUR)
@@ -127,7 +128,7 @@ class TestThePages:
         assert NEW_DAY not in lin.open(TOUR)
 
     def test_put_off_a_day_with_or_without_the_following_and_remove_it(self, lin, in_db):
-        day = today() + timedelta(days=5)
+        day = soon(5)
         with in_db:
             round_, (first, second, _) = scoring()
             day_planned(round_, [first], day, invitees=[])

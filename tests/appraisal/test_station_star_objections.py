@@ -1,7 +1,5 @@
 """A station objects to its star, and the office answers."""
 
-from datetime import timedelta
-
 from tests.appraisal.results import (
     announced,
     recomputed,
@@ -12,6 +10,7 @@ from tests.appraisal.rounds import loaded_station, office
 from tests.appraisal.short import hand_in, last_round, short_round
 from tests.appraisal.stars import STAR, object_
 from tests.cast import person
+from tests.days import ago
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objection_queries import is_to_correct, upheld_objections
 from xiqiao.appraisal.results.objections import note_answers_read
@@ -19,7 +18,7 @@ from xiqiao.appraisal.results.published import published_notice
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.second_looks import sheets_to_return
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
@@ -94,7 +93,7 @@ def test_an_objection_is_over_with_the_notice(visitor, notice_up, in_db):
     feng = visitor("feng")
     for days in (0, 1):
         with in_db:
-            published_notice(1).until = today() - timedelta(days=days)
+            published_notice(1).until = ago(days)
         page = feng.open(f"{STAR}?about=1")
         assert ("提交异议" in page, "没扣分的 2 项" in page) == (not days, True)
     late = object_(feng, 3)
@@ -168,6 +167,6 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     assert lin.open(mended).form(mended)["fields"]["outcome"] == "settled"
     new = f"{place}/objections/new"
     facts = {"station_id": "1", "objector_name": "陈大文", "text": "常关门"}
-    assert "早于签字" in lin.fill_in(new, received_on=today() - timedelta(days=1), **facts, status=422)
-    in_db(lambda: setattr(last_round(), "signed_on", today() - timedelta(days=30)))
+    assert "早于签字" in lin.fill_in(new, received_on=ago(1), **facts, status=422)
+    in_db(lambda: setattr(last_round(), "signed_on", ago(30)))
     assert "提异议的期限已过" in lin.fill_in(new, **facts, status=422)

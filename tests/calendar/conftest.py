@@ -12,6 +12,7 @@ from sqlalchemy.orm import joinedload
 from tests import cast
 from tests.actions import edit_event, move_event, plan_event, publish_event
 from tests.cast import account, member, one
+from tests.days import soon
 from tests.visitor import Visitor
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
@@ -54,13 +55,13 @@ DAYS_OFF = {day for year in range(3) for day in days_off_by_law(today().year + y
 
 def week_without_holiday(days):
     """Return the first day, at least so many ahead, that begins eight days without a holiday: forms ask about those."""
-    day = today() + timedelta(days=days)
+    day = soon(days)
     return week_without_holiday(days + 1) if DAYS_OFF.intersection(days_between(day, day + timedelta(days=7))) else day
 
 
 def coming_day_off():
     """Return a coming weekday that is off by law, and has a working day after it."""
-    found = (day for day in sorted(DAYS_OFF) if day > today() + timedelta(days=20) and day.weekday() < 4)
+    found = (day for day in sorted(DAYS_OFF) if day > soon(20) and day.weekday() < 4)
     return next(day for day in found if day + timedelta(days=1) not in DAYS_OFF)
 
 
@@ -123,7 +124,7 @@ def drawn_up(
 ):
     """Return a plan with defaults: `drawn_up("东一", title="…", theme="主题党日", …)`."""
     place = cast.unit(unit)
-    day = day or today() + timedelta(days=7)
+    day = day or soon(7)
     for_units = [cast.unit(name) for name in audience] if audience is not None else [place]
     return Plan(
         **{

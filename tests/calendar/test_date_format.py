@@ -1,9 +1,10 @@
 """Days and times of events in words."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from tests.calendar.conftest import at
 from tests.conftest import cases
+from tests.days import soon
 from xiqiao.calendar import date_format
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event
@@ -41,7 +42,7 @@ def test_a_badge_names_the_weekday_only_in_this_month():
     assert date_format.date_badge_label(today()) == date_format.weekday(today())
     for day in (later(today(), years=-1), date(today().year, 13 - today().month, 1)):
         assert date_format.date_badge_label(day) == f"{day.month}月"
-    assert "年" not in date_format.short_day(today() + timedelta(days=20))
+    assert "年" not in date_format.short_day(soon(20))
 
 
 def test_the_time_of_an_event_names_its_last_day_and_a_list_counts_a_night_to_its_evening():

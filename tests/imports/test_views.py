@@ -5,7 +5,6 @@ import re
 from datetime import date
 from urllib.parse import unquote
 
-import pytest
 from sqlalchemy import select, update
 
 from tests.cast import one
@@ -21,11 +20,6 @@ from xiqiao.members.models import Member
 
 UNIT = book("简称 类别 上级|东九 经济社 樵东村")
 ACCOUNT = book("姓名 单位|谭永福 东二")
-
-
-@pytest.fixture
-def lin(visitor):
-    return visitor("lin")
 
 
 def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(lin, visitor):

@@ -10,9 +10,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import one
+from tests.days import soon
 from tests.jobs.channels import stand_in
 from tests.jobs.conftest import killed_while, never_ends
-from xiqiao.core.clock import at_hour, now, today
+from xiqiao.core.clock import at_hour, now
 from xiqiao.core.db import db, first_then_rollback
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs import channels, outbox
@@ -73,7 +74,7 @@ def test_nothing_is_sent_before_it_is_due_or_of_an_action_that_was_undone(one_ch
 def test_a_channel_that_refuses_is_asked_again_later_and_later_then_left(one_channel, monkeypatch):
     one_channel.answers["one://"] = lambda: False
     put()
-    clock, minutes = at_hour(today() + timedelta(days=1), 9), []
+    clock, minutes = at_hour(soon(1), 9), []
     monkeypatch.setattr(outbox, "now", lambda: clock)
     for attempt in range(1, MOST_ATTEMPTS + 1):
         assert send_next_message()
@@ -90,10 +91,10 @@ def test_a_channel_that_refuses_is_asked_again_later_and_later_then_left(one_cha
 def test_what_was_refused_late_in_the_evening_is_not_tried_again_before_the_morning(one_channel, monkeypatch):
     one_channel.answers["one://"] = lambda: False
     put()
-    evening = at_hour(today() + timedelta(days=1), 21) - timedelta(seconds=30)
+    evening = at_hour(soon(1), 21) - timedelta(seconds=30)
     monkeypatch.setattr(outbox, "now", lambda: evening)
     assert send_next_message()
-    assert message().due_at == at_hour(today() + timedelta(days=2), 7)
+    assert message().due_at == at_hour(soon(2), 7)
 
 
 def test_of_two_channels_only_the_one_that_refused_is_asked_again(two_channels):

@@ -1,4 +1,4 @@
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from flask_login import login_user
@@ -8,9 +8,9 @@ from sqlalchemy.orm.attributes import instance_state
 from tests.actions import give_task, start_record
 from tests.calendar.conftest import at
 from tests.cast import unit
+from tests.days import ago
 from tests.once import told_once
 from xiqiao.calendar.models import Kind
-from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import Meeting, Task
@@ -40,7 +40,7 @@ def committed(meeting: Meeting) -> Meeting:
 
 def outlined(*units: str, kinds=("members_meeting",), day: date | None = None, starts="19:30", **more) -> Outline:
     """Return an outline with defaults: `outlined("东一", kinds=("party_lecture",), title="…")`."""
-    day = day or today() - timedelta(days=3)
+    day = day or ago(3)
     return Outline(
         **{
             "title": "十一月党员大会",

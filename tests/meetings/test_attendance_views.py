@@ -1,10 +1,8 @@
 """登记到会: the sheet of the roll, marked by the recorder; nothing is preset and nothing typed is lost."""
 
-from datetime import timedelta
-
 import pytest
 
-from tests.days import ago
+from tests.days import ago, soon
 from tests.log import logged_facts
 from tests.meetings.conftest import loaded
 from tests.meetings.votes import swap_of, versions
@@ -71,7 +69,7 @@ def test_an_impossible_mark_is_refused_beside_the_person_and_nothing_is_lost(fen
     for fields, words in [
         (of(HE, presence="absent", arrived_minute="19:40"), "何炳坤，迟到：到场时间：何炳坤没有记为到会"),
         (of(HE, presence="absent", made_up_on=ago(4)), "会议以后"),
-        (of(HE, presence="absent", made_up_on=today() + timedelta(days=1)), "今天以前"),
+        (of(HE, presence="absent", made_up_on=soon(1)), "今天以前"),
         (of(HE, arrived_minute="很晚"), "读不出时间"),
         (of(HE, presence="somewhere"), "选择"),
     ]:

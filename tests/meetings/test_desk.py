@@ -8,7 +8,7 @@ import pytest
 from tests.actions import close_task, give_task, reopen
 from tests.calendar.conftest import published
 from tests.cast import account, member
-from tests.days import ago
+from tests.days import ago, soon
 from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import WHOLE, bare, begin, board, enable, final, grant, rule_changed
 from tests.members.people import enter
@@ -89,7 +89,7 @@ YESTERDAY = ago(1)
 def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded_into_one_line(as_recorder, person):
     bare()
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
-        published("东一", today() + timedelta(days), title="不用记的", kinds=(kind,))
+        published("东一", soon(days), title="不用记的", kinds=(kind,))
     urls = []
     for title, days in zip("甲乙乙丙", (2, 1, 1, 1), strict=True):
         assert [url for _, _, url, _ in lines(person("feng"), "去记录")] == urls
@@ -122,7 +122,7 @@ def test_the_office_sees_how_much_of_what_is_due_this_month_was_held(in_db, on, 
 
 def test_no_page_gives_the_hour_of_a_provisional_event(in_db, visitor):
     """One by one, gathered for the town, asked for a reply, and in the text for a group."""
-    day = today() + timedelta(days=3)
+    day = soon(3)
     with in_db:
         for name in ("东一", "东二"):
             published(name, day, title="时间未定的党日", starts="13:07", wants_reply=True).is_provisional = True
@@ -188,7 +188,7 @@ def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_re
 def test_a_task_is_on_the_desk_of_its_owner_a_week_ahead_or_of_the_branch_if_all_owners_are_gone(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
-        give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=today() + timedelta(days)))
+        give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=soon(days)))
     close_task(meeting.tasks[3], "好了")
     hebo = person("hebo")
     assert [url for _, _, url, _ in lines(hebo, "查看任务")] == ["/tasks/5", "/tasks/1"]

@@ -1,14 +1,11 @@
 """基本情况 save themselves while one types; what reads the roll anew waits for the button."""
 
-from datetime import timedelta
-
 import pytest
 
-from tests.days import ago
+from tests.days import ago, soon
 from tests.log import logged_facts
 from tests.meetings.conftest import kinds_of, loaded
 from tests.meetings.votes import versions
-from xiqiao.core.clock import today
 
 MINUTES, FACTS = "/meetings/1/minutes", "/meetings/1/facts"
 
@@ -45,7 +42,7 @@ def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(
 
 def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_db):
     assert feng.open(FACTS, 303).location == f"{MINUTES}#facts", "the former address"
-    assert "会议还没有开" in feng.fill_in(MINUTES, FACTS, status=422, day=today() + timedelta(days=2))
+    assert "会议还没有开" in feng.fill_in(MINUTES, FACTS, status=422, day=soon(2))
     assert "请选择会议类别" in feng.fill_in(MINUTES, FACTS, status=422, kinds=None)
     typed = {
         "kinds": in_db(lambda: str(kinds_of("members_meeting")[0].id)),

@@ -1,10 +1,11 @@
 """选票 and 测评表 are printed before a meeting, with the names that stand for election in each round."""
 
-from datetime import date, timedelta
+from datetime import date
 from urllib.parse import urlencode
 
 from tests.calendar.conftest import published
 from tests.cast import account, unit
+from tests.days import soon
 from tests.meetings.papers import name_of
 from tests.members.people import enrol
 from xiqiao.core.clock import today
@@ -12,7 +13,7 @@ from xiqiao.core.text import day
 from xiqiao.organisation.units import edit_unit
 
 NAMES = {"names": "1. 罗耀祥\n2. 李 丽 华\n冯月好", "seats": "2", "subject": "选举支部委员会委员"}
-DAY = today() + timedelta(days=7)
+DAY = soon(7)
 
 
 def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, hold):

@@ -2,11 +2,11 @@
 
 from datetime import timedelta
 
+from tests.days import ago
 from tests.meetings.conftest import loaded
 from tests.meetings.duties import final, rule_changed
 from tests.meetings.ready import a_vote
 from xiqiao.calendar.models import Kind, Whose
-from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS
@@ -14,7 +14,7 @@ from xiqiao.meetings.votes.rules import ADMISSION, DISMISSAL, ELECTION, OFFICERS
 
 
 def test_the_longest_term_of_kinds_and_votes_counts_by_the_rules_of_the_day_of_the_meeting(context):
-    since = today() - timedelta(days=9)
+    since = ago(9)
     for position, (key, name) in enumerate({"reading": "读书会", "hearing": "听证会", "tea": "茶话会"}.items(), 90):
         db.session.add(Kind(key=key, name=name, whose=Whose.MEMBERS, position=position))
     db.session.commit()

@@ -8,7 +8,7 @@ import pytest
 
 from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
-from tests.days import ago
+from tests.days import ago, soon
 from tests.log import logged
 from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.ready import made_ready
@@ -123,7 +123,7 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db,
 
 def test_a_task_is_put_off_with_the_reason(visitor, given, in_db):
     feng, notes = visitor("feng"), f"/tasks/{given}/notes"
-    due = today() + timedelta(days=30)
+    due = soon(30)
     visitor("hebo").post(notes, status=403, text="下雨", due_on=str(due))
     assert "期限不能早于会议的日期" in feng.post(notes, status=422, text="下雨", due_on=str(ago(41)))
     feng.fill_in(f"/tasks/{given}", notes, text="下雨没干成", due_on=str(due))

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from tests.actions import ask_confirmation, cancel_event, confirm, give_task, reopen, restore, start_record, usual, void
 from tests.calendar.conftest import published
 from tests.cast import account
-from tests.days import ago
+from tests.days import ago, soon
 from tests.log import log_entries
 from tests.meetings.conftest import committed, kinds_of, loaded, outlined, started, task_given
 from tests.meetings.duties import final
@@ -37,7 +37,7 @@ def test_a_record_is_submitted_or_finalised_only_if_it_is_complete_and_its_meeti
 
 def test_the_paper_is_signed_between_the_day_of_the_meeting_and_today(context):
     meeting = ready("东一")
-    for signed_on, words in ((None, "请填写"), (ago(4), "早于"), (today() + timedelta(days=1), "晚于")):
+    for signed_on, words in ((None, "请填写"), (ago(4), "早于"), (soon(1), "晚于")):
         assert words in field_refusal(confirm, meeting, Confirmation.PAPER, signed_on=signed_on)
     version = confirm(meeting, Confirmation.PAPER, signed_on=meeting.day, at=meeting.sitting.ends_at)
     assert content_in(version)["confirmation"]["signed_on"] == str(meeting.day)

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from tests.cast import unit
+from tests.days import soon
 from tests.members.people import enrol, enter
 from tests.organisation.conftest import group_of
 from xiqiao.core.clock import today
@@ -17,7 +18,7 @@ from xiqiao.members.settings import NIGHTLY_LOOK_BACK
 from xiqiao.operations.nightly import nightly
 
 pytestmark = pytest.mark.usefixtures("context")
-LAST = today() + timedelta(days=20)
+LAST = soon(20)
 NEXT = LAST + timedelta(days=1)
 
 

@@ -73,7 +73,7 @@ def test_the_page_masks_the_phone_and_showing_it_leaves_a_trace_without_the_numb
     answer = person.submit(page, f"/members/{HEBO}/phone", status=200)
     assert PHONE in answer
     assert in_db(lambda: log_entries()[-1].act) == "member.phone_read"
-    assert not [details for details in stored(select(Entry.details)) if PHONE in details]
+    assert not in_db(lambda: [entry for entry in log_entries() if PHONE in entry.details])
     liang = visitor("liang")
     assert "查看手机号" not in liang.open(f"/members/{HEBO}"), "a reviewer reads the rest"
     assert liang.post(f"/members/{HEBO}/phone").status == 403

@@ -12,7 +12,6 @@ from tests.log import log_entries
 from tests.members.conftest import HEBO, SHUGEN
 from tests.members.people import assert_refused, enter
 from tests.organisation.conftest import end
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
@@ -42,7 +41,7 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
         assert "助行器" in visitor(login).open("/visits/1")
     for login in ("jie", "hebo", "axi", "ashen", "ji", "chen"):
         assert visitor(login).client.get("/visits/1").status_code in (403, 404), login
-    assert not [details for details in stored(select(Entry.details)) if "助行器" in details]
+    assert not in_db(lambda: [entry for entry in log_entries() if "助行器" in entry.details])
     assert "助行器" not in visitor("feng").open("/visits"), "the list shows that a visit was made, not what was found"
     assert "助行器" not in visitor("feng").open(f"/members/{SHUGEN}")
     in_db(lambda: setattr(db.session.get(Visit, 1), "member_id", HEBO))
