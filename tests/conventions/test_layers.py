@@ -110,6 +110,12 @@ def test_what_the_office_may_change_is_in_settings():
     assert not [name_of(path) for path in rules if declares.search(path.read_text("utf-8"))]
 
 
+def test_no_test_module_imports_from_another():
+    """Shared set-up belongs in a module without `test_` (tests/README.md)."""
+    from_a_test = re.compile(r"^from tests\.[\w.]*\btest_\w+ import", re.M)
+    assert not [path for path in (ROOT / "tests").rglob("*.py") if from_a_test.search(path.read_text("utf-8"))]
+
+
 def test_a_class_has_a_name_of_its_own():
     """Released names are kept beside it as `Old = New`."""
     named = [
