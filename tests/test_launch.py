@@ -252,16 +252,20 @@ def test_what_is_killed_comes_back_or_goes_with_the_launcher_and_stalled_uploads
             connection.close()
 
 
-def test_in_development_a_changed_python_file_begins_everything_anew(
+def test_in_development_a_changed_python_file_begins_everything_anew_unless_it_is_broken(
     new_instance, launched_here, monkeypatch, tmp_path
 ):
     module = tmp_path / "module.py"
     module.touch()
+    monkeypatch.setattr(processes, "TRIAL_START", f"import runpy; runpy.run_path({str(module)!r})")
     monkeypatch.setattr(processes, "PACKAGE", tmp_path)
     monkeypatch.setattr(os, "execv", lambda program, _: print(f"begins anew: {program}", flush=True))
     started, port, said = launched_here(DEMO="0", XIQIAO_DEVELOPMENT="1")
     until(lambda: is_listening(port) and worker_of(new_instance))
-    os.utime(module, (1, 2**31))
+    module.write_text("def (")
+    until(lambda: "SyntaxError" in said.read_text("utf-8"))
+    assert status_of(port, "/healthz") == 200
+    module.write_text("")
     started.join(60)
     assert f"begins anew: {sys.executable}" in said.read_text("utf-8")
 

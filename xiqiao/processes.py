@@ -4,6 +4,7 @@ import ctypes
 import gc
 import multiprocessing
 import os
+import subprocess
 import sys
 import threading
 import time
@@ -29,6 +30,8 @@ M_MMAP_THRESHOLD = -3
 M_ARENA_MAX = -8
 #: Time that the worker gets to finish its job before it is killed.
 WORKER_STOP_SECONDS = 15
+#: Code that shows whether the changed program can start.
+TRIAL_START = "import xiqiao; xiqiao.create_app()"
 
 
 @cache
@@ -80,17 +83,29 @@ def serve_forked(
 
 
 def await_change(restart: threading.Event, stop: threading.Event) -> None:
-    """Set both events once a Python file has changed."""
+    """Set both events once a Python file has changed and the program can start. Until then the old one runs on."""
 
     def newest() -> float:
         return max(path.stat().st_mtime for path in PACKAGE.rglob("[!.]*.py"))  # without the lock files of editors
 
-    at_start = newest()
-    while newest() == at_start:
-        time.sleep(1)
-    print("Python 文件有改动，正在重新启动……", flush=True)
-    restart.set()
+    changed_at = newest()
+    while not restart.is_set():
+        while newest() == changed_at:
+            time.sleep(1)
+        changed_at = newest()
+        if fault := start_fault():
+            print(f"{fault}改好以后会自动重新启动。", flush=True)
+        else:
+            print("Python 文件有改动，正在重新启动……", flush=True)
+            restart.set()
     stop.set()
+
+
+def start_fault() -> str:
+    """Return the traceback with which the program, as it is now on disk, fails to start; else ""."""
+    command = [sys.executable, "-c", TRIAL_START]
+    trial = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  # our own code
+    return trial.stderr if trial.returncode else ""
 
 
 def return_freed_memory() -> None:
