@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form, ReasonForm
 from xiqiao.core.pages import go, page, say
 from xiqiao.members.views import member_for
-from xiqiao.organisation.views import back_to, unit_or_404
+from xiqiao.organisation.unit_choice import back_to, unit_or_404
 
 bp = Blueprint("card", __name__)
 

@@ -9,14 +9,12 @@ from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.listing import filter_conditions, newest_entries, redaction_text
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record_access
-from xiqiao.core.authority import by_roles, require
+from xiqiao.core.authority import require
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
-
-by_roles("read_log", "查看、导出审计日志：只有审计管理员。", ["audit_admin"], "只有审计管理员可以查看审计日志。")
 
 
 class LogFilter(QueryForm):

@@ -11,7 +11,7 @@ from xiqiao.core.ids import id_of
 from xiqiao.core.pages import page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import find_units
-from xiqiao.organisation.views import UnitSearch, unit_or_404
+from xiqiao.organisation.unit_choice import UnitSearch, unit_or_404
 
 
 def unit_from_query() -> Unit | None:

@@ -33,7 +33,7 @@ from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
 from xiqiao.meetings.unit_choice import units_page
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 
 PEOPLE_RANGE = NumberRange(0, 5000, "人数应在 0 到 5000 之间。")
 

@@ -8,7 +8,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.pages import go, page
 from xiqiao.meetings.unit_queries import units_of_roles
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 
 
 def units_page(

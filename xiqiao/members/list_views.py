@@ -32,7 +32,7 @@ from xiqiao.members.rolls import sentence, totals
 from xiqiao.members.roster import roster_workbook
 from xiqiao.members.settings import PROBATION_NOTICE
 from xiqiao.organisation.models import UnitForm
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 from xiqiao.rulebook.queries import in_force
 
 #: Value of the filter's choice for all visible units. No unit has this id.

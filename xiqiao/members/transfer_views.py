@@ -19,7 +19,7 @@ from xiqiao.members.queries import groups_of, members_to_assign
 from xiqiao.members.views import back_to_member, member_for
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
-from xiqiao.organisation.views import UnitSearch, back_to, offer_units, unit_or_404
+from xiqiao.organisation.unit_choice import UnitSearch, back_to, offer_units, unit_or_404
 
 #: Value of the choice 转出本镇. No unit has this id.
 OUT_OF_TOWN = 0

@@ -36,7 +36,7 @@ from xiqiao.members.probation import date_warnings, needs_confirmation_date
 from xiqiao.members.queries import groups_of, visible_members
 from xiqiao.members.rolls import punishment_text
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 
 #: Browsers must not offer the data of other people.
 NO_AUTOCOMPLETE = {"autocomplete": "off"}

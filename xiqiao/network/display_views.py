@@ -23,7 +23,7 @@ from xiqiao.members.queries import visible_members
 from xiqiao.network.actions import save_brand, save_pledge
 from xiqiao.network.queries import brand_cards, members_with_branch, pledge_cards, posts_of, units_without_brand
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 
 
 class BrandForm(EditForm):

@@ -24,7 +24,7 @@ from xiqiao.organisation.queries import (
     units_above_each,
 )
 from xiqiao.organisation.terms import announced_until, latest_term, present_term
-from xiqiao.organisation.views import UnitSearch, unit_or_404
+from xiqiao.organisation.unit_choice import UnitSearch, unit_or_404
 
 #: If the town has more units than this, phones show only the villages and not their branches.
 MOST_ON_A_PHONE = 40

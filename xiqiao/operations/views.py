@@ -4,7 +4,7 @@ from flask import Blueprint, Response, jsonify
 from flask_login import current_user
 
 from xiqiao.appraisal.rounds.queries import is_any_round_scoring
-from xiqiao.core.authority import by_roles, outward, public, require
+from xiqiao.core.authority import outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
 from xiqiao.core.pages import go, page, say
@@ -23,19 +23,6 @@ from xiqiao.operations.job_status import (
 )
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_LISTED
-
-by_roles(
-    "read_system",
-    "查看系统状态（备份、体检、后台任务）：系统管理员、审计管理员。",
-    roles=("system_admin", "audit_admin"),
-    refusal="系统状态由系统管理员查看。",
-)
-by_roles(  # also for failed jobs, as its description says
-    "settle_messages",
-    "处理没有发出的通知和失败的后台任务：系统管理员。",
-    roles=["system_admin"],
-    refusal="没有发出的通知和失败的后台任务由系统管理员处理。",
-)
 
 bp = Blueprint("system", __name__)
 

@@ -1,15 +1,11 @@
-"""Pages to found, change, move, merge and dissolve units. The page of a unit itself is in `network`.
+"""Pages to found, change, move, merge and dissolve units. The page of a unit itself is in `network`."""
 
-Pages of other features use `UnitSearch`, `offer_units`, `unit_or_404` and `back_to` too.
-"""
+from collections.abc import Iterable
 
-from collections.abc import Callable, Iterable
-
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response
 from flask_login import current_user
-from sqlalchemy import select
-from wtforms import BooleanField, SelectField, StringField
-from wtforms.validators import Length, Optional
+from wtforms import BooleanField
+from wtforms.validators import Optional
 
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
@@ -17,7 +13,6 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import (
     ChosenField,
     DayField,
-    choices,
     enum_field,
     field_of,
     label_of,
@@ -26,14 +21,12 @@ from xiqiao.core.fields import (
     phone_field,
     text_field,
 )
-from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import EditForm, Form, ask
-from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, say
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.policy import kinds_to_found
-from xiqiao.organisation.queries import unit_labels
+from xiqiao.organisation.unit_choice import back_to, offer_units, unit_or_404
 from xiqiao.organisation.units import create_unit, edit_unit, move_unit, refuse_ended
 
 BASIS_HINT = "批复或会议，例如：西樵委〔2026〕12号"
@@ -83,24 +76,7 @@ class EndingForm(Form):
     basis = text_field("依据", 200, "请写明依据。", hint=BASIS_HINT)
 
 
-class UnitSearch(QueryForm):
-    """Filter of the pages on which people search for a unit."""
-
-    words = StringField("名称或拼音首字母", [Optional(), Length(max=40)], default="")
-
-
-def offer_units(field: SelectField, fits: Callable[[Unit], bool], empty_label: str = "") -> None:
-    """Fill the field with the present units that fit, in tree order. An `empty_label` adds a choice of none."""
-    no_unit = [(0, empty_label)] if empty_label else []  # no unit has the id 0
-    field.choices = choices([*no_unit, *unit_labels(fits)])
-
-
 bp = Blueprint("unit", __name__, url_prefix="/units")
-
-
-def unit_or_404(unit_id: int) -> Unit:
-    """Return any unit, ended ones too: everybody who is signed in may know its name."""
-    return one_or_404(select(Unit), unit_id)
 
 
 def editable_unit(unit_id: int) -> Unit:
@@ -109,11 +85,6 @@ def editable_unit(unit_id: int) -> Unit:
     require("keep_unit", unit)
     refuse_ended(unit)
     return unit
-
-
-def back_to(unit: Unit) -> tuple[str, str]:
-    """Return the link from a form to the page of the unit."""
-    return url_for("network.show", unit_id=unit.id), unit.short_name
 
 
 @bp.route("/<int:unit_id>/units/new", methods=["GET", "POST"])

@@ -16,7 +16,7 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import offer_units
+from xiqiao.organisation.unit_choice import offer_units
 from xiqiao.resources.models import LONGEST_TOPIC, Lecturer
 from xiqiao.resources.queries import all_lecturers, filter_resources, members_to_link
 from xiqiao.resources.settings import AUDIENCES

@@ -15,7 +15,7 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.views import offer_units
+from xiqiao.organisation.unit_choice import offer_units
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.queries import all_places, filter_resources, routes_through
 from xiqiao.resources.settings import MOST_PHOTOGRAPHS

@@ -8,7 +8,7 @@ from flask_login import current_user
 from wtforms import IntegerField, TextAreaField, ValidationError
 from wtforms.widgets import HiddenInput
 
-from xiqiao.core.authority import No, Person, Verdict, by_roles, require, rule
+from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import DayField, not_blank, text_field
@@ -17,21 +17,11 @@ from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.pages import draft_saved, go, page, say
 from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.definitions import EVER, SYSTEM, Definition, definition_of, definitions
+from xiqiao.rulebook.definitions import EVER, Definition, definition_of, definitions
 from xiqiao.rulebook.queries import history, in_force, last_row_id, setting_in_force
 
 #: The list begins with the groups that branches look up most.
 FIRST_GROUPS = ("组织生活", "表决规则")
-
-by_roles("read_rules", "查看规则及其来源：所有登录人员。")
-
-
-@rule
-def may_change_rule(person: Person, definition: Definition[Any]) -> Verdict:
-    """修改规则：业务规则由党建办主任修改，登录与安全规则由系统管理员修改。"""
-    if definition.owner == SYSTEM:
-        return person.holds("system_admin") or No("登录与安全规则由系统管理员修改。")
-    return person.holds("manager") or No("业务规则由党建办主任修改。")
 
 
 class RuleForm(Form):

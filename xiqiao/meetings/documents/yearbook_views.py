@@ -34,7 +34,7 @@ from xiqiao.meetings.documents.yearbook_papers import yearbook_paper, yearbook_w
 from xiqiao.meetings.unit_choice import own_units_page, unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children
-from xiqiao.organisation.views import unit_or_404
+from xiqiao.organisation.unit_choice import unit_or_404
 
 #: This year and the ten before it, for which records may be entered.
 YEARS_OFFERED = 11
