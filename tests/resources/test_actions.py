@@ -5,13 +5,14 @@ from flask import current_app
 from sqlalchemy import select
 
 from tests.calendar.conftest import published
-from tests.cast import unit
+from tests.cast import member, unit
 from tests.days import soon
 from tests.log import log_entries
 from tests.matters.telling import refusal
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated
+from xiqiao.members.models import Standing
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
@@ -49,6 +50,9 @@ def test_a_unit_gives_a_name_once(context):
     first, namesake = room(address="大榕树旁"), room("东二")
     assert "大榕树" in first.search_key
     assert "已有叫这个名字的阵地。" in refusal(change, namesake, unit=first.unit)
+    assert "已有" in refusal(change, first, name="东一经济社党群服务站")
+    change(first, address="大榕树旁")
+    assert first.version == 1, "nothing changed"
     shut(first)
     assert "请恢复使用" in refusal(room)
 
@@ -63,8 +67,10 @@ def test_the_log_has_the_topics_of_a_lecturer_but_no_whole_phone(lecturer):
     assert (changes["课题"], changes["手机"][1]) == (["一、二、三", "三、一"], "139****0001")
 
 
-def test_a_member_is_linked_to_one_lecturer_only(context):
+def test_only_a_present_member_is_linked_and_to_one_lecturer(context):
     assert members_to_link(Lecturer(name="何炳坤")) == []
+    member("谭永福").standing = Standing.DIED
+    assert members_to_link(Lecturer(name="谭永福")) == []
 
 
 def test_a_place_is_closed_between_its_first_day_and_a_year_from_now(context):
@@ -80,6 +86,7 @@ def test_a_place_is_closed_between_its_first_day_and_a_year_from_now(context):
             reopen(hall, drawn_from=1, by=None)
         opened_again(hall)
     assert "没有停用" in refusal(opened_again, hall)
+    assert hall.version == 5
 
 
 def test_places_and_lecturers_are_offered_from_their_first_day_to_their_last(lecturer):
@@ -120,5 +127,7 @@ def test_places_and_lecturers_in_use_hinder_the_end_of_their_unit_and_go_to_a_su
     assert (hall.unit, speaker.unit, closed.unit) == (successor, successor, old)
     assert new_entries() == ["resource.handed_on", "resource.handed_on", "unit.ended"]
     assert (hall.version, speaker.version) == (3, 2)
+    entry = log_entries(about=hall)[-1]
+    assert (entry.unit_path, entry.facts["old"], entry.facts["new"]) == (successor.path, old.name, successor.name)
     assert "换一个所属单位" in refusal(opened_again, closed)
     assert "请选别的单位" in refusal(room, "东四")

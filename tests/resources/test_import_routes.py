@@ -1,19 +1,19 @@
 """Routes stop by stop, and lessons, from workbooks."""
 
-import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
 from tests.cast import one
+from tests.days import soon
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
-from xiqiao.core.clock import now
+from tests.matters.telling import refusal
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.importers import Action
+from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.rereading import read_with_answers
 from xiqiao.resources.actions import edit_resource
-from xiqiao.resources.import_routes import read_stop_name
+from xiqiao.resources.import_routes import read_distance, read_stop_name
 from xiqiao.resources.models import Lesson, Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
 from xiqiao.resources.stops import add_stop, remove_stop
@@ -52,7 +52,10 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(context):
         ("", 40, "200 公里，10 分钟", "榕树下的第一次会", "注"),
         ("听音湖码头", 30, "", "", ""),
     ]
-    assert actions(take_in(*ROWS)) == [Action.SAME, Action.SAME]
+    downloaded, _ = (row for row in importers()["routes"].current_records(today(), None) if line.name in row.values())
+    assert [*downloaded.values()] == [*ROWS[0][:2], "半日", ROWS[0][2], "榕树下的第一次会", "教", 40, 200, 10, "注"]
+    line.closed_on, line.closing_reason = today(), "改线"
+    assert line.name not in str([*importers()["routes"].current_records(soon(1), None)])
     rolled_back(batch)
     assert route("东村半日线") is None
 
@@ -66,33 +69,32 @@ def test_the_preview_says_that_several_places_have_the_name_of_a_stop(context):
 
 def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(context):
     rows = [["甲线（东）", "乡村振兴", "码头→书屋", 40], ["甲线(东)", "红色岁月", "祠堂", *[None] * 6, "半日"]]
-    batch = take_in(*rows)
-    assert ["请核对" in row.changed for row in staged_rows(batch)] == [False, True, False]
+    batch = take_in(*rows, ["甲线(东)", None, "桥→塔", *[None] * 6, "全日"])
+    assert ["请核对" in row.changed for row in staged_rows(batch)] == [False, True, False, False, False]
     assert staged_rows(batch)[2].changed["线路"][1] == "甲线（东）（乡村振兴），第 3 站", "the first theme counts"
     confirmed(batch)
-    assert (route("甲线（东）").search_words, route("甲线（东）").description) == ("码头 书屋 祠堂", "半日")
+    assert (route("甲线（东）").search_words, route("甲线（东）").description) == ("码头 书屋 祠堂 桥 塔", "半日")
+    assert actions(take_in(rows[0])) == [Action.SAME] * 2
 
 
 def test_a_route_that_was_worked_on_since_is_not_taken_back(context):
     batch = confirmed(take_in(*ROWS))
     added = add_stop(route("东村半日线"), Stop(name="后加的", place=None), by=None)
     db.session.commit()
-    with pytest.raises(RuleBroken, match="1 处"):
-        rolled_back(batch)
+    assert "1 处" in refusal(rolled_back, batch)
     remove_stop(added, drawn_from=1, by=None)
     remove_stop(db.session.scalar(all_stops().where(Stop.name == "听音湖码头")), drawn_from=1, by=None)
     edit_resource(route("东村半日线"), {"description": "后来写的"}, drawn_from=1, by=None)
     db.session.commit()
-    with pytest.raises(RuleBroken, match="2 处"):
-        rolled_back(batch)
+    assert "2 处" in refusal(rolled_back, batch)
+
+
+def test_distances_are_rounded_to_a_hundred_metres():
+    assert read_distance("2.46公里") == 2500
 
 
 def test_the_name_of_a_stop_loses_only_its_number_and_its_time():
-    assert [read_stop_name(cell) for cell in ("①官山书屋", "12.4宪法广场", "（40分钟）")] == [
-        "官山书屋",
-        "12.4宪法广场",
-        None,
-    ]
+    assert [*map(read_stop_name, ("①官山书屋", "12.4宪法广场", "（40分钟）"))] == ["官山书屋", "12.4宪法广场", None]
     assert read_stop_name("2.官山书屋（40分钟）").remark == "表里是 官山书屋（40分钟），停留时间请补上"
 
 
@@ -113,5 +115,7 @@ def test_lessons_come_in_with_the_address_of_their_video(context):
     confirmed(batch)
     lesson = one(Lesson)
     assert (lesson.speaker, lesson.minutes, lesson.address) == ("何炳坤", 15, "http://www.xuexi.cn/1")
+    again = taken_in(book([head, rows[0], ["西樵往事", "程晓岚", *rows[0][2:]]]), "慕课.xlsx", "lessons")
+    assert actions(again) == [Action.SAME, Action.NEW]
     rolled_back(batch)
     assert not db.session.scalar(select(Lesson))

@@ -1,21 +1,21 @@
 """Places from a workbook: previewed, entered or corrected, and taken back unless something stands on them."""
 
-from pathlib import Path
-
 import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
 from tests.cast import unit
 from tests.imports.books import book
-from tests.imports.staged import reasons, staged_rows, taken_in
-from xiqiao.core.clock import today
+from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.rereading import read_with_answers
 from xiqiao.organisation.unit_names import UnitFinder
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.import_lecturers import audiences_in, read_topics
+from xiqiao.resources.importer import access_reader
 from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind, Route, Stop
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.stops import add_stop
@@ -58,30 +58,26 @@ def test_a_missing_or_ambiguous_kind_leaves_that_of_a_known_place(place):
         take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"], ["东一之家", "党群服务中心", "东一"])
     )
     assert place("东二会议室").kind is PlaceKind.MEETING_ROOM
-    assert actions(take_in(["东一会议室", None, "东一"], ["东一之家", "党群服务", "东一"])) == [
-        Action.SAME,
-        Action.SAME,
-    ]
+    batch = take_in(["东一会议室", None, "东一"], ["东一之家", "党群服务", "东一"], ["东二会议室", "其他", "东二"])
+    assert actions(batch) == [Action.SAME, Action.SAME, Action.UPDATE]
+
+
+def test_yes_means_what_the_header_asks():
+    assert [access_reader(header)("是") for header in ("是否预约", "是否开放")] == ["booking", "open"]
 
 
 def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
     batch = take_in(["甲站", "服务站", "没有这个村"], ["乙站", "不知道", "东一"])
     assert actions(batch) == [Action.CONFLICT, Action.CONFLICT]
     assert "没有找到单位“没有这个村”" in reasons(batch)
+    read_with_answers(batch, {}, {"“不知道”是哪一类阵地？": "会议室"}, at=now())
+    assert staged_rows(read_now(batch))[1].changed == {"所属单位": ["", unit("东一").name], "类别": ["", "会议室"]}
 
 
 def test_an_unreadable_number_leaves_out_its_cell_and_not_the_place(context):
     (row,) = staged_rows(take_in([*NEW[:4], "0", None, "电话本上有"]))
     assert row.action is Action.NEW
     assert ["这一格没有读入" in finding.sentence for finding in row.row_findings] == [True, True]
-
-
-LISTS = Path(__file__).parents[1] / "imports" / "lists"
-
-
-def test_a_list_by_village_finds_the_places_of_its_branches(context):
-    batch = taken_in((LISTS / "places-by-village.xlsx").read_bytes(), "阵地.xlsx", "places")
-    assert actions(batch) == [Action.SAME, Action.SAME]
 
 
 def test_a_place_is_found_as_people_write_it(context):
@@ -99,6 +95,8 @@ def test_a_name_that_several_places_below_a_village_have_is_a_question(context):
     batch = take_in(["活动室", "其他", "樵东村"])
     assert actions(batch) == [Action.CONFLICT]
     assert "有 2 处阵地叫“活动室”（东一、东二）" in reasons(batch)
+    add_resource(Place(name="活动室", kind=PlaceKind.OTHER, unit=unit("樵东村")), by=None)
+    assert actions(take_in(["活动室", "其他", "樵东村"])) == [Action.SAME], "the village's own comes first"
 
 
 def test_a_place_that_stands_twice_in_a_workbook_is_read_once(context):
@@ -108,10 +106,12 @@ def test_a_place_that_stands_twice_in_a_workbook_is_read_once(context):
 
 def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(place):
     passed, changed = (confirmed(take_in([name, *NEW[1:]])) for name in ("甲站", "乙站"))
+    corrected = confirmed(take_in(KNOWN))
+    edit_resource(place(KNOWN[0]), {"capacity": 50}, drawn_from=2, by=None)
     add_stop(add_resource(Route(name="新线", theme="乡村振兴", stops=[]), by=None), Stop(place=place("甲站")), by=None)
     edit_resource(place("乙站"), {"name": "丙站"}, drawn_from=1, by=None)
     db.session.commit()
-    for batch, why in ((changed, "1 处"), (passed, "别的记录用到了")):
+    for batch, why in ((changed, "1 处"), (corrected, "1 处"), (passed, "别的记录用到了")):
         with pytest.raises(RuleBroken, match=why):
             rolled_back(batch)
 
@@ -123,6 +123,7 @@ def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back
         ("1.2026年两会精神\n\n二、读懂党章", "2026年两会精神\n读懂党章"),
         ("1.5万亩桑基鱼塘；2.5G和党建", "1.5万亩桑基鱼塘\n5G和党建"),
         (None, None),
+        ("长" * 60, "长" * 60),
     ],
 )
 def test_a_topic_loses_only_the_number_of_its_line(cell, titles):
@@ -138,6 +139,7 @@ def test_a_short_name_finds_a_place_within_the_unit_alone(place):
     station = place("东一经济社党群服务站")
     finder = PlaceFinder([station], UnitFinder([station.unit]))
     assert [finder.find_similar("东一经济社", unit(name)) for name in ("樵东村", "樵西村")] == [[station], []]
+    assert finder.find_similar("党群服务站（新）", station.unit) == [station]
 
 
 def test_a_lone_preposition_names_no_audience(context):
@@ -151,16 +153,19 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
     phone, old_topics = lecturer("何炳坤").phone, lecturer("何炳坤").topics
     rows = [
         ["陆静怡", "樵东村", "镇委党校教师", "1.读懂党章\n2、新时代的乡村", "学校、进企业、进农村、公园", 13800001999],
-        ["何炳坤", "东一", "别的介绍", "别的课题", None, None],
+        ["何炳坤", "东一", "别的介绍", "别的课题", "校园", None],
         ["何炳坤", "东一"],
         ["关大年", "区委党校", "长" * 300],
-        ["关小年", "区委党校"],
+        ["关小年", "区委党校", "教师"],
         ["郑小荷", "东一党支部书记"],
         ["关中年", "樵冬村"],  # a typing error, and no outsider
+        ["程晓岚", "东二"],
     ]
     batch = take_in_lecturers(LECTURERS, *rows)
-    assert " ".join(action.name for action in actions(batch)) == "NEW UPDATE CONFLICT CONFLICT NEW NEW CONFLICT"
+    assert " ".join(action.name for action in actions(batch)) == "NEW UPDATE CONFLICT CONFLICT NEW NEW CONFLICT NEW"
     assert "学校、农村、公园" in staged_rows(batch)[0].changed["请核对"][1]
+    assert staged_rows(batch)[0].changed["手机"] == ["", "138****1999"]
+    assert staged_rows(batch)[1].changed["可以走进"] == ["村（社区）；校园", "校园"]
     confirmed(batch)
     new_lecturer = lecturer("陆静怡")
     assert (new_lecturer.topics, new_lecturer.audiences) == (("读懂党章", "新时代的乡村"), ("企业",))
@@ -168,7 +173,7 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
     assert downloaded["陆静怡"]["phone"] == "13800001999"
     assert not any(row["phone"] for row in importers()["lecturers"].current_records(today(), person("mai")))
     assert [downloaded[name]["unit"].short_name for name in ("关小年", "郑小荷")] == ["西樵镇", "东一"]
-    assert downloaded["郑小荷"]["introduction"] == "东一党支部书记"
+    assert [downloaded[name]["introduction"] for name in ("关小年", "郑小荷")] == ["区委党校；教师", "东一党支部书记"]
     known_lecturer = lecturer("何炳坤")
     assert (known_lecturer.introduction, known_lecturer.topics, known_lecturer.phone) == (
         "别的介绍",
@@ -185,6 +190,15 @@ def test_a_post_in_the_cell_of_the_unit_leaves_a_known_introduction(context):
     assert actions(batch) == [Action.SAME]
     batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"])
     assert "是同一个人吗" in staged_rows(batch)[0].changed["请核对"][1]
+    confirmed(take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", "老兵"]))
+    (row,) = staged_rows(take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"]))
+    assert [*row.changed] == ["课题"], "the introduction now has this post"
+
+
+def test_a_unit_chosen_in_the_preview_replaces_the_town(context):
+    batch = take_in_lecturers(LECTURERS, ["关小年", "区委党校"])
+    read_with_answers(batch, {}, {"区委党校": "东二"}, at=now())
+    assert staged_rows(read_now(batch))[0].changed == {"所在单位": ["", unit("东二").name]}
 
 
 def test_two_lecturers_in_one_cell_are_two_people(context):

@@ -23,6 +23,8 @@ def test_a_member_finds_a_video_in_two_steps_and_by_its_topic(visitor):
     assert page.html.index("村史一页") < page.html.index("读懂党章"), "the newest first"
     office.fill_in("/lessons/2/edit", minutes="5")  # the file stays
     assert hebo.client.get("/lessons/2/file").mimetype == "image/jpeg"
+    office.fill_in("/lessons/2/edit", upload=(io.BytesIO(photograph("blue")), "新稿.jpg"))
+    assert "新稿" in office.open("/lessons/2/edit")
     hebo.open("/lessons/1/file", status=404)
     for words, is_found in (("dang zhang", True), ("dz", True), ("何炳坤", False), ("没有这课", False)):
         assert ("读懂党章" in hebo.open(f"/lessons?words={words}").html) is is_found, words
@@ -41,7 +43,8 @@ def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
     page = office.open(edit)
     assert "http://example.cn/1" in page.html
     office.submit(page, edit, status=303)  # no change, so the page is not stale
-    office.submit(page, edit, minutes="40", status=303)
+    office.submit(page, edit, speaker="何炳坤", status=303)
+    assert "读懂党章" in office.open("/lessons?words=何炳坤")
     assert "有人刚刚改过" in office.submit(page, edit, minutes="50", status=409)
     office.fill_in(edit, "/lessons/1/removal")
     assert "还没有慕课" in office.open("/lessons")

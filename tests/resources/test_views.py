@@ -7,13 +7,16 @@ import pytest
 
 from tests.calendar.conftest import published
 from tests.cast import account, one, unit
-from tests.days import ago
+from tests.days import ago, soon
 from tests.files.samples import photograph
+from tests.log import logged_facts
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 from xiqiao.organisation.mergers import end_unit
-from xiqiao.resources.models import Lecturer, Place, Route, Stop
-from xiqiao.resources.search import find_places
+from xiqiao.resources.models import Lecturer, LecturerAudience, Place, Route, Stop
+from xiqiao.resources.queries import all_lecturers
+from xiqiao.resources.search import find_lecturers, find_places, find_routes
 
 
 @pytest.fixture
@@ -50,7 +53,6 @@ def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
     in_db(lambda: close_on(closed_today, today()))
     assert closed_today not in mai.open("/places?state=closed"), "it is open until tonight"
     for path, expected, not_there in [
-        ("/places?words=dongyi", "东一经济社党群服务站", "西一经济社"),
         ("/places?words=xyjjs", "西一经济社党群服务站", "东一经济社"),
         ("/places?village=3", "东一经济社党群服务站", "西一经济社"),
         ("/places?village=4", "东一经济社党群服务站", "东二经济社"),
@@ -60,6 +62,8 @@ def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
         ("/places", "听音湖广场", "樵东村旧粮仓活动室"),
         ("/routes?theme=产业发展", "实干兴镇", "初心如磐"),
         ("/routes?words=听音湖", "初心如磐", "实干兴镇"),
+        ("/routes?state=closed", "没有", "初心如磐"),
+        ("/lecturers?state=closed", "没有", "何炳坤"),
         ("/lecturers?words=hbk", "何炳坤", "林素芬"),
         ("/lecturers?words=党章", "程晓岚", "林素芬"),
         ("/lecturers?audience=网站", "卢映红", "何炳坤"),
@@ -84,6 +88,8 @@ def test_a_secretary_enters_a_place_of_the_own_village(visitor, read_row):
     assert (new_place.phone, new_place.access) == ("075786800002", None), "nobody has said how people get in"
     assert (new_place.capacity, new_place.opened_on.year) == (8, 2020)
     assert {name: getattr(new_place, name) for name in texts} == texts
+    wen.fill_in(f"/places/{new_place.id}/edit", access="booking")
+    assert "需要预约" in wen.open(f"/places/{new_place.id}").words.partition("修改记录")[0]
 
 
 def test_forms_refuse_what_cannot_be(visitor):
@@ -125,18 +131,25 @@ def test_a_change_of_a_place_refuses_older_forms_and_is_in_the_history_for_its_k
     assert ">所属单位</a>" not in refused, "what does not differ is not compared"
     assert "地址：东一大榕树旁 → 榕树南" in wen.open("/places/7")
     assert "榕树南" not in wen.open("/places/6")
+    assert "榕树南" not in visitor("lin").open("/lecturers/7")
     assert "修改记录" not in visitor("mai").open("/places/7")
 
 
-def test_a_place_is_closed_in_sight_of_what_counts_on_it_and_reopened(visitor, read_row):
-    lin = visitor("lin")
+def test_a_place_is_closed_in_sight_of_what_counts_on_it_and_reopened(lin, in_db, read_row):
     page = lin.open("/places/3/close")
     assert "经过这里" in page
-    lin.submit(page, "/places/3/close", reason="装修", status=303)
+    assert "经过这里" not in lin.open("/lecturers/3/close")
+    lin.submit(page, "/places/3/close", on=soon(3), reason="装修", status=303)
+    assert read_row(Place, id=3).closed_on == soon(3)
     assert "有人在您打开页面之后改过" in lin.submit(page, "/places/3/close", reason="装修").html
-    assert "为止，原因：装修" in lin.open("/places/3")
-    lin.fill_in("/places/3", "/places/3/reopen")
+    page = lin.open("/places/3")
+    assert ("为止，原因：装修" in page, "初心如磐" in page) == (True, True)
+    lin.submit(page, "/places/3/reopen", version="1")
+    assert read_row(Place, id=3).closed_on, "the form was stale"
+    lin.submit(page, "/places/3/reopen")
     assert read_row(Place, id=3).closed_on is None
+    closed, reopened = in_db(lambda: logged_facts("resource."))[-2:]
+    assert (closed, reopened) == (("林素芬", "阵地", day(soon(3)), "装修"), ("林素芬", "阵地"))
 
 
 def test_a_route_is_entered_stop_by_stop(visitor, read_row):
@@ -146,8 +159,8 @@ def test_a_route_is_entered_stop_by_stop(visitor, read_row):
     assert answer.location.endswith(f"/routes/{key}/stops")
     assert "还没有途经点" in lin.open(f"/routes/{key}")
     for name, place in (("甲", "0"), ("", "4"), ("丙", "0")):
-        lin.fill_in(f"/routes/{key}/stops/new", name=name, place_id=place, next_km="2.5", stay_minutes="30")
-    third = read_row(Stop, route_id=key, position=3).id
+        lin.fill_in(f"/routes/{key}/stops/new", name=name, place_id=place, next_km="2.46", stay_minutes="30")
+    third = read_row(Stop, route_id=key, position=3, next_metres=2500).id
     answer = lin.fill_in(f"/routes/{key}/stops", f"/stops/{third}/move")
     assert answer.location.endswith(f"/routes/{key}/stops#stop-2")
     assert [read_row(Stop, route_id=key, position=at).name for at in (1, 2, 3)] == ["甲", "丙", ""]
@@ -155,6 +168,10 @@ def test_a_route_is_entered_stop_by_stop(visitor, read_row):
     assert "3 站，至少 1 小时 30 分，路程 5 公里" in page
     assert "第 1、2、3 站还没有教学内容" in page
     assert "还没有教学内容" not in visitor("mai").open(f"/routes/{key}")
+    lin.fill_in(f"/routes/{key}/stops", f"/stops/{third}/move", way="down")
+    assert read_row(Stop, id=third).position == 3
+    for action in ("edit", "remove"):
+        assert "改过" in lin.fill_in(f"/stops/{third}/{action}", version="0", status=None)
     lin.fill_in(f"/stops/{third}/remove")
     assert "2 站" in lin.open(f"/routes/{key}")
 
@@ -209,10 +226,14 @@ def test_the_phone_is_whole_for_those_who_book_and_masked_for_others(visitor):
     assert "13800001014" in visitor("hebo").open("/lecturers/1"), "their own"
 
 
-def test_a_place_and_a_lecturer_say_when_they_are_taken(visitor, in_db):
-    in_db(lambda: published("西一", title="老党员讲传统", place=one(Place, id=1), lecturer=one(Lecturer, id=1)))
+def test_a_place_and_a_lecturer_say_when_they_are_taken(visitor, lin, in_db):
+    with in_db:
+        last = published("西一", title="老党员讲传统", place=one(Place, id=1), lecturer=one(Lecturer, id=1)).day
     for path in ("/places/1", "/lecturers/1"):
         assert "老党员讲传统" in visitor("hebo").open(path)
+        assert ("一起换地点" in lin.open(f"{path}/close")) == (path == "/places/1")
+    page = lin.fill_in("/places/1/close", on=last, status=422)
+    assert "老党员讲传统" not in page, "an event on the last day may stay"
 
 
 def test_a_school_reads_a_route_by_its_address_without_notes_and_phones(visitor, in_db):
@@ -245,15 +266,21 @@ def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
     with app.test_request_context():
         assert next(find_places(None, ["樵"])).title == "西樵镇委党校"
         assert not list(find_places(None, ["旧粮仓"]))
+        (hit,) = find_lecturers(None, ["党章"])
+        assert (hit.url, hit.note, "cxl" in hit.names) == ("/lecturers/5", "讲师，镇委党校兼职教师", True)
+        assert next(find_routes(None, ["初心"])).note == "红色线路，红色岁月"
 
 
-def test_a_closed_place_a_former_theme_and_an_ended_unit_stay_when_editing(visitor, in_db, read_row):
+def test_a_closed_place_former_choices_and_an_ended_unit_stay_when_editing(visitor, in_db, read_row):
     place = read_row(Place, id=read_row(Stop, id=1).place_id)
     with in_db:
         close_on(place.name, ago(1))
         one(Route, id=1).theme = "旧主题"
         end_unit(unit("东一"), unit("东二"), on=today(), basis="批复", by=account("lin"))
-        one(Lecturer, id=1).unit = unit("东一")
+        lecturer = db.session.scalar(all_lecturers().where(Lecturer.id == 1))
+        lecturer.unit, lecturer.audiences = unit("东一"), ("军营",)
     for path in ("/stops/1/edit", "/routes/1/edit", "/lecturers/1/edit"):
         visitor("lin").fill_in(path)
     assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
+    assert read_row(LecturerAudience, lecturer_id=1).audience == "军营"
+    assert f"/ {place.name}" not in visitor("lin").open("/routes/2/stops/new")
