@@ -47,7 +47,7 @@ def all_there(meeting_id):
 
 def vote_in(meeting_id, subject, against=0, rule="voting.village_members"):
     """Record a vote of all members at the meeting."""
-    figures = {"in_favour": all_there(meeting_id) - against, "against": against}
+    figures = {"in_favour": all_there(meeting_id) - against, "against": against, "dissent": "租金偏低"}
     take_vote(
         record_loaded(meeting_id), Vote(decision_key=rule, subject=subject, method=Method.HANDS, **figures), by=None
     )

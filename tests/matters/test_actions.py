@@ -4,18 +4,24 @@ from dataclasses import replace
 from functools import partial
 
 import pytest
+from flask_login import login_user
+from sqlalchemy import select
 
-from tests.cast import account, unit
+from tests.cast import account, person, unit
 from tests.days import ago
+from tests.log import log_entries, logged
 from tests.matters.telling import (
     accepted,
+    answered,
     begun,
     done,
     dropped,
     edit,
     funded,
+    joined,
     load,
     planned,
+    rated,
     refusal,
     reported,
     taken_back,
@@ -23,13 +29,14 @@ from tests.matters.telling import (
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.matters.accepting import accept, hand_over, reword, send_back
 from xiqiao.matters.actions import finish_step
-from xiqiao.matters.acts import ACTS
+from xiqiao.matters.acts import ACTS, acts_for
 from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.joining import join, separate
-from xiqiao.matters.models import NO_LIMIT, Satisfaction, Track
+from xiqiao.matters.models import NO_LIMIT, Satisfaction, Step, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.project_changes import propose, report_progress
 from xiqiao.matters.rewriting import rewrite
@@ -84,6 +91,26 @@ def test_steps_are_done_in_turn_and_skipped_only_where_the_track_allows():
     assert "已办结，没有登记。要接着办的，先重新办理" in refusal(add_note, matter, "晚了", edit(matter))
 
 
+def test_each_track_and_year_has_its_own_numbers():
+    reported().year -= 1
+    assert [matter.serial for matter in (reported(), begun(), reported())] == [1, 1, 2]
+
+
+def test_each_state_offers_its_own_acts(app):
+    for matter, keys in (
+        (reported(), "note extension joining proposal closing"),
+        (answered(), "note taking-back extension skipping wording joining proposal closing"),
+        (rated(answered()), "reopening wording proposal"),
+        (dropped(accepted(reported())), "note reopening wording rewriting proposal"),
+        (joined(reported(), reported()), "parting"),
+        (dropped(begun()), "note reopening rewriting"),
+        (planned(), "progress plan taking-back naming closing"),
+    ):
+        with app.test_request_context():
+            login_user(person("lin"))
+            assert [key for key, _ in acts_for(matter)] == keys.split()
+
+
 def test_a_matter_keeps_the_steps_of_its_first_day():
     """The new step is a vote on people, which only earlier releases let the office enter."""
     matter, rule = reported(), TRACK_STEPS[Track.SMALL]
@@ -130,18 +157,23 @@ def acts():
     )  # fmt: skip
 
 
-def test_every_act_checks_and_raises_the_version(acts):
+def test_every_act_checks_and_raises_the_version_and_is_logged(acts):
     for act, matter, *arguments in acts:
         fresh = edit(load(matter.id), "lin")
         stale = replace(fresh, drawn_from=matter.version - 1)
         assert "打开页面之后改过" in refusal(act, matter, *arguments, edit=stale), act
+        count = len(log_entries(about=matter))
         act(matter, *arguments, edit=fresh)
+        assert {entry.actor_name for entry in log_entries(about=matter)[count:]} == {fresh.name}, act
         assert load(matter.id).version > fresh.drawn_from, act
 
 
-def test_every_act_updates_the_search_index(acts):
+def test_every_act_keeps_its_words_and_updates_the_search_index(acts):
     for act, matter, *arguments in acts:
         act(matter, *arguments, edit=edit(load(matter.id), "lin"))
         assert not list(matter_differences()), act
     add_note(matter, "巳", edit(matter))  # which has no version to check
     assert not list(matter_differences())
+    words = "".join(db.session.scalars(select(Step.text)))
+    assert set("甲丙丁戊己辛壬癸子丑寅卯辰巳") <= set(words)
+    assert set("甲丙丁戊壬") <= set("".join(logged("matter.")))

@@ -44,8 +44,8 @@ def test_the_night_closes_an_unrated_answer_after_its_last_day():
     update_open_matters(now())
     assert matter.is_open, "the last day is not over"
     assert (matter.due_on > today(), direct.holder) == (True, unit("西樵镇")), "the night sets both right"
-    matter.due_on = ago(1)
+    matter.due_on = direct.due_on = ago(1)
     update_open_matters(now())
     matter = load(matter.id)
-    assert matter.state is MatterState.DONE
+    assert (matter.state, matter.steps[4].is_skipped, direct.stage) == (MatterState.DONE, True, "受理")
     assert rejected(matter).stage == "答复"

@@ -1,5 +1,7 @@
 """Pages on which a decision is begun and entered, also weeks after it was made."""
 
+import re
+
 from tests.cast import unit
 from tests.days import ago, soon
 from tests.matters.telling import enter, load, step_url, taken_back
@@ -27,6 +29,7 @@ def test_a_decision_of_last_month_is_entered_from_its_paper_with_its_true_days(v
     for words in ("有人问租金", f"党员群众建议，{day(ago(40))}"):  # it was raised with its first step at the latest
         assert words in wen.open(page)
     sheets = wen.open(f"{page}/form").html
+    assert re.search("三十亩都包出去了。.*村务公开栏.*有人问租金", sheets, re.DOTALL)
     places = [sheets.index(day(ago(days))) for days in (40, 37, 35, 33, 32, 15)]
     assert places == sorted(places)
     ended_on = in_db(lambda: load(1).ended_on)
@@ -51,9 +54,11 @@ def test_a_decision_begins_from_an_item_of_the_list_in_ones_own_village(visitor,
     wen, address = visitor("wen"), "/matters/new/village"
     assert "6" not in dict(wen.open(address).form(address)["choices"]["unit_id"]), "樵西村"
     assert "请选清单里的一项" in wen.fill_in(address, status=422, **POND | {"listed_as": ""})
-    wen.fill_in(address, **POND)
+    assert "社1" not in wen.open(address)
+    wen.fill_in(address, origin="above", **POND)
     with in_db:
         matter = load(1)
+        assert (matter.title, matter.text, matter.origin.value) == (POND["title"], POND["text"], "above")
         assert (matter.track, matter.theme, matter.listed_as, matter.begun_on) == (
             Track.VILLAGE,
             "三资",

@@ -6,7 +6,7 @@ import pytest
 from flask import current_app
 
 from tests.cast import unit
-from tests.days import ago
+from tests.days import ago, soon
 from tests.matters.deciding import consulted, reviewed, voted
 from tests.matters.telling import begun, done, dropped, edit, planned, posted, refusal
 from xiqiao.core.clock import today
@@ -17,7 +17,7 @@ from xiqiao.matters.models import Track
 from xiqiao.matters.notices import end_notice
 from xiqiao.matters.step_acts import skip_step
 from xiqiao.matters.step_forms import NoticeForm
-from xiqiao.matters.steps import next_step
+from xiqiao.matters.steps import decision_list, next_step
 from xiqiao.matters.village_papers import form_papers, notice_paper, notice_text, publisher
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -33,11 +33,19 @@ def test_a_decision_whose_notices_ended_early_is_counted_as_incomplete():
         end_notice(matter, step, "无", reason="示范", edit=edit(matter))
         assert (step.posted_until, step.notice_place) == (today(), "公开栏")
     dropped(begun())
+    assert not complete_decisions([matter.unit], soon(1), date.max)
     done(done(done(planned(at="樵东村"))))
     assert not complete_decisions([matter.unit], date.min, ago(1))
     (figure,) = complete_decisions([matter.unit], today(), today()).values()
     assert figure[:2] == (0, 1)
     assert figure[2][0].endswith("缺：决议公开提前结束、实施结果公开提前结束")
+
+
+def test_the_list_of_decisions_gives_the_vote_and_the_days_of_notices(monkeypatch):
+    listed = decision_list(today())[0]._replace(notice_days=9)
+    monkeypatch.setattr("tests.matters.telling.decision_list", lambda _: [listed])
+    matter = begun(listed_as="村1")
+    assert (matter.steps[3].entry, matter.notice_days) == ("voting.villagers", 9)
 
 
 def facts_of(paper):

@@ -1,7 +1,9 @@
 """Lines of 办事 on the desk, for whoever holds a matter, whoever brought it, and the office once it is late."""
 
+from datetime import timedelta
+
 from tests.cast import account, unit
-from tests.days import ago
+from tests.days import ago, soon
 from tests.matters.telling import (
     LINE,
     accepted,
@@ -12,11 +14,18 @@ from tests.matters.telling import (
     enter,
     joined,
     load,
+    objected,
+    rated,
     rejected,
     reported,
 )
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import working_days_before
+from xiqiao.core.clock import today
 from xiqiao.core.text import brief_day
+from xiqiao.matters.desk import closed_matter_items, due_matter_items
 from xiqiao.matters.models import Track
+from xiqiao.meetings.periods import Period
 
 
 def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_db, matter):
@@ -31,6 +40,8 @@ def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_
     assert "新反映 1 件，不满意 1 件" in wen.open("/")
     in_db(lambda: dropped(load(matter + 1)))
     assert "反映人不满意" in wen.open("/")
+    in_db(lambda: objected(load(matter + 1)))
+    assert "不满意 2 件" in wen.open("/")
     in_db(lambda: begun(Track.FUNDED, at="西一", listed_as=""))
     assert "没有期限" in visitor("jie").open("/")
 
@@ -55,10 +66,10 @@ def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(v
 
 def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db, matter):
     lin = visitor("lin")
-    for days in (1, 30):
+    for days in (0, 1):
         with in_db:
-            load(matter).due_on = ago(days)
-        assert ("逾期没有办：" in lin.open("/")) is (days == 30)
+            load(matter).due_on = working_days_before(today(), 2, known_days()) - timedelta(days)
+        assert ("逾期没有办：" in lin.open("/")) is (days == 1)
     with in_db:
         for number in range(5):
             accepted(reported(), title=f"灯{number}").due_on = ago(40 - number)
@@ -82,5 +93,21 @@ def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_
             (mai, "没有办理：井盖松了"),
         ):
             assert (line in reader.open("/")) is (days == 7), line
+    in_db(lambda: (answered(account=account("mai")), dropped(reported(account=account("mai")))))
+    assert "有答复了" in mai.open("/"), "an answer comes first"
     wen.fill_in(f"/matters/{keys[0]}/note", text="打过电话了")
     assert "请打电话" not in wen.open("/")
+
+
+def test_the_town_overview_counts_each_matter_by_its_day(app):
+    with app.test_request_context():
+        for days in (-1, 0, 1, 2):
+            accepted(reported(), title=f"灯{days}").due_on = soon(days)
+        answered().due_on = today()
+        items = due_matter_items(today(), soon(1))
+        assert [(item.title, item.detail) for item in items] == [("逾期没有办：灯-1", ""), ("2 件事到期", "灯0、灯1")]
+        month = Period(today(), 1)
+        for on in (ago(1), today(), month.until):
+            rated(answered()).ended_on = on
+        dropped(reported())
+        assert [(item.title, item.due) for item in closed_matter_items(month)] == [("2 件微实事办结", month.until)]

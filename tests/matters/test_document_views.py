@@ -13,6 +13,7 @@ from xiqiao.matters.village_papers import finished_paper
 def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db):
     decision = in_db(lambda: finished().id)
     in_db(lambda: begun(title="还没有定的事"))
+    in_db(lambda: rated(done(accepted(reported(), title="还没有定的事"))))
     hebo = visitor("hebo")
     page = hebo.open("/matters")
     assert "五八科创园改造方案" in page
@@ -69,4 +70,5 @@ def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their
         assert hidden not in sheet, hidden
     assert sheet.html.index("村口牌坊的路灯") < sheet.html.index("水管")
     former = eve(today().replace(day=1))
-    assert "正在办" not in wen.open(f"/matters/done/3/{former.year}/{former.month}"), "that was so today"
+    sheet = wen.open(f"/matters/done/3/{former.year}/{former.month}")
+    assert ("正在办" in sheet, "水管" in sheet) == (False, False), "that was so today"

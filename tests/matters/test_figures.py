@@ -46,6 +46,7 @@ def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
     told = "".join(figures[village.id][2])
     assert told.count("还没有答复") == 1
     assert "水沟" not in told
+    assert not answered_in_time([village], soon(40), soon(50))
     before = answered_in_time([village], ago(30), ago(1))
     assert before[village.id][:2] == (0, 2)
     assert answered_in_time([village], ago(1), today())[village.id][:2] == (0, 1)

@@ -83,6 +83,15 @@ def test_what_was_finished_before_its_last_day_is_finished_today(person):
     assert projects_on(person("lin"), today())[0]
 
 
+def test_separate_columns_of_money_and_result_are_stored(context):
+    head = ["项目名称", "责任单位", "建设内容", "资金来源", "实际支出", "完成情况"]
+    confirmed(take_in(head, ["路灯", "樵东村", "换灯", "村集体", "2万元", "已完成"]))
+    (project,) = projects()
+    sheet = snapshot_today(project).sheet
+    assert (project.text, project.responsible.short_name, project.is_open) == ("换灯", "樵东村", False)
+    assert (sheet.source, sheet.spent) == ("村集体", 20_000)
+
+
 def test_money_below_its_heading():
     read = money_below("资金（万元）")
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"

@@ -1,6 +1,6 @@
 """合并办理: what is over, or went past the village, is joined to nothing; and whatever was joined works on."""
 
-from tests.cast import unit
+from tests.cast import account, unit
 from tests.matters.telling import (
     accepted,
     answered,
@@ -15,9 +15,12 @@ from tests.matters.telling import (
     refusal,
     reported,
 )
+from xiqiao.matters.closing import rate
 from xiqiao.matters.hooks import MatterTargets
 from xiqiao.matters.joining import separate
-from xiqiao.matters.similar_reports import similar_reports
+from xiqiao.matters.models import Satisfaction
+from xiqiao.matters.rewriting import rewritable_steps
+from xiqiao.matters.similar_reports import joinable_to, similar_reports
 
 
 def test_a_lamp_that_breaks_again_is_a_new_matter_beside_the_last_one(context, person):
@@ -40,9 +43,13 @@ def test_a_direct_report_is_joined_only_to_another_direct_report(context, person
     neighbours = reported(at="西一", is_direct=True)
     joined(other, neighbours)
     assert "直接交镇" in refusal(joined, load(neighbours.id), load(at_village.id)), "it brings the other one along"
+    assert "直接交镇" in refusal(accepted, load(neighbours.id), unit("樵东村"), "lin")
     reported(at="西一")
     assert similar_reports(village, person("lin")) == [], "of another village"
-    assert [target.id for target in MatterTargets().targets_for(unit("东一"), person("lin"))] == [village.id]
+    dropped(reported())
+    newer = begun(at="东一")
+    assert [target.id for target in MatterTargets().targets_for(unit("东一"), person("lin"))] == [newer.id, village.id]
+    assert not list(MatterTargets().targets_for(unit("东一"), person("jie")))
     assert similar_reports(village, person("wen")) == []
     assert MatterTargets().url(direct.reference, person("wen")) == ""
     assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
@@ -67,6 +74,11 @@ def test_similar_reports_are_found_only_by_words_that_the_person_may_read(contex
     assert similar_reports(own, person("wen")) == []
 
 
+def test_the_most_similar_report_is_offered_first(person):
+    same, other = reported(), reported("井盖松了", place="")
+    assert joinable_to(reported(), person("wen")) == [same, other]
+
+
 def test_each_of_two_joined_reporters_reads_the_answers_and_rates_once_on_the_own_receipt(visitor, in_db):
     with in_db:
         receipt, theirs = receipt_url(done(accepted(reported()), "明天换灯泡。")), receipt_url(accepted(reported()))
@@ -83,6 +95,14 @@ def test_each_of_two_joined_reporters_reads_the_answers_and_rates_once_on_the_ow
     villager.post(rating, status=422, satisfaction="satisfied")
     assert "评价：" not in villager.open(theirs)
     assert in_db(lambda: load(2).stage) == "回访", "the other reporter is still asked"
+
+
+def test_a_joined_reporter_who_is_not_satisfied_reopens_the_matter(context):
+    own = joined(reported(), answered())
+    matter = rated(load(own.joined_to_id))
+    rate(matter, Satisfaction.DISSATISFIED, "还是黑", own_matter=own, edit=edit(matter, None))
+    assert (matter.stage, rewritable_steps(matter, account("lin"))) == ("答复", [])
+    assert "还是黑" in [step.text for step in matter.steps]
 
 
 def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, in_db):

@@ -1,5 +1,6 @@
 """What is done to a project: planned, moved, reported on, taken up again; and a past day stays as it was."""
 
+import re
 from datetime import timedelta
 from decimal import Decimal
 
@@ -7,6 +8,7 @@ import pytest
 
 from tests.days import ago, soon
 from tests.matters.telling import (
+    accepted,
     begun,
     chosen,
     done,
@@ -16,6 +18,7 @@ from tests.matters.telling import (
     plan,
     planned,
     refusal,
+    reported,
     snapshot_today,
     taken_back,
     taken_up_again,
@@ -23,7 +26,7 @@ from tests.matters.telling import (
 from xiqiao.core.clock import today
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.models import MatterState, Satisfaction, Track
-from xiqiao.matters.project_changes import report_progress
+from xiqiao.matters.project_changes import linked_matter, propose, report_progress
 from xiqiao.matters.project_papers import bulletin, project_cells
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot, projects_on
 from xiqiao.matters.steps import next_step, steps_to_do
@@ -86,8 +89,23 @@ def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(pers
     assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
 
 
+def test_a_proposed_project_leads_only_readers_to_its_report(person):
+    report = accepted(reported())
+    project = propose(report, "全村换灯", edit=edit(report))
+    assert (project.title, project.theme) == (report.title, "环境")
+    assert [linked_matter(project, person(login)) for login in ("wen", "jie")] == [report, None]
+
+
 def test_the_bulletin_does_not_count_a_dropped_project_as_running():
-    assert "：调整 1 个。" in bulletin_text(dropped(planned()), MONTH)
+    assert re.search("：调整 1 个。.*归物业管", bulletin_text(dropped(planned()), MONTH))
+
+
+def test_the_list_is_in_the_order_of_numbers_and_milestones_in_that_of_days(person):
+    first, second = planned(), planned()
+    plan(first, [(soon(5), "勘查"), (soon(90), "完工验收")])
+    snapshots, _ = projects_on(person("lin"), today())
+    assert [snapshot.project for snapshot in snapshots] == [first, second]
+    assert (first.stage, [step.name for step in snapshots[0].milestones]) == ("勘查", ["勘查", "完工验收"])
 
 
 def test_a_plan_that_cannot_be_is_refused():

@@ -50,6 +50,11 @@ def test_a_need_is_proposed_once_and_waits_among_the_projects_of_this_year(visit
         load(2).begun_on = date(2020, 1, 1)
     assert [f'"{candidate}#now"' in lin.open(path) for path in ("/projects", "/projects/2020")] == [True, False]
     assert "樵东村 温家兴" in lin.open(candidate)
+    assert in_db(lambda: attrgetter("title", "text", "origin.value")(load(2))) == (
+        "市场没有地方停车",
+        "几个村都反映",
+        "station",
+    )
     need = wen.open("/matters/1")
     assert "待筛选" in need
     assert "/proposal" not in need
@@ -69,6 +74,7 @@ def test_the_progress_of_a_project_reaches_the_bulletin(visitor, candidate):
     enter(wen, 2)
     address = f"{candidate}/progress"
     assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=soon(1))
+    wen.fill_in(address, text="上个月的", on=ago(40))
     wen.fill_in(address, spent="1,000元", text="付了设计费。", problem="要补图纸。")
     assert "1000元" in wen.open(candidate)
     told = lin.open(f"/projects/{today().year}/{today().month}")
@@ -82,6 +88,13 @@ def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
     enter(lin, 1, text="群众反映多", on=ago(50))
     enter(lin, 1, on=ago(40), goal="加 20 个座位", ends_on=ago(10), lines=f"{ago(20)} 完工")
     assert in_db(lambda: sheet_now(load(1)).starts_on) == ago(40)
+    assert in_db(lambda: [step.done_on for step in load(1).steps[1:3]]) == [ago(50), ago(40)]
+    lin.fill_in("/matters/1/plan", starts_on=ago(30), responsible=6, reason="换人")
+    assert in_db(lambda: (sheet_now(load(1)).starts_on, sheet_now(load(1)).unit, load(1).holder_id)) == (
+        ago(30),
+        "樵西村",
+        6,
+    )
 
 
 def test_a_refused_plan_comes_back_with_what_was_typed(visitor, in_db):

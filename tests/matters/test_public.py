@@ -110,7 +110,10 @@ def test_a_station_refuses_programs_and_more_reports_than_its_daily_limit(visito
     page = villager.open(station)
     villager.submit(page, station, status=422, text="买药请点这里", website="http://example.com")
     assert not in_db(lambda: count_of(Matter))
-    visitor("hebo").fill_in("/matters/new", text="井盖松了")  # does not count
+    visitor("hebo").fill_in("/matters/new", text="井盖松了")  # does not count, nor do these
+    with in_db:
+        reported(at="东二")
+        reported().begun_on = ago(1)
     for number in range(3):
         villager.submit(page, station, status=303, text=f"第 {number} 盏路灯不亮")
     held = villager.submit(page, station, status=422, text="还有一盏")

@@ -7,7 +7,7 @@ from flask import current_app
 from sqlalchemy import delete, insert, select
 
 from tests.cast import account, unit
-from tests.matters.telling import LINE, accepted, answered, done, dropped, load, rated, reported, taken_back
+from tests.matters.telling import LINE, accepted, answered, begun, done, dropped, load, rated, reported, taken_back
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -15,8 +15,9 @@ from xiqiao.core.search import search
 from xiqiao.matters.models import Satisfaction
 from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.search import matters_with_words, own_reports, with_words
-from xiqiao.matters.search_index import index_rows
+from xiqiao.matters.search_index import find_matters, index_rows
 from xiqiao.meetings.search_index import SearchRow
+from xiqiao.meetings.search_terms import terms_of
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units
@@ -66,6 +67,12 @@ def held_by_an_ended_branch():
     matter = dropped(accepted(reported(at="东二"), to=unit("东二")))
     end_unit(unit("东二"), unit("东一"), on=today(), basis="镇党委会议", by=account("lin"))
     return matter
+
+
+def test_the_search_in_records_finds_the_text_of_decisions_for_their_readers(person):
+    older, newer = begun(), begun()
+    for login, expected in (("wen", [newer, older]), ("jie", [])):
+        assert find_matters(person(login), terms_of("旧厂房")) == expected, login
 
 
 def test_titles_come_first_then_open_matters_then_the_newest(app, person):

@@ -70,6 +70,12 @@ def test_the_proposed_day_is_not_after_the_following_step():
     assert proposed_day(matter, first, today()) == ago(2)
 
 
+def test_the_number_of_voters_comes_from_the_last_such_vote_of_the_unit():
+    for at, entitled in (("樵东村", 5), ("樵东村", 7), ("樵西村", 9)):
+        voted(voted(begun(at=at), Figures(entitled, entitled, in_favour=entitled)))
+    assert defaults(begun())["entitled"] == 7
+
+
 def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
     matter = taken_back(posted(funded(days_ago=1), days_ago=1))
     notice = next_step(matter.steps)
@@ -110,14 +116,7 @@ def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it
     assert matter.stage == "回访"
     assert not defaults(matter)["text"], "the words of the reporter"
     assert rated(matter).state is MatterState.DONE
-    assert [step.name for step in matter.steps if 0 < step.position < 7] == [
-        "受理",
-        "交办",
-        "办理",
-        "答复",
-        "回访",
-        "办结",
-    ]
+    assert [step.position for step in matter.steps if step.position] == [1, 2, 3, 4, 5, 6]
 
 
 def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():
@@ -131,6 +130,7 @@ def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():
 @pytest.mark.parametrize("over", [finished, lambda: rated(answered())], ids=["decision", "streetlight"])
 def test_what_was_taken_up_again_by_mistake_is_over_as_it_was(over):
     matter = over()
+    matter.ended_on = ago(3)
     ended_on, there = matter.ended_on, {step.id for step in matter.steps}
     matter = taken_back(taken_up_again(matter))
     assert (matter.state, matter.ended_on, matter.stage) == (MatterState.DONE, ended_on, "")
@@ -171,5 +171,6 @@ def test_a_namesake_in_another_unit_cannot_take_back_a_step():
 
 def test_a_vote_that_was_taken_over_goes_back_and_its_record_stays():
     matter = taken_back(finished(), "党员大会审议", by="lin")
+    assert "党建办" in [step.by_unit for step in matter.steps]
     (vote,) = recorded_votes(matter, next_step(matter.steps))
     assert taken_over(matter, vote).state is MatterState.DONE

@@ -52,8 +52,10 @@ def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_d
     assert wen.open("/matters?state=all").html.count(">不满意<") == 1
     page = wen.open("/matters?state=all&lamp=on_time")
     assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [False, True, False, False]
-    rows = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all").data)).active.values
-    assert [(*row[4:7], row[9], bool(row[11])) for row in rows if row[1] == "微实事"] == [
+    book = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all&track=small").data))
+    rows = list(book.active.values)[2:-1]
+    assert rows[1][2:4] + rows[1][7:9] == (LINE, "环境", str(today()), str(in_db(lambda: load(2).due_on)))
+    assert [(*row[4:7], row[9], bool(row[11])) for row in rows] == [
         (BRANCH, VILLAGE, "受理", "快到期", False),
         (BRANCH, VILLAGE, "答复", "按期", False),
         (BRANCH, VILLAGE, None, "已办结", True),
@@ -71,11 +73,12 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     assert "有答复了" in hebo.open("/")
     assert "满意" in hebo.open(receipt)
     mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
+    mai.fill_in("/matters/new", text="桥坏了", same_as=in_db(lambda: accepted(reported(at="西一")).id))
     page = mai.open("/matters").html
     assert page.index("水沟堵了") < page.index("路灯不亮"), "one's own, the newest first"
     with in_db:
-        assert [load(key).joined_to_id for key in (2, 3, 4)] == [matter, matter, None]
-        assert load(2).report.phone == account("hebo").phone != ""
+        assert [load(key).joined_to_id for key in (2, 3, 4, 6)] == [matter, matter, None, None]
+        assert (load(2).report.name, load(2).report.phone) == ("何炳坤", account("hebo").phone)
         assert (load(4).unit.short_name, load(4).origin) == ("东一", MatterOrigin.ACCOUNT)
 
 
@@ -122,7 +125,8 @@ def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(v
     page = feng.open(address)
     assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
     sent = feng.submit(page, address, status=303, place="村口")
-    assert ("会议任务" in feng.open(sent.location), in_db(lambda: load(1).place)) == (True, "村口")
+    assert "会议任务" in feng.open(sent.location)
+    assert in_db(lambda: (load(1).place, load(1).origin_id, load(1).report.name)) == ("村口", task, "冯月好")
     in_db(lambda: (accepted(load(1)), accepted(reported(), title="别的事")))
     closed = feng.open(f"/tasks/{task}")
     assert LINE in closed, "what it became, by its present name"
@@ -131,6 +135,8 @@ def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(v
     personal = in_db(lambda: task_given("东一", kinds=("life_meeting",), problem="酗酒误事").id)
     proposed = feng.open(f"/tasks/{personal}/matter").form(f"/tasks/{personal}/matter")["fields"]["text"]
     assert proposed == "", "what came of criticism is proposed to nobody who has not read it"
+    feng.fill_in(f"/tasks/{personal}/matter?track=project", f"/tasks/{personal}/matter", title="修桥", text="桥太窄")
+    assert in_db(lambda: (load(3).title, load(3).text, load(3).origin_id)) == ("修桥", "桥太窄", personal)
 
 
 def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db):

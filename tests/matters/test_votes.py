@@ -11,6 +11,7 @@ from tests.days import ago, soon
 from tests.matters.deciding import (
     all_there,
     consulted,
+    finished,
     meeting_held,
     record_begun,
     reviewed,
@@ -40,13 +41,15 @@ def test_a_vote_is_taken_in_the_record_begun_from_its_step_and_taken_over_from_t
     voters = in_db(lambda: all_there(1))
     vote = f"{record}/votes/new?decision=voting.village_members"
     assert vote in wen.open(f"{record}/minutes")
-    wen.fill_in(f"{vote}&subject=五八科创园改造方案", vote, method="hands", in_favour=voters)
+    wen.fill_in(f"{vote}&subject=五八科创园改造方案", vote, method="hands", in_favour=voters, dissent="租金偏低")
     assert vote not in wen.open(f"{record}/minutes")
     in_db(lambda: confirm(record_loaded(1)))
     assert f'href="{page}">回去办' in wen.open(record)
     assert wen.fill_in(page, f"{step_url(in_db, key)}/record", on=ago(1)).location == page, "the record is final"
     enter(wen, key)  # the vote is chosen already
-    assert in_db(lambda: load(key).steps[2].done_on) == ago(1)
+    with in_db:
+        step = load(key).steps[2]
+        assert (step.done_on, step.remark, step.present) == (ago(1), "租金偏低", voters + 1), "one has no vote"
 
 
 def test_a_failed_vote_holds_up_the_next_step_and_stays_on_record(context):
@@ -118,11 +121,18 @@ def test_a_dropped_matter_goes_on_unless_another_has_its_vote_by_now(context):
     assert "已经用于“旧祠堂出租”" in refusal(taken_up_again, matter)
 
 
+def test_the_vote_of_a_finished_matter_serves_no_other(context):
+    finished()
+    assert drawn(consulted()) == (0, [])
+
+
 def test_of_two_matters_at_one_meeting_each_has_its_own_button_and_vote(visitor, in_db):
     titles = "鱼塘承包方案", "旧祠堂出租"
     with in_db:
         for title in titles:
             key = record_begun(consulted(title=title)).id
+        sitting = record_loaded(key).sitting
+        assert (sitting.place, [item.title for item in sitting.items][-2:]) == ("村委会", list(titles))
     page = visitor("wen").open(f"/meetings/{key}/minutes")
     with in_db:
         for title in titles:
@@ -152,7 +162,7 @@ def withdrawn(key):
 def corrected(key, against, subject=None):
     meeting = opened(key)
     vote = meeting.votes[0]
-    figures = {"in_favour": vote.in_favour - against, "against": against}
+    figures = {"in_favour": vote.in_favour - against, "against": against, "dissent": vote.dissent}
     said = Vote(decision_key=vote.decision_key, subject=subject or vote.subject, method=vote.method, **figures)
     correct_vote(meeting, vote, said, recounts=False, drawn_from=vote.version, by=None)
     confirm(record_loaded(key))
@@ -188,6 +198,7 @@ def test_a_corrected_vote_leaves_the_form_until_it_is_taken_over_anew(visitor, i
     assert "用了这里的表决" in wen.open(f"/meetings/{meeting_id}/void")
     sentence = in_db(lambda: corrected(meeting_id, 1).votes[0].sentence)
     assert "现在不作数" in wen.open(page)
+    assert "现在不作数" in wen.open(f"/meetings/{meeting_id}")
     assert "达到三分之二" not in wen.open(f"{page}/form")
     assert "撤回一步" in wen.open(f"{page}/record"), "a former address"
     wen.fill_in(f"{page}/taking-back", step=step, text="记录更正了")
