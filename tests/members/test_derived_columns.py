@@ -60,3 +60,7 @@ def test_the_night_mends_all_that_ended_while_the_worker_stood_still():
     db.session.commit()
     nightly()
     assert db.session.get(Member, member.id).standing is Standing.FULL
+    facts_of(member.id)[1].since = NEXT  # 转正
+    member.standing = Standing.PROBATIONARY
+    catch_up_derived_columns(NEXT)
+    assert member.standing is Standing.FULL

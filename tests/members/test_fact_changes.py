@@ -16,7 +16,7 @@ from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdra
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope, valid_facts
-from xiqiao.members.models import Standing
+from xiqiao.members.models import Standing, Visit
 from xiqiao.members.probation import date_warnings
 from xiqiao.members.roll_queries import roll
 
@@ -75,7 +75,6 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
         ({"short": "樵东村"}, "党支部"),
         ({"short": "东二"}, "已经撤销或并入"),
         ({"kind": K.HOSTED, "short": "樵东村"}, "党支部"),
-        ({"kind": K.PARTICIPATION}, "功能型"),
         ({"group": unit("第一小组")}, "组织关系所在支部的党小组"),
     ]:
         assert_refused(sentence, enrol, "莫新人", **values)
@@ -125,14 +124,16 @@ def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
     transfer(member, None, 5, "顺德")
     affiliation = correct(member, K.AFFILIATION, until=ago(4))
     assert member.version == 5, "each change counts"
-    acts = [entry.act for entry in log_entries() if entry.ref_title == "莫更正"]
-    assert acts == [f"member.{act}" for act in ("enrolled", "fact_added", "fact_corrected", "moved", "fact_corrected")]
+    enrolled, added, corrected, moved, _ = log_entries(about=member)
+    assert (enrolled.unit_path, added.facts["since"], moved.unit_path) == (unit("西一").path, "2025年1月1日", "-")
+    assert (corrected.facts["old"], moved.facts["new"]) == ("2025年1月1日至今", "镇外（顺德）")
     papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
     assert papers == ["介绍信", ""]
     left_out = enter(enrol("莫卧床"), K.LEFT_OUT, "2025-01-01", **LEFT_OUT, consent_on=ago(9), approval_on=ago(8))
     left_out.is_rough = True
     ended = copy_of(left_out, since=ago(2), until=ago(1), by=None, at=now())
     assert (ended.consent_on, ended.approval_on, ended.is_rough) == (ago(9), ago(8), False)
+    assert copy_of(left_out, until=None, by=None, at=now()).is_rough
 
 
 def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
@@ -166,6 +167,9 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     assert [is_expected("东二", member, ago(days)) for days in (61, 60)] == [False, False], "left out, then gone"
     assert [is_expected("西一", member, ago(days)) for days in (61, 60)] == [None, True]
     assert [spans(member, kind)[0][2] for kind in (K.AWAY, K.LEFT_OUT, K.GROUP)] == [61, 61, 61]
+    assert [(stay.basis, stay.left_basis) for stay in valid(member, K.AFFILIATION)] == [("登记", ""), ("介绍信", "")]
+    moved = one(Entry, act="member.moved")
+    assert (moved.facts["old"], moved.unit_path) == (unit("东二").name, unit("西一").path)
     transfer(member, None, 30, "顺德区乐从镇")
     assert (member.standing, member.branch_id) == (Standing.MOVED_OUT, unit("西一").id)
     assert_refused("已经不在本镇", transfer, member, None, 9, "三水区")
@@ -209,9 +213,15 @@ def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead()
     enter(alive, K.HOSTED, "2026-05-01", place=new)
     transfer(leaver := enrol("莫晚走", short="东二"), "东一", 18)
     version = alive.version
+    visits = [
+        Visit(unit=place, purpose="直联", planned_for=ago(30), planned_by_name="林") for place in (old, unit("东一"))
+    ]
+    db.session.add_all(visits)
     end(old, new, ago(20))
     assert (alive.branch_id, alive.group_id, alive.version, dead.branch_id) == (new.id, group.id, version + 1, old.id)
     assert spans(alive, K.HOSTED) == [("西一", "2026-05-01", 20)]
+    assert "并入" in valid(alive, K.AFFILIATION)[1].basis
+    assert [visit.unit_id for visit in visits] == [new.id, unit("东一").id]
     assert [(span[0], span[2]) for span in spans(leaver, K.AFFILIATION)] == [("东二", 20), ("西一", 19), ("东一", None)]
     enter(late, K.DIED, str(ago(40)))
     assert (late.standing, is_expected("西一", late)) == (Standing.DIED, False)
@@ -239,7 +249,9 @@ def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_success
 def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     member, group = grouped("莫退回")
     enter(member, K.AWAY, "2026-05-01")
-    old_spans = {kind: spans(member, kind) for kind in (K.AFFILIATION, K.GROUP, K.AWAY)}
+    enter(member, K.LEFT_OUT, "2026-05-01", **LEFT_OUT)
+    enter(member, K.HOSTED, "2026-05-01", place=unit("西一"))
+    old_spans = {kind: spans(member, kind) for kind in K}
     transfer(member, "西一", 9)
     correct(member, K.AFFILIATION, since=ago(8))
     transfer(member, "东一", 5)
@@ -282,6 +294,7 @@ def test_an_edit_names_what_changed_and_masks_the_phone():
     edit(member, birth=partial("2010-07-01"))
     assert_refused("早于出生", edit, member, birth=partial("2012-01"))
     assert_refused("名册里已有", edit, member, name="何炳坤", birth=None)
+    assert_refused("名册里已有", edit, enrol("何炳坤"), birth=partial("1948-03"))
 
 
 def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person):

@@ -15,7 +15,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text import day as words_of
 from xiqiao.members import transfer_views
-from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
+from xiqiao.members.facts import DECIDED, FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Fact, Member, Standing
 from xiqiao.members.probation import refuse_odd_probation, usual_confirmation
 
@@ -46,6 +46,9 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         assert "请填写日期。" in answer, kind
         assert ("属于哪一种：请选择。" in answer) is (kind is FactKind.LEFT_OUT), kind
         assert ("请填写延长到哪天。" in answer) is (kind is FactKind.PROBATION_EXTENDED), kind
+        fields = answer.form(path)["fields"]
+        assert ("until" in fields) is (kind.value not in ("joined", "confirmed", "died", "left_party")), kind
+        assert ("consent_on" in fields) is (kind in DECIDED[1:]), kind
 
 
 def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
@@ -72,13 +75,15 @@ def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, store
         path = f"{OF_HEBO}/facts/{fact_id(stored, 'joined')}/correct"
         assert feng.open(path).form(path)["fields"]["since"] == shown
         feng.fill_in(path, since="1971-10", reason="档案只有年月")
-    assert "更正和撤回过的（2 条）" in feng.open(OF_HEBO)
+    assert re.search("（2 条）.*冯月好.*更正：档案只有年月", feng.open(OF_HEBO).words)
 
 
 def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
     path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
     visitor("feng").fill_in(path, unit_id=OTHER, reason="x", status=422)
     assert "请党建办办理" in visitor("feng").fill_in(path, until="2025-12-30", reason="x", status=422)
+    visitor("feng").fill_in(path, since="2014-1-1", until=date(today().year - 1, 12, 31), reason="x")
+    path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
     visitor("lin").fill_in(path, unit_id=OTHER, reason="登记时选错了支部")
     assert stored_member(stored, HEBO).branch_id == OTHER
 
@@ -127,7 +132,7 @@ def test_a_confirmation_before_its_time_is_asked_about(visitor, stored, in_db):
     answer = person.submit(page, path, since=today(), basis="批复", status=422)
     assert f"黄示例的预备期到{words_of(later(joined, years=1))}才满。" in answer
     person.submit(answer, path, is_sure="y", status=303)
-    assert stored_member(stored, key).standing is Standing.FULL
+    assert [fact.consent_on for fact in stored(of_kind("confirmed", key))] == [today()]
     assert "转正日期早了，请核对。" in person.open(f"/members/{key}")
 
 
@@ -150,6 +155,11 @@ def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db):
     assert "留党察看期间（2026年12月1日起）没有表决权" in page[: page.index("<dl")]
 
 
+def test_a_secretary_who_is_punished_hands_over(lin):
+    answer = lin.fill_in("/members/1/facts/new/disciplinary_probation", since=ago(1), basis="决定")
+    assert "handover" in answer.location
+
+
 def test_who_is_left_out_is_registered_with_the_days_of_both_approvals(visitor, stored):
     path, person = f"{OF_HEBO}/facts/new/left_out", visitor("lin")
     values = {
@@ -162,7 +172,8 @@ def test_who_is_left_out_is_registered_with_the_days_of_both_approvals(visitor, 
     assert "不能在今天以后" in answer
     person.submit(answer, path, consent_on=ago(0), approval_on=ago(-1), status=422)
     person.submit(answer, path, consent_on="2026-4-12", approval_on="2026.4.13", status=303)
-    assert "上级同意：2026年4月12日；党员大会通过：2026年4月13日" in person.open(OF_HEBO)
+    assert "自理（所有党员大会）" in person.open(OF_HEBO)
+    assert "家属申请；上级同意：2026年4月12日；党员大会通过：2026年4月13日" in person.open(OF_HEBO)
     person.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'left_out')}/correct", until="2026-9-1", reason="好转")
     assert [(fact.consent_on, fact.until) for fact in stored(of_kind("left_out"))] == [
         (date(2026, 4, 12), date(2026, 9, 1))
@@ -189,7 +200,7 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     page = feng.open(f"{TRANSFER}?words=xy")
     assert [option["value"] for option in page.document.all("option")] == ["", "0", str(OTHER)]
     feng.submit(page, TRANSFER, to_id=OTHER, since=today(), basis="介绍信", status=303)
-    assert stored_member(stored, SHUGEN).branch_id == OTHER
+    assert stored(select(Fact.unit_id).filter_by(since=today(), basis="介绍信")) == [OTHER]
 
 
 def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, stored):

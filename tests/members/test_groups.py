@@ -1,10 +1,11 @@
 """编入党小组: a clerk founds a group and ticks who is in it."""
 
+import re
 from datetime import date
 
 from tests.cast import member, unit
 from tests.days import ago
-from tests.members.conftest import BRANCH, GROUP, VILLAGE
+from tests.members.conftest import BRANCH, GROUP, HEBO, VILLAGE
 from tests.members.people import assert_refused, enrol
 from xiqiao.core.clock import now
 from xiqiao.members.affiliations import assign_group
@@ -19,7 +20,7 @@ def test_the_ticked_members_of_a_branch_are_put_into_a_group_from_a_day_on(visit
     feng, path = visitor("feng"), f"/units/{GROUP}/group"
     ticked = in_db(lambda: [member("潘秀珍").id, member("郭美玲").id])
     page = feng.open(path)
-    assert "潘秀珍（1955-11生），第二小组" in page
+    assert re.search("郭美玲.*何炳坤.*潘秀珍（1955-11生），第二小组", page.words), "the ungrouped first"
     assert "温家兴" not in page, "who is in it already is not asked about"
     feng.submit(page, path, people=ticked, since="昨天")
     with in_db:
@@ -36,6 +37,14 @@ def test_at_a_branch_with_several_groups_one_is_chosen(visitor, in_db):
     assert in_db(lambda: member("郭美玲").group_id) == second
     for key in (5, VILLAGE):  # 东二 has no groups
         visitor("lin").open(f"/units/{key}/group", status=404)
+
+
+def test_a_regrouping_is_taken_back_from_the_next_page(visitor, in_db):
+    feng = visitor("feng")
+    answer = feng.fill_in(f"/units/{GROUP}/group", people=[HEBO])
+    (undo,) = re.findall('<a href="([^"]+)">撤回编组</a>', feng.open(answer.location).html)
+    feng.fill_in(undo)
+    assert in_db(lambda: member("何炳坤").group_id) == GROUP + 1
 
 
 def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):

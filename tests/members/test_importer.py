@@ -13,19 +13,21 @@ from tests.members.previews import checked_preview
 from tests.organisation.conftest import group_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.imports.batches import digest_of_rows
 from xiqiao.imports.columns import also
-from xiqiao.imports.importers import Action
+from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.rereading import read_with_answers
 from xiqiao.imports.roll_backs import traces_of
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import CREATE, WHETHER_TO_CREATE
 from xiqiao.members.import_posts import PostsImporter, read_post
-from xiqiao.members.importer import departures_to_enter
+from xiqiao.members.importer import departures_to_enter, standing_reader
 from xiqiao.members.models import Fact, Member, Post
+from xiqiao.organisation.models import Term
 
 #: A line of a list, and words of its preview.
 ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,手机,人员类别,备注
-东一,何炳坤,男,,,,13900000009,, | '手机': ['138****1014', '13900000009']
+东一,何炳坤,女,,,,13900000009,, | '手机': ['138****1014', '13900000009']
 东一,莫今日,女,1999-01,{today},,,,木工 | '类别': ['', '预备党员']
 东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,,木工 | '备注': ['', '木工']
 东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,, | 出现了两次
@@ -56,6 +58,7 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 东一,,郭美玲,组长,2026-12-1 | 不清楚是哪个党小组
 东二,,谭永福,组长,2026-12-1 | 东二新组组长
 西一,,潘秀珍,委员,2026-12-1 | 西一委员
+东一,,周外来,委员,2026-12-1 | 名册里没有
 东一,,潘秀珍,委员,2026-12-1 | 有 2 个叫这个名字
 东二,,谭永福,书记,2026-5-31 | 苏雪梅在这段时间任书记
 东二,,苏雪梅,书记,2026-6-1 | 东二书记
@@ -70,10 +73,16 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     for name in ("莫同名（大）", "莫同名（小）", "莫兄弟（大）", "莫兄弟（小）"):
         enrol(name, short="东一", birth="1980-01")
-    rows = staged_rows(checked_preview(ROSTER, "members"))
-    absent_ids = {row.target_id for row in rows if row.action is Action.ABSENT}
+    batch = checked_preview(ROSTER, "members")
+    absent_ids = {row.target_id for row in staged_rows(batch) if row.action is Action.ABSENT}
     assert member("冯月好").id in absent_ids
     assert absent_ids.isdisjoint(member(name).id for name in ("罗耀祥", "莫同名（大）"))
+    old_version = member("何炳坤").version
+    batch = confirmed(batch)
+    assert one(Member, phone="13900000009", sex="female", version=old_version + 1)
+    assert one(Fact, member_id=one(Member, name="莫木工", note="木工").id, since=today(), entered_by_name="林素芬")
+    rolled_back(batch)
+    assert one(Member, phone="13800001014", sex="male", version=old_version + 2)
 
 
 def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context):
@@ -91,6 +100,23 @@ def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context
 def test_members_of_other_bodies_do_not_join_the_committee(title):
     with pytest.raises(ValueError):  # noqa: PT011  # the sentence is that of any unknown choice
         read_post(title)
+
+
+def test_a_preview_is_outdated_by_a_change_of_what_it_was_compared_with(context):
+    for kind, model, column in [
+        ("members", Fact, "since"),
+        ("posts", Fact, "until"),
+        ("posts", Post, "since"),
+        ("posts", Term, "began_on"),
+    ]:
+        digest = digest_of_rows(importers()[kind].sources())
+        setattr(one(model, id=1), column, date(2026, 1, 2))
+        assert digest_of_rows(importers()[kind].sources()) != digest, (kind, model)
+
+
+def test_a_yes_or_no_is_read_by_its_header():
+    standings = [standing_reader(header)(cell) for header in ("是否预备", "是否转正") for cell in "是否"]
+    assert standings == ["probationary", "full", "full", "probationary"]
 
 
 def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
@@ -118,6 +144,7 @@ def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
         db.session.add(Post(unit=unit("东二"), member=member("苏雪梅"), kind=kind, **span))
     batch = confirmed(checked_preview(POSTS, "posts"))
     assert one(Post, basis="88号").member_id == member("冯月好").id
+    assert one(Post, since=today(), batch_id=batch.id).basis, "that of the batch"
     assert one(Post, left_basis="88号").until == date(2026, 11, 30)
     one(Post, kind="committee_member", since=today()).until = today()
     assert PostsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经登记免职或撤销任职。"]

@@ -21,7 +21,7 @@ from xiqiao.members.lists import (
 )
 from xiqiao.members.models import Member
 from xiqiao.members.visit_queries import members_to_visit, visit_days_of
-from xiqiao.members.visits import make_visit, plan_visit
+from xiqiao.members.visits import make_visit, make_visits, plan_visit
 
 EVERYBODY = select(Member).order_by(Member.id)
 D = date.fromisoformat
@@ -113,6 +113,8 @@ def test_whoever_was_not_visited_this_year_comes_first(person):
     for visit in visits[1:]:
         make_visit(visit, made_on=visit.planned_for, made_by="梁", note="腿脚不便", drawn_from=1, by=office)
     assert names(members_to_visit(EVERYBODY, D("2026-07-01"))) == ["莫乙", "莫甲", "莫丙"]
+    plan_visit(people[0], "慰问", D("2027-02-01"), by=office)
+    make_visits([plan_visit(people[1], "慰问", days[0], by=office)], made_on=D("2025-01-01"), made_by="梁", by=office)
     planned, made, _ = (visit_days_of(people)[member.id] for member in people)
     assert [(planned.last, planned.planned), (made.last, made.planned)] == [(None, days[0]), (days[1], None)]
 

@@ -84,7 +84,8 @@ def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored
     answer = person.submit(result, action, since="2100-1-1", status=422, **values)
     assert answer.form(action)["fields"]["member_id"] == str(HEBO)
     person.submit(answer, action, since="2026-3-1", status=303)
-    assert stored(select(Post.member_id).where(Post.unit_id == VILLAGE, Post.kind == "deputy_secretary")) == [HEBO]
+    (post,) = stored(select(Post).filter_by(unit_id=VILLAGE, kind="deputy_secretary"))
+    assert (post.member_id, post.since, post.basis) == (HEBO, date(2026, 3, 1), "批复")
 
 
 def test_a_post_is_held_from_the_day_of_confirmation_on(context):
@@ -113,6 +114,7 @@ def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
     person = enrol("莫任职", short="东二")
     post = appoint(person, PostKind.SECRETARY, short="东二")
     leave(post, date(2026, 4, 30))
+    assert_refused("已经任", appoint, person, PostKind.SECRETARY, "2026-04-30", "东二")
     appoint(enrol("莫接任", short="东二"), PostKind.SECRETARY, "2026-05-01", "东二")
     days = date(2026, 4, 30), date(2026, 5, 1)
     assert [posts_held(post.unit_id, on)[0].member.name for on in days] == ["莫任职", "莫接任"]
@@ -178,7 +180,7 @@ def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context)
     appoint(punished, PostKind.PUBLICITY_OFFICER, "2026-12-12")
     assert [sits(on) for on in ("2026-12-11", "2026-12-15")] == [False, True]
     enter(punished, FactKind.DISCIPLINARY_PROBATION, "2026-12-11", "2026-12-13", consent_on=date(2026, 12, 12))
-    assert not sits("2026-12-15"), "decided on the very day of the election"
+    assert [sits(on) for on in ("2026-12-12", "2026-12-15")] == [True, False], "decided on the day of the election"
     enter(punished, FactKind.DIED, "2026-12-14")
     assert "去世" in why_not_in_office(branch, posts_held(branch.id, today()), today())[punished.id]
 

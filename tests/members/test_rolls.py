@@ -32,13 +32,13 @@ CASES = [
     ("the day after it", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-14", "2026-06-14")), "ooo", "", "党章第四十一条"),
     ("without a known end", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01")), "o..", "留党察看", "党章第四十一条"),
     # -- belonging
-    ("moved in today", (here("2026-06-15"), joined(), confirmed()), "ooo", "", "支部工作条例第十一条"),
     ("moves in tomorrow", (here("2026-06-16"), joined(), confirmed()), "x", "", "支部工作条例第十一条"),
     ("today is the last day here", (here(until="2026-06-15"), joined(), confirmed()), "ooo", "", "until is the last day"),
     ("moved out today", (here(until="2026-06-14"), here("2026-06-15", unit=OTHER), joined(), confirmed()), "...", "2026年6月15日起转出", "支部工作条例"),
     ("moved out a year ago is still named", (here(until="2025-06-15"), joined(), confirmed()), "...", "转出", "KEPT_ON_ROLL"),
     ("moved out longer ago is not", (here(until="2025-06-14"), joined(), confirmed()), "x", "", "KEPT_ON_ROLL"),
     ("belongs elsewhere", (here(unit=OTHER), joined(), confirmed()), "x", "", "支部工作条例"),
+    ("left twice", (here(until="2026-03-01"), here("2026-04-01", "2026-05-01")), "...", "5月2日起转出", "the last time"),
     ("came back", (here(until="2026-03-01"), here("2026-03-02", "2026-05-01", OTHER), here("2026-05-02"), joined(), confirmed()), "ooo", "", "支部工作条例"),
     # -- end of membership
     ("died today", (*FULL, fact(K.DIED, "2026-06-15")), "...", "去世", "not counted on the very day"),
@@ -60,7 +60,6 @@ CASES = [
     ("from tomorrow", (*FULL, left_out("2026-06-16")), "ooo", "", "dated"),
     ("until yesterday", (*FULL, left_out("2026-01-01", "2026-06-14")), "ooo", "", "dated"),
     ("on the last day", (*FULL, left_out("2026-01-01", "2026-06-15")), "oo.", "选举时", "dated"),
-    ("under probation and in a class for elections", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01", "2027-01-01"), left_out()), "o..", "留党察看", "F10 F11"),
     # -- moving about
     ("away from home", (*FULL, fact(K.AWAY, "2026-02-01")), "ooo", "外出流动", "流动党员管理: 组织关系 stays"),
     ("out of touch", (*FULL, fact(K.OUT_OF_TOUCH, "2026-02-01")), "ooo", "失去联系", "党员教育管理工作条例第三十一条: until 停止党籍"),
@@ -71,7 +70,6 @@ CASES = [
     ("takes part in a functional branch", (here(unit=OTHER), fact(K.PARTICIPATION, "2026-01-01", unit=HERE)), "...", "功能型", "组织关系 is elsewhere"),
     # -- what the register knows
     ("withdrawn death", (*FULL, fact(K.DIED, "2026-01-01", superseded_at=datetime(2026, 2, 1, tzinfo=UTC))), "ooo", "", "corrections supersede"),
-    ("nothing known", (), "x", "", "not on the roll"),
 ]  # fmt: skip
 
 
@@ -147,6 +145,7 @@ AT_MEETING = [
     ("restored today", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-15", "2026-06-15")), "o..", "留党察看期间", "纪律处分条例"),
     ("died today", (*FULL, fact(K.DIED, "2026-06-15")), "...", "去世", "no decision"),
     ("moved in today", (here("2026-06-15"), joined(), confirmed()), "ooo", "", "支部工作条例第十一条"),
+    ("suspended today", (*FULL, fact(K.SUSPENDED, "2026-06-15")), "ooo", "决定", "a decision"),
     ("left out, 上级 today", (*FULL, decided(K.LEFT_OUT, "2026-03-01", consent="2026-06-15", approval="2026-06-01", **EVERY)), "ooo", "6月15日决定", "五种情形"),
     ("left out, both yesterday", (*FULL, decided(K.LEFT_OUT, "2026-03-01", consent="2026-06-14", approval="2026-06-14", **EVERY)), "...", "2026年6月14日通过", "五种情形"),
     ("left out, no 党员大会", (*FULL, decided(K.LEFT_OUT, "2026-03-01", consent="2026-06-01", **EVERY)), "ooo", "缺党员大会通过", "五种情形"),

@@ -66,13 +66,14 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert "'麦小苗', '女', '2001-05-04'" in str(rows)
     assert "支部委员会', '第一小组', '正式党员', '1966-01', '1967-01'" in str(rows)
     assert PHONE not in str(rows)
-    assert "上报区委组织部" in in_db(lambda: one(Entry, act="member.roster_exported").details)
+    assert in_db(lambda: one(Entry, act="member.roster_exported").facts) == {"count": 10, "reason": "上报区委组织部"}
     assert PHONE in str(cells_of(exported(visitor, with_phone="y")))
 
 
 def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strokes(visitor):
     page = exported(visitor, way="print")
     assert "用途：上报区委组织部" in page
+    assert (PHONE in page, PHONE in exported(visitor, way="print", with_phone="y")) == (False, True)
     names = re.findall(r'scope="row"[^>]*>([^<]+)<', page.html)
     assert names == ["冯月好", "关树根", "何炳坤", "李丽华", "麦小苗", "罗耀祥", "郭美玲", "黄国权", "温家兴", "潘秀珍"]
 

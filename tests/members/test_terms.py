@@ -60,6 +60,7 @@ def test_a_refused_term_keeps_what_was_typed_and_writes_nothing(visitor, stored)
     for names, sentence in [
         ({"secretary": "王大明"}, "没有认出来：王大明（名册里没有）。"),
         ({"secretary": "温家兴、黄国权"}, "温家兴在这段时间任书记，请先登记或更正免职。"),
+        ({"committee_member": "区文杰"}, "区文杰（名册里没有）"),
         ({"committee_member": "麦小苗"}, "预备党员没有表决权"),
         ({"began_on": "2026-3-1"}, "当选日期应在上一届"),
     ]:
@@ -75,6 +76,9 @@ def test_a_post_that_ends_after_the_election_is_corrected_first(visitor, stored)
     lin = visitor("lin")
     lin.fill_in(f"/posts/{key}/end", until=ago(-40), basis="批复")
     assert "李丽华的免职日期在当选以后" in send_term(lin, status=422, publicity_officer="郭美玲")
+    lin.fill_in(f"/posts/{key}/end", until=today())
+    send_term(lin, publicity_officer="郭美玲")
+    assert stored(select(Post.left_basis).filter_by(id=key, until=today())) == ["批复"]
 
 
 def test_whoever_is_in_office_is_meant_and_not_a_namesake(in_db, visitor, stored):

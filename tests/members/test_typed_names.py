@@ -37,8 +37,8 @@ def test_a_space_divides_names_with_rare_characters(context):
 
 
 def test_whoever_is_not_known_is_named_without_the_number(context):
-    with pytest.raises(RuleBroken, match="没有认出来：查无此人（名册里没有）。"):
-        members_named("1. 麦小苗\n2. 查无此人", "names")
+    with pytest.raises(RuleBroken, match="没有认出来：麦小苗 2001-13（名册里没有）、查无此人（名册里没有）。"):
+        members_named("1. 麦小苗 2001-13\n2. 查无此人", "names")
 
 
 def test_who_has_left_is_known_only_if_already_chosen_and_is_no_namesake(context):

@@ -15,7 +15,7 @@ VALID = {
     "sex": "female",
     "birth": "1990.05",
     "joined": "2015-7-1",
-    "confirmed": "2016-7-1",
+    "confirmed": "2016-7",
     "since": "2020-1-1",
     "basis": "介绍信",
 }
@@ -46,7 +46,8 @@ def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored):
     assert "陆金" in list_page
     assert f'data-draft-key="enrol:{BRANCH}"' in list_page, "the browser need not keep it any more"
     (new_member,) = enrolled(stored, "陆金")
-    assert (new_member.group_id, new_member.confirmed.iso) == (GROUP, "2016-07-01")
+    assert (new_member.group_id, new_member.confirmed.iso, new_member.sex.label) == (GROUP, "2016-07", "女")
+    assert "东一 2020年1月1日 今 介绍信 冯月好" in person.open(f"/members/{new_member.id}").words
     assert "（1990-05生）" in person.submit(page, ENROL, status=422, **{**VALID, "name": "陆金", "birth": "1990-5-3"})
 
 
@@ -60,6 +61,7 @@ def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored
         ),
         ({"joined": "2026-7-1", "confirmed": "2025-7-1"}, ["早于入党日期"]),
         ({"confirmed": "2100-7"}, ['id="confirmed-error"']),
+        ({"joined": "2100-7"}, ['id="joined-error"']),
         ({"group_id": "999"}, []),
         ({"birth": "", "joined": "1972-5-1", "confirmed": "", "is_probationary": "y"}, ["没有预备期"]),
         ({"note": "身份证44062119900101123X"}, ["本系统不收身份证号，请删去。"]),
@@ -85,6 +87,19 @@ def test_without_a_confirmation_that_is_overdue_the_form_asks_whether_it_is_a_pr
         assert ("按预备党员算，没有表决权" in person.open(f"/members/{new_member.id}")) is (joined == "")
     person.submit(page, ENROL, status=303, name="陆阿铜", joined="2026-7-1", **values)  # joined lately
     person.submit(page, ENROL, status=303, name="陆阿铁", joined="1975-7-1", **values)  # had no 预备期
+
+
+def test_a_link_from_the_minutes_fills_in_the_decision(lin):
+    query = "?name=陆金&member=3&kind=secretary&on=2026-07-01&basis=决议"
+    for path, values in {
+        ENROL: {"name": "陆金", "joined": "2026-07-01"},
+        f"/units/{BRANCH}/posts/new": {"member_id": "3", "kind": "secretary"},
+    }.items():
+        assert lin.open(path + query).form(path)["fields"].items() >= {
+            *values.items(),
+            ("since", "2026-07-01"),
+            ("basis", "决议"),
+        }
 
 
 def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):

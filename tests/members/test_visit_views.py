@@ -69,6 +69,7 @@ def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
     feng.fill_in(answer.location, note="下周出院")
     visits = stored(select(Visit).order_by(Visit.id).limit(2))
     assert [(visit.made_on, visit.made_by) for visit in visits] == [(today(), "冯月好"), (on, "冯月好")]
+    assert re.findall(r'/visits/(\d)"', feng.open("/visits").html) == [*"4312"], "plans first, the latest first"
 
 
 def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(visitor, stored):
@@ -121,7 +122,9 @@ def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_with
     write(feng)
     assert wen.post("/visits/1/not-made").status == 409, "somebody else wrote it"
     assert "已经登记走访" in feng.submit(stale, "/visits/1/withdrawal", status=409)
-    feng.submit(feng.open("/visits/1"), "/visits/1/not-made", status=303)
+    page = feng.open("/visits/1")
+    feng.submit(page, "/visits/1/not-made", status=303)
+    feng.submit(page, "/visits/1", status=409)
     assert feng.post("/visits/1/not-made").status == 409
     feng.fill_in("/visits", chosen=["1"])
     feng.post("/visits/1/not-made", status=303)
@@ -167,9 +170,11 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
         re.findall(r"(\d) 次走访该去了", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
     ]
     assert desks == [["3"], ["1"], [], []], "of the own branch, or planned oneself"
+    plan(feng, 1, planned_for=ago(2), purpose="探望")
+    assert re.search("温家兴、(关树根|何炳坤)", feng.open("/").words), "the most urgent first"
     old_page, keys = wen.open("/visits"), [visit.id for visit in planned()]
     assert "已过，还没走访" in old_page
-    feng.fill_in("/visits", chosen=keys)
+    feng.fill_in("/visits", chosen=keys, made_on=ago(1), made_by="冯月好、梁")
     assert "已登记走访 2 人" in feng.open("/visits")
     assert "请勾选还没有登记的" in wen.submit(old_page, "/visits", chosen=keys, status=422)
-    assert {(visit.made_on, visit.made_by) for visit in planned()} == {(today(), "冯月好")}
+    assert {(visit.made_on, visit.made_by) for visit in planned()} == {(ago(1), "冯月好、梁")}
