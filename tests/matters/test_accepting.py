@@ -5,9 +5,11 @@ from datetime import date
 import pytest
 
 from tests.cast import unit
-from tests.matters.telling import LAMP, LINE, accepted, begun, done, edit, load, rated, refusal, reported
+from tests.log import log_entries, logged
+from tests.matters.telling import LAMP, LINE, accepted, begun, done, edit, load, planned, rated, refusal, reported
 from xiqiao.core.clock import today
 from xiqiao.matters.accepting import hand_over, reword, send_back
+from xiqiao.matters.holders import author_unit_name, units_to_hand_to, units_to_make_responsible
 from xiqiao.matters.models import NO_LIMIT, Matter, Satisfaction
 from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.steps import steps_now
@@ -21,6 +23,10 @@ LINES = [
     ("", "东二到东一的路灯不亮", "东一的路灯"),
     ("祠堂旁边", "很吵", "祠堂旁边"),
     ("", "很吵", ""),
+    ("", "西一的路灯不亮", "东一的路灯"),
+    ("", "樵东村东二的路灯不亮", "东二的路灯"),
+    ("东二", "路灯不亮", "东二的路灯"),
+    ("村口第二盏", "灯不亮", "村口的灯"),
     ("", "村口第二盏路灯不亮", "村口的路灯"),
     ("", "村口陈大文家的路灯不亮", "东一的路灯"),
     ("钟秀兰家后面", "我叫钟秀兰，水沟堵了", "东一的水沟"),
@@ -67,6 +73,7 @@ def test_rewording_keeps_the_former_words_of_a_decision_but_not_of_a_report(cont
             reword(matter, "村口的路灯", text=text, edit=edit(matter))
         assert (load(matter.id).title, matter.text) == ("村口的路灯", "换灯")
         assert [step.text for step in matter.steps if step.name == "更正"] == kept
+    assert [entry.act for entry in log_entries("matter.re")][1:3] == ["matter.reworded", "matter.renamed"]
 
 
 def test_a_typed_title_is_never_taken_for_a_provisional_one(context):
@@ -86,6 +93,7 @@ def test_a_matter_is_sent_back_once(context):
     send_back(matter, "不归我们管", edit(matter, "feng"))
     assert (matter.holder, matter.due_on, matter.steps[-2].text) == (unit("樵东村"), due, "不归我们管")
     assert matter.steps[1].sentence == "交东一办"
+    assert "东一" in logged("matter.handed")[0]
     for other in (matter, accepted(reported(), unit("樵东村")), done(accepted(reported(), unit("樵西村")))):
         assert "只有交办来、还没有答复" in refusal(send_back, other, "不归我们管", edit(other))
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
@@ -115,3 +123,15 @@ def test_a_direct_report_is_not_handed_to_its_village(context):
 )
 def test_a_title_is_the_first_sentence_without_phones(text, title):
     assert title_of(text) == title
+
+
+def test_staff_of_a_branch_and_its_village_sign_for_the_lowest_unit(person, monkeypatch):
+    wen, units = person("wen"), [unit("樵东村"), unit("东一")]
+    monkeypatch.setattr(wen, "reach", lambda *_: [each.path for each in units])
+    assert [author_unit_name(wen, each) for each in units] == ["樵东村", "东一"]
+
+
+def test_the_units_to_which_a_matter_can_go(context):
+    assert units_to_hand_to(reported()) == list(map(unit, ("东一", "樵西村", "西樵镇")))
+    offered = {each.short_name for each in units_to_make_responsible(planned(at="西一", to="东一"))}
+    assert offered & {"东一", "东二", "西一", "樵西村"} == {"东一", "西一", "樵西村"}

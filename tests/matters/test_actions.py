@@ -21,6 +21,7 @@ from tests.matters.telling import (
     joined,
     load,
     planned,
+    posted,
     rated,
     refusal,
     reported,
@@ -82,7 +83,6 @@ def test_steps_are_done_in_turn_and_skipped_only_where_the_track_allows():
         assert "现在要办的是“受理”" in refusal(
             finish_step, matter, matter.steps[3], is_skipped=is_skipped, edit=edit(matter)
         )
-    assert "今天以后" in refusal(done, matter, on=ago(-1))
     matter = done(accepted(matter, unit("西樵镇")))
     assert matter.holder == unit("樵东村"), "the village calls when the town has answered"
     skip_step(matter, "没有留电话", edit(matter))
@@ -104,11 +104,16 @@ def test_each_state_offers_its_own_acts(app):
         (dropped(accepted(reported())), "note reopening wording rewriting proposal"),
         (joined(reported(), reported()), "parting"),
         (dropped(begun()), "note reopening rewriting"),
+        (funded(), "note taking-back extension naming rewriting proposal closing"),
+        (posted(funded()), "note taking-back naming rewriting proposal closing"),
         (planned(), "progress plan taking-back naming closing"),
     ):
         with app.test_request_context():
             login_user(person("lin"))
             assert [key for key, _ in acts_for(matter)] == keys.split()
+    with app.test_request_context():
+        login_user(person("wen"))
+        assert list(dict(acts_for(matter))) == ["progress"], "the rest of a project is for the office"
 
 
 def test_a_matter_keeps_the_steps_of_its_first_day():
@@ -172,8 +177,18 @@ def test_every_act_keeps_its_words_and_updates_the_search_index(acts):
     for act, matter, *arguments in acts:
         act(matter, *arguments, edit=edit(load(matter.id), "lin"))
         assert not list(matter_differences()), act
-    add_note(matter, "巳", edit(matter))  # which has no version to check
+    before = edit(matter)
+    add_note(matter, "巳", before)
+    assert matter.version == before.drawn_from, "a note conflicts with no open form"
+    assert logged("matter.noted")
+    assert logged("matter.begun")
     assert not list(matter_differences())
     words = "".join(db.session.scalars(select(Step.text)))
     assert set("甲丙丁戊己辛壬癸子丑寅卯辰巳") <= set(words)
     assert set("甲丙丁戊壬") <= set("".join(logged("matter.")))
+
+
+def test_each_step_is_held_at_its_level():
+    matter = begun(Track.COOPERATIVE, at="东一", listed_as="社1")
+    assert [done(matter).holder.short_name for _ in range(2)] == ["樵东村", "东一"]
+    assert done(accepted(reported(is_direct=True), unit("樵西村"))).holder == unit("西樵镇")

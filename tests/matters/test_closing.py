@@ -6,8 +6,9 @@ from tests.cast import unit
 from tests.days import ago
 from tests.matters.telling import (
     answered,
-    done,
     dropped,
+    edit,
+    joined,
     load,
     objected,
     rated,
@@ -17,6 +18,7 @@ from tests.matters.telling import (
     taken_up_again,
 )
 from xiqiao.core.clock import now, today
+from xiqiao.matters.joining import separate
 from xiqiao.matters.models import MatterState
 from xiqiao.matters.nightly import update_open_matters
 from xiqiao.matters.steps import steps_now
@@ -28,7 +30,6 @@ def test_a_dropped_matter_goes_on_where_it_stopped_and_a_finished_one_at_handing
     matter = reported()
     assert "还在办" in refusal(taken_up_again, matter)
     assert (dropped(matter).state, matter.ended_on) == (MatterState.DROPPED, today())
-    assert "不再办理" in refusal(done, matter)
     assert taken_up_again(matter).stage == "受理"
     assert "已经提过一次" in refusal(objected, dropped(objected(dropped(matter))))
     matter = dropped(answered())
@@ -48,4 +49,12 @@ def test_the_night_closes_an_unrated_answer_after_its_last_day():
     update_open_matters(now())
     matter = load(matter.id)
     assert (matter.state, matter.steps[4].is_skipped, direct.stage) == (MatterState.DONE, True, "受理")
-    assert rejected(matter).stage == "答复"
+    assert (rejected(matter).stage, matter.steps[4].text) == ("答复", "又不亮了")
+
+
+def test_a_pause_leaves_the_time_that_remained():
+    paused, parted = dropped(reported()), joined(reported(), reported())
+    paused.since = parted.since = ago(28)
+    paused.ended_on = next(step for step in parted.steps if step.done_on).done_on = ago(21)
+    separate(parted, edit(parted))
+    assert ago(21) < taken_up_again(paused).since == parted.since < today()

@@ -15,18 +15,18 @@ from tests.matters.telling import (
     refusal,
     reported,
 )
-from xiqiao.matters.closing import rate
+from xiqiao.matters.closing import is_rateable, rate
 from xiqiao.matters.hooks import MatterTargets
 from xiqiao.matters.joining import separate
-from xiqiao.matters.models import Satisfaction
+from xiqiao.matters.models import NO_LIMIT, Satisfaction
 from xiqiao.matters.rewriting import rewritable_steps
-from xiqiao.matters.similar_reports import joinable_to, similar_reports
+from xiqiao.matters.similar_reports import joinable_to, likeness, similar_reports
 
 
 def test_a_lamp_that_breaks_again_is_a_new_matter_beside_the_last_one(context, person):
     last = rated(answered())
     again = reported()
-    assert similar_reports(again, person("wen")) == []
+    assert not similar_reports(again, person("wen"))
     assert "当新的一件办" in refusal(joined, again, last)
     for other, why in ((dropped(reported()), "不再办理"), (again, "不能和这件事"), (begun(), "不能和这件事")):
         assert why in refusal(joined, again, other)
@@ -66,17 +66,27 @@ def test_another_village_that_handles_a_direct_report_reads_no_other_direct_repo
 
 
 def test_similar_reports_are_found_only_by_words_that_the_person_may_read(context, person):
-    own = accepted(reported(text="水沟堵了", place=""), title="水沟堵了")
     secret = accepted(reported(text="水沟堵了，钟秀兰欠了债", place=""), to=unit("东一"), title="巷口很吵")
     asked = reported(text="钟秀兰欠了债", place="")
     assert similar_reports(asked, person("wen")) == []
     assert secret in similar_reports(asked, person("lin"))
-    assert similar_reports(own, person("wen")) == []
+    assert similar_reports(reported("巷口很吵", place=""), person("wen")) == [secret], "by its title"
 
 
 def test_the_most_similar_report_is_offered_first(person):
     same, other = reported(), reported("井盖松了", place="")
+    begun()
     assert joinable_to(reported(), person("wen")) == [same, other]
+
+
+def test_three_reports_of_the_same_place_are_shown_while_a_report_is_open(person):
+    *others, own = [reported(text) for text in "甲乙丙丁戊"]
+    assert similar_reports(own, person("wen")) == others[:0:-1]
+    assert not similar_reports(dropped(own), person("wen"))
+
+
+def test_likeness_is_a_share_of_the_shorter_text():
+    assert [likeness(text, "村口的路灯不亮了") for text in ("路灯", "路灯坏", "路灯不亮")] == [0, 0.5, 1]
 
 
 def test_each_of_two_joined_reporters_reads_the_answers_and_rates_once_on_the_own_receipt(visitor, in_db):
@@ -103,6 +113,7 @@ def test_a_joined_reporter_who_is_not_satisfied_reopens_the_matter(context):
     rate(matter, Satisfaction.DISSATISFIED, "还是黑", own_matter=own, edit=edit(matter, None))
     assert (matter.stage, rewritable_steps(matter, account("lin"))) == ("答复", [])
     assert "还是黑" in [step.text for step in matter.steps]
+    assert (is_rateable(own, matter), is_rateable(own, done(matter))) == (False, True), "once for each answer"
 
 
 def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, in_db):
@@ -119,8 +130,17 @@ def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, i
 def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
     own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
     assert "村口的路灯不亮（在办" in wen.open(f"/matters/{matter}"), "it is proposed as the same"
+    assert wen.open("/matters/1/joining?into=2").form("/matters/1/joining")["fields"]["into"] == "2"
     visitor("feng").fill_in(f"/matters/{own}/joining", into=matter, status=403)  # the village holds the other
     assert "之后改过" in wen.fill_in(f"/matters/{own}/joining", into=matter, version=1, status=422)
     wen.fill_in(f"/matters/{own}/joining", into=matter)
     assert in_db(lambda: load(matter).joined_to_id) == own
     assert f'href="/matters/{matter}"' in wen.open(f"/matters/{own}")
+    wen.fill_in(f"/matters/{matter}/parting")
+    assert in_db(lambda: load(matter).is_open)
+
+
+def test_of_two_accepted_reports_the_chosen_one_goes_on(visitor, in_db):
+    in_db(lambda: (answered(), answered()))
+    visitor("wen").fill_in("/matters/1/joining", into=2)
+    assert in_db(lambda: (load(1).joined_to_id, load(1).due_on)) == (2, NO_LIMIT)

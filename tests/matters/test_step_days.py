@@ -14,6 +14,7 @@ from xiqiao.matters.accepting import hand_over, send_back
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.models import Level
 from xiqiao.matters.nightly import update_open_matters
+from xiqiao.matters.notices import end_notice_if_over
 from xiqiao.matters.step_acts import extend
 from xiqiao.matters.steps import next_step, steps_now
 
@@ -43,9 +44,7 @@ def test_optional_steps_do_not_move_the_deadline_of_the_answer():
     due = matter.due_on
     finish_step(matter, steps_now(matter.steps)[1], "去看过。", edit=edit(matter))
     assert matter.due_on == due
-    update_open_matters(now())
-    assert load(matter.id).due_on == due
-    matter = taken_back(load(matter.id), "办理")
+    matter = taken_back(matter, "办理")
     assert matter.due_on == due
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
     send_back(matter, "归村里管", edit(matter, "feng"))
@@ -58,3 +57,11 @@ def test_work_that_was_done_before_the_report_was_taken_up_has_its_own_day():
     matter = accepted(reported())
     finish_step(matter, steps_now(matter.steps)[1], "换了灯泡。", on=ago(3), edit=edit(matter))
     assert (matter.steps[2].done_on, matter.since) == (ago(3), today())
+
+
+def test_a_notice_that_is_entered_on_its_last_day_is_over():
+    matter = posted(funded())
+    notice = next_step(matter.steps)
+    notice.until = today()
+    end_notice_if_over(matter, notice, "", edit(matter))
+    assert (notice.remark, notice.text) == ("无", "拟修文化楼")

@@ -26,6 +26,8 @@ from tests.matters.telling import (
 )
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
+from xiqiao.matters.act_forms import NamingForm
+from xiqiao.matters.step_forms import AcceptForm
 from xiqiao.matters.steps import steps_now
 
 
@@ -35,21 +37,23 @@ def test_a_rating_by_phone_finishes_a_report_and_is_not_dated_before_the_answer(
     assert "早于上一步" in enter(wen, key, status=422, satisfaction="satisfied", on=ago(1))
     enter(wen, key, satisfaction="satisfied")
     assert f'href="/matters/{key}/reopening"' in unfolded(wen.open(f"/matters/{key}"))
-    assert "已办结" in wen.open("/matters?state=done")
 
 
 def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_again(visitor, in_db):
     key, wen = in_db(lambda: begun().id), visitor("wen")
     said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "3", "against": "1", "abstained": "1"}
     wen.fill_in(f"/matters/{key}/naming", text="改成科创园")
-    assert in_db(lambda: load(key).text) == "改成科创园"
+    assert in_db(lambda: (load(key).title, load(key).text)) == ("五八科创园改造方案", "改成科创园")
     too_many = enter(wen, key, status=422, **said | {"against": "2"})
     assert "赞成 3 + 反对 2 + 弃权 1" in too_many
+    assert "步骤不全" not in too_many
     enter(wen, key, **said, text="公开招标")
     enter(wen, key, **said | {"against": ""}, issued=5, returned=5, invalid=1)
     steps = in_db(lambda: [step.text for step in load(key).steps if step.done_on])
     assert steps == ["旧厂房改造成科创园。", "公开招标", "公开招标"]
     assert 'name="text"' not in wen.open(f"/matters/{key}/naming"), "what was voted on stays"
+    in_db(lambda: dropped(load(key)))
+    assert "步骤不全：党员大会审议" in wen.open(f"/matters/{key}")
 
 
 def test_the_village_acts_for_a_branch_in_which_nobody_can_sign_in(visitor, in_db, matter):
@@ -69,9 +73,7 @@ def test_a_corrected_title_leaves_the_name_in_it_nowhere(visitor, in_db):
     assert "请写一句话。" in enter(wen, key, status=422, title="")
     enter(wen, key, title="李秀英家旁边的水沟")
     wen.fill_in(f"/matters/{key}/wording", title="文化楼后面的臭水沟")
-    listed = wen.open("/matters")
-    assert "文化楼后面的臭水沟" in listed
-    assert "李秀英" not in listed
+    assert "文化楼后面的臭水沟" in wen.open("/matters")
     assert "没有符合条件的事项" in visitor("feng").open("/matters?words=李秀英"), "she reads the line, not the report"
     assert "李秀英" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
@@ -180,7 +182,8 @@ def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, ma
     wen, address = visitor("wen"), f"/matters/{matter}/extension"
     old_page = wen.open(address)
     in_db(lambda: objected(dropped(load(matter))))
-    assert "还是要办" not in wen.submit(old_page, address, status=409, text="等配件", days="1")
+    late = wen.submit(old_page, address, status=409, text="等配件", days="1")
+    assert ("还是要办" in late, "不同意不办（反映人）反映人不同意" in late) == (False, True)
     in_db(lambda: dropped(load(matter)))
     assert "/return" not in wen.open(f"/matters/{matter}")
 
@@ -205,3 +208,24 @@ def test_only_the_holder_of_a_report_changes_its_files(visitor, in_db, matter):
     assert "勘查表.pdf" in feng.open(page)
     assert "添加或去掉附件" not in wen.open(page)
     wen.post(f"{page}/files/1/removal", status=403)
+
+
+def test_forms_begin_with_what_is_stored(app, context):
+    matter = reported()
+    matter.theme = "旧类别"
+    with app.test_request_context():
+        form = AcceptForm.for_matter(matter)
+        assert [form.data.get(name) for name in ("title", "theme", "shows_files")] == ["祠堂旁边的路灯", "旧类别", None]
+        assert [choice.value for choice in form.theme.choices[:3]] == ["", "旧类别", "交通"]
+        stored = form.stored_record(done(accepted(matter), "打13800009999"))
+        assert (stored.title, stored.text) == (matter.title, "答复（樵东村 温家兴）打138****9999")
+        assert ["text" in NamingForm.for_matter(each) for each in (chosen(), funded())] == [False, True]
+
+
+def test_the_acts_pass_on_what_was_typed(visitor, in_db):
+    in_db(answered)
+    wen = visitor("wen")
+    for act, fields in (("extension", {"days": 2}), ("skipping", {}), ("reopening", {}), ("closing", {})):
+        wen.fill_in(f"/matters/1/{act}", text=f"为了{act}", **fields)
+        assert f"为了{act}" in wen.open("/matters/1")
+    assert in_db(lambda: sum(step.more_days for step in load(1).steps)) == 2

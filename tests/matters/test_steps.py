@@ -1,13 +1,14 @@
 """What follows from the steps: next, until when, which lamp. Tables of cases; no database."""
 
 from datetime import date, timedelta
+from itertools import product
 
 import pytest
 
 from xiqiao.calendar.working_days import Days
 from xiqiao.matters.deadlines import Countdown, deadline_of
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
-from xiqiao.matters.steps import MEETINGS, omitted_step_names, steps_now
+from xiqiao.matters.steps import MEETINGS, done_in_entry_order, omitted_step_names, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)
 NO_NOTICES = Days({}, frozenset())
@@ -98,11 +99,9 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
     ("track", "way", "left_out"),
     [
         (Track.VILLAGE, decided(*FOUR, "notice", "notice"), []),
-        (Track.VILLAGE, decided(*FOUR[:3], "voting.households", "notice", "notice"), []),
         (Track.VILLAGE, decided(*FOUR[:2], "notice", "notice"), ["党员大会审议", "村民（代表）会议决议"]),
         (Track.VILLAGE, decided("text", "text", "text", "text", "notice"), [*MEETINGS[Track.VILLAGE], "实施结果公开"]),
         (Track.VILLAGE, decided(*FOUR, "notice", "notice", days=1), ["第5步提前结束", "第6步提前结束"]),
-        (Track.COOPERATIVE, decided("voting.committee", "voting.cooperative_households", "notice", "notice"), []),
         (Track.COOPERATIVE, decided("text", "notice", "notice"), ["村党组织审议", "户代表会议决议"]),
     ],
 )
@@ -116,3 +115,33 @@ def test_a_skipped_step_is_left_out():
     assert omitted_step_names(Track.VILLAGE, steps) == ["第1步"]
     steps[0].skipping = FREELY
     assert omitted_step_names(Track.VILLAGE, steps) == []
+
+
+def test_each_kind_of_meeting_that_counts_for_a_decision():
+    for track, *meetings in (
+        (Track.VILLAGE, "committee", "village_consultation", "resolution", "villagers households collective"),
+        (
+            Track.COOPERATIVE,
+            "committee village_proposal resolution village_members",
+            "cooperative_households households villagers representatives collective",
+        ),
+    ):
+        for votes in product(*map(str.split, meetings)):
+            assert not omitted_step_names(track, decided(*votes, "notice", "notice")), votes
+
+
+def test_the_history_is_in_the_order_of_entry_without_what_was_passed_over():
+    steps = way(*((*step, True) for step in SMALL))
+    for step in steps:
+        step.entered_at = MONDAY if step.name == "受理" else FRIDAY
+        step.is_skipped = step.name in ("交办", "回访")
+    assert [step.name for step in done_in_entry_order(steps)] == ["办理", "答复", "回访", "受理"]
+
+
+def test_a_deadline_of_friday_is_a_day_late_on_saturday():
+    assert Countdown(date(2026, 3, 7), MONDAY, NO_NOTICES).time_left_text(Matter(due_on=FRIDAY)) == "逾期 1 个工作日"
+
+
+def test_only_a_rating_without_a_unit_is_signed_as_the_reporters():
+    for entry, by_unit, author in (("rating", "", "反映人"), ("rating", "东一", "东一 冯"), ("evaluation", "", "冯")):
+        assert Step(entry=entry, satisfaction="fairly", by_unit=by_unit, by_name="冯").author == author

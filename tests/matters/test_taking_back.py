@@ -11,10 +11,13 @@ from tests.matters.telling import (
     answered,
     begun,
     done,
+    dropped,
     edit,
     funded,
     joined,
     load,
+    plan,
+    planned,
     posted,
     rated,
     refusal,
@@ -25,11 +28,13 @@ from tests.matters.telling import (
 )
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
+from xiqiao.matters.accepting import send_back
 from xiqiao.matters.closing import rate
+from xiqiao.matters.joining import separate
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.rewriting import rewritable_steps, rewrite
-from xiqiao.matters.step_acts import add_note, skip_step
+from xiqiao.matters.step_acts import add_note, extend, skip_step
 from xiqiao.matters.step_days import proposed_day
 from xiqiao.matters.step_defaults import fresh_step_form
 from xiqiao.matters.steps import next_step
@@ -74,6 +79,9 @@ def test_the_number_of_voters_comes_from_the_last_such_vote_of_the_unit():
     for at, entitled in (("樵东村", 5), ("樵东村", 7), ("樵西村", 9)):
         voted(voted(begun(at=at), Figures(entitled, entitled, in_favour=entitled)))
     assert defaults(begun())["entitled"] == 7
+    skipping = voted(begun())
+    skip_step(skipping, "一肩挑", edit(skipping))
+    assert defaults(voted(begun()))["entitled"] == 40, "a skipped vote does not count"
 
 
 def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
@@ -174,3 +182,26 @@ def test_a_vote_that_was_taken_over_goes_back_and_its_record_stays():
     assert "党建办" in [step.by_unit for step in matter.steps]
     (vote,) = recorded_votes(matter, next_step(matter.steps))
     assert taken_over(matter, vote).state is MatterState.DONE
+
+
+def test_nothing_is_taken_back_across_a_turn_of_the_matter():
+    returned, parted, project = accepted(reported(), unit("东一")), joined(answered(), reported()), planned()
+    send_back(returned, "归村里管", edit(returned))
+    separate(parted, edit(parted))
+    plan(project, [])
+    for matter in (returned, parted, project, dropped(answered()), taken_up_again(dropped(answered()))):
+        assert not offered(matter, "lin"), matter
+
+
+def test_a_step_that_was_taken_back_keeps_its_extended_deadline():
+    matter = done(begun(Track.FUNDED))
+    extend(matter, 2, "等材料", edit(matter))
+    due = matter.due_on
+    assert taken_back(done(matter)).due_on == due
+    assert [step.name for step in rewritable_steps(matter, person("wen"))] == ["撤回", "初审（已撤回）", "延期", "征集"]
+
+
+def test_the_text_of_the_latest_vote_is_proposed():
+    matter = voted(voted(begun()))
+    matter.steps[1].text = "改为招标。"
+    assert defaults(matter)["text"] == "改为招标。"

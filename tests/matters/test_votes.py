@@ -21,7 +21,7 @@ from tests.matters.deciding import (
 )
 from tests.matters.telling import dropped, enter, load, refusal, step_url, taken_back, taken_up_again
 from tests.meetings.conftest import loaded as record_loaded
-from xiqiao.core.clock import today
+from xiqiao.core.clock import local, today
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.village_papers import without_spaces
@@ -49,7 +49,8 @@ def test_a_vote_is_taken_in_the_record_begun_from_its_step_and_taken_over_from_t
     enter(wen, key)  # the vote is chosen already
     with in_db:
         step = load(key).steps[2]
-        assert (step.done_on, step.remark, step.present) == (ago(1), "租金偏低", voters + 1), "one has no vote"
+        assert (step.done_on, step.remark) == (ago(1), "租金偏低")
+        assert step.expected == step.present == voters + 1, "one has no vote"
 
 
 def test_a_failed_vote_holds_up_the_next_step_and_stays_on_record(context):
@@ -58,7 +59,7 @@ def test_a_failed_vote_holds_up_the_next_step_and_stays_on_record(context):
     assert matter.stage == "村民（代表）会议决议"
     (failed,) = [step for step in matter.steps if step.name == "村民（代表）会议决议未通过"]
     assert "未超过实到 30 人的半数（需 16 票）" in failed.sentence
-    assert failed.done_on == ago(1), "not the day on which it was typed"
+    assert (failed.done_on, failed.text) == (ago(1), "同意。")
     assert "表决方法是" in refusal(voted, matter, method=Method.VOICE)
     for days, why in ((-1, "今天以后"), (3661, "十年以内"), (3660, "早于上一步")):
         assert why in refusal(voted, matter, figures, days)
@@ -133,6 +134,7 @@ def test_of_two_matters_at_one_meeting_each_has_its_own_button_and_vote(visitor,
             key = record_begun(consulted(title=title)).id
         sitting = record_loaded(key).sitting
         assert (sitting.place, [item.title for item in sitting.items][-2:]) == ("村委会", list(titles))
+        assert f"{local(sitting.starts_at):%H:%M}" == "19:30"
     page = visitor("wen").open(f"/meetings/{key}/minutes")
     with in_db:
         for title in titles:
@@ -205,3 +207,25 @@ def test_a_corrected_vote_leaves_the_form_until_it_is_taken_over_anew(visitor, i
     enter(wen, key)
     assert "现在不作数" not in wen.open(page)
     assert without_spaces(sentence) in wen.open(f"{page}/form")
+
+
+def test_votes_are_offered_the_newest_first_and_proposed_whatever_their_punctuation(context):
+    matter, meeting = meeting_held(consulted(), is_final=False)
+    vote_in(meeting.id, "别的")
+    vote_in(record_begun(matter, 2).id, "前天的")
+    matter.title = "五八科创园 改造方案。"
+    assert drawn(matter) == (1, [0, 2, 1, 3])
+
+
+def test_a_copy_that_differs_from_its_vote_does_not_count(context):
+    matter, _ = reviewed()
+    step = matter.steps[2]
+    for name, other in (("done_on", ago(2)), ("remark", ""), ("expected", 1), ("present", 1)):
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(step, name, other)
+            assert list(invalid_votes(matter.steps)), name
+
+
+def test_the_final_record_of_that_day_is_used_for_another_matter_too(context):
+    _, meeting = reviewed()
+    assert record_begun(consulted(title="旧祠堂出租")).id == meeting.id
