@@ -34,10 +34,12 @@ def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_
     assert f"待受理：{title}" in desk
     assert f'href="/matters/{matter}"' in desk
     assert title not in visitor("feng").open("/")
-    in_db(reported)
-    assert "办事：2 件在您手上 新反映 2 件" in wen.open("/").words
+    with in_db:
+        reported().due_on = ago(40)
+    assert f"办事：2 件在您手上 新反映 2 件 逾期 {brief_day(ago(40))}" in wen.open("/").words
     in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
     assert "新反映 1 件，不满意 1 件" in wen.open("/")
+    assert "/matters?mine=y" in wen.open("/")
     in_db(lambda: dropped(load(matter + 1)))
     assert "反映人不满意" in wen.open("/")
     in_db(lambda: objected(load(matter + 1)))
@@ -108,6 +110,8 @@ def test_the_town_overview_counts_each_matter_by_its_day(app):
         assert [(item.title, item.detail) for item in items] == [("逾期没有办：灯-1", ""), ("2 件事到期", "灯0、灯1")]
         month = Period(today(), 1)
         for on in (ago(1), today(), month.until):
-            rated(answered()).ended_on = on
+            rated(answered(is_direct=True)).ended_on = on
         dropped(reported())
-        assert [(item.title, item.due) for item in closed_matter_items(month)] == [("2 件微实事办结", month.until)]
+        assert [(item.title, item.detail, item.due) for item in closed_matter_items(month)] == [
+            ("2 件微实事办结", "直接交镇的事项", month.until)
+        ]

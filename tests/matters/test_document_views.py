@@ -1,13 +1,22 @@
 """Pages for the members of a village: notices of decisions, projects, what was done this month."""
 
+import io
 from types import SimpleNamespace
 
+from openpyxl import load_workbook
+
 from tests.cast import account, member, unit
+from tests.conftest import cases
+from tests.days import ago
 from tests.matters.deciding import finished
 from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, planned, rated, reported, switch
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
-from xiqiao.matters.village_papers import finished_paper
+from xiqiao.core.db import db
+from xiqiao.core.text import day
+from xiqiao.matters.models import MatterState, Track
+from xiqiao.matters.queries import public_decisions
+from xiqiao.matters.village_papers import finished_paper, form_papers, plan_text
 
 
 def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db):
@@ -20,7 +29,7 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     assert "还没有定的事" not in page
     hung = hebo.open(f"/matters/{decision}/notices")
     assert "换好了。" in hung
-    assert hung.html.count("公开时间") == 2
+    assert hung.words.count("请在公开期内向樵东村或者") == 2
     assert "换好了。" in visitor("wen").open(f"/matters/{decision}/steps/5/notice")
     visitor("wen").open(f"/matters/{decision}/steps/4/notice", status=404)
     hebo.open(f"/matters/{decision + 1}/notices", status=404)
@@ -64,11 +73,47 @@ def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their
     wen, address = visitor("wen"), f"/matters/done/3/{today().year}/{today().month}"
     assert f'href="{address}"' in wen.open("/matters")
     sheet = wen.open(address)
-    for word in ("还有1件正在办", "扫码，或者打0757-86800000", "樵东村村民委员会"):
-        assert word in sheet, word
+    for word in ("还有1件正在办", "扫码，或者打0757-86800000", "水管 东一", f"樵东村村民委员会 {day(today())}"):
+        assert word in sheet.words, word
     for hidden in ("东一，", "账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
         assert hidden not in sheet, hidden
     assert sheet.html.index("村口牌坊的路灯") < sheet.html.index("水管")
     former = eve(today().replace(day=1))
     sheet = wen.open(f"/matters/done/3/{former.year}/{former.month}")
     assert ("正在办" in sheet, "水管" in sheet) == (False, False), "that was so today"
+    assert day(former) in sheet
+    assert f'/done/3/{former.year}/{former.month}"' in wen.open("/matters")
+
+
+def test_the_list_of_decisions_is_downloaded_in_words(lin):
+    rows = list(load_workbook(io.BytesIO(lin.client.get("/matters/decisions.xlsx").data)).active.values)
+    assert (rows[1][3], rows[2][3], rows[2][7]) == ("决策主体", "村（社区）", "否")
+
+
+def test_papers_repeat_neither_the_title_nor_a_phone():
+    matter = SimpleNamespace(title="修桥", text="打13800009999")
+    assert plan_text(matter, "修桥") == "打138****9999"
+
+
+def test_the_form_has_two_to_four_rows_for_six_signatures_each(context):
+    matter = begun()
+    for present, rows in ((None, 4), (3, 2), (13, 3), (40, 4)):
+        matter.steps[0].present = present
+        assert ("参会人员签字", "\n\n" * rows) in form_papers(matter)[0].blocks[1].pairs
+
+
+def test_a_new_installation_has_these_holders_and_working_days_for_the_steps(context):
+    for track, steps in cases("""
+        funded      | village 0, village 10, village 15, village 3, holder 0, village 15
+        project     | town 0, town 15, town 10, town 15
+        village     | unit 5, unit 5, unit 10, unit 15, unit 3, unit 0
+        cooperative | unit 5, village 5, unit 15, unit 3, unit 0
+    """):
+        assert ", ".join(f"{step.level.value} {step.days}" for step in begun(Track(track)).steps) == steps
+
+
+def test_decisions_of_the_village_and_its_cooperatives_are_public_the_latest_first(context):
+    decisions = [begun(Track.COOPERATIVE, at="东二", listed_as="社1"), begun()]
+    for days, matter in enumerate(decisions):
+        matter.state, matter.ended_on = MatterState.DONE, ago(days)
+    assert db.session.scalars(public_decisions(unit("东一"))).all() == decisions

@@ -21,6 +21,7 @@ from tests.matters.telling import (
 )
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 from xiqiao.matters.actions import update_deadline
 from xiqiao.matters.figures import answered_in_time
 from xiqiao.matters.joining import separate
@@ -43,9 +44,10 @@ def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
     village, branch, other = unit("樵东村"), unit("东一"), unit("樵西村")
     figures = answered_in_time([village, branch, other], ago(30), soon(30))
     assert {key: figure[:2] for key, figure in figures.items()} == {village.id: (1, 3), branch.id: (1, 3)}
-    told = "".join(figures[village.id][2])
-    assert told.count("还没有答复") == 1
-    assert "水沟" not in told
+    assert figures[village.id].evidence[1:] == (
+        f"{late.code}：期限{day(ago(1))}，{day(today())}答复",
+        f"{late.year}-3：期限{day(ago(2))}，还没有答复",
+    )
     assert not answered_in_time([village], soon(40), soon(50))
     before = answered_in_time([village], ago(30), ago(1))
     assert before[village.id][:2] == (0, 2)

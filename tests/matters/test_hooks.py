@@ -8,7 +8,7 @@ from tests.matters.telling import accepted, done, dropped, load, planned, rated,
 from tests.organisation.conftest import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.hooks import MattersOnUnits
+from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
 from xiqiao.matters.models import MatterState
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.queries import town
@@ -56,3 +56,8 @@ def test_a_unit_is_not_dissolved_while_something_is_open_there():
     list(map(dropped, matters))
     assert "还有 3 件事" in MattersOnUnits().why_not_end(old, ago(1)), "they began later"
     end_unit(old, None, **end)
+
+
+def test_a_task_leads_readers_to_its_matter(app, person):
+    with app.test_request_context():
+        assert MatterTargets().url(reported().reference, person("wen")) == "/matters/1"

@@ -1,11 +1,13 @@
 """The list of a former year as offices have it: previewed, brought in with its plan, taken back."""
 
 from datetime import date
+from operator import itemgetter
 
 import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
+from tests.conftest import cases
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.matters.telling import begun, plan, snapshot_today
@@ -25,7 +27,7 @@ from xiqiao.meetings.search_index import SearchPassage
 YEAR = today().year - 1
 HEAD = ["序号", "项目名称", "民生领域", "牵头单位", "资金（万元）", "起止时间", "时间节点", "进展情况", "完成情况", "群众满意度"]  # fmt: skip
 PARK = [1, "穗丰市场停车场", "交通", "樵乐社区", 25, f"{YEAR}年3月—11月底前", "4月底完成设计；11月完工", "已完成", "建成84个车位", "满意"]  # fmt: skip
-LIGHTS = [2, "环山步道照明", "安全", "樵东村党总支", "12。5万元（镇财政），已用3万元。", "长期", "视天气安排", "正在施工", None, None]  # fmt: skip
+LIGHTS = [2, "环山步道照明", "安全", "樵东村党总支", "12。5万元（镇财政），已用3万元。", "长期", "视天气安排", "正在施工", "装了一半", None]  # fmt: skip
 
 
 def take_in(*rows, year=YEAR):
@@ -39,7 +41,9 @@ def projects():
 
 def test_of_several_units_the_leading_one_answers(context):
     rows = [["项目名称", "责任单位", "完成时限"], ["东头路灯", "樵西村（配合）、樵泰社区（牵头）", f"{YEAR}年12月"]]
-    row, other = staged_rows(take_in(*rows, ["西头路灯", "、", f"{YEAR}年12月"]))
+    cells = "、", "樵泰社区和樵西村", "配合：樵西村\n牵头单位：樵泰社区"
+    row, other, *more = staged_rows(take_in(*rows, *([f"路灯{cell}", cell] for cell in cells)))
+    assert [row.changed["责任单位"][1] for row in more] == ["樵泰社区"] * 2
     assert row.changed["责任单位"] == [rows[1][1], "樵泰社区"]
     assert other.action is Action.CONFLICT, "a sign alone names none"
 
@@ -48,9 +52,11 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
     title = [f"{YEAR}年“我为群众办实事”重点项目清单"]
     batch = take_in(title, HEAD, PARK, LIGHTS, PARK, ["合计"])
     assert actions(batch) == [Action.NEW, Action.NEW, Action.SAME]
-    assert staged_rows(batch)[1].changed["完成时限"] == ["长期", f"{YEAR}年12月31日"], "to be compared"
+    preview = itemgetter("完成时限", "进度", "计划资金")(staged_rows(batch)[1].changed)
+    assert preview == (["长期", f"{YEAR}年12月31日"], ["正在施工", "接着推进"], ["", "12.5万元"])
     confirmed(batch)
     park, lights = projects()
+    assert (park.begun_on, park.steps[-1].remark) == (date(YEAR, 3, 1), "满意")
     assert (park.year, park.state, park.theme, park.ended_on) == (YEAR, MatterState.DONE, "交通", date(YEAR, 11, 30))
     then = project_snapshot(park, date(YEAR, 6, 1), today())
     assert (then.state, then.sheet.planned) == (ProjectState.RUNNING, 250_000)
@@ -62,9 +68,10 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
     assert (there.sheet.brought, then.sheet.brought) == (f"{YEAR}年清单", f"{YEAR}年清单")
     assert (there.state, there.sheet.source, there.sheet.spent) == (ProjectState.LATE, "镇财政", 30_000)
     assert "视天气安排" in there.sheet.measures, "what cannot be read as days is kept"
-    assert "正在施工" in [step.text for step in lights.steps], "how far it has come is no part of what it is"
+    assert "正在施工；装了一半" in [step.text for step in lights.steps], "how far it has come is no part of what it is"
 
     assert actions(take_in(HEAD, PARK)) == [Action.SAME]
+    assert actions(take_in(HEAD, LIGHTS, year=YEAR - 1)) == [Action.NEW], "it began later"
     assert actions(take_in(HEAD, PARK, LIGHTS, year=YEAR + 1)) == [Action.NEW, Action.SAME], "one goes on"
     rolled_back(batch)
     assert not projects()
@@ -94,9 +101,15 @@ def test_separate_columns_of_money_and_result_are_stored(context):
 
 def test_money_below_its_heading():
     read = money_below("资金（万元）")
-    assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
-    assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
-    assert money_below("投资（亿元）")("1.2") == "120000000.00\t\t"
+    assert read("无") is None
+    for header, cell, *parts in cases("""
+        资金（万元） | 25万元（镇财政 18 万元），已用3万元 | 250000.00    | 镇财政 18 万元 | 30000.00
+        资金（万元） | 总投资25（已投入3）                 | 250000.00    |                | 30000.00
+        资金（千元） | 预算25，已支出3                     | 25000.00     |                | 3000.00
+        资金（元）   | 25                                  | 25.00        |                |
+        投资（亿元） | 1.2                                 | 120000000.00 |                |
+    """):
+        assert money_below(header)(cell).split("\t") == parts, cell
     for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "20万元+5万元", "很多"):
         with pytest.raises(ValueError, match="读不出金额"):
             read(cell)
@@ -115,6 +128,7 @@ def test_our_own_list_can_be_read_again(person):
     assert len(projects_on(person("lin"), today())[0]) == 1, "the other one was finished last year"
     _, lights = ProjectsImporter().current_records(last, person("lin"))
     assert (lights["planned"], lights["source"], lights["spent"]) == ("12.5万元", "镇财政", "3万元")
+    assert (lights["name"], lights["progress"]) == ("环山步道照明", "滞后")
     assert lights["ends_on"] == f"{YEAR}年1月1日至{YEAR}年12月31日"
     rolled_back(batch)
     confirmed(taken_in(content, "清单.xlsx", "projects", date(YEAR, 1, 1)))
@@ -123,7 +137,7 @@ def test_our_own_list_can_be_read_again(person):
 
 
 def test_words_that_mean_finished():
-    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √"
+    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √ 是 已办结 提前交付 完成率100% 已投入使用 完工验收合格"
     running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
@@ -168,15 +182,28 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
 
 
 def test_the_first_and_last_day_of_a_period():
-    for text, period in (
-        ("2025年第三季度", (date(2025, 7, 1), date(2025, 9, 30))),
-        ("3-11月", (date(2026, 3, 1), date(2026, 11, 30))),
-        ("11月至3月", (date(2025, 11, 1), date(2026, 3, 31))),
-        ("明年年底", None),
-        ("2026年3月起", None),
-        ("2026年3月至2026年2月", None),
-    ):
-        assert parse_period(text, 2026, today()) == period, text
+    for text, period in cases("""
+        2025年第三季度       | 2025-07-01 2025-09-30
+        第三季度             | 2026-01-01 2026-09-30
+        3-11月               | 2026-03-01 2026-11-30
+        3月到5月             | 2026-03-01 2026-05-31
+        3月~5月              | 2026-03-01 2026-05-31
+        2025.3-2026.5        | 2025-03-01 2026-05-31
+        11月至3月            | 2025-11-01 2026-03-31
+        全年                 | 2026-01-01 2026-12-31
+        年内                 | 2026-01-01 2026-12-31
+        本年度               | 2026-01-01 2026-12-31
+        长期坚持             | 2026-01-01 2026-12-31
+                             | 2026-01-01 2026-12-31
+        6月底前开工          | 2026-01-01 2026-06-30
+        2025年6月            | 2025-06-30 2025-06-30
+        明年年底             |
+        次年年底             |
+        2026年3月起          |
+        3月动工              |
+        2026年3月至2026年2月 |
+    """):
+        assert " ".join(map(str, parse_period(text, 2026, today()) or ())) == period, text
 
 
 @pytest.mark.parametrize(

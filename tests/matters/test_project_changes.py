@@ -6,7 +6,9 @@ from decimal import Decimal
 
 import pytest
 
+from tests.cast import unit
 from tests.days import ago, soon
+from tests.log import logged_facts
 from tests.matters.telling import (
     accepted,
     begun,
@@ -24,14 +26,17 @@ from tests.matters.telling import (
     taken_up_again,
 )
 from xiqiao.core.clock import today
+from xiqiao.core.exceptions import Outdated
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.project_changes import linked_matter, propose, report_progress
-from xiqiao.matters.project_papers import bulletin, project_cells
+from xiqiao.matters.project_papers import bulletin, bulletin_author, project_cells
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot, projects_on
+from xiqiao.matters.receipts import progress_values
 from xiqiao.matters.steps import next_step, steps_to_do
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.periods import Period, period_of
+from xiqiao.organisation.models import Ending
 
 pytestmark = pytest.mark.usefixtures("context")
 MONTH = period_of(Rhythm.MONTH, today())
@@ -84,6 +89,8 @@ def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(pers
         report_progress(project, text="", spent=Decimal(spent), problem="", on=soon(days), edit=edit(project))
     sums = [ProjectSnapshot(project, on=on, late_before=on).sheet.spent for on in (soon(-4), soon(-3), today())]
     assert sums == [None, 260_000, 260_000]
+    assert project.steps[-1].sentence == "已用资金：26万元 → 18万元"
+    assert len(logged_facts("matter.noted")) == 4
     dropped(begun(Track.PROJECT, listed_as=""))
     (snapshot,), candidates = projects_on(person("lin"), today())
     assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
@@ -91,8 +98,13 @@ def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(pers
 
 def test_a_proposed_project_leads_only_readers_to_its_report(person):
     report = accepted(reported())
-    project = propose(report, "全村换灯", edit=edit(report))
-    assert (project.title, project.theme) == (report.title, "环境")
+    first_edit = edit(report)
+    project = propose(report, "全村换灯", edit=first_edit)
+    with pytest.raises(Outdated):
+        propose(report, "再提一次", edit=first_edit)
+    assert (project.title, project.theme, project.unit) == (report.title, "环境", report.unit)
+    assert logged_facts("matter.proposed") == [("温家兴", project.code)]
+    assert progress_values(report)["project"] is project, "the receipt names it"
     assert [linked_matter(project, person(login)) for login in ("wen", "jie")] == [report, None]
 
 
@@ -111,8 +123,9 @@ def test_the_list_is_in_the_order_of_numbers_and_milestones_in_that_of_days(pers
 def test_a_plan_that_cannot_be_is_refused():
     project = chosen()
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
-    plan(project, [], reason="")
+    plan(project, [], last=0, reason="")
     assert "请写明为什么调整" in refusal(plan, project, [], reason="")
+    assert {"樵东村", "定责"} < set(*logged_facts("matter.planned"))
 
 
 def test_a_moved_milestone_counts_from_today_and_the_past_stays():
@@ -128,7 +141,7 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
     project = load(project.id)
     assert project_snapshot(project, yesterday, today()).sheet.planned == 250_000
     told = next(step.sentence for step in project.steps if step.name == "调整计划")
-    assert "计划资金：25万元 → 30万元" in told
+    assert told == "计划资金：25万元 → 30万元"
     assert [step.name for step in project.steps if step.is_skipped] == ["完成设计"]
     assert "没有登记" in bulletin_text(project, MONTH), "what was moved was not reached"
 
@@ -142,3 +155,15 @@ def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice(
     plan(project, [])
     assert (project.stage, project.due_on) == ("完成", soon(100)), "a milestone that was moved was not reached"
     assert "十年" in refusal(report_progress, project, "", None, "", ago(9000), edit(project))
+
+
+def test_a_project_that_has_not_started_counts_as_running_in_the_bulletin():
+    project = chosen()
+    assert "推进中 1 个" in bulletin_text(project, MONTH)
+    assert project_cells(snapshot_today(project))["来源"].startswith("西樵镇村干部提议，")
+
+
+def test_the_town_signs_the_bulletin_once_its_office_has_ended():
+    office = unit("党建办")
+    office.ended_on, office.ending = today(), Ending.DISSOLVED
+    assert bulletin_author() == "中共西樵镇委员会"

@@ -1,6 +1,7 @@
 """From a need to the bulletin of a past month, as the pages have it."""
 
 import io
+import re
 from datetime import date, timedelta
 from operator import attrgetter
 from urllib.parse import parse_qsl
@@ -10,9 +11,11 @@ from docx import Document
 from openpyxl import load_workbook
 
 from tests.days import ago, soon
-from tests.matters.telling import begun, chosen, done, enter, load, planned, reported, step_url
+from tests.log import logged
+from tests.matters.telling import begun, chosen, done, dropped, enter, load, planned, reported, step_url
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
+from xiqiao.core.text import day
 from xiqiao.matters.models import Track
 from xiqiao.matters.project_papers import COLUMNS
 from xiqiao.matters.projects import sheet_now
@@ -33,7 +36,8 @@ def candidate(visitor, in_db):
     """The address of matter 2, the project that wen has proposed from the report of 佘赛花."""
     in_db(lambda: reported(text=f"市场没有地方停车，打{PHONE}找我", name=NAME, phone=PHONE))
     wen, address = visitor("wen"), "/matters/1/proposal"
-    assert "on" not in wen.open(address).form(address)["fields"]
+    fields = wen.open(address).form(address)["fields"]
+    assert ("on" in fields, fields["title"]) == (False, ""), "a provisional title is not proposed"
     wen.fill_in(address, title="市场没有地方停车", text="几个村都反映")
     return "/matters/2"
 
@@ -76,10 +80,10 @@ def test_the_progress_of_a_project_reaches_the_bulletin(visitor, candidate):
     assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=soon(1))
     wen.fill_in(address, text="上个月的", on=ago(40))
     wen.fill_in(address, spent="1,000元", text="付了设计费。", problem="要补图纸。")
-    assert "1000元" in wen.open(candidate)
+    wen.fill_in(address)  # the form proposes the costs and the problem again
+    assert "已用1000元" in wen.open(candidate)
     told = lin.open(f"/projects/{today().year}/{today().month}")
-    assert "完成设计；付了设计费" in told
-    assert "要补图纸" in told
+    assert f"完成设计；付了设计费 要补图纸。 西樵镇党建工作办公室 {day(today())}" in told.words
 
 
 def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
@@ -90,6 +94,7 @@ def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
     assert in_db(lambda: sheet_now(load(1)).starts_on) == ago(40)
     assert in_db(lambda: [step.done_on for step in load(1).steps[1:3]]) == [ago(50), ago(40)]
     lin.fill_in("/matters/1/plan", starts_on=ago(30), responsible=6, reason="换人")
+    lin.fill_in("/matters/1/plan", reason="不变")
     assert in_db(lambda: (sheet_now(load(1)).starts_on, sheet_now(load(1)).unit, load(1).holder_id)) == (
         ago(30),
         "樵西村",
@@ -152,9 +157,10 @@ def test_only_months_that_have_begun_have_a_bulletin(visitor, monkeypatch):
         zhou.open(f"/projects/{month}", status)
 
 
-def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, candidate):
+def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, candidate):
     lin = visitor("lin")
     choose_and_plan(lin, measures=f"打{PHONE}联系", **SHEET)
+    lin.fill_in(f"{candidate}/plan", reason="不变")  # the form proposes all of it again
     year = today().year
     content = lin.client.get(f"/projects/{year}/list.xlsx").data
     rows = [[cell.value or "" for cell in row] for row in load_workbook(io.BytesIO(content)).active]
@@ -169,7 +175,13 @@ def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, candida
         "东一",
         "城管办",
     ]
-    assert (rows[2][13], rows[2][17]) == ("调整", "是")
+    assert (rows[2][0], rows[2][12].split()[1::2], rows[2][13], rows[2][17]) == (
+        "1",
+        ["完成设计", "验收"],
+        "调整",
+        "是",
+    )
+    assert in_db(lambda: logged("access.matters_exported"))
     told = str(rows)
     told += lin.open(f"/projects/{year}/list").html + word_text(lin, f"/projects/{year}/{today().month}/bulletin.docx")
     assert NAME not in told
@@ -223,3 +235,8 @@ def test_a_stale_form_shows_the_values_that_it_would_overwrite(visitor, in_db):
         lin.submit(old_page, address, status=303, **values)
         refused = lin.submit(old_page, address, status=409, reason="雨季")
         assert next(iter(values.values())) in refused.words.partition("请对照下表")[2], act
+
+
+def test_the_page_of_a_year_counts_the_states_and_has_dropped_projects_after_running_ones(lin, in_db):
+    in_db(lambda: (dropped(planned(title="不办的")), planned(), planned()))
+    assert re.search("推进中 2 调整 1 .*停车场.*不办的", lin.open("/projects").words)

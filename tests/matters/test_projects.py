@@ -47,6 +47,7 @@ def project(*steps, starts_on="2026-03-10"):
         ([goal(JUNE), entry("event.planned", JULY, state="changed")], JULY, CHANGED),
         ([goal(JUNE, date(2026, 7, 2)), goal(TODAY), entry("event.planned", JULY, state="changed")],
          date(2026, 7, 2), RUNNING),
+        ([entry("event.planned", JUNE, state="changed"), goal(JUNE, JULY, is_skipped=True)], JULY, CHANGED),
         ([goal(JUNE), entry("event.dropped", JULY)], TODAY, CHANGED),
         ([goal(JUNE), entry("event.dropped", JULY), entry("event.reopened", TODAY)], TODAY, LATE),
     ],
@@ -55,8 +56,10 @@ def test_the_state_of_a_day_follows_from_what_stood_then(steps, on, state):
     assert project_snapshot(project(*steps), on, TODAY).state is state
 
 
-def test_it_stands_still_until_its_first_day():
-    assert project_snapshot(project(goal(JUNE), starts_on="2026-05-01"), MARCH, TODAY).state is IDLE
+def test_it_stands_still_until_its_first_day_or_milestone():
+    for reached_on, state in ((None, IDLE), (MARCH, RUNNING)):
+        waiting = project(goal(JUNE, reached_on), goal(JULY), starts_on="2026-05-01")
+        assert project_snapshot(waiting, MARCH, TODAY).state is state
 
 
 def test_a_project_is_overspent_only_above_its_plan():
@@ -65,4 +68,10 @@ def test_a_project_is_overspent_only_above_its_plan():
 
 def test_late_projects_come_first_and_then_those_with_the_nearest_deadline():
     snapshots = [project_snapshot(project(goal(until)), JULY, TODAY) for until in (TODAY, date(2026, 8, 1), JUNE)]
+    snapshots.insert(0, project_snapshot(project(goal(JUNE), entry("event.dropped", JULY)), JULY, TODAY))
     assert sorted(snapshots, key=urgency) == snapshots[::-1]
+
+
+def test_the_last_evaluation_counts():
+    last = entry("evaluation", JULY)
+    assert project_snapshot(project(last, entry("evaluation", JUNE)), JULY, TODAY).evaluation is last

@@ -40,6 +40,7 @@ def station(in_db):
 def test_the_form_is_there_only_while_the_office_has_opened_it_and_the_station_is_in_use(visitor, in_db):
     villager, path = visitor(), f"/s/{in_db(code_of)}"
     villager.open(path, status=404)
+    villager.post(f"{path}/photographs", status=404)
     in_db(lambda: switch(True))
     assert "东一经济社党群服务站" in villager.open(path)
     codes = visitor("feng").open("/matters/stations")
@@ -62,6 +63,7 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     assert ("灯泡换了。" in page, "温家兴" in page) == (True, False)
     assert "请写明哪里不满意" in villager.submit(page, rating, status=422, satisfaction="dissatisfied")
     villager.submit(page, rating, status=303, satisfaction="dissatisfied", text="第二晚又不亮")
+    assert re.search("会接着办.*评价：不满意", villager.open(receipt).words)
     assert "第二晚又不亮" in wen.open("/matters/1")
     enter(wen, 1, text="整盏灯换了。")
     villager.fill_in(receipt, rating, satisfaction="satisfied")

@@ -37,6 +37,7 @@ def listed(person, words):
 def test_one_finds_what_one_reported_oneself(person):
     reported(account=account("hebo"))
     assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
+    assert found(person("hebo"), "祠堂"), "by its place"
     assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
     assert not list(own_reports(person("hebo"), ["路灯", "井盖"])), "every word must fit"
     assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
@@ -70,8 +71,8 @@ def held_by_an_ended_branch():
 
 
 def test_the_search_in_records_finds_the_text_of_decisions_for_their_readers(person):
-    older, newer = begun(), begun()
-    for login, expected in (("wen", [newer, older]), ("jie", [])):
+    decisions = [begun() for _ in range(6)]
+    for login, expected in (("wen", decisions[:0:-1]), ("jie", [])):
         assert find_matters(person(login), terms_of("旧厂房")) == expected, login
 
 
@@ -80,13 +81,14 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
         dropped(over)
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
+        assert "微实事，樵东村，不再办理" in str(next(matters_with_words(person("lin"), ["坏路灯"])))
         assert "state=all" in str(search(person("lin"), "路灯")), "the list of all has those that are over too"
 
 
 @pytest.mark.both_engines
 def test_the_list_finds_by_holder_and_answer_but_not_by_punctuation(context, person):
     matter = done(accepted(reported()), "换了灯泡")
-    for words, expected in (("樵东村", [matter]), ("灯泡", [matter]), ("？？", [])):
+    for words, expected in (("樵东村", [matter]), ("灯泡 井盖", []), ("灯泡", [matter]), ("？？", [])):
         assert listed(person("lin"), words) == expected, words
 
 

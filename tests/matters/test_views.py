@@ -1,11 +1,15 @@
 """The list of matters, and the forms by which one begins."""
 
 import io
+from operator import attrgetter
 
 from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.cast import account, unit
+from tests.conftest import cases
+from tests.days import ago
+from tests.log import logged_facts
 from tests.matters.telling import LINE, accepted, answered, begun, done, load, rated, rejected, reported, unfolded
 from tests.meetings.conftest import task_given
 from xiqiao.core.clock import today
@@ -19,26 +23,20 @@ BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中
 def test_the_filters_of_the_list(visitor, in_db, matter):
     in_db(lambda: setattr(load(matter), "due_on", today()))
     wen = visitor("wen")
-    for query, is_there in [
-        ("unit=樵东", True),
-        ("unit=樵西", False),
-        ("holder=樵东村", True),
-        ("holder=东一", False),
-        ("track=small", True),
-        ("track=village", False),
-        ("lamp=late", False),
-        ("lamp=soon", True),
-        ("lamp=on_time", False),
-        ("state=done", False),
-        ("theme=环境", False),
-        ("mine=y", True),
-        ("words=%25%27%22--", False),
-        (f"words=微实事+{today().year}-1", True),
-        ("lamp=nonsense", True),
-        ("number=99", False),
-    ]:
-        assert (f'href="/matters/{matter}"' in wen.open(f"/matters?{query}")) is is_there, query
+    fitting = (
+        f"unit=东一 holder=樵东村 track=small lamp=soon mine=y words=微实事+{today().year}-1 words=祠堂 lamp=nonsense"
+    )
+    others = (
+        "unit=樵西 holder=东一 track=village lamp=late lamp=on_time state=done theme=环境 words=%25%27%22-- number=99"
+    )
+    queries = f"{fitting} {others}".split()
+    assert [
+        query for query in queries if f'href="/matters/{matter}"' in wen.open(f"/matters?{query}")
+    ] == fitting.split()
     assert f'href="/matters/{matter}"' not in visitor("feng").open("/matters?mine=y")
+    with in_db:
+        load(matter).due_on = ago(1)
+    assert ['"/matters/1"' in wen.open(f"/matters?lamp={lamp}") for lamp in ("late", "soon")] == [True, False]
 
 
 def test_the_list_names_a_new_report_by_its_words_only_to_its_holder(visitor, matter):
@@ -54,7 +52,10 @@ def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_d
     assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [False, True, False, False]
     book = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all&track=small").data))
     rows = list(book.active.values)[2:-1]
-    assert rows[1][2:4] + rows[1][7:9] == (LINE, "环境", str(today()), str(in_db(lambda: load(2).due_on)))
+    begun_on, due_on = str(today()), str(in_db(lambda: load(2).due_on))
+    assert rows[1][1:4] + rows[1][7:11] == ("微实事", LINE, "环境", begun_on, due_on, "按期", begun_on)
+    assert rows[2][7:9] == (None, None), "it is over"
+    assert in_db(lambda: logged_facts("access.matters_exported")) == [("温家兴", 3, "情况=all、种类=small")]
     assert [(*row[4:7], row[9], bool(row[11])) for row in rows] == [
         (BRANCH, VILLAGE, "受理", "快到期", False),
         (BRANCH, VILLAGE, "答复", "按期", False),
@@ -71,7 +72,11 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     mai.fill_in("/matters/new", text="路灯不亮", is_another="y", same_as=matter)
     in_db(lambda: done(load(matter)))
     assert "有答复了" in hebo.open("/")
-    assert "满意" in hebo.open(receipt)
+    assert receipt in hebo.open("/")
+    assert "换好了。" in hebo.open(receipt)
+    hebo.fill_in(receipt, f"{receipt}/rating", satisfaction="fairly")
+    assert "评价：基本满意" in hebo.open(receipt).words
+    assert "有答复了" not in hebo.open("/")
     mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
     mai.fill_in("/matters/new", text="桥坏了", same_as=in_db(lambda: accepted(reported(at="西一")).id))
     page = mai.open("/matters").html
@@ -122,7 +127,9 @@ def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(v
     feng = visitor("feng")
     address = f"/tasks/{task}/matter"
     assert f'href="{address}"' in feng.open(f"/tasks/{task}")
+    visitor("ji").open(address, status=403)
     page = feng.open(address)
+    assert "樵东村和党建办看得到" in page
     assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
     sent = feng.submit(page, address, status=303, place="村口")
     assert "会议任务" in feng.open(sent.location)
@@ -136,7 +143,13 @@ def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(v
     proposed = feng.open(f"/tasks/{personal}/matter").form(f"/tasks/{personal}/matter")["fields"]["text"]
     assert proposed == "", "what came of criticism is proposed to nobody who has not read it"
     feng.fill_in(f"/tasks/{personal}/matter?track=project", f"/tasks/{personal}/matter", title="修桥", text="桥太窄")
-    assert in_db(lambda: (load(3).title, load(3).text, load(3).origin_id)) == ("修桥", "桥太窄", personal)
+    assert in_db(lambda: attrgetter("title", "text", "origin.value", "origin_id", "unit_id")(load(3))) == (
+        "修桥",
+        "桥太窄",
+        "task",
+        personal,
+        4,
+    )
 
 
 def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db):
@@ -154,3 +167,35 @@ def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db)
     assert feng.post(address).location == first
     assert f'href="{page_of_visit}"' in feng.open(first)
     assert f'href="{first}"' in feng.open(page_of_visit)
+
+
+def test_pages_offer_people_only_what_they_can_do(visitor, in_db):
+    in_db(lambda: accepted(reported(account=account("hebo"))))
+    for login, path, offered, not_offered in cases("""
+        hebo | /matters/new               | 算我一个                 | is_for_caller
+        feng | /matters/new               | /matters/new/cooperative | /matters/new/village
+        wen  | /matters/new               | 这几件已经在办           | 算我一个
+        lin  | /matters/new/village       | 樵乐社区                 | 东一
+        lin  | /matters/new/funded        | 民生微实事               | listed_as
+        feng | /matters/new/cooperative   | 社1                      | 村4
+        wen  | /matters?track=cooperative | 登记经济社重要事项       | 登记四议两公开
+        hebo | /matters                   | 樵东村，待答复           | 有答复了
+        feng | /matters/decisions         | 登记经济社重要事项       | 登记重点项目
+        lin  | /matters/stations          | 党群服务中心             | 党校
+        lin  | /projects/2020             | /projects/2020/12        | /projects/2020/0
+        wen  | /projects/2020             | 2021年清单               | 月报
+    """):
+        page = visitor(login).open(path)
+        assert (offered in page, not_offered in page) == (True, False), (login, path)
+
+
+def test_pages_refuse_other_people_and_wrong_addresses(visitor, matter):
+    for login, status, paths in cases("""
+        hebo | 403 | /matters/list.xlsx /matters/stations /matters/new/project /projects /projects/2020/list
+        jie  | 403 | /matters/done/3/2020/1 /projects/2020/1
+        wen  | 404 | /matters/new/small /matters/1/form /matters/done/3/2999/1 /projects/1999
+        lin  | 200 | /projects/2000/12
+        lin  | 422 | /matters?words=一+二+三+四+五+六+七+八+九+十+百+千+万
+    """):
+        for path in paths.split():
+            visitor(login).open(path, int(status))

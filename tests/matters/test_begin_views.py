@@ -1,0 +1,52 @@
+"""Forms that begin a matter: what they propose, and where the matter goes."""
+
+import io
+
+from tests.cast import account, unit
+from tests.conftest import cases
+from tests.files.samples import photograph
+from tests.matters.telling import load
+from xiqiao.files.uploads import Received
+from xiqiao.matters.report_photographs import photograph_values
+from xiqiao.matters.reports import reporter_account
+
+
+def test_a_report_is_of_the_chosen_unit_or_the_branch_or_the_account_or_the_town(visitor, in_db):
+    with in_db:
+        account("hebo").unit = unit("西一")
+        account("axi").unit = None
+    reports = ("wen", 5, "东二"), ("hebo", 7, "东一"), ("gu", "", "樵园社区"), ("axi", "", "西樵镇")
+    for key, (login, chosen, name) in enumerate(reports, 1):
+        visitor(login).fill_in("/matters/new", text="井盖松了", unit_id=chosen)
+        with in_db:
+            assert load(key).unit.short_name == name
+
+
+def test_the_forms_propose_a_unit_only_to_its_own_staff_and_the_item_that_was_pressed(visitor):
+    for login, path, field, value in cases("""
+        feng | /matters/new                       | unit_id   | 4
+        lin  | /matters/new                       | unit_id   |
+        wen  | /matters/new/village?listed_as=村5 | listed_as | 村5
+    """):
+        assert visitor(login).open(path).form(path.partition("?")[0])["fields"][field] == value, login
+
+
+def test_a_members_report_has_its_photograph_and_stays_theirs_under_another_name(visitor, in_db):
+    visitor("hebo").fill_in(
+        "/matters/new", text="井盖松了", name="何伯", phone="13900001111", photo=(io.BytesIO(photograph()), "井盖.jpg")
+    )
+    with in_db:
+        matter = load(1)
+        assert matter.files
+        assert (matter.report.name, matter.report.phone, reporter_account(matter).login) == (
+            "何伯",
+            "13900001111",
+            "hebo",
+        )
+
+
+def test_a_refused_form_keeps_photographs_sent_before_and_asks_again_for_its_own(app):
+    received = [Received(name, "坏" not in name) for name in ("早", "早坏", "晚", "晚坏")]
+    with app.test_request_context(method="POST", data={"photo-sent": ["a", "b"]}):
+        values = photograph_values(received, "")
+    assert (values["sent_before"], values["to_choose_again"]) == (["a"], ["晚"])
