@@ -7,10 +7,11 @@ import pytest
 from tests.cast import unit
 from tests.days import soon
 from tests.members.people import enrol, enter
+from tests.members.roll_facts import DAY, OTHER, confirmed, fact, here
 from tests.organisation.conftest import group_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.members.derived_columns import catch_up_derived_columns
+from xiqiao.members.derived_columns import catch_up_derived_columns, update_derived_columns
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Member, Standing
@@ -64,3 +65,14 @@ def test_the_night_mends_all_that_ended_while_the_worker_stood_still():
     member.standing = Standing.PROBATIONARY
     catch_up_derived_columns(NEXT)
     assert member.standing is Standing.FULL
+
+
+def test_the_branch_is_the_present_one_else_the_host_else_the_last():
+    for facts, standing in [
+        ([here(until="2026-06-15"), here("2026-06-16", unit=OTHER), confirmed("2026-06-16")], "probationary"),
+        ([here(until="2020-01-01"), fact(K.PARTICIPATION, "2009-01-01", unit=OTHER)], "guest"),
+        ([here(until="2020-01-01"), here("2021-01-01", "2022-01-01", OTHER), confirmed("2023-01-01")], "moved_out"),
+        ([here(unit=OTHER), fact(K.SUSPENDED, "2020-01-01"), fact(K.LEFT_PARTY, "2022-01-01")], "left_party"),
+    ]:
+        update_derived_columns(member := Member(), facts, DAY)
+        assert columns(member) == (Standing(standing), OTHER, None)

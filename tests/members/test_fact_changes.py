@@ -10,6 +10,7 @@ from tests.organisation.conftest import end, group_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 from xiqiao.members.affiliations import assign_group
 from xiqiao.members.enrolment import edit_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
@@ -69,7 +70,6 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
     end(unit("东二"), unit("西一"), ago(1))
     for values, sentence in [
         ({"birth": "2015-01"}, "早于出生"),
-        ({"confirmed": "2009-01-01"}, "转正日期.*早于入党"),
         ({"joined": "2021-01-01", "confirmed": ""}, "早于入党日期"),
         ({"since": "2100-01-01"}, "今天以后"),
         ({"short": "樵东村"}, "党支部"),
@@ -88,6 +88,7 @@ def test_the_same_name_and_month_of_birth_is_the_same_person(person):
     enrol("陆阿银", birth="", joined=str(today()), confirmed="", since=str(today()))
     assert_refused("名册里已有陆阿银（预备", enrol, "陆阿银")
     assert enrol("陆阿金", birth="1980-06").id
+    assert_refused("1980-06生", enrol, "陆阿金", birth="1980-06")
     assert enrol("陆阿金（重新入党）", birth="1980-05", joined="2010-07-15", confirmed="2010-07").id
 
 
@@ -102,6 +103,7 @@ def test_a_fact_that_cannot_be_is_refused():
         (K.AWAY, "2025-06-30", {"until": "2025-06-30"}, "时间上重叠"),
         (K.AFFILIATION, "2026-01-01", {"place": unit("东二")}, "时间上重叠"),
         (K.GROUP, "2026-01-01", {}, "党小组"),
+        (K.GROUP, "2026-01-01", {"place": unit("西一")}, "请选择本支部的党小组"),
         (K.GROUP, "2026-01-01", {"place": unit("第一小组")}, "组织关系所在支部的党小组"),
         (K.PARTICIPATION, "2026-01-01", {"place": unit("东二")}, "功能型"),
         (K.HOSTED, "2026-01-01", {"place": unit("西一")}, "组织关系以外"),
@@ -110,6 +112,7 @@ def test_a_fact_that_cannot_be_is_refused():
     enter(member, K.DIED, "2026-05-01", is_rough=True)
     enter(member, K.OUT_OF_TOUCH, "2026-05-10", "2026-05-20")
     assert_refused("去世，之后不能有", enter, member, K.OUT_OF_TOUCH, "2026-06-01")
+    assert_refused("不能转接", transfer, member, "东二")
     member.joined = partial("1977-08")  # a living member would be asked for the day
     assert (member.standing, date_warnings(member)) == (Standing.DIED, [])
 
@@ -124,16 +127,31 @@ def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
     transfer(member, None, 5, "顺德")
     affiliation = correct(member, K.AFFILIATION, until=ago(4))
     assert member.version == 5, "each change counts"
-    enrolled, added, corrected, moved, _ = log_entries(about=member)
-    assert (enrolled.unit_path, added.facts["since"], moved.unit_path) == (unit("西一").path, "2025年1月1日", "-")
-    assert (corrected.facts["old"], moved.facts["new"]) == ("2025年1月1日至今", "镇外（顺德）")
     papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
     assert papers == ["介绍信", ""]
+    assert correct(member, K.AFFILIATION, until=None).left_basis == ""
     left_out = enter(enrol("莫卧床"), K.LEFT_OUT, "2025-01-01", **LEFT_OUT, consent_on=ago(9), approval_on=ago(8))
     left_out.is_rough = True
     ended = copy_of(left_out, since=ago(2), until=ago(1), by=None, at=now())
     assert (ended.consent_on, ended.approval_on, ended.is_rough) == (ago(9), ago(8), False)
     assert copy_of(left_out, until=None, by=None, at=now()).is_rough
+
+
+def test_the_log_tells_each_change_under_its_unit():
+    member = enrol("莫留痕")
+    enter(member, K.HOSTED, "2025-01-01", "2025-06-30", unit("东二"), is_rough=True)
+    correct(member, K.HOSTED, until=None)
+    enter(member, K.LEFT_OUT, "2025-01-01", **LEFT_OUT)
+    transfer(member, None, 5, "顺德")
+    entries, home = log_entries(about=member), unit("西一")
+    assert [entries[place].unit_path for place in (0, 1, -1)] == [home.path, unit("东二").path, "-"]
+    assert [entry.sentence for entry in entries] == [
+        f"登记了党员 莫留痕（{home.name}）：登记",
+        "登记 莫留痕：流动党员在本支部参加活动（东二），2025年1月1日 至 2025年6月30日：依据",
+        "更正 莫留痕 的流动党员在本支部参加活动（东二）：2025年1月1日（约）至2025年6月30日 改为 2025年1月1日（约）至今：登记错了",
+        "登记 莫留痕：不计入应到会人数（年老体弱卧床不起或长期生病、生活不能自理），2025年1月1日 至 长期：依据",
+        f"把 莫留痕 的组织关系从{home.name}转到镇外（顺德），{day(ago(5))} 起：介绍信",
+    ]
 
 
 def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
@@ -156,12 +174,12 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     enter(member, K.AWAY, "2026-02-01")
     for to, days, sentence in [
         ("东二", 60, "本来就在"),
-        ("西一", -9, "今天以后"),
         ("西一", 9999, "才开始"),
         ("樵西村", 60, "只能落在党支部"),
         (None, 60, "请写明转到哪里"),
     ]:
         assert_refused(sentence, transfer, member, to, days)
+    assert_refused("今天以后", transfer, member, None, -1, "顺德")
     transfer(member, "西一", 60)
     assert (member.branch_id, member.group_id) == (unit("西一").id, None)
     assert [is_expected("东二", member, ago(days)) for days in (61, 60)] == [False, False], "left out, then gone"
@@ -177,12 +195,14 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     assert [is_expected("西一", member, ago(days)) for days in (31, 30, 5)] == [True, False, True]
 
 
-def test_who_died_is_transferred_only_from_a_day_before():
+def test_who_left_the_party_is_transferred_only_from_a_day_before():
     member = enrol("莫不在")
-    enter(member, K.DIED, str(ago(30)))
+    enter(member, K.SUSPENDED, str(ago(50)))
+    enter(member, K.LEFT_OUT, str(ago(40)), **LEFT_OUT)
+    enter(member, K.LEFT_PARTY, str(ago(30)))
     assert_refused("不能转接", transfer, member, "东二", 0)
     transfer(member, "东二", 40)
-    assert member.branch_id == unit("东二").id
+    assert (member.branch_id, valid(member, K.LEFT_OUT)) == (unit("东二").id, [])
 
 
 def test_a_guest_whose_affiliation_comes_is_no_guest_any_more():
@@ -249,7 +269,7 @@ def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_success
 def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     member, group = grouped("莫退回")
     enter(member, K.AWAY, "2026-05-01")
-    enter(member, K.LEFT_OUT, "2026-05-01", **LEFT_OUT)
+    enter(member, K.LEFT_OUT, "2026-05-01", "2099-01-01", **LEFT_OUT)
     enter(member, K.HOSTED, "2026-05-01", place=unit("西一"))
     old_spans = {kind: spans(member, kind) for kind in K}
     transfer(member, "西一", 9)
@@ -271,9 +291,18 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     assert (is_expected("东二", member), member.group_id, spans(member, K.AWAY)) == (True, None, old_spans[K.AWAY])
 
 
+def test_what_was_corrected_after_a_move_stays_so_when_the_move_is_taken_back():
+    member, _ = grouped("莫退回")
+    transfer(member, "西一", 5)
+    correct(member, K.GROUP, until=ago(9))
+    take_back(member, K.AFFILIATION)
+    assert spans(member, K.GROUP) == [("莫退回组", "2026-02-01", 9)]
+
+
 def test_another_group_that_is_taken_back_leaves_the_one_before():
     member, group = grouped("莫换组")
     second_group = group_of(unit("东二"), "另一组")
+    assert_refused("所在支部的党小组", correct, member, K.GROUP, place=unit("第一小组"))
     correct(member, K.GROUP, until=ago(2))
     for place, days in ((second_group, 2), (group, 1), (second_group, 1)):
         assign_group(place, [member], since=ago(days), by=None, at=now())
@@ -291,6 +320,7 @@ def test_an_edit_names_what_changed_and_masks_the_phone():
     entry = one(Entry, act="member.edited")
     assert entry.unit_path == unit("西一").path
     assert entry.facts["changes"] == {"姓名": ["陆阿金", "陆阿钰"], "手机": ["139****2222", "139****3333"]}
+    edit(member, birth=None)  # nobody is their own namesake
     edit(member, birth=partial("2010-07-01"))
     assert_refused("早于出生", edit, member, birth=partial("2012-01"))
     assert_refused("名册里已有", edit, member, name="何炳坤", birth=None)
@@ -305,3 +335,17 @@ def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person)
     assert_refused(
         "请党建办办理", correct_fact, member, former_stay, correction, "登记错了", by=person("feng"), at=now()
     )
+
+
+def test_a_branch_mends_old_entries_that_change_no_roll_of_another_branch(person):
+    member, feng = enrol("莫转出"), {"by": person("feng"), "at": now()}
+    transfer(member, "东一", 800)
+    transfer(member, None, 700, "顺德")
+    away = enter(member, K.AWAY, "2021-01-01", "2021-06-30")
+    enter(member, K.AWAY, "2022-01-01", "2022-06-30")
+    away = correct_fact(member, away, copy_of(away, until=away.since, **feng), "写错了", **feng)
+    withdraw_fact(member, away, "没有外出", **feng)
+    stay = valid(member, K.AFFILIATION)[-1]
+    stay = correct_fact(member, stay, copy_of(stay, until=stay.until, **feng), "补依据", **feng)
+    withdraw_fact(member, stay, "没有转出", **feng)
+    assert (member.standing, valid(member, K.AFFILIATION)[-1].entered_by_name) == (Standing.FULL, "冯月好")

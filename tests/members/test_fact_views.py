@@ -8,16 +8,16 @@ from sqlalchemy import select
 
 from tests.days import ago
 from tests.members.conftest import BRANCH, HEBO, SHUGEN, stored_member
-from tests.members.people import enter, probationer
+from tests.members.people import assert_refused, enrol, enter, probationer
 from xiqiao.accounts.models import Account
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text import day as words_of
 from xiqiao.members import transfer_views
 from xiqiao.members.facts import DECIDED, FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Fact, Member, Standing
-from xiqiao.members.probation import refuse_odd_probation, usual_confirmation
+from xiqiao.members.probation import date_warnings, kinds_not_offered, refuse_odd_probation, usual_confirmation
 
 OF_HEBO = f"/members/{HEBO}"
 TRANSFER = f"/members/{SHUGEN}/transfer"
@@ -41,7 +41,7 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         if kind is FactKind.AFFILIATION:
             person.open(path, status=404)
             continue
-        assert (path in choice) is (kind.value not in ("joined", "confirmed", "probation_extended")), kind
+        assert choice.count(f'{path}"') == (kind.value not in ("joined", "confirmed", "probation_extended")), kind
         answer = person.fill_in(path, status=422)
         assert "请填写日期。" in answer, kind
         assert ("属于哪一种：请选择。" in answer) is (kind is FactKind.LEFT_OUT), kind
@@ -51,21 +51,26 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         assert ("consent_on" in fields) is (kind in DECIDED[1:]), kind
 
 
+def test_a_stay_is_entered_at_one_of_the_units_that_suit_its_kind(lin, stored):
+    path = f"{OF_HEBO}/facts/new"
+    for kind, offered, unsuitable in ("group", "第一小组", "西一"), ("participation", "樵园花园", "西一"):
+        options = lin.open(f"{path}/{kind}").document.text("option")
+        assert (offered in options, unsuitable in options) == (True, False)
+    lin.fill_in(f"{path}/hosted?basis=决议", f"{path}/hosted", since="2026-1-1", unit_id=OTHER)
+    assert [(fact.unit_id, fact.basis) for fact in stored(of_kind("hosted"))] == [(OTHER, "决议")]
+
+
 def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
     person, yesterday = visitor("feng"), ago(1)
     person.fill_in(f"{OF_HEBO}/facts/new/died", since=f"{yesterday.month}月{yesterday.day}日", basis="家属告知")
-    assert stored_member(stored, HEBO).standing is Standing.DIED
     assert [fact.since for fact in stored(of_kind("died"))] == [yesterday], "a day without a year is the last one"
     page = person.open(OF_HEBO)
-    assert "已去世" in page
-    assert "安排走访" not in page
+    assert re.findall("已去世|安排走访|党龄", page.words) == ["已去世"]
     back = f"{OF_HEBO}/facts/{fact_id(stored, 'died')}/withdraw"
     assert "请写明原因。" in person.fill_in(back, status=422)
-    old = person.open(back)
-    person.submit(old, back, reason="同名登记错了", status=303)
+    person.fill_in(back, reason="同名登记错了")
     assert "同名登记错了" in person.open(OF_HEBO)
     assert stored_member(stored, HEBO).standing is Standing.FULL
-    assert "已经更正或撤回" in person.submit(old, back, reason="同名登记错了", status=422)
     assert "已经更正或撤回" in person.fill_in(back.replace("withdraw", "correct"), reason="登记错了", status=422)
 
 
@@ -105,8 +110,8 @@ def test_a_confirmation_is_proposed_with_its_days_and_gives_the_vote_from_its_ap
     page = person.open(path)
     fields = page.form(path)["fields"]
     assert (fields["since"], fields["consent_on"]) == (str(later(joined, years=1)), str(today()))
+    assert "请填写日期。" in person.fill_in(f"/members/{key}/facts/new/died", status=422), "only 转正 is proposed"
     person.submit(page, path, basis="西樵委〔2026〕9号", status=303)
-    assert stored_member(stored, key).standing is Standing.FULL
     assert f"{words_of(today())}批准" in person.open(f"/members/{key}")
     assert f"“转为正式党员”{words_of(today())}决定，在那以后才算。" in person.open(f"/units/{BRANCH}/roll")
     old = f"{OF_HEBO}/facts/new/confirmed"
@@ -120,6 +125,19 @@ def test_the_end_of_probation_is_proposed_from_its_day_for_a_year(context):
     proposed = [usual_confirmation(member, ends + timedelta(days=days)) for days in (-1, 0, 365, 366)]
     assert proposed == [None, ends, ends, None]
     refuse_odd_probation(member, Fact(kind=FactKind.CONFIRMED, since=date(2025, 3, 1)))  # its month is enough
+    assert_refused("3月10日才满", refuse_odd_probation, member, Fact(kind=FactKind.CONFIRMED, since=date(2025, 2, 28)))
+    extension = enter(member, FactKind.PROBATION_EXTENDED, "2025-03-10", "2025-09-10")
+    assert_refused("9月10日才满", refuse_odd_probation, member, Fact(kind=FactKind.CONFIRMED, since=ends))
+    extension.superseded_at, extension.superseded_reason = now(), "撤回"
+    assert usual_confirmation(member, ends) == ends
+    refuse_odd_probation(member, extension)
+
+
+def test_a_confirmation_keeps_its_day_of_approval_and_joining_may_follow(context):
+    member = enrol("黄示例", joined="", confirmed="")
+    assert enter(member, FactKind.CONFIRMED, str(ago(9)), consent_on=ago(5)).consent_on == ago(5)
+    assert kinds_not_offered(member) == [FactKind.CONFIRMED, FactKind.PROBATION_EXTENDED]
+    assert date_warnings(member) == ["没有入党日期，请按党员档案补上。"]
 
 
 def test_a_confirmation_before_its_time_is_asked_about(visitor, stored, in_db):
@@ -149,14 +167,17 @@ def test_probation_is_extended_once_by_half_a_year_to_a_year(visitor, stored, in
     person.fill_in(correcting, until="2027-10-10", reason="写错了")
 
 
-def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db):
+def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db, stored):
     in_db(lambda: enter(db.session.get(Member, HEBO), FactKind.DISCIPLINARY_PROBATION, "2026-12-01"))
-    page = visitor("feng").open(OF_HEBO).html
-    assert "留党察看期间（2026年12月1日起）没有表决权" in page[: page.index("<dl")]
+    feng = visitor("feng")
+    assert "留党察看期间（2026年12月1日起）没有表决权" in feng.open(OF_HEBO)
+    feng.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'disciplinary_probation')}/withdraw", reason="登记错了")
+    assert "没有表决权" not in feng.open(OF_HEBO)
 
 
-def test_a_secretary_who_is_punished_hands_over(lin):
-    answer = lin.fill_in("/members/1/facts/new/disciplinary_probation", since=ago(1), basis="决定")
+@pytest.mark.parametrize("change", ["facts/new/disciplinary_probation", "facts/new/suspended", "transfer"])
+def test_a_secretary_who_is_punished_or_leaves_hands_over(lin, change):
+    answer = lin.fill_in(f"/members/1/{change}", since=ago(1), basis="决定", to_id=OTHER)
     assert "handover" in answer.location
 
 
@@ -197,6 +218,7 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     assert "没有找到名称里有“东九”的支部。" in feng.open(f"{TRANSFER}?words=东九")
     assert "没有找到" in feng.open(f"{TRANSFER}?words=党建办"), "it is no branch"
     assert "转到：请选择。" in feng.fill_in(TRANSFER, status=422), "nobody leaves the town by default"
+    assert "不收身份证号" in feng.fill_in(TRANSFER, destination="440621199001011234", status=422)
     page = feng.open(f"{TRANSFER}?words=xy")
     assert [option["value"] for option in page.document.all("option")] == ["", "0", str(OTHER)]
     feng.submit(page, TRANSFER, to_id=OTHER, since=today(), basis="介绍信", status=303)

@@ -7,6 +7,7 @@ from tests.cast import member, unit
 from tests.days import ago
 from tests.members.conftest import BRANCH, GROUP, HEBO, VILLAGE
 from tests.members.people import assert_refused, enrol
+from tests.organisation.conftest import end, group_of
 from xiqiao.core.clock import now
 from xiqiao.members.affiliations import assign_group
 from xiqiao.members.roll_queries import roll
@@ -22,6 +23,7 @@ def test_the_ticked_members_of_a_branch_are_put_into_a_group_from_a_day_on(visit
     page = feng.open(path)
     assert re.search("郭美玲.*何炳坤.*潘秀珍（1955-11生），第二小组", page.words), "the ungrouped first"
     assert "温家兴" not in page, "who is in it already is not asked about"
+    assert "周外来" not in page, "nor is a guest"
     feng.submit(page, path, people=ticked, since="昨天")
     with in_db:
         assert names_on(ago(1), "第一小组") - names_on(ago(2), "第一小组") == {"潘秀珍", "郭美玲"}
@@ -50,3 +52,11 @@ def test_a_regrouping_is_taken_back_from_the_next_page(visitor, in_db):
 def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):
     late = enrol("卢阿银", short="东一", since="2026-12-01")
     assert_refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())
+
+
+def test_a_dissolved_group_is_not_offered(lin, in_db):
+    with in_db:
+        end(group := group_of(unit("东一"), "旧小组"))
+        path = f"/units/{group.id}/group"
+    lin.open(path, status=404)
+    assert "旧小组" not in lin.open(f"/units/{BRANCH}/group")

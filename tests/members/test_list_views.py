@@ -9,6 +9,7 @@ from tests.cast import member
 from tests.days import ago
 from tests.members.conftest import BRANCH, HEBO
 from tests.members.people import enrol, enter, probationer
+from tests.visitor import links_on
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_of
@@ -45,12 +46,23 @@ def test_each_list_names_its_people_to_those_who_may_see_them_only(crowd, visito
     assert re.search(r"约 \d+ 岁", lin.open("/lists/to-visit").html), "of a rough date"
 
 
-def test_candidates_of_the_next_year_are_listed_with_or_without_the_earlier_ones(crowd, visitor):
+def test_candidates_of_the_next_year_are_listed_with_or_without_the_earlier_ones(crowd, visitor, in_db):
     lin, year = visitor("lin"), today().year
     assert f"约 {year}年" in lin.open("/lists/fifty-years")
     assert "莫光荣" not in lin.open(f"/lists/fifty-years?year={year + 1}")
     assert "莫光荣" in lin.open(f"/lists/fifty-years?year={year + 1}&with_earlier=y")
     assert f"{year} 年 7 月 1 日" in lin.open("/lists/fifty-years?year=1900")
+    in_db(lambda: enter(member("关树根"), FactKind.DIED, str(today())))
+    page = lin.open(f"/lists/fifty-years?year={year - 1}&with_earlier=y")
+    assert re.search("关树根 已去世.*依据：八大党章", page.words), "he was alive on that day"
+
+
+def test_long_lists_go_on_on_further_pages(crowd, lin, in_db, monkeypatch):
+    monkeypatch.setattr("xiqiao.members.list_views.LONG_PAGE", 1)
+    in_db(lambda: probationer("莫满", str(ago(400))))
+    for query in ("probation?", "fifty-years?with_earlier=y", "party-birthdays?month=7"):
+        first, second = (links_on(lin.open(f"/lists/{query}&number={number}"), "/members/") for number in (1, 2))
+        assert first != second, query
 
 
 def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor):

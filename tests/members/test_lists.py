@@ -7,8 +7,10 @@ from sqlalchemy import select
 
 from tests.cast import unit
 from tests.members.people import enrol, enter, probationer
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.dated_conditions import is_full, is_in_party
+from xiqiao.members.fact_changes import supersede
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.lists import (
@@ -48,6 +50,7 @@ def test_probations_are_listed_from_thirty_days_before_their_end_until_settled_t
 
 
 def test_queries_count_joining_and_confirmation_from_their_days(context):
+    enrol("莫无期", birth="", joined="1975-01-01", confirmed="")
     for name, since, decision in [
         ("莫甲", "14", {}),
         ("莫乙", "15", {"consent_on": 14}),
@@ -59,10 +62,11 @@ def test_queries_count_joining_and_confirmation_from_their_days(context):
         confirmation = facts_of(enrol(name, confirmed=f"2026-06-{since}").id)[-1]
         for column, day in decision.items():
             setattr(confirmation, column, date(2026, 6, day))
-    for at_meeting, count in ((False, 5), (True, 3)):
+    for at_meeting, count in ((False, 6), (True, 4)):
         full = names(EVERYBODY.where(is_full(D("2026-06-15"), at_meeting=at_meeting)))
         assert full == names(EVERYBODY)[:count]
-    assert [len(names(EVERYBODY.where(is_in_party(D(on))))) for on in ("2010-06-30", "2010-07-01")] == [0, 6]
+    enrol("莫无日", joined="")
+    assert [len(names(EVERYBODY.where(is_in_party(D(on))))) for on in ("2010-06-30", "2010-07-01")] == [2, 8]
 
 
 @pytest.mark.both_engines
@@ -80,7 +84,9 @@ def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context
     enter(enrol("莫当天去世", **old), K.DIED, "2026-07-01")
     enter(enrol("莫次日去世", **old), K.DIED, "2026-07-02")
     facts_of(enrol("莫转出", **old).id)[-1].until = D("2026-06-30")
-    assert names(medal_candidates(EVERYBODY, 2026, with_earlier=False)) == ["莫次日去世"]
+    facts_of(enrol("莫次日转出", **old).id)[-1].until = D("2026-07-01")
+    supersede(enter(enrol("莫误报", **old), K.DIED, "2026-01-01"), "撤回", at=now())
+    assert {*names(medal_candidates(EVERYBODY, 2026, with_earlier=False))} == {"莫次日去世", "莫次日转出", "莫误报"}
 
 
 @pytest.mark.both_engines
@@ -127,7 +133,6 @@ def test_a_list_holds_only_those_whom_the_person_may_see(person):
         ("lin", "樵东村", {"莫东"}),
         ("liang", None, {"莫东"}),
         ("liang", "樵西村", set()),
-        ("feng", None, {"莫东"}),
         ("jie", None, {"莫西"}),
         ("ji", None, set()),
     ]:

@@ -31,7 +31,9 @@ def test_a_name_is_found_as_it_looks(context):
             assert db.session.scalars(select(Member).where(has_name(words))).all() == [member], (stored, words)
             assert members_named(words, "names") == [member], (stored, words)
         assert member.name == stored
-    assert "温家兴" in db.session.scalars(select(Member.name).where(matches_name("wjx"))).all()
+    for words, names in {"wjx": ["温家兴"], "jiaxing": ["温家兴"], "jx": [], "温%兴": [], "w_n": []}.items():
+        assert db.session.scalars(select(Member.name).where(matches_name(words))).all() == names, words
+    assert not db.session.scalar(select(Member).where(has_name("温家")))
 
 
 def test_a_database_reads_each_character_of_a_name_as_the_program_does():

@@ -25,7 +25,14 @@ def test_each_row_is_the_roll_of_a_unit_that_stood_below_that_day(context):
     ]:
         assert counts(unit(short), on) == {unit(name).id: totals(roll(unit(name), on)) for name in below}
     rows = counts(unit("西樵镇"), today())
-    assert (rows[unit("樵西村").id], unit("党建办").id in rows) == (totals(roll(unit("樵西村"), today())), False)
+    assert rows[unit("樵西村").id] == totals(roll(unit("樵西村"), today()))
+    assert not rows.keys() & {unit("党建办").id, unit("西一").id}
+
+
+def test_guests_are_on_the_roll_of_their_host_in_the_order_of_names(context):
+    assert [line.name for line in roll(unit("东一"), today())][:2] == ["冯月好", "关树根"]
+    for short, guest in ("东一", ("周外来", "hosted")), ("樵园花园", ("冼婉仪", "participant")):
+        assert guest in [(line.name, line.standing.value) for line in roll(unit(short), today())]
 
 
 def test_who_left_stays_named_for_a_year(context):
@@ -33,11 +40,13 @@ def test_who_left_stays_named_for_a_year(context):
     assert "莫转出" in {line.name for line in roll(unit("西一"), today())}
 
 
-def test_the_page_of_a_large_unit_shows_figures_and_no_names(visitor, monkeypatch):
+def test_the_page_of_a_large_unit_above_branches_shows_figures_and_no_names(lin, monkeypatch):
+    assert "何炳坤" in lin.open("/units/3/roll")
     monkeypatch.setattr("xiqiao.members.list_views.LONG_PAGE", 3)
-    large = visitor("lin").open("/units/3/roll?on=2026-6-15")
+    large = lin.open("/units/3/roll?on=2026-6-15")
     assert "何炳坤" not in large
     assert "/units/4/roll?on=2026-06-15" in large
+    assert ["何炳坤" in lin.open(f"/units/{key}/roll") for key in (1, 4)] == [False, True]
 
 
 def test_namesakes_on_a_roll_get_their_month_of_birth(context):

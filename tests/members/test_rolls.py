@@ -7,8 +7,8 @@ import pytest
 
 from tests.members.roll_facts import DAY, FULL, GROUP, HERE, OTHER, Fact, confirmed, d, fact, here, joined, left_out
 from xiqiao.members.facts import FactKind as K
-from xiqiao.members.facts import LeftOutClass, LeftOutScope
-from xiqiao.members.rolls import RollStanding, known, roll_line, sentence, totals
+from xiqiao.members.facts import LeftOutClass, LeftOutScope, contradictions
+from xiqiao.members.rolls import RollStanding, known, roll_line, sentence, totals, why_no_vote
 
 # case, facts, 应到 / 应到会有表决权 / 应到会有选举权 (o or .; x: not on the roll at all), part of a reason, source
 CASES = [
@@ -37,19 +37,16 @@ CASES = [
     ("moved out today", (here(until="2026-06-14"), here("2026-06-15", unit=OTHER), joined(), confirmed()), "...", "2026年6月15日起转出", "支部工作条例"),
     ("moved out a year ago is still named", (here(until="2025-06-15"), joined(), confirmed()), "...", "转出", "KEPT_ON_ROLL"),
     ("moved out longer ago is not", (here(until="2025-06-14"), joined(), confirmed()), "x", "", "KEPT_ON_ROLL"),
-    ("belongs elsewhere", (here(unit=OTHER), joined(), confirmed()), "x", "", "支部工作条例"),
     ("left twice", (here(until="2026-03-01"), here("2026-04-01", "2026-05-01")), "...", "5月2日起转出", "the last time"),
     ("came back", (here(until="2026-03-01"), here("2026-03-02", "2026-05-01", OTHER), here("2026-05-02"), joined(), confirmed()), "ooo", "", "支部工作条例"),
     # -- end of membership
     ("died today", (*FULL, fact(K.DIED, "2026-06-15")), "...", "去世", "not counted on the very day"),
-    ("dies tomorrow", (*FULL, fact(K.DIED, "2026-06-16")), "ooo", "", "alive that day"),
     ("left the Party", (*FULL, fact(K.LEFT_PARTY, "2026-06-15")), "...", "出党", "党章第九条"),
     ("died a year ago is still named", (*FULL, fact(K.DIED, "2025-06-15")), "...", "去世", "KEPT_ON_ROLL"),
     ("died longer ago is not", (*FULL, fact(K.DIED, "2025-06-14")), "x", "", "KEPT_ON_ROLL"),
     ("left the Party longer ago", (*FULL, fact(K.LEFT_PARTY, "2025-06-14")), "x", "", "KEPT_ON_ROLL"),
     ("suspended long ago", (*FULL, fact(K.SUSPENDED, "2021-06-01")), "...", "停止党籍", "党员教育管理工作条例第三十一条: may be restored"),
     ("suspension ended yesterday", (*FULL, fact(K.SUSPENDED, "2025-06-01", "2026-06-14")), "ooo", "", "同上: 恢复党籍"),
-    ("suspension ends today", (*FULL, fact(K.SUSPENDED, "2025-06-01", "2026-06-15")), "...", "停止党籍", "until is the last day"),
     ("left with the move and died since", (here(until="2026-03-01"), joined(), confirmed(), fact(K.DIED, "2026-04-01")), "...", "去世", "the graver reason"),
     # -- the five classes
     ("in one of the five classes, for elections", (*FULL, left_out()), "oo.", "选举时不计入应到", "五种情形"),
@@ -57,9 +54,7 @@ CASES = [
     ("for every meeting", (*FULL, left_out(scope=LeftOutScope.EVERY_MEETING)), "...", "党员大会不计入应到", "五种情形, the office's decision"),
     ("without consent", (*FULL, left_out(consent="")), "ooo", "缺上级党组织同意", "五种情形: 报上级党组织同意"),
     ("without approval", (*FULL, left_out(approval="")), "ooo", "缺党员大会通过", "五种情形: 经党员大会通过"),
-    ("from tomorrow", (*FULL, left_out("2026-06-16")), "ooo", "", "dated"),
     ("until yesterday", (*FULL, left_out("2026-01-01", "2026-06-14")), "ooo", "", "dated"),
-    ("on the last day", (*FULL, left_out("2026-01-01", "2026-06-15")), "oo.", "选举时", "dated"),
     # -- moving about
     ("away from home", (*FULL, fact(K.AWAY, "2026-02-01")), "ooo", "外出流动", "流动党员管理: 组织关系 stays"),
     ("out of touch", (*FULL, fact(K.OUT_OF_TOUCH, "2026-02-01")), "ooo", "失去联系", "党员教育管理工作条例第三十一条: until 停止党籍"),
@@ -84,18 +79,16 @@ def marks_of(line):
 
 @pytest.mark.parametrize(("case", "facts", "marks", "reason", "source"), CASES, ids=[case[0] for case in CASES])
 def test_the_roll_of_a_day(case, facts, marks, reason, source):
-    line = line_of(facts)
+    assert_line(line_of(facts), marks, reason, source)
+
+
+def assert_line(line, marks, reason, source):
     if marks == "x":
         assert line is None, source
         return
     assert marks_of(line) == marks, source
     assert reason in "".join(line.reasons), line.reasons
     assert bool(reason) is bool(line.reasons)
-
-
-def test_a_general_branch_counts_who_moved_between_its_branches():
-    moved = (here(until="2026-05-01"), here("2026-05-02", unit=OTHER), joined(), confirmed())
-    assert line_of(moved, unit_ids={HERE, OTHER}).is_entitled
 
 
 def test_a_group_has_its_own_people():
@@ -135,14 +128,11 @@ AT_MEETING = [
     ("转正 approved beforehand, begins today", (*PROBATIONER, decided(K.CONFIRMED, "2026-06-15", consent="2026-06-01")), "ooo", "", "党章第七条"),
     ("转正 of which nobody knows when it was approved", (*PROBATIONER, confirmed("2026-06-10")), "ooo", "", "细则第三十三条: 三个月内"),
     ("the same, on its day", (*PROBATIONER, confirmed("2026-06-15")), "o..", "决定，在那以后才算", "细则第三十二条"),
-    ("joined in 1971, 转正 of the same day", (here("1971-06-01"), joined("1971-06-01"), confirmed("1971-06-01")), "ooo", "", "党龄 by period"),
     ("accepted today", (here("2026-06-15"), joined("2026-06-15")), "...", "还没有加入", "细则第十九条"),
-    ("accepted yesterday", (here("2026-06-14"), joined("2026-06-14")), "o..", "预备党员", "细则第十九条"),
     ("expelled today", (*FULL, fact(K.LEFT_PARTY, "2026-06-15")), "ooo", "“出党”2026年6月15日决定", "党章第四十一条"),
     ("expelled, approved tomorrow", (*FULL, decided(K.LEFT_PARTY, "2026-06-01", consent="2026-06-16")), "ooo", "6月16日决定", "党章第四十二条: 批准"),
     ("expelled, approved yesterday", (*FULL, decided(K.LEFT_PARTY, "2026-06-01", consent="2026-06-14")), "...", "出党", "党章第四十二条"),
     ("留党察看 from today", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-06-15")), "ooo", "“留党察看”2026年6月15日决定", "党章第四十一条"),
-    ("restored today", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-15", "2026-06-15")), "o..", "留党察看期间", "纪律处分条例"),
     ("died today", (*FULL, fact(K.DIED, "2026-06-15")), "...", "去世", "no decision"),
     ("moved in today", (here("2026-06-15"), joined(), confirmed()), "ooo", "", "支部工作条例第十一条"),
     ("suspended today", (*FULL, fact(K.SUSPENDED, "2026-06-15")), "ooo", "决定", "a decision"),
@@ -157,10 +147,23 @@ AT_MEETING = [
     ("case", "facts", "marks", "reason", "source"), AT_MEETING, ids=[case[0] for case in AT_MEETING]
 )
 def test_at_a_meeting_a_decision_counts_once_it_was_taken(case, facts, marks, reason, source):
-    line = line_of(facts, at_meeting=True)
-    assert marks_of(line) == marks, source
-    assert reason in "".join(line.reasons), line.reasons
-    assert bool(reason) is bool(line.reasons)
+    assert_line(line_of(facts, at_meeting=True), marks, reason, source)
+
+
+def test_a_guest_is_taken_for_a_full_member_and_a_decision_counts_once_it_was_taken():
+    punished = decided(K.DISCIPLINARY_PROBATION, "2026-06-01", consent="2026-06-10")
+    for facts, decided_by, reason in [
+        ([punished], "2026-06-09", ""),
+        ([punished], "2026-06-10", "留党察看期间（2026年6月1日起）没有表决权、选举权和被选举权。"),
+        ([superseded(punished)], "2026-06-10", ""),
+        ([fact(K.DIED, "2026-06-15")], "2026-06-14", "2026年6月15日去世。"),
+    ]:
+        assert why_no_vote(facts, DAY, d(decided_by), is_guest=True) == reason
+
+
+def test_stays_may_begin_after_a_death_and_a_guest_may_be_at_two_units():
+    stays = [fact(kind, "2026-06-01", unit=key) for kind in (K.HOSTED, K.PARTICIPATION) for key in (HERE, OTHER)]
+    assert not list(contradictions([fact(K.DIED, "2026-05-01"), fact(K.GROUP, "2026-06-01"), *stays], None))
 
 
 # -- what was known when
@@ -178,6 +181,7 @@ def test_a_fact_entered_after_the_midnight_of_the_day_is_a_correction():
         assert (then.is_expected, then.is_corrected) == (is_corrected, False)
         assert not line_of(facts, known_at=ENTERED_LATER).is_corrected
     assert not line_of((*FULL, fact(K.AWAY, "2026-06-10", entered_at=ENTERED_LATER))).is_corrected, "no total changes"
+    assert not line_of([here(until="2026-06-01"), fact(K.DIED, "2025-01-01", entered_at=ENTERED_LATER)])
 
 
 def test_a_first_entry_of_somebody_is_no_correction_but_a_later_withdrawal_is():

@@ -1,24 +1,45 @@
-"""The order of people in the search."""
+"""People in the search: who is found, and in which order."""
 
 from flask import current_app
 
-from tests.cast import member
+from tests.cast import member, person
+from tests.days import ago
 from tests.members.people import appoint, enrol, enter
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PostKind
-from xiqiao.members.search import members_found, posts_found
+from xiqiao.members.search import members_found, posts_found, split_posts
 
 
-def test_present_members_and_higher_posts_come_first(person):
-    def names(find, login, *words):
-        with current_app.test_request_context():
-            return [hit.title for hit in find(person(login), words)]
+def hits(find, login, *words):
+    with current_app.test_request_context():
+        return list(find(person(login), words))
 
+
+def names(*search):
+    return [hit.title for hit in hits(*search)]
+
+
+def test_present_members_and_higher_posts_come_first(context):
     enter(enrol("莫安东", short="东一"), FactKind.DIED, "2026-01-01")
     enrol("莫安", short="东一")
     enrol("莫振东", short="东一")
     assert names(members_found, "lin", "东", "莫") == ["莫振东", "莫安", "莫安东"]
     appoint(member("黄国权"), PostKind.DEPUTY_SECRETARY)
+    appoint(member("谭永福"), PostKind.DEPUTY_SECRETARY, short="樵东村")
     for find, login in ((members_found, "lin"), (posts_found, "jie")):
-        assert names(find, login, "东一书记") == ["温家兴", "黄国权"], login
-    assert names(posts_found, "feng", "温") == [], "she finds him as a member"
+        assert names(find, login, "樵东书记") == ["谭永福", "温家兴", "黄国权"], login
+
+
+def test_a_post_is_found_from_its_first_day_to_its_last(context):
+    post = appoint(member("黄国权"), PostKind.DEPUTY_SECRETARY)
+    for first, last, note in (0, 0, "东一副书记"), (1, 1, "东一，正式党员"), (-1, -1, "东一，正式党员"):
+        post.since, post.until = ago(first), ago(last)
+        assert [hit.note for hit in hits(members_found, "lin", "黄国权")] == [note]
+
+
+def test_a_holder_is_found_once_and_nobody_by_a_unit_alone(context):
+    for login, counts in {"lin": [1, 0], "feng": [1, 0], "jie": [0, 1]}.items():
+        assert [len(hits(find, login, "温家兴")) for find in (members_found, posts_found)] == counts, login
+    assert not hits(members_found, "lin", "东一")
+    assert names(posts_found, "jie", "第一小组", "组长") == ["罗耀祥"]
+    assert split_posts(["书记"]) == (["书记"], ())

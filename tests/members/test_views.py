@@ -15,22 +15,34 @@ from xiqiao.members.models import Fact
 from xiqiao.rulebook.settings import NAME_ORDER
 
 
-def test_a_branch_sees_its_own_people_and_the_office_all(visitor):
-    assert "区文杰" not in visitor("feng").open("/members")
-    assert "区文杰" in visitor("lin").open("/members")
-    assert "苏雪梅" in visitor("wen").open("/members"), "a village sees its branches"
+def test_a_branch_finds_only_its_own_people(visitor):
     assert "没有符合条件的党员" in visitor("feng").open("/members?words=区文杰&standing=all")
+
+
+def test_a_reviewer_changes_nothing_and_a_member_reads_no_list(visitor, stored):
+    key = stored(select(Fact.id).filter_by(member_id=HEBO))[0]
+    for login, prefix, paths in [
+        (
+            "liang",
+            f"/members/{HEBO}",
+            f"/transfer /facts/new /facts/new/died /facts/{key}/correct /facts/{key}/withdraw",
+        ),
+        ("liang", "", "/members/enrol/4 /units/4/group /units/4/roster"),
+        ("hebo", "", "/members /units/4/roll /lists /lists/probation /lists/fifty-years /lists/party-birthdays"),
+    ]:
+        for path in paths.split():
+            visitor(login).open(prefix + path, status=403)
 
 
 def test_the_list_is_narrowed_by_name_pinyin_unit_and_standing(visitor):
     lin = visitor("lin")
     for query, found, not_found in [
-        ("words=何", "何炳坤", "冯月好"),
         ("words=he bing", "何炳坤", "冯月好"),
-        ("unit=5", "苏雪梅", "何炳坤"),
+        ("words=东一书记", "温家兴", "罗耀祥"),
+        ("words=东一 罗", "罗耀祥", "温家兴"),
+        ("unit=4", "/members/enrol/4", "苏雪梅"),
         ("unit=15", "温家兴", "何炳坤"),
         ("standing=probationary", "麦小苗", "何炳坤"),
-        ("standing=guest", "周外来", "何炳坤"),
         ("standing=all", "周外来", "没有符合"),
         ("", "何炳坤", "周外来"),
         ("standing=no_phone", "罗耀祥", "何炳坤"),

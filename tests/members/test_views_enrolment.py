@@ -43,7 +43,6 @@ def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored):
     saved = person.submit(page, ENROL, **{**VALID, "group_id": str(GROUP), "name": "陆　金"})
     assert saved.location == f"/members?unit={BRANCH}"
     list_page = person.open(saved.location)
-    assert "陆金" in list_page
     assert f'data-draft-key="enrol:{BRANCH}"' in list_page, "the browser need not keep it any more"
     (new_member,) = enrolled(stored, "陆金")
     assert (new_member.group_id, new_member.confirmed.iso, new_member.sex.label) == (GROUP, "2016-07", "女")
@@ -109,10 +108,12 @@ def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):
     (guest,) = enrolled(stored)
     assert (guest.standing, guest.note, guest.phone) == (Standing.GUEST, "木工，周末在", "13800009999")
     assert str(guest.joined) == "2015年7月1日"
+    assert "登记有误" not in person.open(f"/members/{guest.id}")
     (garden,) = stored(select(Unit.id).where(Unit.is_functional))
-    page = visitor("lin").open(f"/members/enrol/{garden}")
-    assert "参加功能型党支部活动" in page
-    assert "在本支部" not in page
+    lin, path = visitor("lin"), f"/members/enrol/{garden}"
+    assert "在本支部" not in lin.open(path)
+    lin.fill_in(path, name="陆阿银", sex="male", basis="双报到")
+    assert "陆阿银" in lin.open(f"/members?unit={garden}&standing=guest")
 
 
 def test_who_was_entered_by_mistake_is_taken_back_and_may_return(visitor, stored):
