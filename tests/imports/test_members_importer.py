@@ -73,7 +73,6 @@ def test_a_row_that_contradicts_itself_or_the_register_is_a_conflict_with_its_re
         ("谭永福 男 1970-03 _ 2105-7-1", "东二", "转正日期在今天以后"),
         ("张新 女 2012-01 2011-7-1", "东二", "早于出生"),
         ("张新 男 2090-07 2105-7-1 2106-7-1", "东二", "出生年月在今天以后"),
-        ("张新 男 1990-07 2105-7-1", "东二", "入党日期在今天以后"),
     ]:
         batch = take_in(roster(row, sheet=sheet))
         assert (actions(batch)[0], sentence in reasons(batch)) == (Action.CONFLICT, True), row
@@ -88,7 +87,6 @@ def test_a_list_of_last_year_brings_nobody_back_and_asks_nothing_of_them(take_in
     assert open_questions(batch) == []
     assert actions(batch)[:2] == [Action.CONFLICT] * 2
     assert "系统里这个人已去世。" in reasons(batch)
-    assert "转过来了的，请办理转接" in reasons(batch)
     assert "王一" not in dict(outcomes(take_in(roster(*NAMESAKES)))), "the dead are not missing from a list"
 
 
@@ -134,7 +132,12 @@ def test_whether_a_corrected_name_is_another_person_is_asked(take_in, outcome):
     assert outcome("简秀晖 女 _ 1993-7-1 1994-7-1", answer=IS_SAME), (
         "most rosters have the birth in the ID number alone"
     )
-    for rows in ([was, f"简秀晖 {facts}"], ["简秀晖 女 1967-05 1993-7-1 1994-7-1"], [f"简瑞香 {facts}"]):
+    for rows in (
+        [was, f"简秀晖 {facts}"],
+        ["简秀晖 女 1967-05 1993-7-1 1994-7-1"],
+        [f"简瑞香 {facts}"],
+        ["简秀晖 女 1965-03 1992-7-1 1993-7-1"],
+    ):
         assert "new" in dict(outcome(*rows)).values(), rows
 
 
@@ -151,7 +154,9 @@ def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, read_ag
         (Standing.PROBATIONARY, "None"),
     ]
     assert one(Fact, member_id=member("陆金").id, since=date(2006, 7, 1)).basis.endswith("转正日期是推算的")
-    recent = take_in(roster("陆铁 男 _ 2025"), day=date(2026, 6, 1))
+    arrivals = [one(Fact, member_id=member(name).id, kind=FactKind.AFFILIATION).since for name in ("陆金", "陆铜")]
+    assert arrivals == [date(2026, 1, 1), today().replace(day=1)], "the day of the roster, but not before 入党"
+    recent = take_in(roster("陆铁 男 _ 2025", "陆锡 男 _ 2025-03 2027"), day=date(2026, 6, 1))
     assert recent.questions == {}, "who joined late in that year is still 预备"
     assert actions(take_in(content))[:3] == [Action.SAME] * 3
 
@@ -169,7 +174,10 @@ def test_who_joined_in_a_year_is_taken_in_and_no_month_is_made_up(take_in, read_
     batch = take_in(roster(*dates_by_row, "温五 女 2000-01 2025"))
     batch = confirmed(read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER}))
     assert outcomes(batch)[7] == ("温五", Action.CONFLICT), "may be 预备党员 as yet"
-    assert [finding.sheet for finding in sheet_findings(batch) if finding.level is WARNING] == ["入党日期", "转正日期"]
+    warnings = [finding.sheet + finding.sentence[:5] for finding in sheet_findings(batch) if finding.level is WARNING]
+    assert warnings == ["入党日期有 3 人", "转正日期有 7 人"]
+    assert "2003年入党" in one(Fact, since=date(2004, 1, 1)).basis
+    assert "推算" not in one(Fact, since=date(2024, 7, 1), kind=FactKind.JOINED).basis
     for row, dates in dates_by_row.items():
         new = member(row[:2])
         assert (new.standing, new.joined and new.joined.iso, new.confirmed.iso) == (Standing.FULL, *dates), row

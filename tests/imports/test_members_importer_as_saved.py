@@ -61,10 +61,11 @@ def test_groups_that_are_not_there_yet_are_founded_with_the_roster(take_in, read
     batch = take_in((LISTS / "unknown-party-group.xlsx").read_bytes(), day=date(2026, 12, 1))
     assert batch.questions == {WHETHER_TO_CREATE: [CREATE, LEAVE_OUT]}
     batch = read_again(batch, units={WHETHER_TO_CREATE: LEAVE_OUT})
+    assert batch.questions == {}
     assert "先不编组" in staged_rows(batch)[0].changed["请核对"][1]
     batch = confirmed(read_again(batch, units={WHETHER_TO_CREATE: CREATE}))
-    assert batch.questions == {}
     group = unit("第一党小组")
     assert (member("陆阿青").group_id, group.parent_id, group.kind.label) == (group.id, unit("东二").id, "党小组")
+    assert group.name == "中共西樵镇樵东村东二经济社支部第一党小组"
     rolled_back(batch)
     assert db.session.scalar(select(Unit.id).where(Unit.short_name == "第一党小组")) is None

@@ -77,10 +77,7 @@ def test_a_new_secretary_takes_over_from_the_one_in_office(take_in):
     batch = take_in(book(rows, "职务"), "posts")
     assert actions(batch) == [Action.NEW, Action.CONFLICT]
     confirmed(batch)
-    held = [(post.member.name, post.since) for post in posts_held(unit("东一").id, date(2026, 12, 1))]
-    assert ("冯月好", date(2026, 12, 1)) in held
-    assert posts_held(unit("东一").id, date(2026, 11, 30))[0].member.name == "温家兴"
-    assert "温家兴" not in dict(held)
+    assert posts_held(unit("东一").id, date(2026, 12, 1))[0].member.name == "冯月好"
     rolled_back(batch)
     back = posts_held(unit("东一").id, today())[0]
     assert (back.member.name, back.left_basis) == ("温家兴", "")

@@ -28,12 +28,14 @@ def test_a_corrected_date_leaves_the_decision_and_a_new_one_counts_from_today(ol
 
 
 def test_a_group_that_began_on_the_day_of_the_roster_or_later_is_replaced():
-    stay = Fact(kind=FactKind.GROUP, since=APPROVED, unit_id=8)
+    stay = Fact(kind=FactKind.GROUP, since=APPROVED, unit_id=8, is_rough=True)
     (new,), superseded = corrections([stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
     assert (new.unit_id, new.since, superseded) == (9, APPROVED, [stay])
     home = Fact(kind=FactKind.AFFILIATION, since=TODAY)
-    (former, new), _ = corrections([home, stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
+    past = [Fact(kind=FactKind.GROUP, **{column: TODAY}) for column in ("until", "superseded_at")]
+    (former, new), superseded = corrections([*past, home, stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
     assert (former.since, former.until, new.since) == (APPROVED, date(2026, 12, 19), TODAY)
+    assert (former.is_rough, superseded) == (True, [stay])
 
 
 def test_a_member_whose_affiliation_has_a_last_day_gets_a_group():

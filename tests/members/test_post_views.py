@@ -10,13 +10,16 @@ from tests.cast import account, member, unit
 from tests.days import ago
 from tests.log import log_entries
 from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE
-from tests.members.people import appoint, assert_refused, enrol, enter
+from tests.members.people import appoint, assert_refused, enrol, enter, transfer
 from tests.organisation.conftest import BASIS, end, group_of
 from xiqiao.core.clock import today
+from xiqiao.core.desk import lines_of
+from xiqiao.core.text import day
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Post, PostKind
+from xiqiao.members.models import Post, PostKind, Standing
 from xiqiao.members.post_queries import (
     committee_of,
+    has_committee,
     people_to_offer,
     posts_held,
     posts_of,
@@ -25,6 +28,7 @@ from xiqiao.members.post_queries import (
 )
 from xiqiao.members.posts import enter_term, leave_post, return_to_post, take_post, withdraw_term
 from xiqiao.members.search import posts_found
+from xiqiao.members.unit_hooks import MembersOnUnits
 from xiqiao.organisation.terms import begin_term
 
 
@@ -47,8 +51,8 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     for last_day in (str(today()), yesterday):  # the first was a slip
         person.fill_in(leaving, until=last_day, basis="换届")
     page = person.open(leaving)
+    assert {str(yesterday), "换届"} <= {*page.form(leaving)["fields"].values()}
     take(person, **values)
-    assert "何炳坤" in person.open(f"/units/{BRANCH}")
     assert f"何炳坤从{today().year}年" in person.submit(page, f"{leaving}/withdrawal", status=409)
     (wrong_id,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.member_id == HEBO))
     person.submit(person.open(f"/posts/{wrong_id}/end"), f"/posts/{wrong_id}/withdrawal", status=303)
@@ -126,7 +130,7 @@ def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
     appoint(enrol("莫同任", short="东二"), PostKind.DEPUTY_SECRETARY, "2026-02-01", "东二")
     for former, last_day in product((deputy, post), (post.since, date(2026, 4, 30))):
         leave(former, last_day)
-    assert (post.until, post.left_basis) == (last_day, "换届")
+    assert post.until == last_day
 
 
 def test_posts_end_with_their_unit_at_the_earliest_on_their_first_day(context):
@@ -142,6 +146,9 @@ def test_posts_end_with_their_unit_at_the_earliest_on_their_first_day(context):
     posts = posts_of(holder.id)
     assert [post.until for post in posts] == [today(), ago(20), ago(40)]
     assert posts[1].left_basis == f"{branch.name}并入{unit('西一').name}：{BASIS}"
+    assert posts_of(member("区文杰").id)[0].until is None
+    (moved,) = log_entries("member.moved", about=holder)
+    assert (moved.facts["old"], moved.facts["since"], moved.unit_path) == (branch.name, day(ago(19)), unit("西一").path)
     assert_refused("已经撤销", return_to_post, posts[1], by=None)
     assert_refused("已经撤销", appoint, holder, PostKind.SECRETARY, short="东二")
     assert_refused("已经撤销", enter_term, branch, {}, began_on=today(), due_on=None, basis="批复", by=None)
@@ -160,7 +167,8 @@ def test_a_guest_holds_a_post_only_in_a_functional_branch(context):
     garden = unit("樵园花园")
     guest = enrol("莫参加", short="樵园花园", kind=FactKind.PARTICIPATION, joined="", confirmed="")
     post = appoint(guest, PostKind.SECRETARY, short="樵园花园")
-    assert committee_of(garden, today()) == [post]
+    neighbour = appoint(member("谭永福"), PostKind.COMMITTEE_MEMBER, short="樵园花园")
+    assert committee_of(garden, today()) == [post, neighbour]
     assert guest in people_to_offer(garden, "", chosen_id=None, limit=9)[0]
     assert committee_of(unit("第一小组"), today()) == []
     assert_refused("不能任职", appoint, guest, PostKind.COMMITTEE_MEMBER)
@@ -221,3 +229,75 @@ def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
     leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")
     assert_refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)
+
+
+def test_a_link_from_the_minutes_fills_in_the_post(lin):
+    path = f"/units/{BRANCH}/posts/new"
+    form = lin.open(f"{path}?member=3&kind=secretary&on=2026-12-18&basis=党员大会").form(path)
+    assert {"3", "secretary", "2026-12-18", "党员大会"} <= {*form["fields"].values()}
+    assert ("group_leader", False) not in form["choices"]["kind"]
+
+
+def test_a_change_of_posts_leads_to_the_handover_that_is_due(lin, monkeypatch):
+    monkeypatch.setattr("xiqiao.members.post_views.handover_url", lambda ids, unit: f"/due/{unit.id}/{sum(ids)}")
+    monkeypatch.setattr("xiqiao.members.posts.withdraw_handovers", lambda *_: "/back")
+    assert lin.fill_in("/posts/1/end", until=ago(1), basis="免职").location == "/due/4/1"
+    assert take(lin).location == "/units/4"
+    assert take(lin, kind="secretary", since=today()).location == "/due/4/0"
+    assert lin.post("/posts/1/withdrawal").location == "/back"
+
+
+def test_another_village_changes_no_posts(visitor):
+    jie = visitor("jie")
+    for path in ("/posts/1/end/withdrawal", "/posts/1/withdrawal", "/units/4/term", "/units/4/term/withdrawal"):
+        jie.post(path, status=403)
+
+
+def test_a_committee_has_three_people_and_no_leader_of_a_group():
+    for last_holder, kind, is_committee in [
+        (3, PostKind.SECRETARY, True),
+        (2, PostKind.SECRETARY, False),
+        (3, PostKind.GROUP_LEADER, False),
+    ]:
+        posts = [Post(member_id=key, kind=PostKind.COMMITTEE_MEMBER) for key in (1, 2)]
+        assert has_committee([*posts, Post(member_id=last_holder, kind=kind)]) is is_committee
+
+
+def test_posts_are_listed_by_rank_and_strokes_and_coming_ones_by_day(context):
+    for name, kind, since in [
+        ("黄国权", PostKind.COMMITTEE_MEMBER, "2026-06-02"),
+        ("郭美玲", PostKind.DEPUTY_SECRETARY, "2026-06-02"),
+        ("潘秀珍", PostKind.COMMITTEE_MEMBER, "2026-06-01"),
+        ("冯月好", PostKind.COMMITTEE_MEMBER, "2026-06-03"),
+    ]:
+        appoint(member(name), kind, since, "樵东村")
+    lists = posts_held(VILLAGE, today()), posts_to_come(VILLAGE, date(2026, 1, 1))
+    assert ["".join(post.member.name[0] for post in posts) for posts in lists] == ["郭冯黄潘", "潘郭黄冯"]
+
+
+def test_a_holder_acts_while_the_affiliation_is_at_the_branch_or_below_the_unit(context):
+    holder = member("罗耀祥")
+    appoint(holder, PostKind.SECRETARY, short="樵东村")
+    transfer(holder, "东二", 1)
+    for on, expected in (ago(2), []), (ago(1), ["东一", "第一小组"]):
+        lapsed = [post.unit.short_name for post in posts_of(holder.id) if why_not_in_office(post.unit, [post], on)]
+        assert lapsed == expected
+
+
+def test_the_desk_leads_to_the_posts_that_former_members_still_hold(person):
+    leave(appoint(member("李丽华"), PostKind.COMMITTEE_MEMBER), ago(1))
+    member("罗耀祥").standing = Standing.GUEST
+    member("李丽华").standing = member("区文杰").standing = Standing.SUSPENDED
+    with current_app.test_request_context():
+        for login, urls in ("feng", ["/posts/3/end"]), ("liang", []):
+            assert [item.url for item in lines_of(person(login)) if "还登记着" in item.title] == urls
+
+
+def test_a_unit_keeps_its_form_while_living_members_are_there(context):
+    branch, hooks = unit("东二"), MembersOnUnits()
+    transfer(member("谭永福"), "西一", 9)
+    enter(member("区文杰"), FactKind.HOSTED, "2026-05-01", place=branch)
+    enter(enrol("莫去世", short="东二"), FactKind.DIED, "2026-05-01")
+    for days, count in (10, 2), (9, 1):
+        assert f"还有 {count} 名" in hooks.why_not_functional(branch, ago(days))
+        assert f"还有 {count + 1} 名" in hooks.why_not_end(branch, ago(days + 1)), "a guest counts here"

@@ -57,6 +57,7 @@ def test_a_roster_whose_trace_cannot_be_kept_does_not_leave(visitor, monkeypatch
 
 
 def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor, in_db):
+    in_db(lambda: setattr(one(Member, name="关树根"), "note", "木工"))
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"
     assert len(rows) == 2 + 10 + 1
@@ -64,10 +65,12 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert "林素芬" in rows[-1][0]
     assert "上报区委组织部" in rows[-1][0]
     assert "'麦小苗', '女', '2001-05-04'" in str(rows)
-    assert "支部委员会', '第一小组', '正式党员', '1966-01', '1967-01'" in str(rows)
+    assert "支部委员会', '第一小组', '正式党员', '1966-01', '1967-01', '木工'" in str(rows)
+    assert "'第二小组', '预备党员', '2026-04-15', None" in str(rows)
     assert PHONE not in str(rows)
     assert in_db(lambda: one(Entry, act="member.roster_exported").facts) == {"count": 10, "reason": "上报区委组织部"}
-    assert PHONE in str(cells_of(exported(visitor, with_phone="y")))
+    last_column = [row[-1] for row in cells_of(exported(visitor, with_phone="y"))]
+    assert [*filter(None, last_column)] == ["手机", PHONE]
 
 
 def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strokes(visitor):

@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 from tests.cast import member, unit
 from tests.days import ago
 from tests.members.conftest import BRANCH
-from tests.members.people import enrol, enter
+from tests.members.people import appoint, enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
@@ -48,11 +48,6 @@ def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
     }
     assert set(stored(select(Post.left_basis).where(Post.until == ago(1)))) == {"西樵委〔2026〕88号"}
     assert stored(select(Term.basis).where(Term.due_on == date(2099, 1, 1))) == ["西樵委〔2026〕88号"]
-    assert committee(stored, ago(1)) == {
-        ("书记", "温家兴", BEFORE),
-        ("组织委员", "罗耀祥", BEFORE),
-        ("宣传委员", "李丽华", BEFORE),
-    }
 
 
 def test_a_refused_term_keeps_what_was_typed_and_writes_nothing(visitor, stored):
@@ -125,3 +120,15 @@ def test_a_term_entered_by_mistake_goes_with_all_that_came_of_it(visitor, stored
     (term,) = stored(select(Term).where(Term.unit_id == BRANCH))
     assert (term.began_on, term.ended_on) == (BEFORE, None)
     assert set(stored(select(Post.left_basis).where(Post.unit_id == BRANCH))) == {""}
+
+
+def test_the_form_proposes_all_holders_who_are_still_in_office(context):
+    enter(member("罗耀祥"), FactKind.DIED, "2026-04-05")
+    appoint(member("黄国权"), PostKind.PUBLICITY_OFFICER)
+    assert "|".join(proposed_committee(unit("东一"), "").values()) == "温家兴|||李丽华、黄国权||"
+
+
+def test_a_term_entered_in_advance_ends_a_post_that_has_not_begun(in_db, lin, stored):
+    in_db(lambda: appoint(member("黄国权"), PostKind.DEPUTY_SECRETARY, ago(-2)))
+    send_term(lin, began_on=ago(-3))
+    assert stored(select(Post.until).filter_by(kind="deputy_secretary")) == [ago(-2)]

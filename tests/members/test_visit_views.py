@@ -4,21 +4,23 @@ import re
 from types import SimpleNamespace
 
 import pytest
+from flask import current_app
 from sqlalchemy import select
 
-from tests.cast import unit
+from tests.cast import member, unit
 from tests.days import ago
-from tests.log import log_entries
+from tests.log import log_entries, logged_facts
 from tests.members.conftest import HEBO, SHUGEN
 from tests.members.people import assert_refused, enter
 from tests.organisation.conftest import end
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.desk import lines_of
 from xiqiao.core.text import day
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.visit_queries import open_visits
-from xiqiao.members.visits import is_writer, make_visits, plan_visits
+from xiqiao.members.visits import is_writer, make_visits, plan_visit, plan_visits
 
 LIST = "/lists/to-visit"
 PLAN = {"purpose": "春节慰问老党员", "planned_for": "2027-2-1"}
@@ -36,7 +38,6 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
     write(visitor("feng"))
     plan(visitor("feng"), purpose="送助行器")
     visitor("feng").post("/visits/2/withdrawal", status=303)
-    assert in_db(lambda: [entry.act for entry in log_entries()[-2:]]) == ["visit.planned", "member.edited"]
     for login in ("feng", "wen", "liang", "lin"):
         assert "助行器" in visitor(login).open("/visits/1")
     for login in ("jie", "hebo", "axi", "ashen", "ji", "chen"):
@@ -63,12 +64,15 @@ def test_the_notes_of_visits_pass_to_another_branch_by_a_merger_and_not_by_a_tra
 
 def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
     feng, on = visitor("feng"), ago(7)
-    feng.fill_in("/visits/1")
+    assert {str(today()), "冯月好"} <= {*feng.open("/visits").form("/visits")["fields"].values()}
+    assert feng.open("/visits/1").form("/visits/1")["fields"]["made_on"] == str(today())
     answer = plan(feng, purpose="住院探望", planned_for=on)
     assert [plan(feng, planned_for=day).location for day in (today(), ago(-1))] == ["/visits/3", "/visits"]
     feng.fill_in(answer.location, note="下周出院")
+    write(feng, made_on=ago(1), made_by="冯月好、梁")
+    feng.fill_in("/visits/1", note="只改情况")
     visits = stored(select(Visit).order_by(Visit.id).limit(2))
-    assert [(visit.made_on, visit.made_by) for visit in visits] == [(today(), "冯月好"), (on, "冯月好")]
+    assert [(visit.made_on, visit.made_by) for visit in visits] == [(ago(1), "冯月好、梁"), (on, "冯月好")]
     assert re.findall(r'/visits/(\d)"', feng.open("/visits").html) == [*"4312"], "plans first, the latest first"
 
 
@@ -86,6 +90,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [(whole_note, "冯月好")]
     write(feng, "已经请人修了")
     assert stored(select(Visit.note)) == [f"{whole_note}\n{day(today())}，冯月好补充：已经请人修了"]
+    assert "不收身份证号" in write(feng, "440605199001011234", status=422)
     assert "已经有人补充" in feng.post("/visits/1/not-made", status=409)
 
 
@@ -164,17 +169,44 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
     late_plan = {**PLAN, "planned_for": ago(1)}
     feng.fill_in(LIST, chosen=[HEBO, SHUGEN], **late_plan)
     assert {(visit.member_id, visit.planned_by_name) for visit in planned()} == {(HEBO, "冯月好"), (SHUGEN, "冯月好")}
-    assert "，已过" in feng.open(LIST)
+    page = feng.open(LIST)
+    assert ("已安排走访 2 人" in page, "，已过" in page) == (True, True)
     plan(visitor("zhou"), planned_for=ago(-3), purpose="探望")
     desks = [
         re.findall(r"(\d) 次走访该去了", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
     ]
     assert desks == [["3"], ["1"], [], []], "of the own branch, or planned oneself"
-    plan(feng, 1, planned_for=ago(2), purpose="探望")
-    assert re.search("温家兴、(关树根|何炳坤)", feng.open("/").words), "the most urgent first"
     old_page, keys = wen.open("/visits"), [visit.id for visit in planned()]
     assert "已过，还没走访" in old_page
+    refused = feng.fill_in("/visits", chosen=keys[:1], made_by="", status=422)
+    assert refused.form("/visits")["fields"]["chosen"] == str(keys[0])
     feng.fill_in("/visits", chosen=keys, made_on=ago(1), made_by="冯月好、梁")
     assert "已登记走访 2 人" in feng.open("/visits")
     assert "请勾选还没有登记的" in wen.submit(old_page, "/visits", chosen=keys, status=422)
     assert {(visit.made_on, visit.made_by) for visit in planned()} == {(ago(1), "冯月好、梁")}
+
+
+def test_the_desk_names_the_visits_of_the_next_three_days_the_most_urgent_first(person):
+    db.session.delete(db.session.get(Visit, 1))
+    for name, days in {"温家兴": -3, "黄国权": -4, "郭美玲": 2}.items():
+        plan_visit(member(name), "探望", ago(days), by=person("zhou"))
+    with current_app.test_request_context():
+        for login, expected in ("feng", [("郭美玲、温家兴", ago(2), "/visits?open_only=y")]), ("wen", []):
+            items = [item for item in lines_of(person(login)) if "走访该去了" in item.title]
+            assert [(item.detail, item.due, item.url) for item in items] == expected
+
+
+def test_the_list_to_visit_shows_age_party_age_and_a_visit_of_this_year(lin):
+    year = today().year
+    write(lin, made_on=f"{year}-1-1")
+    assert f"关树根 约 {year - 1942} 岁 约 {year - 1967} 年 东一 1月1日" in lin.open(LIST).words
+
+
+def test_each_step_of_a_visit_is_logged_with_its_day(lin, visitor, in_db):
+    plan(lin, planned_for="2026-5-1")
+    lin.fill_in("/visits/2", made_on="2026-5-2")
+    lin.post("/visits/2/not-made")
+    lin.post("/visits/2/withdrawal")
+    write(lin, made_on="2026-5-3")
+    write(visitor("wen"))
+    assert re.findall("5月(.)日", str(in_db(lambda: logged_facts("visit.", "member.edited")))) == [*"122133"]

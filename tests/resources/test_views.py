@@ -275,11 +275,13 @@ def test_a_closed_place_former_choices_and_an_ended_unit_stay_when_editing(visit
     place = read_row(Place, id=read_row(Stop, id=1).place_id)
     with in_db:
         close_on(place.name, ago(1))
+        close_on("东一经济社党群服务站", ago(1))
         one(Route, id=1).theme = "旧主题"
         end_unit(unit("东一"), unit("东二"), on=today(), basis="批复", by=account("lin"))
         lecturer = db.session.scalar(all_lecturers().where(Lecturer.id == 1))
         lecturer.unit, lecturer.audiences = unit("东一"), ("军营",)
-    for path in ("/stops/1/edit", "/routes/1/edit", "/lecturers/1/edit"):
+        one(Place, id=7).unit = lecturer.unit
+    for path in ("/stops/1/edit", "/routes/1/edit", "/lecturers/1/edit", "/places/7/edit"):
         visitor("lin").fill_in(path)
     assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
     assert read_row(LecturerAudience, lecturer_id=1).audience == "军营"
