@@ -27,6 +27,7 @@ from tests.journeys.hands import type_over
 from tests.journeys.server import Server
 from tests.visitor import Visitor
 from xiqiao.accounts.devices import DEVICE_COOKIE
+from xiqiao.demo import PASSWORD
 
 SCREENSHOTS = Path(__file__).parent.parent / "screenshots"
 PHOTOGRAPHS = os.environ.get("PHOTOGRAPHS") == "1"
@@ -289,6 +290,13 @@ def let_in(context: BrowserContext, house: Server, login: str) -> None:
         "expires": time.time() + 3600,
     }
     context.add_cookies([session, device])
+
+
+def sign_in_again(page: Page, password: str = PASSWORD) -> None:
+    """Answer the dialog that appears when a sign-in has ended."""
+    dialog = page.get_by_role("dialog", name="请重新登录")
+    dialog.get_by_label("密码").fill(password)
+    dialog.get_by_role("button", name="登录", exact=True).click()
 
 
 def measures(size: str) -> Any:

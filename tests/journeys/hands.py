@@ -1,7 +1,4 @@
-"""How long a person's hands would take: the keystroke-level model (Card, Moran, Newell), added up at a real page.
-
-The browser itself types at once; what is counted is what a person has to press, point at and think of.
-"""
+"""Typing as people do, with an input method, and photographs to upload."""
 
 from __future__ import annotations
 
@@ -11,90 +8,7 @@ import re
 from PIL import Image
 from playwright.sync_api import Locator, Page, expect
 
-#: Seconds: a key of an average typist; pointing and clicking with the way there and back; a pause to think.
-KEY, CLICK, THINK = 0.28, 1.1, 1.35
-#: Keys for one Chinese character: three letters of its sound and the choice, no word completed by the input method.
-KEYS_OF_A_CHARACTER = 4
 ASCII_OR_NOT = re.compile(r"[\x00-\x7f]+|[^\x00-\x7f]+")
-
-
-class Hands:
-    """Wraps what one does at a page; `seconds` is the sum so far."""
-
-    def __init__(self, page: Page) -> None:
-        self.page, self.keys, self.clicks, self.pauses, self.characters = page, 0, 0, 0, 0
-
-    @property
-    def seconds(self) -> float:
-        return KEY * self.keys + CLICK * self.clicks + THINK * self.pauses
-
-    def __str__(self) -> str:
-        return f"{self.clicks} clicks, {self.characters} characters, {self.keys} keys, {self.seconds:.0f} s"
-
-    def click(self, target: Locator) -> None:
-        """Something that one has in mind already: a link or a button that follows from what was done."""
-        target.click()
-        self.clicks += 1
-
-    def decide(self, target: Locator) -> None:
-        """Click one of several, after a thought."""
-        self.click(target)
-        self.pauses += 1
-
-    def key(self, name: str) -> None:
-        self.page.keyboard.press(name)
-        self.keys += 1
-
-    def decide_by_key(self, name: str) -> None:
-        self.key(name)
-        self.pauses += 1
-
-    def repeat_key(self, name: str, times: int) -> None:
-        """Press a key several times after one pause for thinking, as in a list of fixed order (rule 2 of the model)."""
-        self.pauses += 1
-        for _ in range(times):
-            self.key(name)
-
-    def write(self, field: Locator, text: str) -> None:
-        """Click into a field, think, and type it letter by letter."""
-        self.decide(field)
-        self._type(field, text)
-
-    def write_anew(self, field: Locator, text: str) -> None:
-        """Replace the text of a field by keys: Ctrl+A, then the text."""
-        self.decide(field)
-        self.page.keyboard.press("Control+A")
-        self.keys += 2
-        self._type(field, text)
-
-    def write_here(self, field: Locator, text: str) -> None:
-        """Think, and type it where the cursor stands already."""
-        expect(field).to_be_focused()
-        self.pauses += 1
-        self._type(field, text)
-
-    def write_next(self, field: Locator, text: str) -> None:
-        """Press Tab, think, and type it: the field is the next one."""
-        self.key("Tab")
-        self.write_here(field, text)
-
-    def paste_here(self, field: Locator, text: str) -> None:
-        """Think, and press Ctrl+V where the cursor stands: what was written elsewhere is on the clipboard."""
-        expect(field).to_be_focused()
-        self.pauses += 1
-        self.page.keyboard.insert_text(text)
-        self.keys += 2
-
-    def check(self, field: Locator, text: str) -> None:
-        """Read what the page filled in: a thought, and no key."""
-        expect(field).to_have_value(text)
-        self.pauses += 1
-
-    def _type(self, field: Locator, text: str) -> None:
-        field.focus()
-        type_text(self.page, text)
-        self.characters += len(text)
-        self.keys += sum(1 if letter.isascii() else KEYS_OF_A_CHARACTER for letter in text)
 
 
 def go_on(field: Locator, text: str) -> None:
@@ -106,6 +20,13 @@ def go_on(field: Locator, text: str) -> None:
 def type_over(field: Locator, text: str) -> None:
     """Replace the text of a field."""
     field.select_text()
+    type_text(field.page, text)
+
+
+def tab_to(field: Locator, text: str) -> None:
+    """Type into a field that must be the next one."""
+    field.page.keyboard.press("Tab")
+    expect(field).to_be_focused()
     type_text(field.page, text)
 
 

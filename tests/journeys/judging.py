@@ -147,6 +147,12 @@ def line(person, text):
     expect(person.page.locator("[data-queue-line]:visible").first).to_contain_text(text)
 
 
+def hands_in(person):
+    """Submit the sheet that the page of the day shows."""
+    person.press("提交")
+    expect(person.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已交 ")
+
+
 #: 扣分, 分档, 是否 and a typed figure; each comes to a mark by one tap or a digit.
 SHORT = (
     deduct("1", "场所面积与安全", 30, 10, "容纳 20 人以上开会；消防用电有隐患每处扣 10"),

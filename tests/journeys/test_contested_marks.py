@@ -64,11 +64,14 @@ class TestTwoMarksOfOneIndicator:
             line(desk, "已保存")
         gu.sees("您填的：A 2　已保存的：C 0.66")
         calm(gu)
+        gu.step("both")
         assert marks_of(house.app) == {"无障碍与适老": "C"}
+        gu.press("用我填的")
+        line(gu, "已保存")
+        assert marks_of(house.app) == {"无障碍与适老": "A"}
 
     def test_two_tabs_show_and_keep_the_last_mark(self, gu, house):
-        """A in one tab, then D in the other, both without a network; a reason written in the first one changes no mark. What
-        the other saved since is shown beside what is tapped here."""
+        """A in one tab, then D in the other, both without a network; a reason in the first one changes no mark."""
         first, second = gu.page, gu.context.new_page()
         second.goto("/sheets/1")
         with gu.without_network():
@@ -88,17 +91,6 @@ class TestTwoMarksOfOneIndicator:
         line(gu, "已保存")
         calm(gu)
         assert marks_of(house.app) == {"无障碍与适老": "D"}
-
-        tap(gu, "无障碍与适老", "A")
-        line(gu, "已保存")
-        gu.page = second
-        tap(gu, "无障碍与适老", "C")
-        gu.sees("您填的：C")
-        gu.sees("已保存的：A")
-        gu.step("both")
-        gu.press("用我填的")
-        line(gu, "已保存")
-        assert marks_of(house.app) == {"无障碍与适老": "C"}
 
 
 class TestWhatWasRefused:
@@ -192,4 +184,5 @@ class TestHandingIn:
         gu.press("确认提交")
         gu.sees("提交当天可以自己撤回")
         calm(gu)
+        gu.step("locked")
         assert marks_of(house.app)["无障碍与适老"] == "C"

@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.journeys.browser_user import PHONE
+from tests.journeys.browser_user import PHONE, sign_in_again
 from xiqiao.demo import PASSWORD
 from xiqiao.home.suggestions import Suggestion
 
@@ -37,8 +37,7 @@ def test_a_long_text_survives_an_expired_sign_in(walker, house):
 
     house.end_sessions("mai")
     feng.press("提交")
-    dialog.get_by_label("密码").fill("another-persons-words")
-    dialog.get_by_role("button", name="登录", exact=True).click()
+    sign_in_again(feng.page, "another-persons-words")
     expect(dialog.get_by_role("alert")).to_contain_text("账号或密码不对")
     expect(feng.field("您的意见或建议")).to_have_value(LONG)
 
@@ -63,12 +62,10 @@ def test_a_late_refusal_does_not_end_the_new_sign_in(walker, house):
         feng.page.evaluate(f"() => {{ {ask % '/matters'}; htmx.ajax('GET', '/matters', '#main'); }}")
         assert given.wait(20)
         feng.page.evaluate(f"() => {{ xiqiao.asSignedIn(() => {ask % '/meetings'}); }}")
-        dialog = feng.page.get_by_role("dialog", name="请重新登录")
-        dialog.get_by_label("密码").fill(PASSWORD)
-        dialog.get_by_role("button", name="登录", exact=True).click()
+        sign_in_again(feng.page)
         feng.sees("已重新登录")
     feng.sees("请再按一次刚才的按钮")
-    expect(dialog).to_have_count(0)
+    expect(feng.page.get_by_role("dialog")).to_have_count(0)
     feng.fill("您的意见或建议", LONG)
     feng.press("提交")
     feng.sees("已提交，党建办答复后会显示在这里。")

@@ -8,18 +8,15 @@ from playwright.sync_api import BrowserContext, Page, expect
 from sqlalchemy import select
 
 from tests.appraisal.results import announced, upheld
-from tests.appraisal.rounds import JUDGES, judge_account
+from tests.appraisal.rounds import JUDGES
 from tests.browser import chromium
-from tests.journeys.browser_user import PHONE, let_in
+from tests.journeys.browser_user import PHONE, let_in, sign_in_again
 from tests.journeys.conftest import ARGUMENTS
 from tests.journeys.hands import noisy_photograph
-from tests.journeys.judging import SHORT, calm, line, marks_of, prepare, rate, tap
-from xiqiao.accounts.authentication import set_password
+from tests.journeys.judging import SHORT, calm, hands_in, line, marks_of, prepare, rate, tap
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import PASSWORD
 
 
 @contextmanager
@@ -81,9 +78,7 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         page.get_by_role("link", name="站点").click()
         expect(page.get_by_text("△ 交了，等网络")).to_be_visible()
         page.context.set_offline(False)
-        door = page.get_by_role("dialog")  # a judge's sign-in ends with the browser
-        door.get_by_label("密码").fill(PASSWORD)
-        door.get_by_role("button", name="登录", exact=True).click()
+        sign_in_again(page)  # a judge's sign-in ends with the browser
         expect(page.get_by_text("✓ 已交")).to_have_count(2)
         expect(page.get_by_role("heading", name="都评完了")).to_be_visible()
     assert house.ask(select(ScoreSheet.state).order_by(ScoreSheet.station_id)) == [SheetState.SUBMITTED] * 2
@@ -95,14 +90,12 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
 def test_a_sheet_returned_after_an_objection_says_why(walker, house):
     with house.app.app_context():
         round_, _ = announced()
-        set_password(judge_account(JUDGES[1]), PASSWORD, act="account.activated", at=now())
         upheld(round_.id)
         db.session.commit()
     judge = walker(JUDGES[1], size=PHONE).open("/sheets/day#s1-done")  # as the page was left
     expect(judge.page.locator("fieldset.score-card:visible")).to_have_count(1)
     expect(judge.page.locator("form:visible .ready")).to_contain_text("退回：异议成立，请重看")
-    judge.press("提交")
-    expect(judge.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+    hands_in(judge)
     judge.follow("站点")
     expect(judge.page.locator("[data-go]:visible")).to_have_text("看一看")
     expect(judge.page.get_by_text("退回：").locator("visible=true")).to_have_count(0)
@@ -151,9 +144,7 @@ def test_marks_refused_before_the_sign_in_are_sent_after_it(walker, house):
         tap(gu, "场所面积与安全", "不扣")
         assert given.wait(20)
         gu.page.evaluate("window.dispatchEvent(new Event('online'))")
-        door = gu.page.get_by_role("dialog")
-        door.get_by_label("密码").fill(PASSWORD)
-        door.get_by_role("button", name="登录", exact=True).click()
+        sign_in_again(gu.page)
         gu.sees("已重新登录")
     line(gu, "已保存")
     expect(gu.page.get_by_role("dialog")).to_have_count(0)
@@ -178,8 +169,7 @@ def test_a_mark_changed_elsewhere_is_seen_before_the_sheet_is_handed_in(walker, 
     phone_user.sees("△ 没交上。这张表在别处改过。请看一看，再提交。")
     phone_user.press("改一改")
     expect(phone_user.page.get_by_role("radio", name="B 19.8").locator("visible=true")).to_be_checked()
-    phone_user.press("提交")
-    expect(phone_user.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+    hands_in(phone_user)
     assert marks_of(house.app)["无障碍与适老"] == "B"
 
 
@@ -216,15 +206,13 @@ def test_two_phones_of_one_judge(walker, house):
     first.page.get_by_role("button", name="不规范").locator("visible=true").first.click()
     line(first, "已保存")
     expect(first.page.locator("[data-done]:visible")).to_have_text("4")
-    first.press("提交")
-    expect(first.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+    hands_in(first)
     assert marks_of(house.app)["场所面积与安全"] == "20"
     calm(first)
 
     first.page.get_by_role("link", name="下一站").click()
     rate(first.page)
-    first.press("提交")
-    expect(first.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已交 ")
+    hands_in(first)
     second.page.clock.fast_forward(60_000)
     second.follow("站点")
     expect(second.page.get_by_text("✓ 已交 ").locator("visible=true")).to_have_count(2)

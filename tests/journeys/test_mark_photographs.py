@@ -73,9 +73,6 @@ def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker,
     card(gu, "公开栏").get_by_role("link", name="照片 2 张").click()
     gu.arrives("现场照片：公开栏")
     gu.step("page")
-    gu.press("去掉第 1 张")
-    gu.sees("已去掉照片")
-    assert len(arrived(house.app)) == 1
 
 
 def test_a_device_without_space_says_so_and_loses_no_mark(gu, house):

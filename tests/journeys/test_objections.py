@@ -5,8 +5,6 @@ from playwright.sync_api import expect
 from tests.appraisal.results import announced
 from xiqiao.core.db import db
 
-MINUTE = "纪要〔2026〕5号"
-
 
 def test_an_objection_and_its_faults_appear_where_it_was_written(walker, house):
     with house.app.app_context():

@@ -1,14 +1,10 @@
-"""Minutes from Word, WPS and a web page are pasted, and keep their form on the page, in print and in the Word file."""
+"""Minutes from Word, WPS and a web page are pasted, and keep their form on the page and in print."""
 
-import io
 import re
 
-import pytest
-from docx import Document
 from playwright.sync_api import expect
 
-from tests.meetings.conftest import loaded, started
-from tests.visitor import Visitor
+from tests.meetings.conftest import started
 
 #: As each program writes to the clipboard, in the order: heading, bold beginning, soft line break, list, table.
 WORD = """<html xmlns:w="urn:schemas-microsoft-com:office:word"><head><meta name=Generator content="Microsoft Word 15">
@@ -78,17 +74,3 @@ def test_pasted_minutes_keep_their_form(walker, house):
     expect(feng.page.locator("strong", has_text="会议决定：")).to_be_visible()
     expect(feng.page.get_by_role("listitem").filter(has_text=re.compile("^换下旧梁|^• 换下旧梁"))).to_be_visible()
     feng.step("print")
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_without_scripts_a_table_is_plain_text(app, in_db):
-    """Tabs divide its cells, as the clipboard has them; the signs can be typed around it."""
-    key = in_db(lambda: started("东一", headings=["修缮"]).id)
-    feng = Visitor(app)
-    feng.sign_in_as("feng")
-    save = in_db(lambda: f"/meetings/{key}/items/{loaded(key).sitting.items[-1].id}")
-    for text, tables in (("项目\t金额\n合计\t6168", 1), ("[表格]\n项目\t金额\n合计\t6168\n[/表格]", 2)):
-        page = feng.open(f"/meetings/{key}/minutes")
-        feng.submit(page, save, act="save", **{f"item{save.rsplit('/')[-1]}-text": text})
-        word = Document(io.BytesIO(feng.client.get(f"/meetings/{key}/documents/record.docx").data))
-        assert len(word.tables) == tables

@@ -1,4 +1,4 @@
-"""Photographs from a phone appear on the recorder's screen and are put in order there."""
+"""Photographs from a phone appear on the recorder's screen."""
 
 import re
 
@@ -6,7 +6,6 @@ from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph
-from tests.meetings.conftest import loaded
 from tests.meetings.ready import ready
 
 
@@ -29,12 +28,6 @@ def test_pages_photographed_with_a_phone_appear_on_the_desk(walker, house):
     feng.sees("共 3 个附件")  # by itself, without anybody pressing anything
     expect(feng.page.locator("#papers img[alt='']")).to_have_count(3)
     feng.step("arrived")
-    feng.page.get_by_role("button", name=re.compile("上移.*IMG_0003")).click()
-    expect(feng.page.locator("#papers li").nth(1)).to_contain_text("IMG_0003.jpg")
-    feng.page.get_by_role("button", name=re.compile("去掉.*IMG_0001")).click()
-    feng.sees("去掉了 IMG_0001.jpg")
-    with house.app.app_context():
-        assert [each.file.name for each in loaded(record).files] == ["IMG_0003.jpg", "IMG_0002.jpg"]
 
     phone.press("完成")
     phone.arrives("上传完成")

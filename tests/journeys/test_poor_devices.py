@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
-from tests.journeys.judging import SHORT, begun, calm, line, marks_of, prepare, rate, tap
+from tests.journeys.judging import SHORT, begun, calm, hands_in, line, marks_of, prepare, rate, tap
 
 
 def test_marks_are_saved_without_a_store_on_the_device(walker, house):
@@ -53,8 +53,7 @@ def test_a_hanging_store_confuses_no_stations(walker, house):
     expect(gu.page.locator("fieldset.score-card:visible")).to_have_count(4)
     gu.open("/sheets/day#s1")
     rate(gu.page)
-    gu.press("提交")
-    expect(gu.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+    hands_in(gu)
     gu.page.get_by_role("link", name="下一站").click()
     rate(gu.page)
     line(gu, "已保存")

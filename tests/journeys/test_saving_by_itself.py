@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.journeys.browser_user import sign_in_again
 from tests.journeys.hands import type_chinese, type_over
 from tests.meetings.conftest import loaded, started
-from xiqiao.demo import PASSWORD
 
 UNSAVED = "没有保存（内容留在这里，会再试）"
 ALL = "xiqiao.storeAll().then(forms => forms.map(form => form.getAttribute('action')))"
@@ -94,7 +94,8 @@ def test_saving_and_signing_in_wait_for_the_end_of_a_word(walker, house, record,
     sent = []
     feng.page.on("request", lambda request: sent.append(request.post_data or ""))
     feng.field("内容").click()
-    type_chinese(feng.page, ("xuexi", "学习"), ("wenjian", "文件"), pause=2.3)
+    type_chinese(feng.page, ("xuexi", "学习"))
+    type_chinese(feng.page, ("wenjian", "文件"), pause=2.3)
     expect(feng.page.locator("#items .saved")).to_be_visible()
     assert item().text == "学习文件"
     assert not [each for each in sent if "xue" in each or "wen" in each]
@@ -107,8 +108,7 @@ def test_saving_and_signing_in_wait_for_the_end_of_a_word(walker, house, record,
     expect(dialog).to_be_visible()
     expect(feng.field("内容")).to_have_value("学习文件讨论")
     dialog.get_by_label("密码").dispatch_event("keydown", {"key": "Escape", "isComposing": True})  # gives up a word
-    dialog.get_by_label("密码").fill(PASSWORD)
-    dialog.get_by_role("button", name="登录", exact=True).click()
+    sign_in_again(feng.page)
     expect(feng.page.locator("#items .saved")).to_be_visible()
     expect(feng.field("内容")).to_be_focused()
     assert item().text == "学习文件讨论"

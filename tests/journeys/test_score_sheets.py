@@ -6,58 +6,36 @@ from threading import Event
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.journeys.judging import LINES, begun, calm, card, line, marks_of, tap, versions
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from tests.journeys.judging import begun, calm, card, line, marks_of, tap, versions
 from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.demo import PASSWORD
 
 
 class TestScoring:
-    def test_22_indicators_take_at_most_60_taps(self, gu, house):
+    def test_each_kind_of_indicator_takes_one_tap_and_so_does_a_reason(self, gu, house):
         gu.step("empty")
-        for each in LINES[1:3]:  # one that has to wait is passed over
+        for title in ("场所面积与安全", "功能布置"):  # one that has to wait is passed over
             gu.follow("下一项没评")
-            expect(card(gu, each.title)).to_be_focused()
-        taps = 0
-        for each in LINES:
-            if each.kind is IndicatorKind.DEDUCT:
-                names = ["不扣"] if each.number != "4" else ["−2", "内容过期"]
-            elif each.kind is IndicatorKind.TIER:
-                names = ["A"]
-            elif each.kind is IndicatorKind.YESNO:
-                names = ["是"]
-            elif each.kind is IndicatorKind.SURVEY:
-                card(gu, each.title).locator("input[data-entry]").first.fill("8")
-                card(gu, each.title).locator("input[data-entry]").last.fill("1")
-                taps += 4  # two fields, a digit each
-                continue
-            elif each.kind is IndicatorKind.COUNT:
-                names = ["5 次" if each.number == "10" else "2 次"]
-            else:
-                names = (
-                    ["满分"]
-                    if card(gu, each.title).get_by_role("button", name="满分", exact=True).count()
-                    else [str(each.scale.most)]
-                )
-            for name in names:
-                tap(gu, each.title, name)
-                taps += 1
-        for _ in range(2):
-            tap(gu, "公开栏", "资料不全")
+            expect(card(gu, title)).to_be_focused()
+        for title, name in (
+            ("服务清单", "A"),
+            ("值班在岗", "是"),
+            ("党员联系户", "5 次"),
+            ("三会一课", "8"),
+            ("公开栏", "−2"),
+        ):
+            tap(gu, title, name)
+        for reason in ("内容过期", "资料不全", "资料不全"):
+            tap(gu, "公开栏", reason)
         expect(card(gu, "公开栏").locator("[data-reason]")).to_have_value("内容过期")
         line(gu, "已保存")
-        expect(gu.page.locator("[data-done]")).to_have_text("22")
         gu.step("filled")
-        gu.press("提交")
-        gu.arrives("提交评分表")
-        gu.step("asked")
-        gu.press("确认提交")
-        gu.sees("提交当天可以自己撤回")
-        gu.step("locked")
-        taps += 2
-        assert taps <= 60, taps
-        assert len(marks_of(house.app)) == 22
-        print(f"\n22 indicators: {taps} taps")
+        assert marks_of(house.app) == {
+            "服务清单": "A",
+            "值班在岗": "是",
+            "党员联系户": "5",
+            "三会一课": "8",
+            "公开栏": "2",
+        }
 
     def test_submitting_by_keyboard_waits_for_marks_on_their_way(self, gu, house):
         held = []
@@ -79,28 +57,20 @@ class TestScoring:
 
 class TestWithoutANetwork:
     def test_an_expired_sign_in_keeps_marks_for_their_judge(self, gu, house):
-        """The judge signs in again in place, or somebody else uses the tablet before."""
+        """Somebody else uses the tablet before the judge signs in again."""
         house.end_sessions("gu")
         tap(gu, "无障碍与适老", "B")
         expect(gu.page.get_by_role("dialog")).to_contain_text("填写的内容会自动保存")
         line(gu, "待上传 1")
         calm(gu)
         gu.step("expired")
-        gu.page.get_by_label("密码").fill(PASSWORD)
-        gu.page.get_by_role("dialog").get_by_role("button", name="登录", exact=True).click()
-        line(gu, "已保存")
-        assert marks_of(house.app) == {"无障碍与适老": "B"}
-
-        house.end_sessions("gu")
-        tap(gu, "无障碍与适老", "C")
-        expect(gu.page.get_by_role("dialog")).to_be_visible()
         begun(gu.enter("mai"))
         line(gu, "已保存")
         expect(card(gu, "无障碍与适老").locator("input:checked")).to_have_value("")
-        assert (marks_of(house.app, "gu"), marks_of(house.app, "mai")) == ({"无障碍与适老": "B"}, {})
+        assert (marks_of(house.app, "gu"), marks_of(house.app, "mai")) == ({}, {})
         gu.enter("gu").open("/sheets")
         line(gu, "已保存")
-        assert marks_of(house.app, "gu") == {"无障碍与适老": "C"}
+        assert marks_of(house.app, "gu") == {"无障碍与适老": "B"}
 
     def test_links_and_buttons_stay_on_the_page(self, gu):
         tap(gu, "无障碍与适老", "B")

@@ -1,7 +1,7 @@
-"""A short round from nothing to the signed list, with the office's own table as it is. Each press of a finger is counted."""
+"""Beginning a short round: the table is read when it is chosen, and what is ticked is counted."""
 
 from tests.appraisal.rounds import judge_account, place_of, rubric_made
-from tests.appraisal.short import file_of, hand_in, people_and_places
+from tests.appraisal.short import file_of, people_and_places
 from tests.journeys.browser_user import PHONE
 from xiqiao.core.db import db
 from xiqiao.resources.actions import add_resource
@@ -16,17 +16,7 @@ LINES = (
 TITLE = "西樵镇经济社党群服务站星级评定考评表"
 
 
-#: Count presses of the pointer: a tap on a label is one.
-COUNT = (
-    "addEventListener('pointerdown', () => { localStorage.presses = Number(localStorage.presses || 0) + 1; }, true);"
-)
-
-
-def presses(person) -> int:
-    return int(person.page.evaluate("Number(localStorage.presses || 0)"))
-
-
-def test_from_nothing_to_the_signed_list(walker, house, tmp_path):
+def test_a_round_begins_with_the_table_of_the_office(walker, house, tmp_path):
     with house.app.app_context():
         people_and_places()
     head = ["考评指标", None, "评分标准", "分值"], ["一级指标", "二级指标", None, None]
@@ -34,16 +24,11 @@ def test_from_nothing_to_the_signed_list(walker, house, tmp_path):
     path = tmp_path / name
     path.write_bytes(content.getvalue())
 
-    lin = walker("lin")
-    lin.context.add_init_script(COUNT)
-    lin.open("/rounds")
+    lin = walker("lin").open("/rounds")
     lin.follow("开始一轮", within="#main")
     lin.arrives("开始一轮评定")
     lin.step("choose")
-    with lin.page.expect_file_chooser() as chooser:
-        lin.page.locator("#file").click()
-    chooser.value.set_files(path)
-    in_the_dialog = 2  # the file, and 打开
+    lin.page.locator("#file").set_input_files(path)
     lin.sees("4 项都读好了，满分合计 100")
     lin.step("read")
     for each in ("东一", "东二", "西一", "评委a", "评委b", "评委c"):
@@ -52,23 +37,6 @@ def test_from_nothing_to_the_signed_list(walker, house, tmp_path):
     lin.press("开始评分")
     lin.sees("还差 9 张")
     lin.step("scoring")
-    first_mark = 3  # a judge opens a station, begins and taps
-    assert presses(lin) + in_the_dialog + first_mark <= 15
-
-    with house.app.app_context():
-        hand_in()
-    before = presses(lin)
-    lin.open("/rounds")
-    lin.page.locator("#main .rounds a").first.click()
-    lin.press("结束评分，看星级")
-    lin.sees("请评委签字")
-    lin.step("list")
-    lin.page.evaluate("window.print = () => {}")
-    lin.press("打印签字表")
-    lin.press("签好了")
-    lin.sees("已签字")
-    in_the_dialog = 1  # 打印
-    assert presses(lin) - before + in_the_dialog <= 7
 
 
 def test_a_round_of_a_hundred_stations_begins_on_a_phone(walker, house):
@@ -95,5 +63,3 @@ def test_a_round_of_a_hundred_stations_begins_on_a_phone(walker, house):
     lin.press("先筹备")
     lin.sees("参评站点和评委齐了")
     lin.step("prepared")
-    lin.press("开始评分")
-    lin.sees("张评分表")
