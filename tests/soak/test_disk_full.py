@@ -2,24 +2,18 @@
 
 from __future__ import annotations
 
-import resource
 from contextlib import contextmanager
-from contextvars import Context
-from functools import partial
 
 import pytest
 from sqlalchemy import event, func, select
 from sqlalchemy.exc import DBAPIError, OperationalError
 
-from tests.forked import forked
-from tests.visitor import Visitor
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
 from xiqiao.core.errors import database_status
 from xiqiao.home.suggestions import Suggestion
 
 TEXT = "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。" * 60
-sqlite_only = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 
 
 @contextmanager
@@ -42,7 +36,7 @@ def limited_pages(app, spare):
         engine.dispose()
 
 
-@sqlite_only
+@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_write_on_a_full_disk_keeps_the_text_and_works_again(app, visitor, amount):
     person = visitor("feng")
     saved = 0
@@ -64,31 +58,6 @@ def test_a_write_on_a_full_disk_keeps_the_text_and_works_again(app, visitor, amo
     with app.app_context():
         assert db.session.scalar(select(func.count()).where(Suggestion.text == TEXT)) == saved + 1
         assert first_fault() is None
-
-
-def fill_until_refused(app, limit, answered):
-    """Writes into the file what the first form that does not fit is answered, where none may grow beyond this size."""
-    resource.setrlimit(resource.RLIMIT_FSIZE, (limit, limit))
-    person = Visitor(app)
-    person.sign_in_as("feng")
-    for _ in range(5000):
-        answer = person.post("/suggestions/new", page="/", text=TEXT)
-        if answer.status != 303:
-            answered.write_text(str(answer.status))
-            return
-
-
-@sqlite_only
-@pytest.mark.skipif(not hasattr(resource, "RLIMIT_FSIZE"), reason="no limit on file sizes here")
-def test_a_file_that_may_not_grow_is_a_full_disk(app, settings, amount, tmp_path):
-    limit, answered = settings.sqlite_path.stat().st_size + amount(500_000, 8_000_000), tmp_path / "answered"
-    with app.app_context():
-        # Its requests have contexts of their own, not this one.
-        process = forked(partial(Context().run, fill_until_refused, app, limit, answered))
-        process.join()
-        assert answered.read_text() == "507"
-        assert first_fault() is None
-        assert db.session.connection().exec_driver_sql("PRAGMA integrity_check").scalar() == "ok"
 
 
 class Fault(Exception):

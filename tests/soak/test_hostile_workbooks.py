@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import io
 import random
-import time
 
 import pytest
 from sqlalchemy import select, text
@@ -39,7 +38,7 @@ class Sender:
     """Uploads as somebody who may, has it read as the worker does, and looks at all that comes of it."""
 
     def __init__(self, app) -> None:
-        self.app, self.faults, self.counts = app, [], {"refused": 0, "failed": 0, "ready": 0}
+        self.app, self.faults = app, []
         self.people = {login: Visitor(app) for login in set(KINDS.values())}
         self.tokens = {}
         for login, person in self.people.items():
@@ -56,7 +55,6 @@ class Sender:
         with client.post(f"/imports/{kind}/new", data=body, content_type=form) as answer:
             status, location = answer.status_code, answer.headers.get("Location", "")
         if status != 303:
-            self.counts["refused"] += 1
             self.judge(what, status, cpu() - begun)
             return
         key = int(location.rsplit("/", 1)[1])
@@ -65,10 +63,8 @@ class Sender:
             state = db.session.scalars(select(Batch.state).where(Batch.id == key)).one()
             db.session.rollback()
         if state is BatchState.FAILED:
-            self.counts["failed"] += 1
             self.judge(what, 200, cpu() - begun)
         else:
-            self.counts["ready"] += 1
             self.judge(what, 200 if state is BatchState.READY else 500, 0)
         for path in ("", "?action=error", "?number=2", "/findings", "/progress"):
             self.judge(what, client.get(f"/imports/batches/{key}{path}").status_code, 0)
@@ -81,19 +77,16 @@ class Sender:
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_no_workbook_upsets_the_server_or_changes_the_register(app, engine, amount, capsys):
+def test_no_workbook_upsets_the_server_or_changes_the_register(app, engine, amount):
     chance = random.Random(f"workbooks for {engine} in turn {turn()}")
     app.testing = False  # a fault answers 500, as it would in the office
-    sender, begun = Sender(app), time.monotonic()
+    sender = Sender(app)
     with app.app_context():
         before = register()
-    count = amount(10, 500)
-    for _ in range(count):
+    for _ in range(amount(10, 500)):
         what, name, content = hostile(chance)
         sender.send(chance.choice(list(KINDS)), what, name, content)
     with app.app_context():
         assert register() == before
         assert not list(folder().glob("*.xlsx")), "no workbook is kept"
-    with capsys.disabled():
-        print(f"\n{engine}: {count} workbooks in {time.monotonic() - begun:.0f} s, {sender.counts}")
     assert not sender.faults, "\n".join(sorted(set(sender.faults)))

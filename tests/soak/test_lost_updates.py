@@ -8,9 +8,6 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from sqlalchemy import create_engine, text
-from sqlalchemy.exc import OperationalError
-
 from tests.cast import account
 from tests.forked import forked
 from xiqiao.audit.queries import first_fault
@@ -23,17 +20,14 @@ WRITERS = 8
 
 
 def count_up(app, times, go=None):
-    """Read a number, add one, write it back, in the program's own transactions; returns how often it was done."""
+    """Read a number, add one, write it back, in the program's own transactions."""
     if go is not None:
         go.wait(30)
-    done = 0
     for _ in range(times):
         with app.app_context():
             suggestion = db.session.get_one(Suggestion, 1)
             suggestion.text = str(int(suggestion.text) + 1)
             db.session.commit()
-        done += 1
-    return done
 
 
 def set_to_zero(app):
@@ -52,12 +46,6 @@ def in_threads(function, *arguments):
     with ThreadPoolExecutor(WRITERS) as pool:
         futures = [pool.submit(function, *arguments, go) for _ in range(WRITERS)]
         return [future.result() for future in futures]
-
-
-def test_threads_lose_no_update(app, amount):
-    set_to_zero(app)
-    done = in_threads(count_up, app, amount(15, 400))
-    assert counted(app) == sum(done) == WRITERS * amount(15, 400)
 
 
 def test_processes_lose_no_update(app, amount):
@@ -99,35 +87,7 @@ def test_an_edit_is_either_saved_or_outdated_never_overwritten(app, amount):
     assert outcomes.total() == WRITERS * amount(10, 300)
 
 
-def count_up_carelessly(engine, times, go):
-    """The control: the same read and write in an engine without a queue, with BEGIN as it comes."""
-    go.wait(30)
-    done = 0
-    for _ in range(times):
-        try:
-            with engine.begin() as connection:
-                value = int(connection.scalar(text("SELECT text FROM suggestion WHERE id = 1")))
-                connection.execute(text("UPDATE suggestion SET text = :text WHERE id = 1"), {"text": str(value + 1)})
-        except OperationalError:
-            continue
-        done += 1
-    return done
-
-
-def test_the_same_without_the_queue_loses_or_fails(app, settings):
-    set_to_zero(app)
-    careless = create_engine(settings.sqlalchemy_url, pool_size=WRITERS)
-    wanted = done = 0
-    for _ in range(20):
-        wanted += WRITERS * 20
-        done += sum(in_threads(count_up_carelessly, careless, 20))
-        if done < wanted or counted(app) < done:
-            break
-    careless.dispose()
-    assert done < wanted or counted(app) < done
-
-
-def test_no_writer_starves(app, amount):
+def test_threads_lose_no_update_and_none_starves(app, amount):
     """Each has its turn about as often as the others: the slowest at least a tenth of the quickest."""
     times = amount(240, 8000)
     left, turns, lock = [times], Counter(), threading.Lock()

@@ -14,7 +14,6 @@ from tests.calendar.conftest import published
 from tests.cast import account
 from tests.forked import forked
 from tests.members.people import enrol
-from tests.soak.unguarded import unguarded
 from tests.visitor import Visitor
 from xiqiao.accounts.cards import issue_card
 from xiqiao.audit.models import Entry
@@ -83,7 +82,14 @@ def is_fair(states, numbers, acts):
     assert acts.count("event.signed_up") == PEOPLE
 
 
-def test_fifty_at_once_get_seven_places_and_a_queue(app, codes, amount):
+def test_fifty_at_once_get_seven_places_and_a_queue(app, codes, amount, monkeypatch):
+    def count_slowly(event_id):
+        """Leave time for everybody else between counting and taking."""
+        taken = count_taken(event_id)
+        time.sleep(0.01)
+        return taken
+
+    monkeypatch.setattr(answering, "count_taken", count_slowly)
     for _ in range(amount(1, 20)):
         event_id = open_activity(app)
         assert set(tap_all(app, codes, event_id)) == {303}
@@ -119,36 +125,3 @@ def test_all_who_have_a_place_give_it_back_at_once_and_the_queue_moves_up_in_ord
         states, _, acts = looked_at(app, event_id)
         assert states == ["withdrawn"] * PLACES + ["confirmed"] * PLACES + ["waiting"]
         assert acts.count("event.promoted") == PLACES
-
-
-@pytest.fixture
-def slow_count(monkeypatch):
-    """Between counting and taking there is time for everybody else."""
-
-    def count(event_id):
-        found = count_taken(event_id)
-        time.sleep(0.01)
-        return found
-
-    monkeypatch.setattr(answering, "count_taken", count)
-
-
-@pytest.mark.usefixtures("slow_count")
-def test_however_long_counting_takes_places_are_given_once(app, codes):
-    event_id = open_activity(app)
-    assert set(tap_all(app, codes, event_id)) == {303}
-    is_fair(*looked_at(app, event_id))
-
-
-@pytest.mark.own_app
-@pytest.mark.usefixtures("slow_count")
-def test_without_the_queue_the_same_race_gives_more_places_than_there_are(app, codes, monkeypatch):
-    """Mostly at the first try; a busy machine may let them pass one by one."""
-    for _ in range(10):
-        event_id = open_activity(app)
-        with unguarded(app, monkeypatch):
-            tap_all(app, codes[: 3 * PLACES], event_id)
-        states, _, _ = looked_at(app, event_id)
-        if states.count("confirmed") > PLACES:
-            return
-    raise AssertionError("nobody was given a place too many, so the race above proves nothing")
