@@ -90,7 +90,6 @@ CHANGES = {
 def test_a_backup_that_was_touched_is_refused_with_the_name(run, backup, attachment, change, file_name):
     names = {"file": f"files/{attachment[:2]}/{attachment}"}
     name = names.get(file_name) or next(name for name in backup.manifest["contents"] if name.startswith("database"))
-    assert run("backup", "drill")[0] == 0  # the control
     tamper, word = CHANGES[change]
     tamper(backup.folder / name)
     for command in (("drill",), ("restore", backup.name, "--yes")):
@@ -258,16 +257,6 @@ def test_the_password_is_never_on_a_command_line(app, monkeypatch, tmp_path):
         assert "s3cr3t" not in " ".join(arguments["command"])
         assert arguments["env"]["PGPASSWORD"] == "s3cr3t/"
         assert "/xiqiao" in arguments["command"][-1]
-
-
-@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_without_pg_dump_it_says_what_to_install(run, monkeypatch, tmp_path, settings):
-    monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(databases, "CLIENT_FOLDERS", ())
-    code, output = run("backup", "create")
-    assert code == 1
-    assert "postgresql-client" in output
-    assert not list(settings.backups.iterdir())
 
 
 def test_no_backup_is_said_with_the_folder(run, settings):

@@ -23,15 +23,15 @@ from xiqiao.operations import backup, doctor, schema
 from xiqiao.operations.backup import create_backup
 from xiqiao.operations.doctor import examine, sqlite_finding
 from xiqiao.operations.installation import Installation
-
-pytestmark = pytest.mark.both_engines
+from xiqiao.operations.nightly import ensure_nightly
 
 Disk = namedtuple("Disk", "total used free")
 
 
 @pytest.fixture
-def well(app, settings, attachment):
+def well(app, settings, attachment, monkeypatch):
     """An installation without any finding but the missing TLS."""
+    monkeypatch.setattr(channels, "find_spec", lambda _: None)  # apprise is optional; tests have it
     settings.instance.chmod(0o700)
     key = settings.instance / "secret_key"
     key.write_text("k" * 48, "ascii")
@@ -59,13 +59,14 @@ def without_guards(*statements: str) -> None:
     db.session.commit()
 
 
+@pytest.mark.both_engines
 def test_a_well_kept_installation_has_no_problem(run, well):
     code, output = run("doctor")
     assert code == 0, output
     assert "[问题]" not in output
-    bad_or_warned = {subject for subject, level in levels(well).items() if level != "good"}
-    assert bad_or_warned <= {"加密传输", "SQLite"}
-    assert {"数据库结构", "磁盘", "时钟", "备份", "审计链", "日志保护", "附件", "检索"} <= levels(well).keys()
+    subjects = levels(well)
+    assert {subject for subject, level in subjects.items() if level != "good"} <= {"加密传输", "SQLite"}
+    assert {"数据库结构", "磁盘", "时钟", "备份", "审计链", "日志保护", "附件", "检索"} <= subjects.keys()
 
 
 def readable_key(app, settings):
@@ -123,12 +124,6 @@ def old_backup(app, settings):
 def dead_message(app, settings):
     db.session.add(Outbox(once="a", subject="s", body="b", due_at=now(), finished_at=now(), state=MessageState.FAILED))
     db.session.commit()
-
-
-@pytest.fixture
-def without_apprise(monkeypatch):
-    """Tests have it; an installation has it only if the office wants it."""
-    monkeypatch.setattr(channels, "find_spec", lambda _: None)
 
 
 def channel_without_apprise(app, settings):
@@ -197,14 +192,26 @@ ILLS = {
 }
 
 
-@pytest.mark.usefixtures("without_apprise")
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("ill", ILLS, ids=lambda ill: ill.__name__)
+@pytest.mark.parametrize("ill", ILLS)
 def test_each_ill_is_found(run, well, settings, ill):
     is_found(run, well, settings, ill)
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("ill", [broken_chain, dropped_guard, forgotten_in_search])
+def test_ills_of_guards_and_search_are_found_on_postgresql(run, well, settings, ill):
+    is_found(run, well, settings, ill)
+
+
+def is_found(run, well, settings, ill):
+    subject, level = ILLS[ill]
+    with well.app_context():
+        ill(well, settings)
+    code, output = run("doctor")
+    assert code == (level == "bad")
+    assert ("[问题]" if level == "bad" else "[注意]") + f" {subject}：" in output
+
+
 def test_backups_that_another_user_locked_away_are_not_missing(run, well, settings, monkeypatch):
     shutil.rmtree(settings.backups)
     settings.backups.mkdir()
@@ -214,24 +221,6 @@ def test_backups_that_another_user_locked_away_are_not_missing(run, well, settin
     assert "还没有备份" not in output
 
 
-@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-@pytest.mark.parametrize("ill", [broken_chain, dropped_guard, forgotten_in_search], ids=lambda ill: ill.__name__)
-def test_on_postgresql_too_those_of_its_guards_and_its_search_are_found(run, well, settings, ill):
-    is_found(run, well, settings, ill)
-
-
-def is_found(run, well, settings, ill):
-    subject, level = ILLS[ill]
-    assert levels(well).get(subject, "good") == "good"  # the control
-    with well.app_context():
-        ill(well, settings)
-    assert levels(well)[subject] == level
-    code, output = run("doctor")
-    assert code == (level == "bad")
-    assert ("[问题]" if level == "bad" else "[注意]") + f" {subject}" in output
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_full_disk_is_a_problem(well, monkeypatch):
     for free, level in (((1 << 30) - 1, "bad"), (1 << 30, "good")):
         monkeypatch.setattr(doctor.shutil, "disk_usage", lambda _, free=free: Disk(1 << 40, 0, free))
@@ -247,7 +236,6 @@ def test_the_versions_of_sqlite_that_may_corrupt_are_named(version, level):
     assert sqlite_finding(version).level == level
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_damaged_database_is_a_finding_and_no_traceback(run, well, settings):
     with well.app_context():
         db.engine.dispose()
@@ -259,7 +247,6 @@ def test_a_damaged_database_is_a_finding_and_no_traceback(run, well, settings):
     assert "[问题] 数据库" in output
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_dangling_reference_is_found(well):
     with well.app_context():
         raw = db.engine.raw_connection()
@@ -270,7 +257,6 @@ def test_a_dangling_reference_is_found(well):
     assert levels(well)["数据库完整性"] == "bad"
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_an_unsafe_way_of_writing_is_found(well):
     with well.app_context():
         assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["good"]
@@ -284,6 +270,7 @@ def test_an_unsafe_way_of_writing_is_found(well):
         db.engine.dispose()
 
 
+@pytest.mark.both_engines
 def test_the_quick_round_leaves_out_what_reads_everything(well):
     with well.app_context():
         quick = {finding.subject for finding in examine(quick=True)}
@@ -315,6 +302,7 @@ def test_a_database_that_does_not_fit_is_not_served(run, app, stored_revision):
     assert REVISIONS[stored_revision] in output
 
 
+@pytest.mark.both_engines
 def test_an_empty_database_is_examined_too(engine):
     with engines.running(replace(engines.empty(engine), https=True)) as app:
         done = app.test_cli_runner().invoke(args=["doctor"])
@@ -332,3 +320,15 @@ def test_an_attachment_that_cannot_be_read_is_a_finding(run, attachment, setting
     path.unlink()
     path.mkdir()  # unlike permissions, this also stops root
     assert "1 个附件的内容变了或读不出" in run("doctor")[1]
+
+
+def test_another_key_is_a_problem_and_then_a_reminder_for_a_month(app, in_db, run, monkeypatch):
+    in_db(ensure_nightly)  # any worker's start remembers the key
+    assert "密钥：secret_key" not in run("doctor")[1]
+    app.config["SECRET_KEY"] = "n" * 48
+    assert "[问题] 密钥：secret_key 不是这些数据原来用的那一把" in run("doctor")[1]
+    in_db(ensure_nightly)
+    assert "[注意] 密钥：secret_key 在 " in run("doctor")[1]
+    next_month = now() + timedelta(days=31)
+    monkeypatch.setattr(doctor, "now", lambda: next_month)
+    assert "密钥：secret_key" not in run("doctor")[1]

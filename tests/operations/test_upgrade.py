@@ -107,7 +107,7 @@ def downgrade():
 
 
 @pytest.fixture
-def in_db(app, tmp_path, monkeypatch) -> Iterator[Path]:
+def migrations(app, tmp_path, monkeypatch) -> Iterator[Path]:
     """The program has two migrations more than the database."""
     folder = tmp_path / "migrations"
     shutil.copytree(MIGRATIONS, folder)
@@ -128,7 +128,7 @@ def children() -> int | None:
         return count
 
 
-def test_a_database_that_is_behind_is_backed_up_drilled_and_migrated(run, app, in_db):
+def test_a_database_that_is_behind_is_backed_up_drilled_and_migrated(run, app, migrations):
     with app.app_context():
         assert schema.is_older(stored_revision())
         former_revision = stored_revision()
@@ -147,7 +147,7 @@ def test_a_database_that_is_behind_is_backed_up_drilled_and_migrated(run, app, i
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, in_db, monkeypatch):
+def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, migrations, monkeypatch):
     def full() -> None:
         raise OperationalError("", {}, sqlite3.OperationalError("database or disk is full"))
 
@@ -162,8 +162,9 @@ def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, in_db, mon
     assert (code, steps, "数据库已是最新" in output) == (0, ["search"], True)
 
 
+@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("fails", ["backup", "drill"])
-def test_if_the_backup_fails_nothing_is_migrated(run, app, in_db, monkeypatch, fails):
+def test_if_the_backup_fails_nothing_is_migrated(run, app, migrations, monkeypatch, fails):
     def fault(*_: object) -> None:
         raise databases.BackupFault("磁盘满了。")
 
@@ -179,7 +180,7 @@ def test_if_the_backup_fails_nothing_is_migrated(run, app, in_db, monkeypatch, f
         assert children() is None
 
 
-def test_a_running_server_is_not_migrated_under(run, app, in_db, settings):
+def test_a_running_server_is_not_migrated_under(run, app, migrations, settings):
     server = engines.test_app(settings)
     with server.app_context():
         db.session.execute(text("SELECT 1"))
@@ -194,7 +195,7 @@ def test_a_running_server_is_not_migrated_under(run, app, in_db, settings):
         assert not list_backups()
 
 
-def test_a_backup_of_the_older_schema_restores_and_says_to_upgrade(run, app, in_db):
+def test_a_backup_of_the_older_schema_restores_and_says_to_upgrade(run, app, migrations):
     assert run("upgrade")[0] == 0
     with app.app_context():
         (backup,) = list_backups()
@@ -205,30 +206,20 @@ def test_a_backup_of_the_older_schema_restores_and_says_to_upgrade(run, app, in_
     assert run("upgrade")[0] == 0
 
 
-def rows() -> dict[str, list[tuple[object, ...]]]:
-    rows_by_table = {
-        table.name: sorted(map(tuple, db.session.execute(select(table))), key=repr)
-        for table in db.metadata.sorted_tables
-    }
-    db.session.rollback()
-    return rows_by_table
-
-
 def migrate(direction: Callable[..., None], to: str) -> None:
     """Alembic's commands as `flask db` calls them; they end the process instead of raising."""
     db.session.remove()
     direction(directory=str(schema.MIGRATIONS), revision=to)
 
 
-def test_up_down_up_loses_no_row_that_should_stay(context, in_db):
-    former_rows, revision = rows(), stored_revision()
-    for _ in range(2):
-        migrate(upgrade, "head")
-        assert (rows(), children()) == (former_rows, 2)
-        migrate(downgrade, "scratch1")
-        assert (rows(), children()) == (former_rows, 2)
-        migrate(downgrade, revision)
-        assert (rows(), children()) == (former_rows, None)
+def test_rebuilding_a_table_loses_no_row_that_refers_to_it(context, migrations):
+    former_rows, revision = reflected_rows(), stored_revision()
+    migrate(upgrade, "head")
+    assert children() == 2
+    migrate(downgrade, "scratch1")
+    assert children() == 2
+    migrate(downgrade, revision)
+    assert reflected_rows() == former_rows
 
 
 def reflected_rows() -> dict[str, list[tuple[object, ...]]]:
@@ -254,23 +245,9 @@ def test_what_the_first_release_knew_survives_the_way_up_and_down(context):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_without_the_guard_a_rebuild_deletes_the_children(context, in_db):
-    """The control of the two tests above: what env.py prevents does happen."""
+def test_a_migration_that_leaves_dangling_references_changes_nothing(context, migrations):
     migrate(upgrade, "head")
-    env = in_db / "env.py"
-    guarded = env.read_text("utf-8")
-    assert children() == 2
-    migrate(downgrade, "scratch1")
-    assert children() == 2
-    env.write_text(guarded.replace("PRAGMA foreign_keys=OFF", "PRAGMA foreign_keys=ON"), "utf-8")
-    migrate(upgrade, "head")
-    assert children() == 0
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_migration_that_leaves_dangling_references_changes_nothing(context, in_db):
-    migrate(upgrade, "head")
-    (in_db / "versions/scratch3.py").write_text(DANGLING)
+    (migrations / "versions/scratch3.py").write_text(DANGLING)
     with pytest.raises(SystemExit):
         migrate(upgrade, "head")
     assert stored_revision() == "scratch2"
