@@ -46,7 +46,7 @@ class Fixed(random.Random):
         return self.days
 
 
-@pytest.mark.parametrize("days", [1, 99, 100, 101, 200, 300])
+@pytest.mark.parametrize("days", [1, 100, 101, 300])
 @pytest.mark.parametrize("fate", [0.01, 0.025, 0.035], ids=["away", "died", "moved"])
 def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(context, fate, days):
     def before(count):

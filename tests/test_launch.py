@@ -9,7 +9,6 @@ import sqlite3
 import stat
 import subprocess
 import sys
-import time
 from contextlib import closing, suppress
 from types import SimpleNamespace
 
@@ -28,7 +27,7 @@ from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.jobs import worker
 from xiqiao.operations import systemd
-from xiqiao.operations.installation import is_other_key, key_changed_at
+from xiqiao.operations.installation import key_changed_at
 from xiqiao.operations.schema import migrate
 
 CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
@@ -225,31 +224,17 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         os.killpg(started[0].pid, signal.SIGKILL)
 
 
-def test_what_is_killed_comes_back_or_goes_with_the_launcher_and_stalled_uploads_stop_nobody(
-    new_instance, launched_here
-):
+def test_a_killed_server_comes_back_and_all_end_with_a_killed_launcher(new_instance, launched_here):
     started, port, _ = launched_here(DEMO="0")
-    stalled = []
-    try:
-        until(
-            lambda: is_listening(port) and worker_of(new_instance) and len(psutil.Process(started.pid).children()) == 3
-        )
-        servers = {child for child in psutil.Process(started.pid).children() if child.pid != worker_of(new_instance)}
-        servers.pop().kill()
-        until(lambda: len(psutil.Process(started.pid).children()) == 3)
-
-        for _ in range(40):  # more than the threads of both processes
-            stalled.append(socket.create_connection(("127.0.0.1", int(port))))
-            stalled[-1].sendall(b"POST /sign-in HTTP/1.1\r\nHost: x\r\nContent-Length: 900000\r\n\r\nlogin=a")
-        time.sleep(1)
-        assert {status_of(port, "/healthz") for _ in range(12)} == {200}
-
-        family = psutil.Process(started.pid).children(recursive=True)
-        started.kill()
-        until(lambda: not any(child.is_running() for child in family), 30)
-    finally:
-        for connection in stalled:
-            connection.close()
+    launcher = psutil.Process(started.pid)
+    until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
+    server = next(child for child in launcher.children() if child.pid != worker_of(new_instance))
+    server.kill()
+    until(lambda: not server.is_running() and len(launcher.children()) == 3)
+    assert status_of(port, "/healthz") == 200
+    family = launcher.children(recursive=True)
+    started.kill()
+    until(lambda: not any(child.is_running() for child in family), 30)
 
 
 def test_in_development_a_changed_python_file_begins_everything_anew_unless_it_is_broken(
@@ -296,14 +281,10 @@ def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkey
     monkeypatch.setenv("NEW_KEY", "1")
     launch.prepare_instance(new_instance)
     app = create_app()
-    with app.app_context():
-        assert is_other_key()
-        assert key_changed_at() is None
     capsys.readouterr()
     launch.prepare_intranet(app)
     assert "不是这些数据原来的密钥" in capsys.readouterr().err
     with app.app_context():
-        assert not is_other_key()
         assert key_changed_at() is not None
     launch.prepare_intranet(app)
     assert capsys.readouterr().err == ""

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import importlib.util
+import importlib
 import re
-import sys
 
 import pytest
 
@@ -14,11 +13,7 @@ from xiqiao.config import ROOT
 @pytest.fixture
 def bundle(monkeypatch):
     monkeypatch.syspath_prepend(str(ROOT / "tools"))
-    spec = importlib.util.spec_from_file_location("bundle", ROOT / "tools/bundle.py")
-    module = importlib.util.module_from_spec(spec)
-    monkeypatch.setitem(sys.modules, "bundle", module)
-    spec.loader.exec_module(module)
-    return module
+    return importlib.import_module("bundle")
 
 
 def test_every_pin_of_the_lock_is_read_with_its_hashes(bundle):

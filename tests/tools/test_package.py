@@ -2,18 +2,17 @@
 
 import os
 import re
-import socket
 import subprocess
 import sys
-import time
 import zipfile
-from contextlib import suppress
 from email import message_from_bytes
 from urllib.request import urlopen
 
 import pytest
 from click.testing import CliRunner
 
+from tests.forked import until
+from tests.ports import free_port, is_listening
 from tests.turns import turn
 from xiqiao.cli import main
 from xiqiao.config import ROOT
@@ -66,27 +65,20 @@ def test_installed_it_serves_pages_and_backs_up_outside_the_checkout(wheel, tmp_
     environment = {name: value for name, value in os.environ.items() if name not in ("XIQIAO_INSTANCE", "DATABASE_URL")}
     environment |= {"PYTHONPATH": str(tmp_path / "site-packages"), "HOME": str(tmp_path)}
     xiqiao = [sys.executable, "-c", "from xiqiao.cli import main; main()"]
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        address = f"http://127.0.0.1:{probe.getsockname()[1]}"
+    port = free_port()
 
     def fetched(path):
-        with urlopen(address + path, timeout=60) as answer:  # on loopback
+        with urlopen(f"http://127.0.0.1:{port}{path}", timeout=60) as answer:  # on loopback
             return answer.read().decode()
 
     server = subprocess.Popen(
-        [*xiqiao, "run", "--no-demo", "--port", address.rpartition(":")[2]],
+        [*xiqiao, "run", "--no-demo", "--port", port],
         cwd=tmp_path,
         env=environment,
         stdout=subprocess.PIPE,
     )
     try:
-        deadline = time.monotonic() + 300
-        while server.poll() is None and time.monotonic() < deadline:
-            with suppress(OSError):
-                fetched("/healthz")
-                break
-            time.sleep(0.3)
+        until(lambda: server.poll() is not None or is_listening(port), 300)
         used = re.findall(r'"(/assets/[^"]+)"', fetched("/sign-in"))
         assert {path.rpartition("/")[2] for path in used} >= {"app.css", "app.js", "htmx.min.js"}
         assert all(fetched(path) for path in used)

@@ -1,7 +1,6 @@
 """`tools/recount.py` recounts what the program counted, with no line in common, and finds whatever was changed."""
 
 import ast
-import importlib.util
 import json
 import subprocess
 import sys
@@ -10,10 +9,12 @@ from functools import lru_cache
 import pytest
 
 from tests.appraisal.random_rounds import random_case
+from tests.tools.scripts import load_script
 from xiqiao.appraisal.results.ledger import FORMAT, ledger_of, outcomes_of
 from xiqiao.config import ROOT
 
 TOOL = ROOT / "tools/recount.py"
+recount = load_script("recount")
 HEAD = {"round": "2026年星级评定", "year": 2026, "category": "station", "rubric": "0" * 64}
 
 
@@ -23,20 +24,13 @@ def ledger(seed):
     return ledger_of(case, outcomes_of(case), HEAD)
 
 
-@pytest.fixture(scope="module")
-def recount():
-    spec = importlib.util.spec_from_file_location("recount", TOOL)
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
-
-
-def difference(recount, text):
+def difference(text):
     return recount.first_difference(recount.Ledger(json.loads(line) for line in text.splitlines()))
 
 
-def test_it_needs_nothing_but_the_standard_library_and_is_short():
-    source = TOOL.read_text("utf-8")
+@pytest.mark.parametrize(("name", "most_lines"), [("recount", 200), ("verify_ledger", 120)])
+def test_independent_tools_are_short_and_need_only_the_standard_library(name, most_lines):
+    source = (ROOT / f"tools/{name}.py").read_text("utf-8")
     names = {
         alias.name.split(".")[0] if isinstance(node, ast.Import) else (node.module or "").split(".")[0]
         for node in ast.walk(ast.parse(source))
@@ -44,13 +38,13 @@ def test_it_needs_nothing_but_the_standard_library_and_is_short():
         for alias in node.names
     }
     assert names <= sys.stdlib_module_names
-    assert len(source.splitlines()) <= 200
+    assert len(source.splitlines()) <= most_lines
 
 
-def test_random_rounds_recount_to_the_same_result(recount, request):
+def test_random_rounds_recount_to_the_same_result(request):
     """Ten thousand with `--soak`."""
     for seed in range(10_000 if request.config.getoption("--soak") else 400):
-        assert difference(recount, ledger(seed)) is None, f"seed {seed}"
+        assert difference(ledger(seed)) is None, f"seed {seed}"
 
 
 def test_the_random_rounds_hold_what_is_hard():
@@ -75,21 +69,21 @@ def test_the_random_rounds_hold_what_is_hard():
 @pytest.mark.parametrize(
     "name", ["totals", "dropped", "mean", "published", "place", "star", "joint", "bonus", "compared"]
 )
-def test_a_result_that_was_touched_is_found(recount, name):
+def test_a_result_that_was_touched_is_found(name):
     lines = [json.loads(line) for line in ledger(7).splitlines()]
     touched = next(line for line in lines if line["line"] == "result" and line["mean"])
     touched[name] = {"totals": {"A": "1"}, "dropped": ["Z"], "joint": not touched["joint"]}.get(name, "0.01")
-    found = difference(recount, "\n".join(map(json.dumps, lines)))
+    found = difference("\n".join(map(json.dumps, lines)))
     assert found is not None
     assert name in found
 
 
-def test_a_mark_that_was_touched_is_found(recount):
+def test_a_mark_that_was_touched_is_found():
     lines = [json.loads(line) for line in ledger(7).splitlines()]
     sheet = next(line for line in lines if line["line"] == "sheet" and line["marks"])
     number = min(sheet["marks"])
     sheet["marks"][number] = str(float(sheet["marks"][number]) + 0.01)
-    assert difference(recount, "\n".join(map(json.dumps, lines))) is not None
+    assert difference("\n".join(map(json.dumps, lines))) is not None
 
 
 def test_a_ledger_of_another_form_is_refused_in_words(tmp_path):

@@ -1,10 +1,10 @@
 """`make run` before the program runs: when its environment is kept, made anew, and what is said if that fails."""
 
-import importlib.util
 import os
 
 import pytest
 
+from tests.tools.scripts import load_script
 from xiqiao.config import ROOT
 
 HERE = "cpython-311 linux-x86_64"
@@ -13,9 +13,7 @@ HERE = "cpython-311 linux-x86_64"
 @pytest.fixture
 def set_up(tmp_path, monkeypatch):
     """The script with an environment in a folder of this test; notes what it would have done instead of doing it."""
-    spec = importlib.util.spec_from_file_location("set_up", ROOT / "tools/set_up.py")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
+    module = load_script("set_up")
     monkeypatch.setattr(module, "VENV", tmp_path)
     monkeypatch.setattr(module, "PYTHON", tmp_path / "python")
     module.done = []

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import importlib.util
 import io
 import json
 import random
@@ -11,32 +10,24 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import redirect_stdout
-from functools import cache
 from pathlib import Path
-from types import ModuleType
 
 import pytest
 
 from tests import engines
+from tests.tools.scripts import load_script
 from tests.turns import by_turns
 from xiqiao.config import ROOT
 from xiqiao.core.db import db
 
 PROGRAM = ROOT / "tools/verify_ledger.py"
+VERIFIER = load_script("verify_ledger")
 Lines = list[bytes]
-
-
-@cache
-def program() -> ModuleType:
-    spec = importlib.util.spec_from_file_location("verify_ledger", PROGRAM)
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
 
 
 def verify(path: Path, *arguments: str) -> tuple[int, str]:
     with redirect_stdout(io.StringIO()) as said:
-        code = program().main([str(path), *arguments])
+        code = VERIFIER.main([str(path), *arguments])
     return code, said.getvalue()
 
 
@@ -249,10 +240,3 @@ def test_a_thousand_random_single_changes_are_all_found(ledger, tmp_path):
         if verify(target)[0] == 0:
             unseen.append((seed, kind, at))
     assert not unseen
-
-
-def test_it_is_short_and_needs_only_the_standard_library():
-    source = PROGRAM.read_text("utf-8")
-    assert len(source.splitlines()) <= 120
-    imported = {line.split()[1].split(".")[0] for line in source.splitlines() if line.startswith(("import ", "from "))}
-    assert imported <= set(sys.stdlib_module_names)
