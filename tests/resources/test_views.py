@@ -4,6 +4,7 @@ import re
 from io import BytesIO
 
 import pytest
+from sqlalchemy import update
 
 from tests.calendar.conftest import published
 from tests.cast import account, one, unit
@@ -286,3 +287,8 @@ def test_a_closed_place_former_choices_and_an_ended_unit_stay_when_editing(visit
     assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
     assert read_row(LecturerAudience, lecturer_id=1).audience == "军营"
     assert f"/ {place.name}" not in visitor("lin").open("/routes/2/stops/new")
+
+
+def test_a_stop_is_edited_though_no_place_of_its_unit_is_in_use(visitor, in_db):
+    in_db(lambda: db.session.execute(update(Place).values(closed_on=ago(1), closing_reason="装修")))
+    visitor("lin").fill_in("/stops/1/edit")

@@ -43,7 +43,7 @@ def all_routes(theme: str = "") -> Select[Route]:
 def all_stops() -> Select[Stop]:
     """Select the stops, each with its route and all stops of that route."""
     route = joinedload(Stop.route).selectinload(Route.stops).joinedload(Stop.place)
-    return select(Stop).options(route, joinedload(Stop.place))
+    return select(Stop).options(route, joinedload(Stop.place).joinedload(Place.unit))
 
 
 def all_lecturers(audience: str = "") -> Select[Lecturer]:
