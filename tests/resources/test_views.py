@@ -285,6 +285,7 @@ def test_a_closed_place_former_choices_and_an_ended_unit_stay_when_editing(visit
     for path in ("/stops/1/edit", "/routes/1/edit", "/lecturers/1/edit", "/places/7/edit"):
         visitor("lin").fill_in(path)
     assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
+    assert read_row(Place, id=7).unit_id == read_row(Lecturer, id=1).unit_id
     assert read_row(LecturerAudience, lecturer_id=1).audience == "军营"
     assert f"/ {place.name}" not in visitor("lin").open("/routes/2/stops/new")
 
