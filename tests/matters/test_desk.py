@@ -46,12 +46,14 @@ def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_
     assert "不满意 2 件" in wen.open("/")
     in_db(lambda: begun(Track.FUNDED, at="西一", listed_as=""))
     assert "没有期限" in visitor("jie").open("/")
+    in_db(lambda: reported(is_direct=True))
+    assert "待受理：东一" in visitor("zhou").open("/"), "the office holds a direct report"
 
 
 def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
-    in_db(lambda: answered(phone=""))
+    in_db(lambda: (answered(phone=""), answered(account=account("hebo"))))
     assert f"请打电话：{LINE}" in wen.open("/")
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
@@ -61,7 +63,7 @@ def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(v
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
     in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
     assert "有2位反映人要打电话，都打过再登记" in wen.open(f"/matters/{of_branch}")
-    for key in (of_branch, of_branch + 2):
+    for key in (of_branch, of_branch + 3):
         enter(wen, key, satisfaction="satisfied")
     assert "请打电话" not in wen.open("/")
 
@@ -76,6 +78,8 @@ def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db
         for number in range(5):
             accepted(reported(), title=f"灯{number}").due_on = ago(40 - number)
     assert f"6 件事逾期没有办 灯0、灯1、灯2、灯3、灯4等 逾期 {brief_day(ago(40))}" in lin.open("/").words
+    assert "/matters?lamp=late" in lin.open("/")
+    assert "逾期没有办" not in visitor("wen").open("/")
 
 
 def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_week(visitor, in_db):
@@ -107,11 +111,14 @@ def test_the_town_overview_counts_each_matter_by_its_day(app):
             accepted(reported(), title=f"灯{days}").due_on = soon(days)
         answered().due_on = today()
         items = due_matter_items(today(), soon(1))
-        assert [(item.title, item.detail) for item in items] == [("逾期没有办：灯-1", ""), ("2 件事到期", "灯0、灯1")]
+        assert [(item.title, item.detail, item.url) for item in items] == [
+            ("逾期没有办：灯-1", "", "/matters?lamp=late"),
+            ("2 件事到期", "灯0、灯1", "/matters"),
+        ]
         month = Period(today(), 1)
         for on in (ago(1), today(), month.until):
             rated(answered(is_direct=True)).ended_on = on
         dropped(reported())
-        assert [(item.title, item.detail, item.due) for item in closed_matter_items(month)] == [
-            ("2 件微实事办结", "直接交镇的事项", month.until)
+        assert [(item.title, item.detail, item.due, item.url) for item in closed_matter_items(month)] == [
+            ("2 件微实事办结", "直接交镇的事项", month.until, "/matters?state=done&track=small")
         ]

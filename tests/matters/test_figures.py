@@ -9,6 +9,7 @@ from tests.days import ago, soon
 from tests.matters.telling import (
     accepted,
     answered,
+    begun,
     done,
     dropped,
     edit,
@@ -23,9 +24,9 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.matters.actions import update_deadline
-from xiqiao.matters.figures import answered_in_time
+from xiqiao.matters.figures import answered_in_time, complete_decisions
 from xiqiao.matters.joining import separate
-from xiqiao.matters.models import NO_LIMIT
+from xiqiao.matters.models import NO_LIMIT, MatterState, Track
 from xiqiao.matters.queries import read_whole
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -77,12 +78,10 @@ def taken(days_ago=0):
 
 #: What happens to a streetlight, and what it counts: in time, and at all.
 WAYS = {
-    "taken up late, answered soon": (lambda: done(accepted(days_later(reported(), 9))), (0, 1)),
     "taken up soon, worded anew twice days later, answered soon": (
         lambda: done(accepted(taken_back(accepted(taken_back(taken(4)))))), (1, 1),
     ),
     "late, taken back and taken up again, answered soon after": (lambda: done(accepted(taken_back(taken(20)))), (0, 1)),
-    "given up soon": (lambda: dropped(taken()), (0, 0)),
     "answered late, not good, answered soon": (lambda: done(rejected(done(taken(20)))), (0, 1)),
     "answered soon, not good, answered soon": (lambda: done(rejected(answered())), (1, 1)),
     "answered soon, not good, given up": (lambda: dropped(rejected(answered())), (0, 0)),
@@ -97,7 +96,6 @@ WAYS = {
     "given up soon, objected to, answered late": (
         lambda: done(days_later(objected(dropped(taken())), 20)), (0, 1),
     ),
-    "joined to a newer one late": (lambda: joined(taken(20), taken()), (0, 1)),
     "joined soon, the other not answered yet": (lambda: joined(reported(), taken()), (0, 0)),
 }  # fmt: skip
 
@@ -108,6 +106,20 @@ def test_no_end_makes_a_late_answer_good(way):
     happens()
     village = unit("樵东村")
     assert answered_in_time([village], ago(30), soon(30)).get(village.id, (0, 0))[:2] == counted
+
+
+def test_the_evidence_names_the_last_deadline_that_was_missed():
+    done(accepted(days_later(reported(), 20)))
+    dropped(days_later(accepted(days_later(reported(), 20)), 20))
+    joined(taken(20), taken())
+    evidence = answered_in_time([unit("樵东村")], ago(60), soon(30))[3].evidence
+    assert [line.split(day(today()))[-1] for line in evidence] == ["受理", "不再办理", "合并办理"]
+
+
+def test_the_decision_of_a_cooperative_counts_for_its_village():
+    matter = begun(Track.COOPERATIVE, at="东一")
+    matter.state, matter.ended_on = MatterState.DONE, today()
+    assert complete_decisions([unit("樵东村")], today(), today())[3].total == 1
 
 
 def test_a_reopened_or_separated_matter_has_the_time_that_was_left():

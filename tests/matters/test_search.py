@@ -7,7 +7,20 @@ from flask import current_app
 from sqlalchemy import delete, insert, select
 
 from tests.cast import account, unit
-from tests.matters.telling import LINE, accepted, answered, begun, done, dropped, load, rated, reported, taken_back
+from tests.matters.telling import (
+    LINE,
+    accepted,
+    answered,
+    begun,
+    done,
+    dropped,
+    load,
+    planned,
+    rated,
+    receipt_url,
+    reported,
+    taken_back,
+)
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -35,9 +48,11 @@ def listed(person, words):
 
 @pytest.mark.both_engines
 def test_one_finds_what_one_reported_oneself(person):
-    reported(account=account("hebo"))
+    own = reported(account=account("hebo"))
+    with current_app.test_request_context():
+        (hit,) = own_reports(person("hebo"), ["祠堂"])
+    assert (hit.url, hit.note) == (receipt_url(own), "我反映的，在办")
     assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
-    assert found(person("hebo"), "祠堂"), "by its place"
     assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
     assert not list(own_reports(person("hebo"), ["路灯", "井盖"])), "every word must fit"
     assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
@@ -76,12 +91,20 @@ def test_the_search_in_records_finds_the_text_of_decisions_for_their_readers(per
         assert find_matters(person(login), terms_of("旧厂房")) == expected, login
 
 
+def test_the_index_has_title_code_and_place_but_not_the_request_behind_a_planned_project(person):
+    decision, project = begun(), planned()
+    decision.place = "码头"
+    done(decision)
+    for words, matter in (("旧厂房", decision), (f"码头 {decision.code}", decision), ("停车场", project)):
+        assert find_matters(person("lin"), terms_of(words)) == [matter], words
+
+
 def test_titles_come_first_then_open_matters_then_the_newest(app, person):
     with app.test_request_context():
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
         dropped(over)
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
-        assert "微实事，樵东村，不再办理" in str(next(matters_with_words(person("lin"), ["坏路灯"])))
+        assert "/matters/3', note='微实事，樵东村，不再办理" in str(next(matters_with_words(person("lin"), ["坏路灯"])))
         assert "state=all" in str(search(person("lin"), "路灯")), "the list of all has those that are over too"
 
 

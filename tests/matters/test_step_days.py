@@ -1,11 +1,13 @@
 """True days: what was done before it is entered has its own day, between those of the steps around it."""
 
+from datetime import date
+
 import pytest
 
 from tests.cast import unit
 from tests.days import ago
 from tests.matters.deciding import consulted, record_begun
-from tests.matters.telling import accepted, edit, funded, load, posted, refusal, reported, taken_back
+from tests.matters.telling import accepted, dropped, edit, funded, load, posted, refusal, reported, taken_back
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
@@ -17,6 +19,7 @@ from xiqiao.matters.nightly import update_open_matters
 from xiqiao.matters.notices import end_notice_if_over
 from xiqiao.matters.step_acts import extend
 from xiqiao.matters.steps import next_step, steps_now
+from xiqiao.matters.wording import forwarding_text
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -65,3 +68,11 @@ def test_a_notice_that_is_entered_on_its_last_day_is_over():
     notice.until = today()
     end_notice_if_over(matter, notice, "", edit(matter))
     assert (notice.remark, notice.text) == ("无", "拟修文化楼")
+
+
+def test_the_message_to_forward_names_the_last_working_day_until_it_is_over(monkeypatch):
+    matter = accepted(reported())
+    matter.due_on = date(2126, 12, 23)
+    monkeypatch.setattr("xiqiao.matters.wording.today", lambda: date(2126, 12, 20))
+    assert "12月20日 周五前办好" in forwarding_text(matter)
+    assert forwarding_text(dropped(matter)) == ""

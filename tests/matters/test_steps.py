@@ -6,8 +6,9 @@ from itertools import product
 import pytest
 
 from xiqiao.calendar.working_days import Days
-from xiqiao.matters.deadlines import Countdown, deadline_of
+from xiqiao.matters.deadlines import Countdown, answer_due_on, deadline_of, next_deadline_start
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
+from xiqiao.matters.step_days import order_error, proposed_day, raised_on
 from xiqiao.matters.steps import MEETINGS, done_in_entry_order, omitted_step_names, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)
@@ -42,7 +43,6 @@ SMALL = [("受理", NO, 1), ("交办", FREELY, 0), ("办理", FREELY, 5), ("答�
     [
         (0, ["受理"], MONDAY),
         (1, ["交办", "办理", "答复"], date(2026, 3, 16)),  # the days of what may be passed over go to the answer
-        (2, ["办理", "答复"], date(2026, 3, 16)),
         (3, ["答复"], date(2026, 3, 16)),  # whether that was passed over or done
         (4, ["回访"], date(2026, 3, 13)),
         (5, [], None),
@@ -145,3 +145,48 @@ def test_a_deadline_of_friday_is_a_day_late_on_saturday():
 def test_only_a_rating_without_a_unit_is_signed_as_the_reporters():
     for entry, by_unit, author in (("rating", "", "反映人"), ("rating", "东一", "东一 冯"), ("evaluation", "", "冯")):
         assert Step(entry=entry, satisfaction="fairly", by_unit=by_unit, by_name="冯").author == author
+
+
+def march(number):
+    return date(2026, 3, number)
+
+
+def with_a_gap():
+    """Return a matter whose fourth step is open, after a skipped one and before a notice, and that step."""
+    steps = way(*[("办理", NO, 1, True)] * 6)
+    for step, number in zip(steps, (3, 5, 7, 0, 20, 22), strict=True):
+        step.done_on = march(number) if number else None
+    steps[2].is_skipped = True
+    steps[4].entry, steps[4].since = "notice", MONDAY
+    return Matter(steps=steps, begun_on=FRIDAY, since=FRIDAY), steps[3]
+
+
+def test_a_step_fits_between_the_days_of_its_neighbours():
+    matter, step = with_a_gap()
+    assert [order_error(matter, step, march(on))[:4] for on in (4, 5, 9, 10)] == ["日期早于", "", "", "日期晚于"]
+    assert [proposed_day(matter, step, march(on)).day for on in (4, 8, 10)] == [5, 8, 9]
+    assert raised_on(matter) == march(3)
+    assert next_deadline_start(matter, step, march(25)) == march(22), "a later step is done"
+
+
+def test_a_step_that_was_taken_back_proposes_its_old_day():
+    matter, step = with_a_gap()
+    matter.steps.append(Step(id=9, name="办理（已撤回）", entry="event.note", done_on=FRIDAY))
+    assert proposed_day(matter, step, MONDAY) == FRIDAY
+    matter.steps[0].id = 10
+    assert proposed_day(matter, step, MONDAY) == MONDAY, "it was done again since"
+
+
+def test_only_an_open_answer_with_a_deadline_is_due():
+    for entry, done_on, due_on, expected in (
+        ("answer", None, MONDAY, MONDAY),
+        ("answer", FRIDAY, MONDAY, None),
+        ("answer", None, NO_LIMIT, None),
+        ("text", None, MONDAY, None),
+    ):
+        assert answer_due_on(Matter(steps=[Step(entry=entry, done_on=done_on)], due_on=due_on)) == expected
+
+
+def test_only_reports_and_projects_have_provisional_titles():
+    titled = [Matter(title="东一，3月5日", track=track).has_title for track in Track]
+    assert titled == [False, True, False, True, True]

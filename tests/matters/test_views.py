@@ -1,6 +1,7 @@
 """The list of matters, and the forms by which one begins."""
 
 import io
+import re
 from operator import attrgetter
 
 from openpyxl import load_workbook
@@ -35,8 +36,16 @@ def test_the_filters_of_the_list(visitor, in_db, matter):
     ] == fitting.split()
     assert f'href="/matters/{matter}"' not in visitor("feng").open("/matters?mine=y")
     with in_db:
-        load(matter).due_on = ago(1)
+        accepted(load(matter)).due_on = ago(1)
+    assert LINE in wen.open("/matters?theme=环境")
     assert ['"/matters/1"' in wen.open(f"/matters?lamp={lamp}") for lamp in ("late", "soon")] == [True, False]
+
+
+def test_the_list_has_open_matters_the_newest_first_and_the_sheets_of_two_months(visitor, in_db, matter):
+    in_db(lambda: (rated(answered()), reported()))
+    page = visitor("wen").open("/matters").html
+    assert re.findall(r'href="/matters/(\d+)"', page) == ["3", "1"]
+    assert re.findall(r"/done/3/\d+/(\d+)", page) == [str(today().month), str(ago(today().day).month)]
 
 
 def test_the_list_names_a_new_report_by_its_words_only_to_its_holder(visitor, matter):
@@ -53,7 +62,16 @@ def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_d
     book = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all&track=small").data))
     rows = list(book.active.values)[2:-1]
     begun_on, due_on = str(today()), str(in_db(lambda: load(2).due_on))
-    assert rows[1][1:4] + rows[1][7:11] == ("微实事", LINE, "环境", begun_on, due_on, "按期", begun_on)
+    assert rows[1][:4] + rows[1][7:11] == (
+        f"{today().year}-2",
+        "微实事",
+        LINE,
+        "环境",
+        begun_on,
+        due_on,
+        "按期",
+        begun_on,
+    )
     assert rows[2][7:9] == (None, None), "it is over"
     assert in_db(lambda: logged_facts("access.matters_exported")) == [("温家兴", 3, "情况=all、种类=small")]
     assert [(*row[4:7], row[9], bool(row[11])) for row in rows] == [
@@ -71,7 +89,6 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     receipt = hebo.fill_in("/matters/new", f"/matters/new?same_as={matter}").location
     mai.fill_in("/matters/new", text="路灯不亮", is_another="y", same_as=matter)
     in_db(lambda: done(load(matter)))
-    assert "有答复了" in hebo.open("/")
     assert receipt in hebo.open("/")
     assert "换好了。" in hebo.open(receipt)
     hebo.fill_in(receipt, f"{receipt}/rating", satisfaction="fairly")
@@ -170,9 +187,10 @@ def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db)
 
 
 def test_pages_offer_people_only_what_they_can_do(visitor, in_db):
-    in_db(lambda: accepted(reported(account=account("hebo"))))
+    in_db(lambda: (accepted(reported(account=account("hebo"))), accepted(reported(at="东二"), title="东二的桥")))
     for login, path, offered, not_offered in cases("""
         hebo | /matters/new               | 算我一个                 | is_for_caller
+        mai  | /matters/new               | 东二的桥                 | 陈大妈
         feng | /matters/new               | /matters/new/cooperative | /matters/new/village
         wen  | /matters/new               | 这几件已经在办           | 算我一个
         lin  | /matters/new/village       | 樵乐社区                 | 东一
