@@ -103,6 +103,7 @@ def test_a_matter_is_sent_back_once(context):
 def test_a_direct_report_is_not_handed_to_its_village(context):
     matter = reported(is_direct=True)
     assert "直接交镇" in refusal(accepted, matter, unit("东一"), "lin")
+    assert units_to_hand_to(reported(is_direct=True)) == [unit("樵西村")]
     assert not reported(at="西樵镇", is_direct=True).is_hidden_from(unit("西樵镇"))
 
 

@@ -49,6 +49,7 @@ from xiqiao.matters.taking_back import take_back
 from xiqiao.matters.votes import enter_votes
 from xiqiao.meetings.votes.models import Method
 from xiqiao.meetings.votes.voting import Figures
+from xiqiao.organisation.mergers import end_unit
 from xiqiao.rulebook.actions import change_rule
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -65,6 +66,7 @@ def test_more_time_is_asked_for_once():
     ):
         matter.due_on = due_on
         assert why in refusal(extend, matter, days, "等配件", edit(matter))
+    assert ACTS["extension"].is_possible(matter), "on the last day"
     extend(matter, 6, "等配件", edit(matter))
     assert not ACTS["extension"].is_possible(matter)
     assert (matter.steps[-1].text, matter.steps[-1].sentence) == ("等配件", f"延到{day(matter.due_on)}")
@@ -99,6 +101,7 @@ def test_each_track_and_year_has_its_own_numbers():
 def test_each_state_offers_its_own_acts(app):
     for matter, keys in (
         (reported(), "note extension joining proposal closing"),
+        (reported(is_direct=True), "note extension joining closing"),
         (answered(), "note taking-back extension skipping wording joining proposal closing"),
         (rated(answered()), "reopening wording proposal"),
         (dropped(accepted(reported())), "note reopening wording rewriting proposal"),
@@ -192,3 +195,16 @@ def test_each_step_is_held_at_its_level():
     matter = begun(Track.COOPERATIVE, at="东一", listed_as="社1")
     assert [done(matter).holder.short_name for _ in range(2)] == ["樵东村", "东一"]
     assert done(accepted(reported(is_direct=True), unit("樵西村"))).holder == unit("西樵镇")
+
+
+def test_the_history_keeps_the_deadline_of_steps_and_of_events_that_stop_it():
+    due = reported().due_on
+    for matter in (accepted(reported()), dropped(reported()), joined(reported(), reported())):
+        assert [(step.due_on, step.by_unit) for step in matter.steps if step.done_on] == [(due, "樵东村")]
+
+
+def test_a_reopened_matter_passes_from_an_ended_unit_to_its_successor():
+    matter, old, new = dropped(planned(at="东一", to="东一")), unit("东一"), unit("东二")
+    end_unit(old, new, on=today(), basis="合并", by=account("lin"))
+    reopen(matter, "接着办", edit(matter))
+    assert matter.unit == matter.responsible == matter.holder == new

@@ -6,11 +6,13 @@ from tests.cast import unit
 from tests.days import ago
 from tests.matters.telling import (
     answered,
+    done,
     dropped,
     edit,
     joined,
     load,
     objected,
+    planned,
     rated,
     refusal,
     rejected,
@@ -18,6 +20,7 @@ from tests.matters.telling import (
     taken_up_again,
 )
 from xiqiao.core.clock import now, today
+from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.joining import separate
 from xiqiao.matters.models import MatterState
 from xiqiao.matters.nightly import update_open_matters
@@ -37,6 +40,8 @@ def test_a_dropped_matter_goes_on_where_it_stopped_and_a_finished_one_at_handing
     assert objected(matter).stage == "答复", "the objection rejects the answer"
     matter = taken_up_again(rated(answered()))
     assert [step.name for step in steps_now(matter.steps)] == ["交办", "办理", "答复"]
+    project = taken_up_again(done(done(done(planned()))))
+    assert [step.name for step in project.steps if not step.done_on] == ["定责", "评价"]
 
 
 def test_the_night_closes_an_unrated_answer_after_its_last_day():
@@ -58,3 +63,4 @@ def test_a_pause_leaves_the_time_that_remained():
     paused.ended_on = next(step for step in parted.steps if step.done_on).done_on = ago(21)
     separate(parted, edit(parted))
     assert ago(21) < taken_up_again(paused).since == parted.since < today()
+    assert start_after_pause(paused, today(), today()) == paused.since

@@ -8,13 +8,15 @@ from flask import current_app
 from tests.cast import unit
 from tests.days import ago, soon
 from tests.matters.deciding import consulted, reviewed, voted
-from tests.matters.telling import begun, done, dropped, edit, planned, posted, refusal
+from tests.matters.telling import begun, done, dropped, edit, funded, planned, posted, refusal
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
 from xiqiao.matters.models import Track
-from xiqiao.matters.notices import end_notice
+from xiqiao.matters.notices import end_notice, end_notice_if_over
 from xiqiao.matters.step_acts import skip_step
 from xiqiao.matters.step_forms import NoticeForm
 from xiqiao.matters.steps import decision_list, next_step
@@ -46,6 +48,17 @@ def test_the_list_of_decisions_gives_the_vote_and_the_days_of_notices(monkeypatc
     monkeypatch.setattr("tests.matters.telling.decision_list", lambda _: [listed])
     matter = begun(listed_as="村1")
     assert (matter.steps[3].entry, matter.notice_days) == ("voting.villagers", 9)
+    assert begun(listed_as="").steps[3].entry == "voting.representatives"
+
+
+def test_a_notice_hangs_for_the_days_of_its_matter_and_is_over_on_the_last():
+    matter = funded()
+    matter.notice_days = 2
+    step = next_step(posted(matter).steps)
+    assert step.until == add_working_days(today(), 2, known_days()).day
+    step.until = today()
+    end_notice_if_over(matter, step, "", edit(matter))
+    assert (step.done_on, step.remark) == (today(), "无")
 
 
 def facts_of(paper):

@@ -130,6 +130,7 @@ def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, i
 def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
     own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
     assert "村口的路灯不亮（在办" in wen.open(f"/matters/{matter}"), "it is proposed as the same"
+    assert "可能说的是同一件事" not in visitor("chen").open(f"/matters/{matter}"), "he only reads"
     assert wen.open("/matters/1/joining?into=2").form("/matters/1/joining")["fields"]["into"] == "2"
     visitor("feng").fill_in(f"/matters/{own}/joining", into=matter, status=403)  # the village holds the other
     assert "之后改过" in wen.fill_in(f"/matters/{own}/joining", into=matter, version=1, status=422)
@@ -138,9 +139,15 @@ def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matt
     assert f'href="/matters/{matter}"' in wen.open(f"/matters/{own}")
     wen.fill_in(f"/matters/{matter}/parting")
     assert in_db(lambda: load(matter).is_open)
+    assert "-1 反映的是同一件事" in wen.open(f"/matters/{own}")
 
 
 def test_of_two_accepted_reports_the_chosen_one_goes_on(visitor, in_db):
     in_db(lambda: (answered(), answered()))
     visitor("wen").fill_in("/matters/1/joining", into=2)
     assert in_db(lambda: (load(1).joined_to_id, load(1).due_on)) == (2, NO_LIMIT)
+
+
+def test_two_fifths_in_common_make_a_report_similar(person):
+    same, _, own = [reported(text, place="") for text in ("村口路很难走", "村口水沟堵了", "村口路灯不亮")]
+    assert similar_reports(own, person("wen")) == [same]

@@ -27,6 +27,7 @@ from tests.matters.telling import (
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.act_forms import NamingForm
+from xiqiao.matters.models import Track
 from xiqiao.matters.step_forms import AcceptForm
 from xiqiao.matters.steps import steps_now
 
@@ -48,7 +49,9 @@ def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_aga
     assert "赞成 3 + 反对 2 + 弃权 1" in too_many
     assert "步骤不全" not in too_many
     enter(wen, key, **said, text="公开招标")
-    enter(wen, key, **said | {"against": ""}, issued=5, returned=5, invalid=1)
+    for ballots in ({"issued": 6, "returned": 5}, {"issued": 4}, {"returned": 4}, {"invalid": 1}):
+        enter(wen, key, status=422, **said, **ballots)
+    enter(wen, key, **said | {"against": "", "abstained": ""}, issued=5, returned=4, invalid=1)
     steps = in_db(lambda: [step.text for step in load(key).steps if step.done_on])
     assert steps == ["旧厂房改造成科创园。", "公开招标", "公开招标"]
     assert 'name="text"' not in wen.open(f"/matters/{key}/naming"), "what was voted on stays"
@@ -124,6 +127,7 @@ def test_another_village_that_holds_a_report_reads_and_calls_its_reporter(visito
     in_db(lambda: accepted(load(matter), unit("樵西村")))
     wen, jie, address = visitor("wen"), visitor("jie"), f"/matters/{matter}"
     assert "陈大妈" in jie.post(f"{address}/reporter")
+    assert in_db(lambda: log_entries("matter.reporter_read")[0].actor_name) == "区文杰"
     jie.post(f"{address}/steps/4/record", on=today(), status=403)  # the unit is not theirs
     wen.post(f"{address}/reporter", status=403)
     assert LAMP not in wen.open(address)
@@ -220,12 +224,20 @@ def test_forms_begin_with_what_is_stored(app, context):
         stored = form.stored_record(done(accepted(matter), "打13800009999"))
         assert (stored.title, stored.text) == (matter.title, "答复（樵东村 温家兴）打138****9999")
         assert ["text" in NamingForm.for_matter(each) for each in (chosen(), funded())] == [False, True]
+        matter.report.shows_files = True
+        assert AcceptForm.stored_values(matter)["shows_files"]
 
 
 def test_the_acts_pass_on_what_was_typed(visitor, in_db):
     in_db(answered)
     wen = visitor("wen")
-    for act, fields in (("extension", {"days": 2}), ("skipping", {}), ("reopening", {}), ("closing", {})):
-        wen.fill_in(f"/matters/1/{act}", text=f"为了{act}", **fields)
+    for act in ("extension", "skipping", "reopening", "note", "closing"):
+        wen.fill_in(f"/matters/1/{act}", text=f"为了{act}", days=2)
         assert f"为了{act}" in wen.open("/matters/1")
     assert in_db(lambda: sum(step.more_days for step in load(1).steps)) == 2
+
+
+def test_a_step_with_a_text_keeps_its_day(lin, in_db):
+    in_db(lambda: begun(Track.FUNDED))
+    enter(lin, 1, text="十户提出", on=ago(2))
+    assert in_db(lambda: (load(1).steps[0].text, load(1).since)) == ("十户提出", ago(2))

@@ -2,6 +2,7 @@
 
 import pytest
 from flask import current_app
+from flask_login import login_user
 
 from tests.cast import account, person, unit
 from tests.days import ago
@@ -27,8 +28,9 @@ from tests.matters.telling import (
     taken_up_again,
 )
 from xiqiao.core.clock import today
-from xiqiao.core.text import day
+from xiqiao.core.text import brief_day, day
 from xiqiao.matters.accepting import send_back
+from xiqiao.matters.act_forms import RewritingForm
 from xiqiao.matters.closing import rate
 from xiqiao.matters.joining import separate
 from xiqiao.matters.models import MatterState, Satisfaction, Track
@@ -205,3 +207,11 @@ def test_the_text_of_the_latest_vote_is_proposed():
     matter = voted(voted(begun()))
     matter.steps[1].text = "改为招标。"
     assert defaults(matter)["text"] == "改为招标。"
+
+
+def test_a_note_is_offered_for_rewriting_without_its_phone(app):
+    matter = reported()
+    add_note(matter, "打13800009999", edit(matter))
+    with app.test_request_context():
+        login_user(person("wen"))
+        assert f"进展（{brief_day(today())}）：打138****9999" in RewritingForm.for_matter(load(1)).step()

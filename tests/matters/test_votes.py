@@ -19,13 +19,15 @@ from tests.matters.deciding import (
     vote_in,
     voted,
 )
-from tests.matters.telling import dropped, enter, load, refusal, step_url, taken_back, taken_up_again
+from tests.matters.telling import begun, dropped, enter, load, refusal, step_url, taken_back, taken_up_again
 from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import local, today
+from xiqiao.matters.closing import add_round
 from xiqiao.matters.queries import read_whole
+from xiqiao.matters.step_defaults import form_class
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.village_papers import without_spaces
-from xiqiao.matters.vote_forms import RecordForm
+from xiqiao.matters.vote_forms import CountForm, RecordForm
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import recorded_votes
 from xiqiao.meetings.votes.deciding import correct_vote, withdraw_vote
@@ -72,11 +74,13 @@ def test_a_vote_of_the_members_is_entered_from_paper_also_after_one_that_failed(
     wen.fill_in(f"{page}?on_paper=y", action, **figures, in_favour=1, against=7, remark="租期太长")
     assert "没有通过，不能办下一步" in wen.open(page)
     assert "不同意见：租期太长" in wen.open(page)
+    assert "只数有表决权的党员" in wen.open(f"{page}?on_paper=y")
     (step,) = re.findall(r'value="(\d+)"[^>]*>党员大会审议未通过（.+?）：应到', wen.open(f"{page}/taking-back").html)
     wen.fill_in(f"{page}/taking-back", step=step, text="抄错了")
     assert "未通过（已撤回）" in wen.open(page)
     wen.fill_in(f"{page}?on_paper=y", action, **figures, in_favour=7, against=1, remark="租金太低")
     assert "租金太低" in wen.open(f"{page}/form")
+    assert "党员 9 人，实到 8 人" in in_db(lambda: load(key).steps[-4].sentence)
     in_db(lambda: voided(1))
     assert "现在不作数" in wen.open(page)
 
@@ -212,7 +216,7 @@ def test_a_corrected_vote_leaves_the_form_until_it_is_taken_over_anew(visitor, i
 def test_votes_are_offered_the_newest_first_and_proposed_whatever_their_punctuation(context):
     matter, meeting = meeting_held(consulted(), is_final=False)
     vote_in(meeting.id, "别的")
-    vote_in(record_begun(matter, 2).id, "前天的")
+    vote_in(record_begun(matter, 2).id, matter.title)
     matter.title = "五八科创园 改造方案。"
     assert drawn(matter) == (1, [0, 2, 1, 3])
 
@@ -224,8 +228,25 @@ def test_a_copy_that_differs_from_its_vote_does_not_count(context):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(step, name, other)
             assert list(invalid_votes(matter.steps)), name
+    step.present = 1
+    add_round(matter)
+    assert not list(invalid_votes(matter.steps)), "of a former round"
 
 
 def test_the_final_record_of_that_day_is_used_for_another_matter_too(context):
     _, meeting = reviewed()
     assert record_begun(consulted(title="旧祠堂出租")).id == meeting.id
+
+
+def test_a_record_is_begun_only_for_members_and_a_day_that_fits(context):
+    assert "早于上一步" in refusal(record_begun, consulted(), 3)
+    assert "不是党员大会" in refusal(record_begun, begun())
+
+
+def test_figures_are_asked_for_unless_there_is_a_record(app, context):
+    matter = consulted()
+    step = next_step(matter.steps)
+    with app.test_request_context():
+        assert [form_class(matter, step, sent) for sent in ([], ["vote"])] == [CountForm, RecordForm]
+        step.meeting = record_begun(matter)
+        assert form_class(matter, step, []) is RecordForm
