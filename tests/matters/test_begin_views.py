@@ -6,6 +6,7 @@ from tests.cast import account, unit
 from tests.conftest import cases
 from tests.files.samples import photograph
 from tests.matters.telling import load
+from tests.meetings.conftest import task_given
 from xiqiao.files.uploads import Received
 from xiqiao.matters.report_photographs import photograph_values
 from xiqiao.matters.reports import reporter_account
@@ -50,3 +51,19 @@ def test_a_refused_form_keeps_photographs_sent_before_and_asks_again_for_its_own
     with app.test_request_context(method="POST", data={"photo-sent": ["a", "b"]}):
         values = photograph_values(received, "")
     assert (values["sent_before"], values["to_choose_again"]) == (["a"], ["晚"])
+    assert values["most"] == 3
+
+
+def test_whoever_begins_a_matter_is_told_who_does_its_first_step(visitor):
+    wen = visitor("wen")
+    for track, words in (("project", "第一步由西樵镇办"), ("funded", "接着办第一步")):
+        assert words in wen.open(wen.fill_in(f"/matters/new/{track}", unit_id=3, title="修桥", text="桥太窄").location)
+
+
+def test_the_typed_text_replaces_that_of_the_task(visitor, in_db):
+    with in_db:
+        address = f"/tasks/{task_given('东一').id}/matter"
+    feng = visitor("feng")
+    assert "待樵东村受理" in feng.open(feng.fill_in(address, text="桥太窄").location)
+    with in_db:
+        assert load(1).text == "桥太窄"

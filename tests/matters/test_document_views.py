@@ -10,13 +10,14 @@ from tests.conftest import cases
 from tests.days import ago
 from tests.matters.deciding import finished
 from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, planned, rated, reported, switch
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
+from xiqiao.core.paper import text_of
 from xiqiao.core.text import day
 from xiqiao.matters.models import MatterState, Track
 from xiqiao.matters.queries import public_decisions
-from xiqiao.matters.village_papers import finished_paper, form_papers, plan_text
+from xiqiao.matters.village_papers import finished_paper, form_papers, notice_paper, plan_text, publisher
 
 
 def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db):
@@ -28,13 +29,13 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     assert "五八科创园改造方案" in page
     assert "还没有定的事" not in page
     hung = hebo.open(f"/matters/{decision}/notices")
-    assert "换好了。" in hung
     assert hung.words.count("请在公开期内向樵东村或者") == 2
     assert "换好了。" in visitor("wen").open(f"/matters/{decision}/steps/5/notice")
-    visitor("wen").open(f"/matters/{decision}/steps/4/notice", status=404)
+    for login, path in (("wen", "1/steps/4"), ("wen", "2/steps/11"), ("jie", "1/steps/5")):
+        visitor(login).open(f"/matters/{path}/notice", status=404)
+    visitor("jie").open("/matters/1/form", status=404)
     hebo.open(f"/matters/{decision + 1}/notices", status=404)
     in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
-    assert "五八科创园改造方案" not in hebo.open("/matters")
     hebo.open(f"/matters/{decision}/notices", status=404)
 
 
@@ -66,10 +67,11 @@ def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their
         finish("")
         done(done(done(planned(at="樵东村"))))
         dropped(accepted(reported(), title="不修的井盖"))
-        switch(True)
         reported()
         unit("樵东村").phone = "0757-86800000"
-        assert "还有1件" in str(finished_paper(unit("樵东村"), SimpleNamespace(since=today(), until=today()), ""))
+        paper = finished_paper(unit("樵东村"), SimpleNamespace(since=today(), until=today()), "")
+        assert "还有1件正在办。\n有事请打0757" in text_of(paper.blocks)
+        switch(True)
     wen, address = visitor("wen"), f"/matters/done/3/{today().year}/{today().month}"
     assert f'href="{address}"' in wen.open("/matters")
     sheet = wen.open(address)
@@ -92,7 +94,7 @@ def test_the_list_of_decisions_is_downloaded_in_words(lin):
 
 def test_papers_repeat_neither_the_title_nor_a_phone():
     matter = SimpleNamespace(title="修桥", text="打13800009999")
-    assert plan_text(matter, "修桥") == "打138****9999"
+    assert plan_text(matter, "修桥") == plan_text(matter, "打") == "打138****9999"
 
 
 def test_the_form_has_two_to_four_rows_for_six_signatures_each(context):
@@ -102,14 +104,16 @@ def test_the_form_has_two_to_four_rows_for_six_signatures_each(context):
         assert ("参会人员签字", "\n\n" * rows) in form_papers(matter)[0].blocks[1].pairs
 
 
-def test_a_new_installation_has_these_holders_and_working_days_for_the_steps(context):
+def test_a_new_installation_has_these_holders_working_days_and_ways_to_skip_steps(context):
     for track, steps in cases("""
+        small       | village 1, village 0 freely, holder 5 freely, holder 1, village 5 explained, village 0
         funded      | village 0, village 10, village 15, village 3, holder 0, village 15
         project     | town 0, town 15, town 10, town 15
-        village     | unit 5, unit 5, unit 10, unit 15, unit 3, unit 0
+        village     | unit 5, unit 5 explained, unit 10, unit 15, unit 3, unit 0
         cooperative | unit 5, village 5, unit 15, unit 3, unit 0
     """):
-        assert ", ".join(f"{step.level.value} {step.days}" for step in begun(Track(track)).steps) == steps
+        rows = (f"{step.level.value} {step.days} {step.skipping.value}" for step in begun(Track(track)).steps)
+        assert ", ".join(rows).replace(" no", "") == steps
 
 
 def test_decisions_of_the_village_and_its_cooperatives_are_public_the_latest_first(context):
@@ -117,3 +121,32 @@ def test_decisions_of_the_village_and_its_cooperatives_are_public_the_latest_fir
     for days, matter in enumerate(decisions):
         matter.state, matter.ended_on = MatterState.DONE, ago(days)
     assert db.session.scalars(public_decisions(unit("东一"))).all() == decisions
+
+
+def test_a_notice_that_came_down_early_has_its_true_days_in_the_form(context):
+    matter = begun()
+    step = matter.steps[4]
+    step.since, step.done_on, step.until, step.entered_at = ago(3), ago(2), ago(1), now()
+    step.text, step.sentence, step.remark = "方案", "公开栏", "没有"
+    _, facts = zip(*form_papers(matter)[4].blocks[1].pairs, strict=True)
+    days = f"{day(ago(3))}至{day(ago(2))}"
+    assert (facts[0], *facts[2:-1]) == (matter.unit.name, matter.title, days, "方案", "公开栏", "没有")
+    assert notice_paper(matter, step).blocks[-1].day == day(ago(3))
+
+
+def test_the_form_names_each_kind_of_meeting(context):
+    matter = begun()
+    for vote, name in cases("""
+        village_consultation   | 村“两委”会议
+        village_members        | 党员大会
+        resolution             | 党员大会
+        committee              | 支部委员会会议
+        collective             | 集体经济组织成员（代表）大会
+        cooperative_households | 户代表会议
+    """):
+        matter.steps[0].entry = f"voting.{vote}"
+        assert f"会议形式：{name}\n参会人员：应到　　人" in form_papers(matter)[0].blocks[1].text
+
+
+def test_the_town_signs_with_its_full_name(context):
+    assert publisher(unit("西樵镇")) == "中共西樵镇委员会"

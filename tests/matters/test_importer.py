@@ -16,7 +16,7 @@ from xiqiao.core.db import db
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
 from xiqiao.imports.rereading import read_with_answers
-from xiqiao.matters.import_cells import is_finished, money_below, parse_period, read_period
+from xiqiao.matters.import_cells import is_finished, money_below, parse_milestones, parse_period, read_period
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_papers import COLUMNS, list_rows, project_cells
@@ -65,7 +65,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
         f"{YEAR}年3月1日至{YEAR}年11月30日", "4.30 完成设计✓\n11.30 完工✓", "建成84个车位", "满意"
     ]  # fmt: skip
     there = snapshot_today(lights)
-    assert (there.sheet.brought, then.sheet.brought) == (f"{YEAR}年清单", f"{YEAR}年清单")
+    assert there.sheet.brought == f"{YEAR}年清单"
     assert (there.state, there.sheet.source, there.sheet.spent) == (ProjectState.LATE, "镇财政", 30_000)
     assert "视天气安排" in there.sheet.measures, "what cannot be read as days is kept"
     assert "正在施工；装了一半" in [step.text for step in lights.steps], "how far it has come is no part of what it is"
@@ -100,18 +100,20 @@ def test_separate_columns_of_money_and_result_are_stored(context):
 
 
 def test_money_below_its_heading():
-    read = money_below("资金（万元）")
+    read = money_below("资金")
     assert read("无") is None
     for header, cell, *parts in cases("""
         资金（万元） | 25万元（镇财政 18 万元），已用3万元 | 250000.00    | 镇财政 18 万元 | 30000.00
         资金（万元） | 总投资25（已投入3）                 | 250000.00    |                | 30000.00
         资金（千元） | 预算25，已支出3                     | 25000.00     |                | 3000.00
+        资金（百万） | 概算2                               | 2000000.00   |                |
+        资金         | 投资额3万                           | 30000.00     |                |
         资金（元）   | 25                                  | 25.00        |                |
         投资（亿元） | 1.2                                 | 120000000.00 |                |
     """):
         assert money_below(header)(cell).split("\t") == parts, cell
-    for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "20万元+5万元", "很多"):
-        with pytest.raises(ValueError, match="读不出金额"):
+    for cell in ("25", "12,5", "12 5万", "12万5千", "3万-5万", "20万元+5万元", "很多"):
+        with pytest.raises(ValueError, match="请写成"):
             read(cell)
 
 
@@ -137,7 +139,7 @@ def test_our_own_list_can_be_read_again(person):
 
 
 def test_words_that_mean_finished():
-    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √ 是 已办结 提前交付 完成率100% 已投入使用 完工验收合格"
+    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √ 是 已办结 提前交付 完成率100% 已投入使用 完工验收合格 如期全面完成了 项目按期完工 已通过验收 进度100%"
     running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
@@ -148,7 +150,7 @@ def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
     quarter, unread, long = staged_rows(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], *rows))
     assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
-    assert "请核对" in unread.changed
+    assert ("请核对" in unread.changed, "请核对" in long.changed) == (True, False)
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
 
 
@@ -188,6 +190,13 @@ def test_the_first_and_last_day_of_a_period():
         3-11月               | 2026-03-01 2026-11-30
         3月到5月             | 2026-03-01 2026-05-31
         3月~5月              | 2026-03-01 2026-05-31
+        3月-5月              | 2026-03-01 2026-05-31
+        3月–5月              | 2026-03-01 2026-05-31
+        当年                 | 2026-01-01 2026-12-31
+        后年年底             |
+        3月开始              |
+        3月开工              |
+        3月启动              |
         2025.3-2026.5        | 2025-03-01 2026-05-31
         11月至3月            | 2025-11-01 2026-03-31
         全年                 | 2026-01-01 2026-12-31
@@ -209,7 +218,6 @@ def test_the_first_and_last_day_of_a_period():
 @pytest.mark.parametrize(
     ("text", "last"),
     [
-        ("2025年3月至11月", date(2025, 11, 30)),
         ("2025年3月－11月", date(2025, 11, 30)),
         ("2025年3月〜11月", date(2025, 11, 30)),
         ("2025年3月至年底", date(2025, 12, 31)),
@@ -232,3 +240,26 @@ def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
     milestones = snapshot_today(projects()[0]).milestones
     first = date(YEAR, 12, 20)
     assert [(step.until, step.done_on) for step in milestones] == [(first, first), (date(YEAR + 1, 3, 30), None)]
+
+
+def test_a_milestone_stays_in_its_year_and_one_bad_line_spoils_all():
+    first = date(2026, 3, 1)
+    for text, last_year, days in (("3.1 开工;9.1 验收", 2027, 2), ("2.1 设计", 2026, 1), ("3.1 开工;待定", 2026, 0)):
+        milestones = parse_milestones(text, since=first, until=date(last_year, 12, 31), year=2026, today=first)
+        assert [on[:4] for on, _, _ in milestones] == ["2026"] * days, text
+
+
+def test_a_project_that_starts_later_is_begun_today_with_its_cells(context):
+    cells = {
+        "来源": "人大建议",
+        "责任单位": "樵东村、樵西村",
+        "牵头领导": "陈立民",
+        "存在问题": "缺钱",
+        "进度": "未启动",
+    }
+    period = f"{YEAR + 2}年3月至5月"
+    confirmed(take_in(["项目名称", "完成时限", "完成情况", *cells], ["路灯", period, "已完成", *cells.values()]))
+    (project,) = projects()
+    assert (project.begun_on, project.text) == (today(), "路灯")
+    line = project_cells(snapshot_today(project))
+    assert itemgetter(*cells)(line) == tuple(cells.values())

@@ -31,6 +31,9 @@ drop_matter@of-branch      .    o   o    .  .   .   .     .  o     o   .   .    
 rename_matter@project      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 rename_matter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 read_reporter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
+read_reporter@at-branch    .    o   o    .  .   .   .     .  .     .   .   o    .  .    .
+handle_matter@at-branch    .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+read_matter@elsewhere      o    o   o    o  .   .   .     o  o     o   o   o    .  .    .
 read_reporter@to-town      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_matter_files@of-branch .   o   o    .  .   .   .     .  o     o   .   .    .  .    .
 read_matter_files@project  o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
@@ -46,6 +49,8 @@ def test_each_cell_of_the_table(context, person):
         "branch": lambda: (unit("东一"),),
         "of-branch": lambda: (of_branch,),
         "to-town": lambda: (to_town,),
+        "at-branch": lambda: (accepted(reported(), unit("东一")),),
+        "elsewhere": lambda: (accepted(reported(), unit("樵西村"), "lin"),),
     }
     policy.check(TABLE, things, person)
 
@@ -53,11 +58,12 @@ def test_each_cell_of_the_table(context, person):
 def test_a_successor_and_those_above_a_responsible_unit_read_in_lists_as_by_the_rule(context, person):
     matters = {
         dropped(reported(at="东二")),
-        dropped(accepted(reported(at="樵东村"), unit("东二"))),
+        held := dropped(accepted(reported(at="樵东村"), unit("东二"))),
         done(done(planned(to="东一"))),
     }
     end_unit(unit("东二"), unit("东一"), on=today(), basis=BASIS, by=person("lin"))
     for login, expected in (("feng", matters), ("wen", matters), ("jie", set())):
         allowed = {matter for matter in matters if verdict("read_matter", person(login), matter)}
         assert set(db.session.scalars(visible_matters(person(login)))) == allowed == expected, login
+    assert verdict("handle_matter", person("feng"), held)
     assert not db.session.query(Unit).filter(of_units(Unit.id, "东二")).all()

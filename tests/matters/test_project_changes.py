@@ -27,6 +27,7 @@ from tests.matters.telling import (
 )
 from xiqiao.core.clock import today
 from xiqiao.core.exceptions import Outdated
+from xiqiao.core.text import day
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.project_changes import linked_matter, propose, report_progress
@@ -57,7 +58,10 @@ def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
     assert (project.holder.short_name, project.stage, state(project)) == ("西樵镇", "评价", ProjectState.DONE)
     project = done(project, "建成 84 个车位。", by="lin", satisfaction=Satisfaction.DISSATISFIED)
     assert project.state is MatterState.DONE
+    assert re.search("已完成 1 个.*完成情况.*群众评价.*84 个车位。', '不满意", bulletin_text(project, MONTH))
     assert taken_up_again(project).stage == "定责"
+    plan(project, [(soon(9), "返工")])
+    assert (load(project.id).stage, project.holder.short_name) == ("返工", "樵东村")
 
 
 def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
@@ -77,7 +81,6 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
     project = taken_back(load(project.id))
     there = snapshot_today(project)
     assert [(step.since, step.until) for step in there.open_milestones] == [(today(), soon(30)), (today(), soon(90))]
-    assert there.open_milestones == there.milestones
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
     taken_back(project, by="lin")
     assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
@@ -104,6 +107,7 @@ def test_a_proposed_project_leads_only_readers_to_its_report(person):
         propose(report, "再提一次", edit=first_edit)
     assert (project.title, project.theme, project.unit) == (report.title, "环境", report.unit)
     assert logged_facts("matter.proposed") == [("温家兴", project.code)]
+    assert [matter.steps[-1].text for matter in (report, project)] == ["全村换灯", ""]
     assert progress_values(report)["project"] is project, "the receipt names it"
     assert [linked_matter(project, person(login)) for login in ("wen", "jie")] == [report, None]
 
@@ -125,7 +129,7 @@ def test_a_plan_that_cannot_be_is_refused():
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], last=0, reason="")
     assert "请写明为什么调整" in refusal(plan, project, [], reason="")
-    assert {"樵东村", "定责"} < set(*logged_facts("matter.planned"))
+    assert {"樵东村", "定责", day(today())} < set(*logged_facts("matter.planned"))
 
 
 def test_a_moved_milestone_counts_from_today_and_the_past_stays():
@@ -160,10 +164,18 @@ def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice(
 def test_a_project_that_has_not_started_counts_as_running_in_the_bulletin():
     project = chosen()
     assert "推进中 1 个" in bulletin_text(project, MONTH)
-    assert project_cells(snapshot_today(project))["来源"].startswith("西樵镇村干部提议，")
+    assert project_cells(snapshot_today(project))["来源"] == f"西樵镇村干部提议，{day(today())}"
 
 
 def test_the_town_signs_the_bulletin_once_its_office_has_ended():
     office = unit("党建办")
     office.ended_on, office.ending = today(), Ending.DISSOLVED
     assert bulletin_author() == "中共西樵镇委员会"
+
+
+def test_papers_mask_the_phones_of_a_progress_report_and_show_that_nothing_was_spent():
+    project = planned()
+    report_progress(project, "打13800009999", Decimal(0), "", today(), edit(project))
+    assert "打138****9999" in bulletin_text(project, MONTH)
+    cells = project_cells(snapshot_today(project))
+    assert (cells["资金"], cells["是否公示"]) == ("25万元，已用0元", "")

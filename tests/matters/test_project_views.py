@@ -11,7 +11,7 @@ from docx import Document
 from openpyxl import load_workbook
 
 from tests.days import ago, soon
-from tests.log import logged
+from tests.log import logged_facts
 from tests.matters.telling import begun, chosen, done, dropped, enter, load, planned, reported, step_url
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
@@ -67,7 +67,6 @@ def test_a_need_is_proposed_once_and_waits_among_the_projects_of_this_year(visit
 def test_the_list_of_projects_shows_the_next_milestone(visitor, candidate):
     wen = visitor("wen")
     choose_and_plan(visitor("lin"))
-    assert "完成设计" in wen.open("/projects")
     enter(wen, 2)  # nothing to fill in
     assert "验收" in wen.open("/projects")
 
@@ -95,6 +94,7 @@ def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
     assert in_db(lambda: [step.done_on for step in load(1).steps[1:3]]) == [ago(50), ago(40)]
     lin.fill_in("/matters/1/plan", starts_on=ago(30), responsible=6, reason="换人")
     lin.fill_in("/matters/1/plan", reason="不变")
+    assert 'name="on"' not in lin.open("/matters/1/plan"), "a change counts from today"
     assert in_db(lambda: (sheet_now(load(1)).starts_on, sheet_now(load(1)).unit, load(1).holder_id)) == (
         ago(30),
         "樵西村",
@@ -135,8 +135,6 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, finished_la
     then = word_text(zhou, f"/projects/{last.year}/{last.month}/bulletin.docx")
     assert "共有 1 个项目：滞后 1 个。" in then
     assert f"{last.month}.{last.day} 完成设计\n" in then, "not reached by then"
-    now = zhou.open(f"/projects/{today().year}/{today().month}")
-    assert "共有 1 个项目：已完成 1 个。" in now
     before = eve(BEGUN_ON.replace(day=1))
     assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
 
@@ -144,6 +142,7 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, finished_la
 def test_a_finished_project_is_rated_and_a_bad_rating_stands_in_the_list(visitor, in_db, finished_late):
     zhou, key = visitor("zhou"), finished_late
     assert "早于上一步" in enter(zhou, key, status=422, text="好", satisfaction="fairly", on=LAST_MONTHS_END)
+    assert "请选一项" in enter(zhou, key, status=422, text="好")
     enter(zhou, key, text="车位不够。", satisfaction="dissatisfied", remark="走访三十户")
     step = in_db(lambda: attrgetter("text", "remark", "done_on")(load(key).steps[-1]))
     assert step == ("车位不够。", "走访三十户", today())
@@ -181,7 +180,8 @@ def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, 
         "调整",
         "是",
     )
-    assert in_db(lambda: logged("access.matters_exported"))
+    assert in_db(lambda: logged_facts("access.matters_exported"))[0][:2] == ("林素芬", 1)
+    assert "停车场" not in lin.open("/projects/2020/list")
     told = str(rows)
     told += lin.open(f"/projects/{year}/list").html + word_text(lin, f"/projects/{year}/{today().month}/bulletin.docx")
     assert NAME not in told

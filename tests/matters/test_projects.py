@@ -37,18 +37,17 @@ def project(*steps, starts_on="2026-03-10"):
         ([goal(JUNE)], JUNE, LATE),  # the day is over
         ([goal(JUNE)], date(2026, 6, 29), RUNNING),
         ([goal(TODAY)], TODAY, RUNNING),  # it is due today
-        ([goal(JUNE, JUNE)], JUNE, DONE),
         ([goal(JUNE, JULY)], JUNE, LATE),  # reached a day later
-        ([goal(JUNE, JULY)], JULY, DONE),
         ([goal(JUNE, MARCH), goal(JULY)], JUNE, RUNNING),
         ([goal(JUNE, JULY, is_skipped=True), goal(date(2026, 9, 1), since=JULY)], JUNE, LATE),  # moved afterwards
         ([goal(JUNE, JULY, is_skipped=True), goal(date(2026, 9, 1), since=JULY)], JULY, RUNNING),
-        ([goal(JUNE), entry("event.planned", JULY, state="changed")], JUNE, LATE),
         ([goal(JUNE), entry("event.planned", JULY, state="changed")], JULY, CHANGED),
         ([goal(JUNE, date(2026, 7, 2)), goal(TODAY), entry("event.planned", JULY, state="changed")],
          date(2026, 7, 2), RUNNING),
         ([entry("event.planned", JUNE, state="changed"), goal(JUNE, JULY, is_skipped=True)], JULY, CHANGED),
-        ([goal(JUNE), entry("event.dropped", JULY)], TODAY, CHANGED),
+        ([goal(JUNE, JUNE), goal(TODAY, since=JULY)], JUNE, DONE),  # added afterwards
+        ([goal(JUNE, MARCH), entry("event.planned", JUNE, state="late"), entry("evaluation", JULY)], JULY, DONE),
+        ([entry("event.planned", JUNE, state="late"), entry("event.dropped", JULY)], TODAY, CHANGED),
         ([goal(JUNE), entry("event.dropped", JULY), entry("event.reopened", TODAY)], TODAY, LATE),
     ],
 )  # fmt: skip
@@ -67,7 +66,8 @@ def test_a_project_is_overspent_only_above_its_plan():
 
 
 def test_late_projects_come_first_and_then_those_with_the_nearest_deadline():
-    snapshots = [project_snapshot(project(goal(until)), JULY, TODAY) for until in (TODAY, date(2026, 8, 1), JUNE)]
+    plans = [goal(MARCH, MARCH), goal(date(2026, 9, 1))], [goal(TODAY), goal(date(2026, 8, 1))], [goal(JUNE)]
+    snapshots = [project_snapshot(project(*steps), JULY, TODAY) for steps in plans]
     snapshots.insert(0, project_snapshot(project(goal(JUNE), entry("event.dropped", JULY)), JULY, TODAY))
     assert sorted(snapshots, key=urgency) == snapshots[::-1]
 

@@ -45,6 +45,7 @@ def test_the_form_is_there_only_while_the_office_has_opened_it_and_the_station_i
     assert "东一经济社党群服务站" in villager.open(path)
     codes = visitor("feng").open("/matters/stations")
     assert ("东一经济社" in codes, "东二经济社" in codes) == (True, False)
+    assert "东二经济社" in visitor("wen").open("/matters/stations")
     for other in (in_db(lambda: code_of("西樵镇委党校")), "999-0"):
         villager.open(f"/s/{other}", status=404)
     in_db(lambda: db.session.execute(update(Place).values(closed_on=ago(1), closing_reason="危房")))
@@ -67,7 +68,7 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     assert "第二晚又不亮" in wen.open("/matters/1")
     enter(wen, 1, text="整盏灯换了。")
     villager.fill_in(receipt, rating, satisfaction="satisfied")
-    assert "已办结" in villager.open(receipt)
+    assert re.search(f"谢谢，已经记下.*已办结.*{receipt}", villager.open(receipt).words)
 
 
 def test_a_station_lists_its_three_newest_open_reports_by_their_public_titles(visitor, in_db, station):

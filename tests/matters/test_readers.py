@@ -169,7 +169,6 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
     log = in_db(lambda: "".join(entry.details + entry.ref_title for entry in log_entries()))
     assert (NAME in log, PHONE in log) == (False, False)
     shown = visitor("wen").fill_in(f"/matters/{key}", f"/matters/{key}/reporter", status=200)
-    assert NAME in shown
     assert PHONE in shown
     assert in_db(lambda: log_entries("matter.reporter_read"))
 

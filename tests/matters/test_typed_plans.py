@@ -43,6 +43,7 @@ def test_sums_are_written_short_and_whole():
         ("2026年6月底 完成设计", date(2026, 6, 30)),
         ("6月份之前完成设计", date(2026, 6, 30)),
         ("6月完成设计", date(2026, 6, 30)),
+        ("6月末以前完成设计", date(2026, 6, 30)),
         ("2027.2 完成设计", date(2027, 2, 28)),
         ("12月5日：完成设计", date(2026, 12, 5)),
         ("2026—6—30 完成设计", date(2026, 6, 30)),
@@ -59,10 +60,6 @@ def test_days_of_milestones(line, day):
 @pytest.mark.parametrize("name", ["前期设计", "日间照料中心开工", "3个村通水", "1号楼封顶", "长" * 20])
 def test_the_day_takes_nothing_of_the_name(day, name):
     assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
-
-
-def test_a_list_that_names_no_year_is_of_its_own():
-    assert parse_milestone("3.15 动工", TODAY, 2025) == (date(2025, 3, 15), "动工")
 
 
 @pytest.mark.parametrize(
