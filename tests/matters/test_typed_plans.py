@@ -62,6 +62,10 @@ def test_the_day_takes_nothing_of_the_name(day, name):
     assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 
+def test_a_name_that_begins_like_the_word_by_may_follow_the_day_directly():
+    assert parse_milestone("6月30日前期设计", TODAY) == (date(2026, 6, 30), "前期设计")
+
+
 @pytest.mark.parametrize(
     "line",
     [
