@@ -57,11 +57,6 @@ def text_of(pdf: bytes, mode: str = "-layout") -> str:
     return subprocess.run(["pdftotext", mode, "-", "-"], input=pdf, check=True, capture_output=True).stdout.decode()
 
 
-def pages_of(files: Mapping[str, bytes]) -> dict[str, str]:
-    """Return the text of documents as they are printed."""
-    return {name: text_of(pdf) for name, pdf in converted(files, "pdf").items()}
-
-
 def sheets_of(pdf: bytes) -> list[str]:
     """Return the text of each sheet, without blanks."""
     return ["".join(sheet.split()) for sheet in text_of(pdf, "-raw").split("\f")[:-1]]

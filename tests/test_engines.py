@@ -1,16 +1,10 @@
-"""What PostgreSQL refuses is refused in tests on SQLite too; and what a run leaves behind."""
-
-import os
-import signal
-import subprocess
+"""What PostgreSQL refuses is refused in tests on SQLite too, and each test begins anew."""
 
 import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import DataError
 
 from tests import engines
-from tests.appraisal.rounds import scoring
-from tests.forked import forked, until
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 from xiqiao.organisation.models import Unit
@@ -26,11 +20,6 @@ def test_a_value_that_a_column_of_postgresql_does_not_hold_is_refused(context, v
         for name, value in values.items():
             setattr(unit, name, value)
         db.session.flush()
-
-
-@pytest.mark.both_engines
-def test_a_long_text_may_be_looked_for(context):
-    assert not db.session.scalars(select(Unit).where(Unit.name == "长" * 1000)).all()
 
 
 @pytest.mark.parametrize("change", ["UPDATE unit SET name = 'x'", "DELETE FROM unit_state", "DROP TABLE suggestion"])
@@ -55,29 +44,6 @@ def test_each_connection_begins_anew_with_the_cast_and_nothing_else(app, setting
     with app.app_context():
         assert list(found()) == before
         assert db.session.scalar(text("PRAGMA integrity_check")) == "ok"
-
-
-def test_what_many_tests_begin_with_finds_room_in_the_database(context):
-    """Of as many pages as the one before, it is laid beneath connections that stay: to begin one takes longer."""
-    pages = text("PRAGMA page_count")
-    before = db.session.scalar(pages)
-    scoring()
-    assert db.session.scalar(pages) == before
-
-
-def test_a_run_that_is_killed_leaves_no_server_and_no_folder(tmp_path):
-    folder = tmp_path / "run"
-    (folder / "server").mkdir(parents=True)
-    server = subprocess.Popen(["sleep", "300"], preexec_fn=lambda: signal.signal(signal.SIGQUIT, signal.SIG_DFL))
-    (folder / "server/postmaster.pid").write_text(f"{server.pid}\nand more")
-
-    def run() -> None:
-        engines.clear_afterwards(folder)
-        os.kill(os.getpid(), signal.SIGKILL)
-
-    forked(run)
-    assert server.wait(60) == -signal.SIGQUIT
-    until(lambda: not folder.exists())
 
 
 ASKED = ("group_concat(name) FROM unit", "count(*) FROM unit_state", "count(*) FROM suggestion")

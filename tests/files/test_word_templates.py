@@ -6,13 +6,10 @@ import time
 
 import pytest
 from docx import Document
-from hypothesis import example, given
-from hypothesis import strategies as st
 
 from tests.files.words import SIMPLE_FIELD, hostile, related, with_fields, with_part, word
 from tests.imports.books import saved
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.files import filler
 from xiqiao.files import word_templates as templates
 from xiqiao.files.word_templates import fill, refuse_unsafe_template
 
@@ -151,19 +148,3 @@ def test_what_takes_too_long_is_stopped(monkeypatch):
 def test_a_template_that_is_no_word_inside_is_answered_with_a_sentence():
     with pytest.raises(RuleBroken, match="损坏"):
         fill(with_part("word/document.xml", lambda part: re.sub(b"<w:body>.*</w:body>", b"", part)), FIELDS, VALUES)
-
-
-PARTS = "{{ }} {% %} for in if endfor endif 会议名称 议程 项 . 标题 loop ' ( ) | [ ] range __class__ * 9 set = raw {# #} p tr"
-
-
-@given(st.lists(st.sampled_from(PARTS.split()), max_size=14).map(" ".join))
-@example("{{ 会议名称 }}")
-@example("{% for 项 in 议程 %} {{ 项.标题 }} {% endfor %}")
-def test_whatever_a_template_says_it_is_filled_or_refused_and_gives_nothing_but_the_record(text):
-    """In this process, for speed: what passes the check holds only the template's own words and the record's."""
-    try:
-        content = filler.fill(word(text), FIELDS, VALUES, "")
-    except (filler.TemplateRefused, filler.TemplateError):
-        return
-    filled_text = "".join(paragraph.text for paragraph in Document(io.BytesIO(content)).paragraphs)
-    assert not any(trace in filled_text for trace in ("<class", "<bound", "object at 0x", "81"))

@@ -138,15 +138,13 @@ def on_disk(content: bytes, folder: Path) -> Path:
     return path
 
 
-def word_file(
-    *tables: Sequence[Sequence[str | None]], title: str = "樵西镇党群服务中心星级评定考评表", between: str = ""
-) -> bytes:
-    """Return a Word file. `tables`: rows of cells; None continues the cell above. `between`: text above each table."""
+def word_file(*tables: Sequence[Sequence[str | None]], title: str = "樵西镇党群服务中心星级评定考评表") -> bytes:
+    """Return a Word file. `tables`: rows of cells; None continues the cell above."""
     document = Document()
     if title:
         document.add_paragraph(title)
     for rows in tables:
-        document.add_paragraph(between)
+        document.add_paragraph()
         made = document.add_table(len(rows), len(rows[0]))
         for number, row in enumerate(rows):
             for place, words in enumerate(row):

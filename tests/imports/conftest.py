@@ -4,17 +4,9 @@ from datetime import date
 
 import pytest
 
-from tests.cast import account
 from tests.imports.staged import read_now, taken_in
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
-from xiqiao.imports.batches import confirm
 from xiqiao.imports.rereading import read_with_answers
-
-
-@pytest.fixture
-def office(context):
-    return lambda: account("lin")
 
 
 @pytest.fixture
@@ -35,8 +27,3 @@ def read_again(context):
         return read_now(batch)
 
     return do
-
-
-def import_all(batch, office):
-    confirm(batch, by=office(), at=now())
-    db.session.commit()

@@ -16,9 +16,9 @@ from xiqiao.imports.staging import read_batch
 from xiqiao.imports.tables import read_workbook
 
 
-def taken_in(content, name, kind, day=None, by="lin"):
-    """Import a file as this person, and return the batch."""
-    return read_now(batches.receive(content, name, importers()[kind], day or today(), by=account(by), at=now()))
+def taken_in(content, name, kind, day=None):
+    """Import a file as the head of the office, and return the batch."""
+    return read_now(batches.receive(content, name, importers()[kind], day or today(), by=account("lin"), at=now()))
 
 
 def read_now(batch):

@@ -49,11 +49,6 @@ def sent_now() -> tuple[MessageState, str | None]:
     return message().state, message().fault
 
 
-def test_without_a_channel_a_message_is_done_and_stays_readable(context):
-    put()
-    assert (sent_now(), message().body) == ((MessageState.DONE, None), "内容")
-
-
 def test_a_message_with_the_same_key_is_sent_once(one_channel):
     put()
     put()
@@ -169,5 +164,5 @@ def test_the_administrator_resends_or_drops_undelivered_messages(visitor, in_db)
     assert re.findall(r"（message (\d)）", auditor.open("/log").words) == ["2", "1"]
     with in_db:
         assert send_next_message()
-        rows = db.session.execute(select(Outbox.state, Outbox.attempts).order_by(Outbox.id)).all()
-    assert rows == [(MessageState.DONE, 0), (MessageState.DROPPED, 5)]
+        rows = db.session.execute(select(Outbox.state, Outbox.attempts, Outbox.body).order_by(Outbox.id)).all()
+    assert rows == [(MessageState.DONE, 0, "b"), (MessageState.DROPPED, 5, "b")], "done, though there is no channel"

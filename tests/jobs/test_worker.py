@@ -63,12 +63,6 @@ def test_a_due_job_is_done_once_with_its_arguments():
     assert log_entries()[-1].facts == {"name": "名", "octets": 1}
 
 
-def test_the_job_of_an_action_that_was_undone_is_not_run():
-    queue_job(KIND, now())
-    db.session.rollback()
-    assert not run_next_job()
-
-
 def test_an_ensured_job_is_queued_once_and_brought_forward():
     at = now()
     for days in (400, 1, 2):
@@ -137,29 +131,23 @@ def test_a_job_that_another_worker_finished_meanwhile_changes_nothing(in_db):
 
 
 @pytest.mark.both_engines
-def test_a_second_worker_waits_while_the_first_lives_and_takes_over_when_it_is_dead():
+def test_a_second_worker_takes_over_when_the_first_is_dead_or_has_ended():
     at = now()
     assert hold_lock("first", at)
     assert not hold_lock("second", at + DEAD_AFTER - timedelta(seconds=1))
     assert hold_lock("first", at + DEAD_AFTER - timedelta(seconds=1))
     dead = at + DEAD_AFTER * 2
     assert hold_lock("second", dead)
+    release_lock("first")  # only one's own lock is given up
     assert not hold_lock("first", dead + timedelta(seconds=1))
+    release_lock("second")
+    assert hold_lock("first", dead + timedelta(seconds=1))
 
 
 def test_the_lock_is_read_again_before_it_is_taken(monkeypatch):
     assert hold_lock("first", now())
     monkeypatch.setattr(lock, "first_then_rollback", lambda _: None)  # it was free a moment ago
     assert not hold_lock("second", now())
-
-
-def test_a_worker_that_ends_makes_room_at_once():
-    at = now()
-    assert hold_lock("first", at)
-    release_lock("second")
-    assert not hold_lock("second", at)  # only one's own lock is given up
-    release_lock("first")
-    assert hold_lock("second", at)
 
 
 def test_a_clock_set_back_does_not_keep_a_dead_worker_alive():

@@ -9,22 +9,17 @@ from tests.members.conftest import HEBO, VILLAGE
 PLEDGE = "每天早上扫一遍祠堂前的路。"
 
 
-def test_a_card_is_shown_with_its_branch_and_its_words_stay_out_of_the_log(visitor, in_db):
-    wen = visitor("wen")
-    assert PLEDGE in wen.open(wen.fill_in("/pledges/own", pledge=PLEDGE).location)
-    assert [PLEDGE in visitor("mai").open(f"/pledges?unit={short}") for short in ("东一", "西一")] == [True, False]
-    assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
-
-
-def test_a_member_writes_a_card_and_withdraws_it(visitor):
+def test_a_card_is_shown_with_its_branch_until_it_is_withdrawn_and_is_never_logged(visitor, in_db):
     hebo = visitor("hebo")
     assert "还没有党员写" in hebo.open("/pledges")
     assert "请用自己的话写一句。" in hebo.fill_in("/pledges/own", status=422)
-    hebo.fill_in("/pledges/own", pledge=PLEDGE)
+    assert PLEDGE in hebo.open(hebo.fill_in("/pledges/own", pledge=PLEDGE).location)
+    assert [PLEDGE in visitor("mai").open(f"/pledges?unit={short}") for short in ("东一", "西一")] == [True, False]
     visitor("jie").post(f"/pledges/{HEBO}/withdrawal", status=403)
     hebo.fill_in("/pledges", f"/pledges/{HEBO}/withdrawal")
     assert PLEDGE not in hebo.open("/pledges")
     visitor("gu").open("/pledges/own", status=403)  # an account of no member
+    assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
 def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visitor):

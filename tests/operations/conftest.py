@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections import namedtuple
 
 import pytest
 
@@ -10,11 +10,11 @@ from xiqiao.files.models import File
 from xiqiao.files.store import store_content
 from xiqiao.operations.backup import create_backup
 
-Run = Callable[..., tuple[int, str]]
+Disk = namedtuple("Disk", "total used free")
 
 
 @pytest.fixture
-def run(app) -> Run:
+def run(app):
     """Return a function that runs a command, and returns its exit code and output."""
 
     def invoke(*arguments: str) -> tuple[int, str]:

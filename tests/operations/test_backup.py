@@ -8,10 +8,13 @@ import os
 import shutil
 import stat
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
-from threading import Event, Thread
+from threading import Event
+from unittest.mock import Mock
 
 import pytest
 from sqlalchemy import text
@@ -137,12 +140,9 @@ def test_a_half_made_backup_never_counts(run, backup, settings):
 
 
 def test_a_backup_that_fails_leaves_nothing(run, attachment, settings, monkeypatch):
-    def disk_full(*_: object) -> None:
-        raise OSError(28, "No space left on device")
-
     for breaks in ("dump", "copy_files", "sync_tree"):
         with monkeypatch.context() as patch:
-            patch.setattr(backups, breaks, disk_full)
+            patch.setattr(backups, breaks, Mock(side_effect=OSError(28, "No space left on device")))
             code, output = run("backup", "create")
         assert (code, "备份没有完成" in output) == (1, True), breaks
         assert not list(settings.backups.iterdir()), breaks
@@ -161,12 +161,10 @@ def test_thirty_are_kept(app, backup, settings, monkeypatch):
         assert backup.name in names
 
 
-def test_a_new_backup_survives_a_clock_that_was_set_back(app, backup, settings, monkeypatch):
-    with app.app_context():
-        for day in range(1, 31):
-            shutil.copytree(backup.folder, settings.backups / f"2099-01-{day:02}-020000", copy_function=os.link)
-        new_backup = create_backup()
-        assert new_backup.name in [listed_backup.name for listed_backup in list_backups()]
+def test_a_new_backup_survives_a_clock_that_was_set_back(context, backup, settings):
+    for day in range(1, 31):
+        shutil.copytree(backup.folder, settings.backups / f"2099-01-{day:02}-020000", copy_function=os.link)
+    assert create_backup().name in [listed_backup.name for listed_backup in list_backups()]
 
 
 def made_at(backup, moment) -> None:
@@ -199,64 +197,41 @@ def test_a_manifest_without_a_moment_is_damaged(context, backup, moment):
 
 
 @pytest.mark.both_engines
-def test_a_backup_while_four_write_describes_one_moment(app, attachment):
+def test_a_backup_while_four_write_describes_one_moment(app, in_db, attachment):
     """The rows per table and the chain's head are those of the copy, however many are added meanwhile."""
-    stop, errors = Event(), []
+    stop = Event()
 
     def write() -> None:
-        with app.app_context():
-            while not stop.wait(0.02):
-                try:
-                    record("backup.made", by=None, name="x", octets=1)
-                    db.session.commit()
-                except Busy:
-                    db.session.rollback()
-                except Exception as error:
-                    errors.append(error)
-                    return
+        while not stop.wait(0.02):
+            with app.app_context(), suppress(Busy):
+                record("backup.made", by=None, name="x", octets=1)
+                db.session.commit()
 
-    with app.app_context():
-        former_number = head().seq
-        db.session.rollback()
-    writers = [Thread(target=write) for _ in range(4)]
-    for writer in writers:
-        writer.start()
-    try:
-        with app.app_context():
-            backups_made = [create_backup() for _ in range(2)]
-    finally:
-        stop.set()
-        for writer in writers:
-            writer.join(timeout=30)
-    assert not errors
-    with app.app_context():
-        assert (
-            former_number
-            <= backups_made[0].manifest["head"]["seq"]
-            < backups_made[1].manifest["head"]["seq"]
-            < head().seq
-        )
-        db.session.rollback()
-        for backup in backups_made:
-            assert backup.manifest["counts"]["audit_entry"] == backup.manifest["head"]["seq"]
-        drill(backups_made[0])
+    former_number = in_db(lambda: head().seq)
+    with ThreadPoolExecutor(4) as threads:
+        writers = [threads.submit(write) for _ in range(4)]
+        try:
+            first, second = in_db(create_backup), in_db(create_backup)
+        finally:
+            stop.set()
+    assert [writer.exception() for writer in writers] == [None] * 4
+    assert former_number <= first.manifest["head"]["seq"] < second.manifest["head"]["seq"] < in_db(lambda: head().seq)
+    for backup in (first, second):
+        assert backup.manifest["counts"]["audit_entry"] == backup.manifest["head"]["seq"]
+    in_db(lambda: drill(first))
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_the_password_is_never_on_a_command_line(app, monkeypatch, tmp_path):
-    arguments = {}
-
-    def note(command: list[str], *, env: dict[str, str], **_: object) -> object:
-        arguments.update(command=command, env=env)
-        return type("Done", (), {"returncode": 0})
-
-    monkeypatch.setattr("subprocess.run", note)
+def test_the_password_is_never_on_a_command_line(app, monkeypatch):
+    run = Mock(return_value=Mock(returncode=0))
+    monkeypatch.setattr("subprocess.run", run)
     for url in ("postgresql+psycopg://xiqiao:s3cr3t%2F@db:5432/xiqiao", "postgresql://db/xiqiao?password=s3cr3t%2F"):
-        monkeypatch.setattr(databases, "settings", lambda url=url: type("S", (), {"sqlalchemy_url": url}))
+        monkeypatch.setattr(databases, "settings", lambda url=url: Mock(sqlalchemy_url=url))
         databases.run_postgres_tool("pg_dump", "--format=custom")
-        assert "s3cr3t" not in " ".join(arguments["command"])
-        assert arguments["env"]["PGPASSWORD"] == "s3cr3t/"
-        assert "/xiqiao" in arguments["command"][-1]
+        (command,), options = run.call_args
+        assert "s3cr3t" not in " ".join(command)
+        assert options["env"]["PGPASSWORD"] == "s3cr3t/"
+        assert "/xiqiao" in command[-1]
 
 
 def test_no_backup_is_said_with_the_folder(run, settings):

@@ -28,6 +28,8 @@ from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.opening import wait_for_database
 from xiqiao.operations.systemd import unit_file
 
+as_root = pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can work for others")
+with_owners = pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
 NOBODY = 65534
 ELSEWHERE = "postgresql://xiqiao:secret@127.0.0.1/xiqiao"
 
@@ -52,7 +54,7 @@ def said(*words: str) -> str:
     return done.output
 
 
-@pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can work for others")
+@as_root
 def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
     with create_app().app_context():
         new_backup = create_backup()
@@ -65,7 +67,7 @@ def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
     assert f"runuser -u nobody -- env XIQIAO_INSTANCE={house}" in said("run")
 
 
-@pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can work for others")
+@as_root
 def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
     shared = tmp_path / "shared"
     shared.mkdir()
@@ -76,7 +78,7 @@ def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
     assert {path.name for path in (shared, *shared.rglob("*")) if not path.lstat().st_uid} == {"shared", "payroll.xlsx"}
 
 
-@pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
+@with_owners
 def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
     monkeypatch.setattr(command_lines, "WRAPPER_PATH", tmp_path)
     monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
@@ -84,7 +86,7 @@ def test_after_an_installation_root_is_not_sent_through_the_command_that_only_ro
         command_lines.refuse_to_serve_as_root(SERVICE_INSTANCE, "run")
 
 
-@pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
+@with_owners
 def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, monkeypatch):
     launch.prepare_instance(house)
     monkeypatch.setattr(os, "geteuid", lambda: NOBODY)
@@ -92,7 +94,7 @@ def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, 
         assert f"chown -R nobody: {house}/backups" in said("backup", *words), words
 
 
-@pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can give them to others")
+@as_root
 def test_backups_of_a_former_machine_are_not_called_damaged(app, backup, settings, monkeypatch):
     """The service's user had another number there, so that the new one cannot open them."""
     (settings.backups / "2026-12-23-020000").mkdir()  # its manifest is not seen

@@ -7,14 +7,14 @@ import resource
 import signal
 import sqlite3
 import sys
-import time
-from collections import namedtuple
-from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from sqlalchemy.exc import OperationalError
 
 from tests.forked import forked, until
+from tests.jobs.conftest import never_ends
+from tests.operations.conftest import Disk
 from xiqiao.core.clock import now
 from xiqiao.files import store
 from xiqiao.operations import backup, databases
@@ -22,8 +22,6 @@ from xiqiao.operations.backup import create_backup, delete_leftovers
 from xiqiao.operations.copy_lock import copying
 from xiqiao.operations.faults import cause_of
 from xiqiao.operations.opening import why_not_opened
-
-Disk = namedtuple("Disk", "total used free")
 
 
 def left_in(settings) -> set[str]:
@@ -48,10 +46,7 @@ def test_attachments_count_only_where_they_cannot_be_linked(context, attachment,
     )
     create_backup()
 
-    def another_disk(*_: object) -> None:
-        raise OSError(18, "Invalid cross-device link")
-
-    monkeypatch.setattr(os, "link", another_disk)
+    monkeypatch.setattr(os, "link", Mock(side_effect=OSError(18, "Invalid cross-device link")))
     create_backup()
     assert sizes[1] - sizes[0] >= len(b"minutes of the meeting")
 
@@ -83,10 +78,6 @@ def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
 ):
     sign = tmp_path / "copying"
 
-    def never_ends(_: Path) -> None:
-        sign.touch()
-        time.sleep(600)
-
     def copies() -> None:
         for number in (signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, signal.SIG_DFL)
@@ -94,7 +85,7 @@ def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
         create_backup()
 
     with monkeypatch.context() as patch:
-        patch.setattr(backup, "copy_files", never_ends)
+        patch.setattr(backup, "copy_files", lambda _: never_ends(sign))
         process = forked(copies, tmp_path / "said")
     try:
         until(sign.exists, 120)
@@ -157,10 +148,7 @@ def names() -> list[str]:
 
 
 def test_an_upload_that_does_not_fit_leaves_nothing(context, settings, monkeypatch):
-    def disk_full(_: int) -> None:
-        raise OSError(28, "No space left on device")
-
-    monkeypatch.setattr(store.os, "fsync", disk_full)
+    monkeypatch.setattr(store.os, "fsync", Mock(side_effect=OSError(28, "No space left on device")))
     with pytest.raises(OSError, match="No space"):
         store.store_content(b"a photograph")
     assert not [path for path in settings.files_folder.rglob("*") if path.is_file()]

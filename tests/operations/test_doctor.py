@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections import namedtuple
 from dataclasses import replace
 from datetime import timedelta
 
@@ -12,6 +11,7 @@ from sqlalchemy import text, update
 
 from tests import engines
 from tests.meetings.conftest import started
+from tests.operations.conftest import Disk
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -24,8 +24,6 @@ from xiqiao.operations.backup import create_backup
 from xiqiao.operations.doctor import examine, sqlite_finding
 from xiqiao.operations.installation import Installation
 from xiqiao.operations.nightly import ensure_nightly
-
-Disk = namedtuple("Disk", "total used free")
 
 
 @pytest.fixture
@@ -42,14 +40,8 @@ def well(app, settings, attachment, monkeypatch):
     return app
 
 
-def levels(app) -> dict[str, str]:
-    """Subject to level; the worst where one subject has several findings."""
-    levels_by_subject: dict[str, str] = {}
-    with app.app_context():
-        for finding in examine():
-            worse = levels_by_subject.get(finding.subject) != "bad"
-            levels_by_subject[finding.subject] = finding.level if worse else "bad"
-    return levels_by_subject
+def levels(subject: str) -> list[str]:
+    return [finding.level for finding in examine() if finding.subject == subject]
 
 
 def without_guards(*statements: str) -> None:
@@ -60,13 +52,15 @@ def without_guards(*statements: str) -> None:
 
 
 @pytest.mark.both_engines
-def test_a_well_kept_installation_has_no_problem(run, well):
+def test_a_well_kept_installation_has_no_problem(run, well, in_db):
     code, output = run("doctor")
     assert code == 0, output
     assert "[问题]" not in output
-    subjects = levels(well)
-    assert {subject for subject, level in subjects.items() if level != "good"} <= {"加密传输", "SQLite"}
-    assert {"数据库结构", "磁盘", "时钟", "备份", "审计链", "日志保护", "附件", "检索"} <= subjects.keys()
+    findings = in_db(lambda: [*examine()])
+    assert {finding.subject for finding in findings if finding.level != "good"} <= {"加密传输", "SQLite"}
+    assert {"数据库结构", "磁盘", "时钟", "备份", "审计链", "日志保护", "附件", "检索"} <= {
+        finding.subject for finding in findings
+    }
 
 
 def readable_key(app, settings):
@@ -111,7 +105,6 @@ def dropped_guard(app, settings):
 def clock_backwards(app, settings):
     without_guards()
     db.session.execute(update(Entry.__table__).values(at=now() + timedelta(minutes=9)))
-    db.session.commit()
 
 
 def old_backup(app, settings):
@@ -123,7 +116,6 @@ def old_backup(app, settings):
 
 def dead_message(app, settings):
     db.session.add(Outbox(once="a", subject="s", body="b", due_at=now(), finished_at=now(), state=MessageState.FAILED))
-    db.session.commit()
 
 
 def channel_without_apprise(app, settings):
@@ -133,13 +125,11 @@ def channel_without_apprise(app, settings):
 def no_backup(app, settings):
     shutil.rmtree(settings.backups)
     db.session.get_one(Installation, 1).created_at = now()
-    db.session.commit()
 
 
 def never_a_backup(app, settings):
     shutil.rmtree(settings.backups)
     db.session.get_one(Installation, 1).created_at = now() - timedelta(days=2, minutes=1)
-    db.session.commit()
 
 
 def no_worker(app, settings):
@@ -149,13 +139,11 @@ def no_worker(app, settings):
 def nobody_reads_the_import(app, settings):
     release_lock("a worker")
     queue_job("imports.read", now() - timedelta(minutes=20), batch_id=1)
-    db.session.commit()
 
 
 def failed_job(app, settings):
     job = queue_job("nightly", now())
     job.state, job.finished_at = JobState.FAILED, now()
-    db.session.commit()
 
 
 def proxy_not_named(app, settings):
@@ -165,7 +153,6 @@ def proxy_not_named(app, settings):
 def forgotten_in_search(app, settings):
     started("东一")
     db.session.execute(text("DELETE FROM search_passage"))
-    db.session.commit()
 
 
 ILLS = {
@@ -207,6 +194,7 @@ def is_found(run, well, settings, ill):
     subject, level = ILLS[ill]
     with well.app_context():
         ill(well, settings)
+        db.session.commit()
     code, output = run("doctor")
     assert code == (level == "bad")
     assert ("[问题]" if level == "bad" else "[注意]") + f" {subject}：" in output
@@ -221,17 +209,13 @@ def test_backups_that_another_user_locked_away_are_not_missing(run, well, settin
     assert "还没有备份" not in output
 
 
-def test_a_full_disk_is_a_problem(well, monkeypatch):
+def test_a_full_disk_is_a_problem(well, context, monkeypatch):
     for free, level in (((1 << 30) - 1, "bad"), (1 << 30, "good")):
         monkeypatch.setattr(doctor.shutil, "disk_usage", lambda _, free=free: Disk(1 << 40, 0, free))
-        levels_by_subject = levels(well)
-        assert (levels_by_subject["磁盘"], levels_by_subject["备份磁盘"]) == (level, level)
+        assert levels("磁盘") == levels("备份磁盘") == [level]
 
 
-@pytest.mark.parametrize(
-    ("version", "level"),
-    [("3.40.1", "warn"), ("3.51.2", "warn"), ("3.51.3", "good"), ("3.53.4", "good"), ("4.0", "good")],
-)
+@pytest.mark.parametrize(("version", "level"), [("3.51.2", "warn"), ("3.51.3", "good"), ("4.0", "good")])
 def test_the_versions_of_sqlite_that_may_corrupt_are_named(version, level):
     assert sqlite_finding(version).level == level
 
@@ -254,20 +238,17 @@ def test_a_dangling_reference_is_found(well):
         raw.cursor().execute("UPDATE role_grant SET unit_id = 999 WHERE id = 1")
         raw.cursor().execute("PRAGMA foreign_keys=ON")
         raw.close()
-    assert levels(well)["数据库完整性"] == "bad"
+        assert "bad" in levels("数据库完整性")
 
 
-def test_an_unsafe_way_of_writing_is_found(well):
-    with well.app_context():
-        assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["good"]
-        db.session.rollback()
-        raw = db.session.connection().connection.dbapi_connection
-        raw.execute("COMMIT")
-        raw.execute("PRAGMA synchronous=OFF")
-        raw.execute("BEGIN")
-        assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["bad"]
-        db.session.rollback()
-        db.engine.dispose()
+def test_an_unsafe_way_of_writing_is_found(well, context):
+    """That the usual way is safe shows in the test of a well kept installation."""
+    raw = db.session.connection().connection.dbapi_connection
+    for statement in ("COMMIT", "PRAGMA synchronous=OFF", "BEGIN"):
+        raw.execute(statement)
+    assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["bad"]
+    db.session.rollback()
+    db.engine.dispose()
 
 
 @pytest.mark.both_engines

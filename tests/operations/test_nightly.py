@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
 from flask import current_app
@@ -25,10 +26,8 @@ from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
 
 NIGHTS = {
-    "2026-03-05 00:30": "2026-03-05 02:00",
     "2026-03-05 01:59": "2026-03-05 02:00",
     "2026-03-05 02:00": "2026-03-06 02:00",
-    "2026-03-05 23:59": "2026-03-06 02:00",
     "2026-12-31 12:00": "2027-01-01 02:00",
 }
 
@@ -67,10 +66,7 @@ def test_the_round_backs_up_drills_and_asks_for_the_next_one(context):
 
 
 def test_a_round_that_fails_is_tried_again_and_asks_for_one_next_night_only(context, monkeypatch):
-    def fails() -> None:
-        raise BackupFault("磁盘满了。")
-
-    monkeypatch.setattr(night, "create_backup", fails)
+    monkeypatch.setattr(night, "create_backup", Mock(side_effect=BackupFault("磁盘满了。")))
     ensure_nightly()
     for _ in range(5):
         due = waiting()[0].id

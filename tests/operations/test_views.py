@@ -13,13 +13,11 @@ from xiqiao.operations.job_status import JOB_NAMES
 
 
 def test_while_judges_score_it_shows_neither_for_both_grow_with_every_mark(visitor, in_db):
-    def begun():
+    with in_db:
         round_, stations = scoring("东一")
         all_submitted(round_, stations)
         db.session.commit()
-        return round_.id, create_backup()
-
-    round_id, backup = in_db(begun)
+        round_id, backup = round_.id, create_backup()
     page = visitor("axi").open("/system")
     assert backup.name in page
     assert f"{backup.manifest['head']['seq']}</span>" not in page
@@ -29,12 +27,10 @@ def test_while_judges_score_it_shows_neither_for_both_grow_with_every_mark(visit
 
 
 def test_a_failed_job_is_told_until_somebody_has_seen_it(visitor, in_db):
-    def fails() -> None:
+    with in_db:
         hold_lock("a worker", now())
         job = queue_job("nightly", now())
         job.state, job.finished_at, job.fault = JobState.FAILED, now(), "BackupFault: 磁盘满了。"
-
-    in_db(fails)
     keeper = visitor("axi")
     assert "1 个后台任务失败" in keeper.open("/")
     page = keeper.open("/system")
@@ -51,19 +47,17 @@ def test_each_job_has_a_name_that_people_know():
 
 
 def test_where_no_worker_runs_the_system_administrator_and_whoever_imports_are_told(visitor, in_db):
-    def reading() -> int:
+    with in_db:
         batch = Batch(
             kind="members", name="名册.xlsx", digest="x", day=today(), by_id=1, by_name="周", received_at=now()
         )
         db.session.add(batch)
         db.session.flush()
-        return batch.id
-
-    batch = in_db(reading)
+        path = f"/imports/batches/{batch.id}"
     assert "后台任务没有运行" in visitor("axi").open("/")
     clerk = visitor("zhou")
     assert "后台任务没有运行" not in clerk.open("/")
-    assert "还不能读取" in clerk.open(f"/imports/batches/{batch}")
+    assert "还不能读取" in clerk.open(path)
     in_db(lambda: hold_lock("a worker", now()))
     assert "后台任务没有运行" not in visitor("axi").open("/")
-    assert "还不能读取" not in clerk.open(f"/imports/batches/{batch}")
+    assert "还不能读取" not in clerk.open(path)

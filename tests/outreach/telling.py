@@ -13,7 +13,7 @@ HEARD = "晚班车下来没有路灯，张婶摔过一次。"
 
 
 @told_once(lambda series: db.session.get_one(Series, series), from_second=True)
-def arranged(village="樵东村", names=("陈立民",), **more):
+def arranged(village="樵东村", names=("陈立民",)):
     """chen is on the team of 樵东村, and no more than a reader elsewhere."""
     values = {
         "weekday": 1,
@@ -24,7 +24,7 @@ def arranged(village="樵东村", names=("陈立民",), **more):
         "contact": "周小敏",
         "contact_phone": "13800001002",
         "drawn_from": max((series.id for series in arrangements(unit(village))), default=0),
-    } | more
+    }
     return arrange(
         unit(village), [member(name) for name in names], **values, by=account("zhou"), at=now(), today=today()
     )

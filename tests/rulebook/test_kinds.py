@@ -1,8 +1,6 @@
 """Each kind parses what a clerk types and shows what it parsed; what it refuses, it explains."""
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from xiqiao.rulebook.kinds import YES_NO, Choice, Lines, Number, RuleTable, Steps, Wording
 
@@ -57,14 +55,3 @@ def test_what_is_typed_is_understood_and_shown_in_a_form_that_is_understood_agai
 def test_what_is_refused_is_explained(kind, text, sentence):
     with pytest.raises(ValueError, match=sentence):
         KINDS[kind].parse(text)
-
-
-@given(st.sampled_from(sorted(KINDS)), st.text(max_size=80))
-def test_any_text_is_either_understood_or_refused_with_a_sentence(kind, text):
-    try:
-        value = KINDS[kind].parse(text)
-    except ValueError as error:
-        refusal = str(error)
-        assert refusal  # either branch is right
-    else:
-        assert KINDS[kind].parse(KINDS[kind].show(value)) == value

@@ -5,9 +5,10 @@ from __future__ import annotations
 from contextlib import contextmanager
 
 import pytest
-from sqlalchemy import event, func, select
-from sqlalchemy.exc import DBAPIError, OperationalError
+from sqlalchemy import event
+from sqlalchemy.exc import OperationalError
 
+from tests.database import count_of
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
 from xiqiao.core.errors import database_status
@@ -52,11 +53,11 @@ def test_a_write_on_a_full_disk_keeps_the_text_and_works_again(app, visitor, amo
         assert "磁盘空间不足" in person.submit(form, "/suggestions/new", htmx=True, status=507, text=TEXT)
         person.open("/suggestions")
         with app.app_context():
-            assert db.session.scalar(select(func.count()).where(Suggestion.text == TEXT)) == saved > 0
+            assert count_of(Suggestion, Suggestion.text == TEXT) == saved > 0
             assert first_fault() is None
     person.submit(form, "/suggestions/new", status=303, text=TEXT)
     with app.app_context():
-        assert db.session.scalar(select(func.count()).where(Suggestion.text == TEXT)) == saved + 1
+        assert count_of(Suggestion, Suggestion.text == TEXT) == saved + 1
         assert first_fault() is None
 
 
@@ -82,5 +83,4 @@ class Fault(Exception):
     ],
 )
 def test_each_fault_of_the_database_has_its_status(fault, status):
-    error: DBAPIError = OperationalError("", None, fault)
-    assert database_status(error) == status
+    assert database_status(OperationalError("", None, fault)) == status

@@ -12,7 +12,6 @@ from werkzeug.test import encode_multipart
 
 from tests.imports.hostile import cpu, hostile
 from tests.turns import turn
-from tests.visitor import Visitor
 from xiqiao.core.db import db
 from xiqiao.imports.batch_files import folder
 from xiqiao.imports.models import Batch, BatchState
@@ -37,18 +36,15 @@ def register() -> dict[str, list[tuple[object, ...]]]:
 class Sender:
     """Uploads as somebody who may, has it read as the worker does, and looks at all that comes of it."""
 
-    def __init__(self, app) -> None:
+    def __init__(self, app, visitor) -> None:
         self.app, self.faults = app, []
-        self.people = {login: Visitor(app) for login in set(KINDS.values())}
-        self.tokens = {}
-        for login, person in self.people.items():
-            person.sign_in_as(login)
-            self.tokens[login] = person.open("/privacy").form("/appearance")["fields"]["csrf_token"]
+        self.people = {login: visitor(login) for login in set(KINDS.values())}
 
     def send(self, kind: str, what: str, name: str, content: bytes) -> None:
-        client = self.people[KINDS[kind]].client
+        person = self.people[KINDS[kind]]
+        client = person.client
         begun = cpu()
-        fields = {"csrf_token": self.tokens[KINDS[kind]], "day": "2026-1-1"}
+        fields = {"csrf_token": person.token(), "day": "2026-1-1"}
         file = FileStorage(io.BytesIO(content), filename=name or None)
         boundary, body = encode_multipart({**fields, "file": file})
         form = f"multipart/form-data; boundary={boundary}"
@@ -77,10 +73,10 @@ class Sender:
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_no_workbook_upsets_the_server_or_changes_the_register(app, engine, amount):
+def test_no_workbook_upsets_the_server_or_changes_the_register(app, visitor, engine, amount):
     chance = random.Random(f"workbooks for {engine} in turn {turn()}")
     app.testing = False  # a fault answers 500, as it would in the office
-    sender = Sender(app)
+    sender = Sender(app, visitor)
     with app.app_context():
         before = register()
     for _ in range(amount(10, 500)):

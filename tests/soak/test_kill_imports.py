@@ -11,6 +11,7 @@ from sqlalchemy import delete, func, select, update
 
 from bench.importing import workbook
 from tests.cast import account
+from tests.database import count_of
 from tests.forked import forked, until
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
@@ -45,16 +46,15 @@ class Office:
 
     def written(self, key: int) -> tuple[int, int, BatchState]:
         """Members and facts of the batch, and its state."""
-        facts = db.session.scalar(select(func.count(Fact.id)).where(Fact.batch_id == key)) or 0
-        people = db.session.scalar(select(func.count(Fact.member_id.distinct())).where(Fact.batch_id == key)) or 0
+        facts = count_of(Fact, Fact.batch_id == key)
+        people = db.session.scalar(select(func.count(Fact.member_id.distinct())).where(Fact.batch_id == key))
         state = db.session.scalars(select(Batch.state).where(Batch.id == key)).one()
         assert first_fault() is None
         db.session.rollback()
         return people, facts, state
 
     def staged(self, key: int) -> int:
-        mine = select(func.count(StagedRow.id)).where(StagedRow.batch_id == key, StagedRow.number > 0)
-        found = db.session.scalar(mine.where(StagedRow.action.is_not(None))) or 0
+        found = count_of(StagedRow, StagedRow.batch_id == key, StagedRow.number > 0, StagedRow.action.is_not(None))
         db.session.rollback()
         return found
 
@@ -83,50 +83,36 @@ def read() -> None:
         pass
 
 
-def kill_while_reading(office: Office, key: int) -> bool:
-    """Killed at any moment of reading. Whether it was in the middle."""
+def kill_while_reading(office: Office, key: int) -> None:
+    """Kill the worker at any moment of reading; the next one finishes."""
     worker, wanted = forked(run_next_job), random.randint(0, office.rows)
     until(lambda: office.staged(key) >= wanted)
     worker.kill()
     worker.join()
-    people, facts, state = office.written(key)
-    assert (people, facts) == (0, 0)
-    was_in_the_middle = state is BatchState.READING and office.staged(key) > 0
+    assert office.written(key)[:2] == (0, 0)
     read()
     assert office.written(key)[2] is BatchState.READY
     assert office.staged(key) == office.rows
-    return was_in_the_middle
 
 
-def kill_while_confirming(office: Office, key: int, seconds: float) -> str:
+def kill_while_confirming(office: Office, key: int, seconds: float) -> None:
     """Killed at any moment of writing. All is there or nothing."""
     server = forked(partial(write, key))
     server.join(random.uniform(0, 1.4 * seconds))
     server.kill()
     server.join()
-    people, facts, state = office.written(key)
-    if state is BatchState.READY:
-        assert (people, facts) == (0, 0)
-        assert not answered(key).exists(), "it was answered that all is written"
-        return "nothing"
-    assert state is BatchState.CONFIRMED
-    assert (people, facts) == (office.rows, office.rows * 3)
-    return "all"
+    if answered(key).exists() or office.written(key) != (0, 0, BatchState.READY):
+        assert office.written(key) == (office.rows, office.rows * 3, BatchState.CONFIRMED)
 
 
-def test_a_batch_is_imported_whole_or_not_at_all(context, amount, capsys):
+def test_a_batch_is_imported_whole_or_not_at_all(context, amount):
     office = Office(amount(100, 3_000))
-    outcomes, in_the_middle, seconds = {"nothing": 0, "all": 0}, 0, undisturbed(office)
-    rounds = amount(1, 25)
-    for _ in range(rounds):
+    seconds = undisturbed(office)
+    for _ in range(amount(1, 25)):
         key = office.upload()
-        in_the_middle += kill_while_reading(office, key)
-        outcomes[kill_while_confirming(office, key, seconds)] += 1
+        kill_while_reading(office, key)
+        kill_while_confirming(office, key, seconds)
         clear(key)
-    with capsys.disabled():
-        print(
-            f"\n{rounds} kills while confirming left {outcomes}; {in_the_middle} of {rounds} while reading in the middle"
-        )
 
 
 def undisturbed(office: Office) -> float:
@@ -134,8 +120,7 @@ def undisturbed(office: Office) -> float:
     key = office.upload()
     read()
     begun = time.monotonic()
-    server = forked(partial(write, key))
-    server.join()
+    forked(partial(write, key)).join()
     seconds = time.monotonic() - begun
     assert answered(key).exists()
     assert office.written(key) == (office.rows, office.rows * 3, BatchState.CONFIRMED)

@@ -4,8 +4,6 @@ import random
 
 import pytest
 
-from tests.visitor import Visitor
-
 PEOPLE = (None, "axi", "aan", "ashen", "lin", "feng", "hebo")
 NONSENSE = (
     "", " ", "0", "-1", "1", "7", "2147483648", "9" * 40, "1.5", "NaN", "null", "[]", "{}", "true", "on", "y", "%", "%00", "\x00", "\x1b[0m",
@@ -42,13 +40,11 @@ def requests(app, chance: random.Random, count: int):
 
 
 @pytest.mark.parametrize("login", PEOPLE)
-def test_nothing_that_is_sent_upsets_the_server(app, amount, login):
+def test_nothing_that_is_sent_upsets_the_server(app, visitor, amount, login):
     chance = random.Random(f"{login}")
     app.testing = False  # a fault answers 500, as it would in the office
-    person = Visitor(app)
-    if login:
-        person.sign_in_as(login)
-    token = person.open("/privacy").form("/appearance")["fields"]["csrf_token"]
+    person = visitor(login)
+    token = person.token()
     faults = []
     for method, path, fields in requests(app, chance, amount(150, 10_000)):
         body = {"csrf_token": token, **fields} if method == "POST" else None
@@ -60,5 +56,5 @@ def test_nothing_that_is_sent_upsets_the_server(app, amount, login):
                 faults.append(f"{answer.status_code} {method} {path} {fields}")
             if answer.location == "/sign-in" and method == "POST" and login:  # it signed out, or changed its password
                 person.sign_in_as(login)
-                token = person.open("/privacy").form("/appearance")["fields"]["csrf_token"]
+                token = person.token()
     assert not faults, "\n".join(faults[:10])

@@ -51,14 +51,11 @@ def tap(app, code, event_id, verb, go):
 
 
 def tap_all(app, codes, event_id, verb="sign-up"):
+    """Let all tap at once, and check that each tap is accepted."""
     go = threading.Barrier(len(codes))
     with ThreadPoolExecutor(len(codes)) as pool:
         futures = [pool.submit(tap, app, code, event_id, verb, go) for code in codes]
-        return [future.result() for future in futures]
-
-
-def tap_all_and_succeed(app, codes, event_id):
-    assert set(tap_all(app, codes, event_id)) == {303}
+        assert {future.result() for future in futures} == {303}
 
 
 def open_activity(app):
@@ -92,7 +89,7 @@ def test_fifty_at_once_get_seven_places_and_a_queue(app, codes, amount, monkeypa
     monkeypatch.setattr(answering, "count_taken", count_slowly)
     for _ in range(amount(1, 20)):
         event_id = open_activity(app)
-        assert set(tap_all(app, codes, event_id)) == {303}
+        tap_all(app, codes, event_id)
         is_fair(*looked_at(app, event_id))
 
 
@@ -101,7 +98,7 @@ def test_fifty_at_two_programs_get_no_more(app, codes, amount):
         event_id = open_activity(app)
         with app.app_context():
             parts = (codes[start::PROGRAMS] for start in range(PROGRAMS))
-            started = [forked(partial(tap_all_and_succeed, app, part, event_id)) for part in parts]
+            started = [forked(partial(tap_all, app, part, event_id)) for part in parts]
         for process in started:
             process.join()
         assert [process.exitcode for process in started] == [0] * PROGRAMS
@@ -111,7 +108,7 @@ def test_fifty_at_two_programs_get_no_more(app, codes, amount):
 def test_the_same_person_fifty_times_has_one_place(app, codes, amount):
     for _ in range(amount(1, 10)):
         event_id = open_activity(app)
-        assert set(tap_all(app, codes[:1] * PEOPLE, event_id)) == {303}
+        tap_all(app, codes[:1] * PEOPLE, event_id)
         states, numbers, acts = looked_at(app, event_id)
         assert (states, numbers, acts.count("event.signed_up")) == (["confirmed"], [1], 1)
 
@@ -120,8 +117,8 @@ def test_all_who_have_a_place_give_it_back_at_once_and_the_queue_moves_up_in_ord
     for _ in range(amount(1, 10)):
         event_id = open_activity(app)
         for code in codes[: 2 * PLACES + 1]:
-            assert tap_all(app, [code], event_id) == [303]
-        assert set(tap_all(app, codes[:PLACES], event_id, "withdrawal")) == {303}
+            tap_all(app, [code], event_id)
+        tap_all(app, codes[:PLACES], event_id, "withdrawal")
         states, _, acts = looked_at(app, event_id)
         assert states == ["withdrawn"] * PLACES + ["confirmed"] * PLACES + ["waiting"]
         assert acts.count("event.promoted") == PLACES

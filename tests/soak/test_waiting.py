@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import threading
+from contextlib import contextmanager
+from datetime import timedelta
+from unittest.mock import Mock
+
 import pytest
-from sqlalchemy import event, func, select
+from sqlalchemy import event, func, select, update
 from sqlalchemy.exc import DBAPIError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from tests.soak.holding import age_sessions, held_queue
+from tests.database import count_of
 from xiqiao.accounts.models import Session
 from xiqiao.audit.models import Entry
 from xiqiao.core import transactions
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import own_transaction
@@ -22,6 +28,33 @@ TEXT = "会议室的投影机打不开，请安排人来看一下。希望以后
 @pytest.fixture(autouse=True)
 def _short_wait(monkeypatch):
     monkeypatch.setattr(transactions, "WAIT_SECONDS", 0.3)
+
+
+@contextmanager
+def held_queue(app):
+    """Hold the write queue in another thread."""
+    inside, finished = threading.Event(), threading.Event()
+
+    def hold() -> None:
+        with app.app_context(), own_transaction(db.engine) as session:
+            session.connection()
+            inside.set()
+            finished.wait(60)
+
+    holder = threading.Thread(target=hold)
+    holder.start()
+    try:
+        assert inside.wait(30)
+        yield
+    finally:
+        finished.set()
+        holder.join()
+
+
+def age_sessions(app):
+    """Date all sessions back by two minutes, so that the next request writes the time again."""
+    with app.app_context(), own_transaction(db.engine) as session:
+        session.execute(update(Session).values(seen_at=now() - timedelta(minutes=2)))
 
 
 def seen_at(app):
@@ -39,7 +72,7 @@ def test_a_write_that_finds_no_turn_is_answered_503_with_the_text_kept(app, visi
     again = person.submit(form, "/suggestions/new", status=303, text=TEXT)
     assert again.location == "/suggestions"
     with app.app_context():
-        assert db.session.scalar(select(func.count()).where(Suggestion.text == TEXT)) == 1
+        assert count_of(Suggestion, Suggestion.text == TEXT) == 1
 
 
 def test_pages_do_not_wait_for_their_last_seen_stamp(app, visitor):
@@ -61,13 +94,12 @@ def test_a_sensitive_page_is_not_shown_without_its_trace(app, visitor):
     assert "signed_in" not in answer
     auditor.open("/log")
     with app.app_context():
-        assert db.session.scalar(select(func.count()).where(Entry.act == "access.log_read")) == 1
+        assert count_of(Entry, Entry.act == "access.log_read") == 1
 
 
 def test_a_refused_post_does_not_stand_in_the_queue_before_its_own_traces(app, visitor):
     person = visitor("feng")
-    form = person.open("/suggestions/new")
-    token = form.form("/suggestions/new")["fields"]["csrf_token"]
+    token = person.token()
     age_sessions(app)
     before = seen_at(app)
     # her own suggestion: the refusal's page reads her name again, after the roll back
@@ -76,14 +108,13 @@ def test_a_refused_post_does_not_stand_in_the_queue_before_its_own_traces(app, v
     assert seen_at(app) > before
 
 
-def test_a_writer_inside_a_writer_gives_up_and_lets_go(app):
-    with app.app_context():
-        with own_transaction(db.engine) as outer:
-            outer.connection()
-            with pytest.raises((Busy, OperationalError)), own_transaction(db.engine) as inner:
-                inner.connection()
-        with own_transaction(db.engine) as later:
-            later.connection()
+def test_a_writer_inside_a_writer_gives_up_and_lets_go(context):
+    with own_transaction(db.engine) as outer:
+        outer.connection()
+        with pytest.raises((Busy, OperationalError)), own_transaction(db.engine) as inner:
+            inner.connection()
+    with own_transaction(db.engine) as later:
+        later.connection()
 
 
 def fault_at_begin(session):
@@ -118,20 +149,12 @@ def test_the_queue_moves_on_after(app, fault):
             later.connection()
 
 
-def no_connection_free(*_arguments, **_options):
-    raise PoolTimeout
-
-
-def no_database(*_arguments, **_options):
-    raise OperationalError("", None, Exception("connection refused"))
-
-
-@pytest.mark.parametrize("trouble", [no_connection_free, no_database])
+@pytest.mark.parametrize("trouble", [PoolTimeout, OperationalError("", None, Exception("connection refused"))])
 def test_without_any_database_the_text_is_still_kept(app, visitor, monkeypatch, trouble):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with app.app_context():
-        monkeypatch.setattr(db.engine.pool, "connect", trouble)
+        monkeypatch.setattr(db.engine.pool, "connect", Mock(side_effect=trouble))
     answer = person.submit(form, "/suggestions/new", status=503, text=TEXT)
     assert TEXT in answer
     assert "系统正忙" in person.submit(form, "/suggestions/new", htmx=True, status=503, text=TEXT)

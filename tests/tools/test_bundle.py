@@ -39,15 +39,11 @@ def test_markers_are_asked_of_the_platform_and_not_of_this_machine(bundle, marke
         assert platform.needs(marker) is MARKERS[marker][platform.name.split()[0]]
 
 
-def test_a_package_without_a_wheel_for_arm_is_not_asked_for_there(bundle):
+def test_a_package_is_asked_for_only_on_its_processors_and_versions_of_python(bundle):
     markers = [marker for pin, marker in bundle.locked() if pin.startswith("pysqlite3==")]
     lacking = {platform.name.split(",")[0] for platform in bundle.PLATFORMS if not platform.needs(*markers)}
     assert lacking == {"Linux aarch64"}
-
-
-def test_a_package_for_the_newest_python_only_is_not_asked_for_elsewhere(bundle):
-    wanted = {platform.python for platform in bundle.PLATFORMS if platform.needs("python_version >= '3.14'")}
-    assert wanted == {"3.14"}
+    assert {platform.python for platform in bundle.PLATFORMS if platform.needs("python_version >= '3.14'")} == {"3.14"}
 
 
 def test_the_start_scripts_keep_the_data_beside_the_folder(bundle):

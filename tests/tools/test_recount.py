@@ -24,8 +24,16 @@ def ledger(seed):
     return ledger_of(case, outcomes_of(case), HEAD)
 
 
-def difference(text):
-    return recount.first_difference(recount.Ledger(json.loads(line) for line in text.splitlines()))
+def lines_of(seed):
+    return [json.loads(line) for line in ledger(seed).splitlines()]
+
+
+def difference(lines):
+    return recount.first_difference(recount.Ledger(lines))
+
+
+def run_tool(path):
+    return subprocess.run([sys.executable, TOOL, path], capture_output=True, text=True, check=False)
 
 
 @pytest.mark.parametrize(("name", "most_lines"), [("recount", 200), ("verify_ledger", 120)])
@@ -44,13 +52,12 @@ def test_independent_tools_are_short_and_need_only_the_standard_library(name, mo
 def test_random_rounds_recount_to_the_same_result(request):
     """Ten thousand with `--soak`."""
     for seed in range(10_000 if request.config.getoption("--soak") else 400):
-        assert difference(ledger(seed)) is None, f"seed {seed}"
+        assert difference(lines_of(seed)) is None, f"seed {seed}"
 
 
 def test_the_random_rounds_hold_what_is_hard():
     """Otherwise agreeing on them would mean little."""
-    lines = [json.loads(line) for seed in range(400) for line in ledger(seed).splitlines()]
-    results = [line for line in lines if line["line"] == "result"]
+    results = [line for seed in range(400) for line in lines_of(seed) if line["line"] == "result"]
     for is_hard in (
         lambda line: line["joint"],
         lambda line: line["undecided"],
@@ -70,27 +77,25 @@ def test_the_random_rounds_hold_what_is_hard():
     "name", ["totals", "dropped", "mean", "published", "place", "star", "joint", "bonus", "compared"]
 )
 def test_a_result_that_was_touched_is_found(name):
-    lines = [json.loads(line) for line in ledger(7).splitlines()]
+    lines = lines_of(7)
     touched = next(line for line in lines if line["line"] == "result" and line["mean"])
     touched[name] = {"totals": {"A": "1"}, "dropped": ["Z"], "joint": not touched["joint"]}.get(name, "0.01")
-    found = difference("\n".join(map(json.dumps, lines)))
-    assert found is not None
-    assert name in found
+    assert name in difference(lines)
 
 
 def test_a_mark_that_was_touched_is_found():
-    lines = [json.loads(line) for line in ledger(7).splitlines()]
+    lines = lines_of(7)
     sheet = next(line for line in lines if line["line"] == "sheet" and line["marks"])
     number = min(sheet["marks"])
     sheet["marks"][number] = str(float(sheet["marks"][number]) + 0.01)
-    assert difference("\n".join(map(json.dumps, lines))) is not None
+    assert difference(lines) is not None
 
 
 def test_a_ledger_of_another_form_is_refused_in_words(tmp_path):
     """Earlier ones tell equal stations apart, or pass quotas on, by other rules."""
     path = tmp_path / "round.jsonl"
     path.write_text(ledger(3).replace(FORMAT, "xiqiao-ledger/1"), "utf-8")
-    done = subprocess.run([sys.executable, str(TOOL), str(path)], capture_output=True, text=True, check=False)
+    done = run_tool(path)
     assert (done.returncode, done.stdout) == (1, "")
     assert "xiqiao-ledger/1" in done.stderr
 
@@ -98,12 +103,11 @@ def test_a_ledger_of_another_form_is_refused_in_words(tmp_path):
 def test_from_the_command_line_it_says_whether_all_agrees(tmp_path):
     path = tmp_path / "round.jsonl"
     path.write_text(ledger(3), "utf-8")
-    run = [sys.executable, str(TOOL), str(path)]
-    done = subprocess.run(run, capture_output=True, text=True, check=False)
+    done = run_tool(path)
     assert (done.returncode, "全部一致" in done.stdout) == (0, True)
     path.write_text(ledger(3).replace('"star":0', '"star":5'), "utf-8")
-    done = subprocess.run(run, capture_output=True, text=True, check=False)
+    done = run_tool(path)
     assert done.returncode == 1
     assert "星级（star）" in done.stdout
-    done = subprocess.run([*run[:-1], str(tmp_path / "no.jsonl")], capture_output=True, text=True, check=False)
+    done = run_tool(tmp_path / "no.jsonl")
     assert (done.returncode, done.stderr) == (1, "没有找到评分底稿。用法：python3 recount.py 评分底稿文件\n")
