@@ -1,10 +1,15 @@
-"""What PostgreSQL refuses is refused in tests on SQLite too, and each test begins anew."""
+"""Databases of tests: SQLite refuses what PostgreSQL does, each test begins anew, and a run leaves nothing."""
+
+import os
+import signal
+import subprocess
 
 import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import DataError
 
 from tests import engines
+from tests.forked import forked, until
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 from xiqiao.organisation.models import Unit
@@ -44,6 +49,21 @@ def test_each_connection_begins_anew_with_the_cast_and_nothing_else(app, setting
     with app.app_context():
         assert list(found()) == before
         assert db.session.scalar(text("PRAGMA integrity_check")) == "ok"
+
+
+def test_a_run_that_is_killed_leaves_no_server_and_no_folder(tmp_path):
+    folder = tmp_path / "run"
+    (folder / "server").mkdir(parents=True)
+    server = subprocess.Popen(["sleep", "300"], preexec_fn=lambda: signal.signal(signal.SIGQUIT, signal.SIG_DFL))
+    (folder / "server/postmaster.pid").write_text(f"{server.pid}\nand more")
+
+    def run() -> None:
+        engines.clear_afterwards(folder)
+        os.kill(os.getpid(), signal.SIGKILL)
+
+    forked(run)
+    assert server.wait(60) == -signal.SIGQUIT
+    until(lambda: not folder.exists())
 
 
 ASKED = ("group_concat(name) FROM unit", "count(*) FROM unit_state", "count(*) FROM suggestion")

@@ -63,6 +63,12 @@ def test_a_due_job_is_done_once_with_its_arguments():
     assert log_entries()[-1].facts == {"name": "名", "octets": 1}
 
 
+def test_the_job_of_an_action_that_was_undone_is_not_run():
+    queue_job(KIND, now())
+    db.session.rollback()
+    assert not run_next_job()
+
+
 def test_an_ensured_job_is_queued_once_and_brought_forward():
     at = now()
     for days in (400, 1, 2):
