@@ -1,6 +1,11 @@
 import os
 import sys
 
+import pytest
+
 # Sources are compiled once, and not by every process that a test starts, even where the shell says otherwise.
 sys.dont_write_bytecode = False
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+
+# Failures in these helpers show both sides of the comparison, as those in tests do.
+pytest.register_assert_rewrite("tests.imports.previews", "tests.members.people")

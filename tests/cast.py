@@ -38,7 +38,7 @@ def account(login: str) -> Account:
 
 def person(login: str) -> Account:
     """Return the account as rules see it: with its unit and the grants that it holds today."""
-    return with_grants(db.session.scalars(ACCOUNT, {"login": login}).one(), today())
+    return with_grants(only(db.session.scalars(ACCOUNT, {"login": login}), f"account {login}"), today())
 
 
 def unit(short_name: str) -> Unit:

@@ -21,6 +21,7 @@ from lxml.etree import HTMLParser
 from sqlalchemy import bindparam, insert, select
 from werkzeug.test import TestResponse
 
+from tests.cast import only
 from xiqiao.accounts.models import Account, Session, digest
 from xiqiao.accounts.sessions import SECRET
 from xiqiao.core.app import Intranet
@@ -176,7 +177,7 @@ class Visitor:
         """Write a session into the database, without the form and the cost of hashing the password."""
         secret, at = secrets.token_urlsafe(32), now()
         with self.app.app_context():
-            key, self.public_id = db.session.execute(WHO, {"login": login}).one()
+            key, self.public_id = only(db.session.execute(WHO, {"login": login}), f"account {login}")
             said = {"account_id": key, "began_at": at, "seen_at": at, "expires_at": at + timedelta(hours=12)}
             db.session.execute(
                 SIGNED_IN, {**said, "digest": digest(secret), "address": self.client.environ_base["REMOTE_ADDR"]}

@@ -6,7 +6,7 @@ import pytest
 
 from tests.batches import confirmed, rolled_back
 from tests.calendar.notice_texts import enter_notice
-from tests.calendar.previews import previewed
+from tests.imports.previews import previewed
 from tests.imports.staged import taken_in
 from xiqiao.calendar.holidays import HOLIDAYS
 from xiqiao.core.exceptions import RuleBroken

@@ -10,11 +10,11 @@ from tests.actions import cancel_event, publish_event
 from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.calendar.conftest import loaded, published, put_off
 from tests.calendar.feeds import CANCELLED, event
-from tests.calendar.previews import preview, previewed
 from tests.cast import account, one, unit
 from tests.conftest import cases
 from tests.days import soon
 from tests.imports.books import book
+from tests.imports.previews import preview, previewed
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
 from tests.members.people import assert_refused
 from tests.organisation.conftest import branch, end

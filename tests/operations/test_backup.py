@@ -19,6 +19,7 @@ from unittest.mock import Mock
 import pytest
 from sqlalchemy import text
 
+from tests import engines
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.clock import now
@@ -73,7 +74,7 @@ def change(path: Path) -> None:
 
 def link_elsewhere(path: Path) -> None:
     """The same octets, but they lie where others may change them."""
-    copy = Path(tempfile.mkdtemp()) / path.name
+    copy = Path(tempfile.mkdtemp(dir=engines.scratch())) / path.name
     shutil.copyfile(path, copy)
     path.unlink()
     path.symlink_to(copy)

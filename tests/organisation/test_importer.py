@@ -11,11 +11,11 @@ from tests.cast import one, unit
 from tests.conftest import cases
 from tests.database import stored_rows
 from tests.days import ago
-from tests.imports.staged import read_now
+from tests.imports.previews import previewed
+from tests.imports.staged import read_now, taken_in
 from tests.log import logged
 from tests.members.people import assert_refused
 from tests.organisation.conftest import branch, change, elect, end, group_of
-from tests.organisation.previews import previewed, take_in
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -27,6 +27,10 @@ from xiqiao.organisation.terms import terms_of
 from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
+
+
+def take_in(text):
+    return taken_in(text.encode(), "单位.csv", "units")
 
 
 NEW = f"""
@@ -45,7 +49,7 @@ NEW = f"""
 def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(office):
     db.session.execute(delete(Term).where(Term.unit_id.in_([unit("东二").id, unit("西一").id])))
     old_rows = stored_rows()
-    batch = confirmed(previewed(NEW))
+    batch = confirmed(previewed(NEW, take_in))
     assert [trace["title"] for trace in traces_of(batch)][:2] == ["新一小组", "新涌村新一经济社党支部"]
     assert logged("unit.founded")[-1].startswith(office.name)
     for act in ("unit.edited", "unit.term_began"):
@@ -101,7 +105,7 @@ DERIVED = """
 
 
 def test_a_list_of_full_names_tells_parents_forms_and_new_names():
-    confirmed(previewed(DERIVED))
+    confirmed(previewed(DERIVED, take_in, unsaid=["asks"]))
     assert [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")] == ["联合党支部", "党支部", "联合党支部"]
     full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
     assert full_names == ["中共西樵镇樵西村西一经济社支部第一小组", "西一第二小组"]
@@ -132,7 +136,7 @@ ANSWERS = {
 
 def test_a_parent_or_a_kind_that_the_name_does_not_tell_is_asked_for():
     group_of(branch("老人"), "先锋小组")
-    batch = previewed(UNCLEAR)
+    batch = previewed(UNCLEAR, take_in)
     assert ANSWERS.keys() <= set(batch.questions)
     read_with_answers(batch, {}, ANSWERS, at=now())
     confirmed(read_now(batch))
@@ -171,7 +175,7 @@ CONTRADICTIONS = f"""
 def test_a_row_that_contradicts_the_units_is_a_conflict_and_a_vaguer_one_changes_nothing():
     for short in ("西二", "西三", "西四"):
         branch(short, founded_on=date(2012, 7, 15))
-    previewed(CONTRADICTIONS)
+    previewed(CONTRADICTIONS, take_in)
 
 
 def test_a_rule_that_is_broken_on_writing_names_its_row_and_stops_the_import():

@@ -4,15 +4,15 @@ from tests.conftest import cases
 from tests.imports.staged import staged_rows
 
 
-def preview(row):
-    """Return action, title and changes, without the doubt about the year, which depends on today."""
-    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label not in ("asks", "请核对"))
+def preview(row, unsaid=("asks", "请核对")):
+    """Return action, title and changes; by default without doubts, since those of a plan depend on today."""
+    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label not in unsaid)
     return " ".join([row.action.label, row.title, *changes])
 
 
-def previewed(table, take_in):
+def previewed(table, take_in, **options):
     """Take in the first column of the table, and compare the second with the preview of its rows."""
     lines, previews = zip(*cases(table), strict=True)
     batch = take_in("\n".join(filter(None, lines)))
-    assert [preview(row) for row in staged_rows(batch)] == [*filter(None, previews)]
+    assert [preview(row, **options) for row in staged_rows(batch)] == [*filter(None, previews)]
     return batch
