@@ -196,7 +196,7 @@ def stop_both(launcher, port, folder, exit_code):
         os.killpg(launcher, signal.SIGINT)
         os.killpg(launcher, signal.SIGTERM)
     assert exit_code() == 0
-    assert not any(child.is_running() for child in family)
+    until(lambda: not any(child.is_running() for child in family), 30)  # the system reaps orphans a moment later
 
 
 def worker_of(folder) -> int | None:
