@@ -59,7 +59,7 @@ SEARCH_TABLES = {"search_text", *(f"search_text_{part}" for part in ("data", "id
 
 
 def digests(app):
-    """Each table's content as one digest; last-seen is left out, and entries of access are counted apart."""
+    """Return a digest of each table, without last-seen times and log entries of access."""
     found = {}
     with app.app_context(), db.engine.connect() as connection:
         for table in Base.metadata.sorted_tables:

@@ -1,4 +1,4 @@
-"""What the review meeting decides: stars, and when they have to be decided again or stand for good."""
+"""Stars that the review meeting decides, and when a decision expires or is final."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Who keeps rounds and rubrics, applies, reviews, and tends the panel. The station is 东一's, below 樵东村."""
+"""Authority over rounds, rubrics, applications and panels. The station is 东一's, below 樵东村."""
 
 from tests import policy
 from tests.appraisal.rounds import application_given, loaded, loaded_station

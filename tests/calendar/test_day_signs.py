@@ -1,4 +1,4 @@
-"""What the cell of a day shows, and the notes below each month."""
+"""Signs in the cell of a day, and the notes below each month."""
 
 from datetime import date
 

@@ -24,7 +24,7 @@ from xiqiao.resources.queries import all_lecturers
 
 
 def test_every_list_comes_back_as_it_left(take_in, person):
-    """Of a kind that has no records yet, the example of its template is imported first."""
+    """If a kind has no records yet, the example of its template is imported first."""
     applying("东一", state=StationState.APPLIED)
     db.session.scalars(all_lecturers()).unique().first().audiences = ("校园", "企业")  # ticked in no order
     db.session.commit()

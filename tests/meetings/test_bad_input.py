@@ -1,4 +1,4 @@
-"""Each post to a record: it changes an open one, and a settled one refuses it with a sentence."""
+"""Posts to a record: an open record changes, and a settled one refuses with a sentence."""
 
 import pytest
 from flask import current_app

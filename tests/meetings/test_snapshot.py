@@ -103,7 +103,7 @@ def test_order_of_items_earlier_tasks_and_captions_are_differences_too():
 
 
 def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
-    """As it was stored before files had rows of their own: no `checked`, files by name and digest alone."""
+    """The first layout has no `checked`, and knows files only by name and digest."""
     meeting = finalised("东一")
     content = json.loads(meeting.versions[-1].content)
     old = {key: value for key, value in content.items() if key != "checked"}

@@ -242,7 +242,7 @@ def test_a_dangling_reference_is_found(well):
 
 
 def test_an_unsafe_way_of_writing_is_found(well, context):
-    """That the usual way is safe shows in the test of a well kept installation."""
+    """The test of a well kept installation covers the safe default."""
     raw = db.session.connection().connection.dbapi_connection
     for statement in ("COMMIT", "PRAGMA synchronous=OFF", "BEGIN"):
         raw.execute(statement)
