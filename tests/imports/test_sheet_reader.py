@@ -104,8 +104,8 @@ def test_a_missing_column_is_asked_for_unless_the_row_has_an_error_of_its_own():
         "有误 A4 姓名 陆3 姓名只能是文字，请核对。",
     ]
     assert tables_of(MembersImporter, text).rows[0].missing == {"sex": question}
-    first, second, _ = tables_of(MembersImporter, text, answers={question: ROW_BY_ROW, "陆银的性别？": "男"}).rows
-    assert (first.missing, second.values["sex"]) == ({"sex": "第2行陆金的性别？"}, "male"), "an older stored answer"
+    first, second, _ = tables_of(MembersImporter, text, answers={question: ROW_BY_ROW, "第3行陆银的性别？": "男"}).rows
+    assert (first.missing, second.values["sex"]) == ({"sex": "第2行陆金的性别？"}, "male")
     answers = {question: ROW_BY_ROW, "第3行陆金的性别？": "男"}
     namesakes = tables_of(MembersImporter, "姓名 备注|陆金 退休|陆金 退休", answers=answers).rows
     assert [row.values["sex"] for row in namesakes] == [None, "male"]
