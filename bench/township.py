@@ -179,7 +179,7 @@ def costs(app: Intranet) -> list[Cost]:
             Cost("desk of a member", opened(MEMBER, "/"), 8, 14),
             Cost("desk of a judge", opened(JUDGE, "/"), 8, 12),
             Cost("desk of the office", opened(OFFICE, "/"), 16, 25),
-            Cost("全镇一页", opened(OFFICE, "/town"), 18, 26),
+            Cost("全镇概览", opened(OFFICE, "/town"), 18, 26),
             Cost("应开会议 of the town", opened(OFFICE, f"/duties/{town}"), 48, 10),
             Cost("the town's year", opened(OFFICE, f"/meetings/books/{town}"), 68, 19),
             Cost("现有星级", opened(OFFICE, "/stars"), 48, 18),

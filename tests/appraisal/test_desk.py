@@ -62,7 +62,7 @@ class TestAJudge:
             reopen_sheet(submitted(round_, first, "judge-b"), "第3项看错了", **office())
             submitted(round_, second, "judge-b")
         page = desk_of("judge-b")
-        assert "评分表被退回：东一服务站" in page
+        assert "评分表已退回：东一服务站" in page
         assert "林素芬：第3项看错了" in page
         assert "请提交评分表：" in page
         assert {"/sheets/day#s1", "/sheets/day"} <= set(links_on(page))
@@ -77,7 +77,7 @@ class TestAJudge:
             dismissed(round_, "judge-c")
         assert "都办好了" in desk_of("judge-b")
         assert "都办好了" in desk_of("judge-c")
-        assert "9 张评分表没有交" in desk_of("lin")
+        assert "9 张评分表未提交" in desk_of("lin")
 
     def test_is_told_of_the_next_visit(self, in_db, desk_of):
         visit = soon(20)
@@ -90,7 +90,7 @@ class TestAJudge:
             recused(round_, first, "judge-b", state=RecusalState.PROPOSED)
         for login in ("judge-a", "lin"):
             page = desk_of(login)
-            assert "1 项回避等您认定" in page
+            assert "1 项回避待您认定" in page
             assert "/rounds/1/panel" in links_on(page)
         in_db(lambda: setattr(judge_of(loaded(1), "judge-b"), "is_chair", True))  # not for their own
         for login in ("judge-b", "zhou"):
@@ -107,7 +107,7 @@ def test_an_application_waits_for_its_unit_its_village_or_the_office(in_db, visi
     tasks = {
         "请审核东二服务站的申报": ["liang", "wen"],
         "申报退回补正：东一服务站</b> <small>缺面积": ["feng"],
-        "1 个站点的申报等镇初审": ["zhou"],
+        "1 个站点的申报待镇初审": ["zhou"],
     }
     desks = {login: desk_of(login) for login in ("liang", "wen", "feng", "jie", "zhou")}
     assert {task: [login for login, page in desks.items() if task in page] for task in tasks} == tasks
@@ -130,7 +130,7 @@ class TestTheUnitOfAStation:
         page = desk_of("feng")
         assert "东一服务站可以申报</b>" in page
         assert "/rounds/1/stations/new" in links_on(page)
-        assert "申报还没有提交：东一经济社党群服务站" in page
+        assert "申报未提交：东一经济社党群服务站" in page
         assert "东一服务站" in desk_of("wen")
         in_db(lambda: entered(loaded(1), "东一", state=StationState.APPLIED))
         assert "可以申报" not in desk_of("feng")
@@ -145,7 +145,7 @@ class TestTheUnitOfAStation:
         for day, is_open in ((0, True), (1, False)):
             set_day(last, day)
             assert ("星级正在公示" in desk_of("feng")) == is_open, day
-            assert ("公示期满，等镇党委审定" in desk_of("lin")) != is_open, day
+            assert ("公示期满，待镇党委审定" in desk_of("lin")) != is_open, day
 
     def test_learns_of_a_signed_list_for_two_weeks_if_it_took_part(self, context):
         round_, (first, *_) = closed()
@@ -185,7 +185,7 @@ class TestTheUnitOfAStation:
         assert "限期整改" not in page
         for days, news in ((14, 2), (16, 0)):
             set_day(DECIDED, days)
-            assert len(re.findall("星级评好了|降级：", desk_of("feng").words)) == news
+            assert len(re.findall("星级已评定|降级：", desk_of("feng").words)) == news
         in_db(lambda: concluded(title="又一轮"))
         set_day(DECIDED)
         assert "降级：" not in desk_of("feng"), "the station has a new star"
@@ -198,7 +198,7 @@ def test_the_office_is_led_to_the_next_step_of_each_round(in_db, desk_of):
         planned(title="筹备的一轮")
         moved_to(applying("东一", state=StationState.APPLIED, title="村里还没审完")[0], Stage.SCREENING)
     page = desk_of("lin")
-    for words in ("星级名单等签字", "评定还在筹备</b> <small>筹备的一轮", "没有等镇初审的申报"):
+    for words in ("星级名单待签字", "评定待开始</b> <small>筹备的一轮", "没有待镇初审的申报"):
         assert words in page
     assert {"/rounds/1", "/rounds/2"} <= set(links_on(page))
 
@@ -226,15 +226,15 @@ def test_a_signature_waits_for_a_second_person(in_db, visitor, desk_of):
     in_db(lambda: prepare_sign_off(decided()[0], "纪要〔2026〕3号", today(), **office()))
     for login in ("wu", "chen"):
         page = desk_of(login)
-        assert "公示等您确认" in page
+        assert "公示待您确认" in page
         assert "/rounds/1" in links_on(page)
     assert "进入“公示”" not in desk_of("lin")
     in_db(lambda: setattr(one(SignOff), "prepared_by_id", person("wu").id))
-    assert "等您确认" not in desk_of("wu")
+    assert "待您确认" not in desk_of("wu")
     assert "核对无误" not in visitor("wu").open("/rounds/1")
     visitor("chen").fill_in("/rounds/1/stop", reason="改期")
-    assert "等您确认" not in desk_of("chen")
-    assert "恢复这一轮" not in visitor("lin").open("/rounds/1")
+    assert "待您确认" not in desk_of("chen")
+    assert "恢复评定" not in visitor("lin").open("/rounds/1")
 
 
 @pytest.mark.both_engines
@@ -242,10 +242,10 @@ def test_a_downgrade_waits_for_a_second_person(in_db, desk_of):
     in_db(lambda: change(concluded()[1][0], ChangeKind.DOWNGRADE, star=4, reason="抽查不合格"))
     for login in ("wu", "chen"):
         page = desk_of(login)
-        assert "东一服务站的降级等您确认" in page
+        assert "东一服务站的降级待您确认" in page
         assert "/stars/1" in links_on(page)
-    assert "等您确认" not in desk_of("lin")
+    assert "待您确认" not in desk_of("lin")
     in_db(lambda: setattr(one(StarChange), "by_id", person("chen").id))
-    assert "等您确认" not in desk_of("chen")
+    assert "待您确认" not in desk_of("chen")
     in_db(lambda: change(loaded_station(1), ChangeKind.WITHDRAWAL, reason="站点写错"))
-    assert "等您确认" not in desk_of("wu")
+    assert "待您确认" not in desk_of("wu")

@@ -22,7 +22,7 @@ def test_the_branch_is_asked_to_complete_what_the_village_planned_the_most_urgen
     for event, days in ((later, 9), (urgent, 8), (published(), 7)):
         event.window_since, event.window_until = today(), soon(days)
     assert todo("feng", "时间地点") == [
-        ("2 项活动等支部定时间地点", "第4天、第3天", f"/calendar/events/{urgent.id}", soon(8))
+        ("2 项活动待支部定时间地点", "第4天、第3天", f"/calendar/events/{urgent.id}", soon(8))
     ]
     assert todo("liang", "时间地点") == todo("zhou", "时间地点") == []
 
@@ -45,11 +45,11 @@ def test_from_november_on_the_manager_is_asked_for_next_years_days_off_until_eac
         return [" ".join(line[:3]) for line in todo(login, "放假")]
 
     assert asked(2026, 10, 31) == asked(2025, 12, 20) == asked(2026, 11, 1, login="zhou") == []
-    assert asked(2026, 11, 1) == ["2027年放假安排没有录 把国办通知粘贴进来 /calendar/days/2027"]
+    assert asked(2026, 11, 1) == ["2027年放假安排未录入 把国办通知粘贴进来 /calendar/days/2027"]
     some = "元旦：1月1日放假。春节：2月5日至11日放假。清明节：4月5日放假。端午节：6月9日放假。"
     enter_notice(2027, some, is_whole=False)
     assert asked(2027, 11, 1) == [
-        "2027年、2028年放假安排没有录全 还缺劳动节、中秋节、国庆节，把国办通知整篇粘贴进来 /calendar/days/2027"
+        "2027年、2028年放假安排未录全 还缺劳动节、中秋节、国庆节，把国办通知整篇粘贴进来 /calendar/days/2027"
     ]
     enter_notice(2027, f"{some}中秋节：9月15日放假。国庆节：10月1日至3日放假。2027年5月1日上班。", is_whole=False)
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"

@@ -41,7 +41,7 @@ def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administra
 
 
 def lines(person):
-    return re.search(r"有 \d+ 件事等您办|都办好了", person.open("/").html).group(0)
+    return re.search(r"有 \d+ 项待办|都办好了", person.open("/").html).group(0)
 
 
 def test_the_account_follows_a_member_to_another_branch_and_back(context):
@@ -104,10 +104,10 @@ def worker_with_a_failed_job():
 
 ENDS = soon(14)
 ENDED = {"ended_at": now(), "ended_reason": "换届"}
-NO_WORKER = "0 后台任务没有运行；导入、通知和夜间备份都在等，请在服务器上重新启动本系统 /system"
+NO_WORKER = "0 后台任务未运行；导入、通知和夜间备份都在等，请在服务器上重新启动本系统 /system"
 CHEN = "0 陈立民的授权和任职不一致；任机关一支部书记，还没有授权 /grants/review"
-WITHOUT_ROLE = "1 个账号等待授权；请安全管理员授权，只看只回复的给“党员” /accounts?state=bare"
-INACTIVE = "1 个账号还没有激活；勾选后一起打印激活条 /accounts?state=waiting"
+WITHOUT_ROLE = "1 个账号待授权；请安全管理员授权，只看只回复的给“党员” /accounts?state=bare"
+INACTIVE = "1 个账号未激活；勾选后一起打印激活条 /accounts?state=waiting"
 NO_AUDIT = (
     "0 没有在职的审计管理员能登录；有激活条的，请先用它设置密码；没有人的，请安全管理员为全镇长期授权一位 /accounts"
 )
@@ -145,10 +145,10 @@ DESKS = (
         "aan": [
             "0 2 处授权和任职不一致；温家兴、陈立民 /grants/review", "书记潘秀珍还不能登录；樵东村潘秀珍 /grants/review",
         ],
-        "lin": ["0 温家兴的工作还没有交接；现任书记是潘秀珍 /accounts/10/handover"],
+        "lin": ["0 温家兴的工作未交接；现任书记是潘秀珍 /accounts/10/handover"],
     }),
     (lambda: (head_of_village("何炳坤"), grants("hebo", **ENDED)), {
-        "hebo": ["您任樵东村书记，还没有授权；安全管理员授权以后，这里会列出要办的事 /me"],
+        "hebo": ["您任樵东村书记，待授权；安全管理员授权以后，这里会列出要办的事 /me"],
     }),
     (lambda: (head_of_village("何炳坤"), grants("hebo", **ENDED), accept_posts()), {"hebo": []}),
     (lambda: (head_of_village("潘秀珍"), accept_posts()), {"axi": [NO_WORKER]}),

@@ -42,8 +42,8 @@ def test_more_has_the_pages_of_the_two_other_administrators(visitor):
 
 def test_beside_a_list_stand_the_others_that_one_may_open(visitor):
     for login, path, words in (
-        ("hebo", "/tasks", "会议任务 会议记录 整改清单 没有办结"),
-        ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 工作手册 文书模板 没有办结"),
+        ("hebo", "/tasks", "会议任务 会议记录 整改清单 未办结"),
+        ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 工作手册 文书模板 未办结"),
     ):
         assert visitor(login).open(path).words.startswith(words), (login, path)
 

@@ -52,7 +52,7 @@ def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walk
         key = published("东一", SOON, title="走访老党员", wants_reply=True).id
         names = [member.name for member in expected_people(loaded(key))]
     feng = walker("feng", size="360x740").open(f"/calendar/events/{key}")
-    feng.follow("发通知")
+    feng.follow("发布通知")
     feng.arrives("活动通知")
     feng.press("保存为图片")
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)

@@ -66,7 +66,7 @@ class TestTwoMarksOfOneIndicator:
         calm(gu)
         gu.step("both")
         assert marks_of(house.app) == {"无障碍与适老": "C"}
-        gu.press("用我填的")
+        gu.press("保留我填的")
         line(gu, "已保存")
         assert marks_of(house.app) == {"无障碍与适老": "A"}
 
@@ -111,7 +111,7 @@ class TestWhatWasRefused:
             )
         line(gu, "1 项没有收")
         house.change(lambda session: session.delete(session.get(Absence, (judge(session), 1))))
-        card(gu, "无障碍与适老").get_by_role("button", name="再传").click()
+        card(gu, "无障碍与适老").get_by_role("button", name="重新上传").click()
         line(gu, "已保存")
         calm(gu)
         assert marks_of(house.app) == {"无障碍与适老": "B"}

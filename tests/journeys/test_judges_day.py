@@ -56,7 +56,7 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         expect(page).to_have_title(re.compile("^东一服务站 - "))
         rate(page)
         page.get_by_role("button", name="提交").click()
-        expect(page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+        expect(page.locator("[data-outcome]")).to_contain_text("✓ 已提交 ")
         page.get_by_role("link", name="站点").click()
         expect(page.get_by_role("heading", name="待评服务站（1）")).to_be_focused()
         page.get_by_role("link", name="东一服务站").click()
@@ -77,11 +77,11 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         page.get_by_role("button", name="提交").click()
         expect(page.get_by_text("✓ 交了。没有网络，先存在手机里，有网络自己发出去。")).to_be_visible()
         page.get_by_role("link", name="站点").click()
-        expect(page.get_by_text("△ 交了，等网络")).to_be_visible()
+        expect(page.get_by_text("△ 待联网上传")).to_be_visible()
         page.context.set_offline(False)
         sign_in_again(page)  # a judge's sign-in ends with the browser
-        expect(page.get_by_text("✓ 已交")).to_have_count(2)
-        expect(page.get_by_role("heading", name="都评完了")).to_be_visible()
+        expect(page.get_by_text("✓ 已提交")).to_have_count(2)
+        expect(page.get_by_role("heading", name="今日评分已完成")).to_be_visible()
     assert house.ask(select(ScoreSheet.state).order_by(ScoreSheet.station_id)) == [SheetState.SUBMITTED] * 2
     marked = select(Station.name).join(ScoreSheet, ScoreSheet.station_id == Station.id).join(Mark).order_by(Station.id)
     assert house.ask(marked) == ["东一服务站"] * 4 + ["西一服务站"] * 4, "each once"
@@ -127,7 +127,7 @@ def test_a_redraw_begun_before_the_submission_does_not_reopen_the_sheet(walker, 
     gu.press("提交")
     expect(gu.page.locator("[data-handed-in]")).to_be_visible()
     gu.page.evaluate("window.isFree = true")
-    expect(gu.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已交 ")
+    expect(gu.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
 
 
 def test_an_interrupted_renewal_keeps_the_older_copy(walker, house, by_name):
@@ -221,7 +221,7 @@ def test_two_phones_of_one_judge(walker, house):
     second.step("differ")
     second.press("这台：不扣")
     second.press("另一台：B 19.8 分")
-    expect(second.page.locator("[data-outcome]")).to_contain_text("✓ 已交 ")
+    expect(second.page.locator("[data-outcome]")).to_contain_text("✓ 已提交 ")
     calm(second)
     marks = marks_of(house.app)
     assert (marks["场所面积与安全"], marks["无障碍与适老"]) == ("0", "B")
@@ -231,7 +231,7 @@ def test_two_phones_of_one_judge(walker, house):
     first.step("handed-in-elsewhere")
     first.press("修改评分")
     first.sees("您填的：−20")
-    first.press("用我填的")
+    first.press("保留我填的")
     first.page.get_by_role("button", name="不规范").locator("visible=true").first.click()
     line(first, "已保存")
     expect(first.page.locator("[data-done]:visible")).to_have_text("4")
@@ -244,7 +244,7 @@ def test_two_phones_of_one_judge(walker, house):
     hands_in(first)
     second.page.clock.fast_forward(60_000)
     second.follow("站点")
-    expect(second.page.get_by_text("✓ 已交 ").locator("visible=true")).to_have_count(2)
+    expect(second.page.get_by_text("✓ 已提交 ").locator("visible=true")).to_have_count(2)
 
 
 def rate_short(judge):
@@ -278,7 +278,7 @@ def test_a_sheet_is_handed_in_after_a_figure_of_the_table_changed(walker, house,
     judge.press("提交")
     expect(judge.page.locator("[data-settle-here]")).to_contain_text("指标表刚改过")
     judge.press("知道了")
-    expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已交 ")
+    expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
     calm(judge)
 
 

@@ -74,4 +74,4 @@ def test_a_hanging_store_confuses_no_stations(walker, house):
     gu.page.evaluate("() => { xiqiao.submissions.mine = () => new Promise(() => {}); }")
     gu.press("提交")
     expect(gu.page.get_by_role("heading", name="西一服务站")).to_be_visible()
-    expect(gu.page.locator("[data-outcome]")).not_to_contain_text("✓ 已交")
+    expect(gu.page.locator("[data-outcome]")).not_to_contain_text("✓ 已提交")

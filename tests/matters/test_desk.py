@@ -22,7 +22,6 @@ from tests.matters.telling import (
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import working_days_before
 from xiqiao.core.clock import today
-from xiqiao.core.display.formatting import brief_day
 from xiqiao.matters.desk import closed_matter_items, due_matter_items
 from xiqiao.matters.models import Track
 from xiqiao.meetings.duties.periods import Period
@@ -36,7 +35,7 @@ def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_
     assert title not in visitor("feng").open("/")
     with in_db:
         reported().due_on = ago(40)
-    assert f"办事：2 件在您手上 新反映 2 件 逾期 {brief_day(ago(40))}" in wen.open("/").words
+    assert "2 件事项待您办理 新反映 2 件 已逾期 40 天" in wen.open("/").words
     in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
     assert "新反映 1 件，不满意 1 件" in wen.open("/")
     assert "/matters?mine=y" in wen.open("/")
@@ -58,7 +57,7 @@ def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(v
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
     desk = wen.open("/")
-    assert f"请打电话：2 件事有结果了 先打这一件：{LINE}" in desk.words
+    assert f"请打电话：2 件事已有结果 先打这一件：{LINE}" in desk.words
     assert f'href="/matters/{of_branch}"' in desk
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
     in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
@@ -73,13 +72,13 @@ def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db
     for days in (0, 1):
         with in_db:
             load(matter).due_on = working_days_before(today(), 2, known_days()) - timedelta(days)
-        assert ("逾期没有办：" in lin.open("/")) is (days == 1)
+        assert ("逾期未办：" in lin.open("/")) is (days == 1)
     with in_db:
         for number in range(5):
             accepted(reported(), title=f"灯{number}").due_on = ago(40 - number)
-    assert f"6 件事逾期没有办 灯0、灯1、灯2、灯3、灯4等 逾期 {brief_day(ago(40))}" in lin.open("/").words
+    assert "6 件事逾期未办 灯0、灯1、灯2、灯3、灯4等 已逾期 40 天" in lin.open("/").words
     assert "/matters?lamp=late" in lin.open("/")
-    assert "逾期没有办" not in visitor("wen").open("/")
+    assert "逾期未办" not in visitor("wen").open("/")
 
 
 def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_week(visitor, in_db):
@@ -95,12 +94,12 @@ def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_
                 load(key).ended_on = ago(days)
         for reader, line in (
             (wen, f"请打电话：{LINE}"),
-            (hebo, "没有办理：公交站没有凳子"),
-            (mai, "没有办理：井盖松了"),
+            (hebo, "未予办理：公交站没有凳子"),
+            (mai, "未予办理：井盖松了"),
         ):
             assert (line in reader.open("/")) is (days == 7), line
     in_db(lambda: (answered(account=account("mai")), dropped(reported(account=account("mai")))))
-    assert "有答复了" in mai.open("/"), "an answer comes first"
+    assert "已答复" in mai.open("/"), "an answer comes first"
     wen.fill_in(f"/matters/{keys[0]}/note", text="打过电话了")
     assert "请打电话" not in wen.open("/")
 
@@ -112,7 +111,7 @@ def test_the_town_overview_counts_each_matter_by_its_day(app):
         answered().due_on = today()
         items = due_matter_items(today(), soon(1))
         assert [(item.title, item.detail, item.url) for item in items] == [
-            ("逾期没有办：灯-1", "", "/matters?lamp=late"),
+            ("逾期未办：灯-1", "", "/matters?lamp=late"),
             ("2 件事到期", "灯0、灯1", "/matters"),
         ]
         month = Period(today(), 1)

@@ -75,13 +75,13 @@ def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on,
     in_db(lambda: final("东一", LAST, "party_day"))
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
-    assert re.search(r"2 项应开会议没有记录 逾期 \S*4月30日", feng.open("/").words)
+    assert "2 项应开会议未记录 已逾期 66 天" in feng.open("/").words
     assert all(words in visitor("wen").open("/") for words in ("4月、5月逾期", "5 项应开会议"))
-    assert "以前还有 2 项没有记录" in feng.open("/duties/4")
+    assert "以前还有 2 项未记录" in feng.open("/duties/4")
     on(LAST + timedelta(days=40))
-    assert "以前还有 2 项没有记录" in feng.open("/"), "July is late too, but has its cell in the table"
+    assert "以前还有 2 项未记录" in feng.open("/"), "July is late too, but has its cell in the table"
     on(LAST + timedelta(days=93))
-    assert "以前还有 5 项没有记录" in feng.open("/")
+    assert "以前还有 5 项未记录" in feng.open("/")
 
 
 YESTERDAY = ago(1)
@@ -93,12 +93,12 @@ def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded
         published("东一", soon(days), title="不用记的", kinds=(kind,))
     urls = []
     for title, days in zip("甲乙乙丙", (2, 1, 1, 1), strict=True):
-        assert [url for _, _, url, _ in lines(person("feng"), "去记录")] == urls
+        assert [url for _, _, url, _ in lines(person("feng"), "填写记录")] == urls
         urls.append(f"/calendar/events/{published('东一', ago(days), title=title).id}")
-    (folded,) = (line for line in lines_of(person("feng")) if line.title == "4 次会议还没有记录")
+    (folded,) = (line for line in lines_of(person("feng")) if line.title == "4 次会议未记录")
     assert (folded.detail, folded.url, [line.url for line in folded.sub_items]) == ("甲、乙、丙", urls[0], urls)
     assert folded.due == min(line.due for line in folded.sub_items)
-    assert [lines(person(login), "看是哪些") for login in ("jie", "hebo", "zhou")] == [[]] * 3
+    assert [lines(person(login), "查看明细") for login in ("jie", "hebo", "zhou")] == [[]] * 3
 
 
 def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, on, visitor):
@@ -170,20 +170,18 @@ def test_a_reopened_record_stands_there_with_its_last_reason_and_other_drafts_in
     final("东一", thursday, state=MeetingState.AWAITING, chair_id=account("hebo").member_id)
     final("西一", thursday, state=MeetingState.DRAFT)
     detail = "东一 2025年3月6日 周四"
-    assert lines(person("feng"), "去修改") == [("重新打开：会议", "系统：人数抄错", "/meetings/1/minutes", tuesday)]
-    assert lines(person("feng"), "接着写") == [("2 份会议记录没有写完", detail, "/meetings/3/entry", tuesday)]
-    assert lines(person("hebo"), "去确认") == [
-        ("请确认会议记录", f"会议，{detail}", "/meetings/4/confirmation", tuesday)
-    ]
-    assert lines(person("wen"), "去确认") == [], "the chair can sign in"
+    assert lines(person("feng"), "修改") == [("重新打开：会议", "系统：人数抄错", "/meetings/1/minutes", tuesday)]
+    assert lines(person("feng"), "继续填写") == [("2 份会议记录未完成", detail, "/meetings/3/entry", tuesday)]
+    assert lines(person("hebo"), "确认") == [("请确认会议记录", f"会议，{detail}", "/meetings/4/confirmation", tuesday)]
+    assert lines(person("wen"), "确认") == [], "the chair can sign in"
 
 
 def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_recorder, person):
     for short in ("东一", "西一"):
         final(short, LAST)
     title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
-    assert lines(person("feng"), "去报送") == [(title, "东一", f"/meetings/books/4?year={LAST.year}", due)]
-    assert lines(person("lin"), "去报送") == [(title, "东一、西一", "/meetings/books", due)]
+    assert lines(person("feng"), "报送手册") == [(title, "东一", f"/meetings/books/4?year={LAST.year}", due)]
+    assert lines(person("lin"), "报送手册") == [(title, "东一、西一", "/meetings/books", due)]
 
 
 def test_a_task_is_on_the_desk_of_its_owner_a_week_ahead_or_of_the_branch_if_all_owners_are_gone(as_recorder, person):
@@ -194,8 +192,8 @@ def test_a_task_is_on_the_desk_of_its_owner_a_week_ahead_or_of_the_branch_if_all
     hebo = person("hebo")
     assert [url for _, _, url, _ in lines(hebo, "查看任务")] == ["/tasks/5", "/tasks/1"]
     enter(member("何炳坤"), FactKind.DIED, str(today()))
-    assert [url for _, _, url, _ in lines(person("feng"), "去办理")] == ["/tasks/5/owner", "/tasks/2/owner"]
-    assert lines(person("jie"), "去办理") == []
+    assert [url for _, _, url, _ in lines(person("feng"), "办理")] == ["/tasks/5/owner", "/tasks/2/owner"]
+    assert lines(person("jie"), "办理") == []
 
 
 def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_branch_missed(in_db, on, visitor):
@@ -204,6 +202,6 @@ def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_b
         grant("feng", Role.CLERK, "西樵镇")
         grant("feng", Role.VILLAGE_REVIEWER, "樵东村")
     page = visitor("feng").open("/")
-    assert "2 项应开会议没有记录" in page
+    assert "2 项应开会议未记录" in page
     assert 'href="#board-4"' in page
     assert "6月应开会议" in page

@@ -76,9 +76,9 @@ def test_terms_are_announced_to_the_office_and_to_their_own_units(visitor, in_db
         elect(unit("东二"), date(2026, 4, 1), ago(1))
         elect(unit("西一"), date(2026, 4, 1), ago(-60))
     for login, title, expected in [
-        ("lin", "2 个单位该换届了", ["东二", "西一"]),
-        ("liang", "东二该换届了", ["东二"]),
-        ("jie", "西一该换届了", ["西一"]),
+        ("lin", "2 个单位待换届", ["东二", "西一"]),
+        ("liang", "东二待换届", ["东二"]),
+        ("jie", "西一待换届", ["西一"]),
     ]:
         person = visitor(login)
         line = person.open("/").html.split(title)[1].partition("</li>")[0]
@@ -86,7 +86,7 @@ def test_terms_are_announced_to_the_office_and_to_their_own_units(visitor, in_db
         page = person.open("/network/terms")
         assert [short for short in ("东二", "西一") if f"{short}经济社" in page] == expected, login
     assert re.search("任期已满.*请筹备换届", visitor("lin").open("/network/terms").words)
-    assert "该换届了" not in visitor("feng").open("/")
+    assert "待换届" not in visitor("feng").open("/")
     assert "没有任期将满的单位" in visitor("hebo").open("/network/terms")
 
 

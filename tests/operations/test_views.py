@@ -54,10 +54,10 @@ def test_where_no_worker_runs_the_system_administrator_and_whoever_imports_are_t
         db.session.add(batch)
         db.session.flush()
         path = f"/imports/batches/{batch.id}"
-    assert "后台任务没有运行" in visitor("axi").open("/")
+    assert "后台任务未运行" in visitor("axi").open("/")
     clerk = visitor("zhou")
-    assert "后台任务没有运行" not in clerk.open("/")
+    assert "后台任务未运行" not in clerk.open("/")
     assert "还不能读取" in clerk.open(path)
     in_db(lambda: hold_lock("a worker", now()))
-    assert "后台任务没有运行" not in visitor("axi").open("/")
+    assert "后台任务未运行" not in visitor("axi").open("/")
     assert "还不能读取" not in clerk.open(path)

@@ -104,7 +104,7 @@ def test_a_village_gets_its_team_and_day_in_one_form(visitor, in_db):
     zhou.fill_in(ARRANGEMENT, team="陈立民 林素芬、周　小敏")
     assert "每周二 15:00–18:30" in zhou.open(VILLAGE)
     event = in_db(lambda: next_team_day(arrangements()).id)
-    assert "写驻点记录" in visitor("chen").open(f"/calendar/events/{event}")
+    assert "填写驻点记录" in visitor("chen").open(f"/calendar/events/{event}")
 
 
 def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(visitor, in_db, team):

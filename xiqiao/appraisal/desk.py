@@ -47,11 +47,11 @@ from xiqiao.core.text.lists import grouped_rows
 
 #: The office's next action in each stage, once no other work is open.
 NEXT_ACTIONS = {
-    Stage.PREPARING: "评定还在筹备",
-    Stage.SCREENING: "没有等镇初审的申报，请准备开始评分",
-    Stage.SCORING: "评分表都交了，可以结束评分",
-    Stage.DELIBERATING: "星级名单等签字",
-    Stage.NOTICE: "公示期满，等镇党委审定",
+    Stage.PREPARING: "评定待开始",
+    Stage.SCREENING: "没有待镇初审的申报，请准备开始评分",
+    Stage.SCORING: "评分表已全部提交，可以结束评分",
+    Stage.DELIBERATING: "星级名单待签字",
+    Stage.NOTICE: "公示期满，待镇党委审定",
 }
 
 
@@ -70,7 +70,7 @@ def _visit_items(account: Account) -> Iterator[TodoItem]:
         yield appraisal_todo(
             title=f"{short_day(event.day)}实地评分",
             detail=f"{time_text(event)}{meeting_point}",
-            action="看日程",
+            action="查看日程",
             url=url_for("day.show"),
             due=event.day if event.day == today() else None,
         )
@@ -83,13 +83,13 @@ def _sheet_items(account: Account) -> Iterator[TodoItem]:
         if sheet and sheet.is_returned:
             detail = f"{sheet.again_by_name}：{sheet.why_again}"
             url = url_for("day.show", _anchor=f"s{station_id}")
-            yield appraisal_todo(f"评分表被退回：{name}", detail=detail, action="去修改", url=url)
+            yield appraisal_todo(f"评分表已退回：{name}", detail=detail, action="修改", url=url)
         else:
             names_by_round.setdefault(round_, []).append(name)
     for round_, names in names_by_round.items():
-        title = one_or_many(names, "请提交评分表：{}", "{} 张评分表等您提交")
+        title = one_or_many(names, "请提交评分表：{}", "{} 张评分表待您提交")
         detail = _round_text(round_, names)
-        yield appraisal_todo(title, detail=detail, action="去评分", url=url_for("day.show"), due=planned_end(round_))
+        yield appraisal_todo(title, detail=detail, action="进入评分", url=url_for("day.show"), due=planned_end(round_))
 
 
 def _recusal_items(account: Account) -> Iterator[TodoItem]:
@@ -99,9 +99,9 @@ def _recusal_items(account: Account) -> Iterator[TodoItem]:
         if count and verdict("lead_panel", account, round_):
             url = url_for("panel.show", round_id=round_.id)
             yield appraisal_todo(
-                f"{count} 项回避等您认定",
+                f"{count} 项回避待您认定",
                 detail=short_title(round_.title),
-                action="去认定",
+                action="认定回避",
                 url=url,
                 due=planned_end(round_),
             )
@@ -112,7 +112,7 @@ def _answer_items(account: Account) -> Iterator[TodoItem]:
     for objection in unread_answers(account.id):
         subject = f"第 {objection.indicator.number} 项" if objection.indicator else "整个结果"
         yield appraisal_todo(
-            f"{subject}的异议有答复了", detail=objection.station.name, action="去查看", url=objection_address(objection)
+            f"{subject}的异议已答复", detail=objection.station.name, action="查看", url=objection_address(objection)
         )
 
 
@@ -128,15 +128,15 @@ def _application_items(account: Account) -> Iterator[TodoItem]:
         due = planned_end(round_)
         if application.state is StationState.RETURNED:
             title = f"申报退回补正：{application.name}"
-            yield appraisal_todo(title, detail=application.opinion, action="去补正", url=url, due=due)
+            yield appraisal_todo(title, detail=application.opinion, action="补正申报", url=url, due=due)
         else:
-            title = f"申报还没有提交：{application.name}"
-            yield appraisal_todo(title, detail=short_title(round_.title), action="去填写", url=url, due=due)
+            title = f"申报未提交：{application.name}"
+            yield appraisal_todo(title, detail=short_title(round_.title), action="填写申报", url=url, due=due)
     for round_, names in names_to_review.items():
         url = url_for("round.show", round_id=round_.id)
-        title = one_or_many(names, "请审核{}的申报", "{} 个站点的申报等您审核")
+        title = one_or_many(names, "请审核{}的申报", "{} 个站点的申报待您审核")
         detail = _round_text(round_, names)
-        yield appraisal_todo(title, detail=detail, action="去审核", url=url, due=planned_end(round_))
+        yield appraisal_todo(title, detail=detail, action="审核申报", url=url, due=planned_end(round_))
 
 
 def _station_items(account: Account) -> Iterator[TodoItem]:
@@ -150,14 +150,14 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
             if names:
                 title = one_or_many(names, "{}可以申报", "{} 个站点可以申报")
                 url = url_for("station.enter", round_id=round_.id)
-                yield appraisal_todo(title, detail=_round_text(round_, names), action="去申报", url=url, due=due)
+                yield appraisal_todo(title, detail=_round_text(round_, names), action="申报站点", url=url, due=due)
         elif round_.stage is not Stage.NOTICE:  # decided, or ended with a signed list
             url = url_for("round.show", round_id=round_.id)
-            yield appraisal_todo("星级评好了", detail=round_title, action="看星级", url=url)
+            yield appraisal_todo("星级已评定", detail=round_title, action="查看星级", url=url)
         elif due and due >= today():
             detail = f"{round_title}。有异议的在{short_day(due)}前提出"
             url = url_for("publication.show", round_id=round_.id)
-            yield appraisal_todo("星级正在公示", detail=detail, action="去查看", url=url, due=due)
+            yield appraisal_todo("星级正在公示", detail=detail, action="查看", url=url, due=due)
 
 
 def _corrected_star_items(account: Account) -> Iterator[TodoItem]:
@@ -186,13 +186,13 @@ def _star_items(account: Account) -> Iterator[TodoItem]:
             yield appraisal_todo(
                 f"限期整改：{station.name}",
                 detail=rectification.reason,
-                action="去查看",
+                action="查看",
                 url=url,
                 due=star_record.deadline,
             )
         if last_change.confirmed_at and last_change.confirmed_at >= start_of_day(today() - STATION_NEWS):
             detail = f"现在是{STARS[star_record.star]}。{last_change.reason}"
-            yield appraisal_todo(f"{last_change.kind.label}：{station.name}", detail=detail, action="去查看", url=url)
+            yield appraisal_todo(f"{last_change.kind.label}：{station.name}", detail=detail, action="查看", url=url)
 
 
 def _correction_items(_account: Account) -> Iterator[TodoItem]:
@@ -200,7 +200,7 @@ def _correction_items(_account: Account) -> Iterator[TodoItem]:
     for objection in objections_to_correct():
         subject = objection.indicator.name if objection.indicator else "整个结果"
         detail = f"{objection.station.name}，{subject}"
-        yield appraisal_todo("异议成立，还没有更正", detail=detail, action="去更正", url=objection_address(objection))
+        yield appraisal_todo("异议成立，待更正", detail=detail, action="更正", url=objection_address(objection))
 
 
 def _round_items(_account: Account) -> Iterator[TodoItem]:
@@ -215,19 +215,19 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
         if work.open_objections:
             objections_url = url_for("objection.index", round_id=round_.id)
             yield item(
-                f"{work.open_objections} 件异议等答复",
-                action="去答复",
+                f"{work.open_objections} 件异议待答复",
+                action="答复",
                 url=objections_url,
                 due=work.first_objection_due,
             )
         elif work.stations_to_screen:
-            yield item(f"{work.stations_to_screen} 个站点的申报等镇初审", action="去初审")
+            yield item(f"{work.stations_to_screen} 个站点的申报待镇初审", action="初审申报")
         elif work.owed_sheets:
-            yield item(f"{work.owed_sheets} 张评分表没有交", action="看谁还没交")
+            yield item(f"{work.owed_sheets} 张评分表未提交", action="未提交名单")
         elif work.is_outdated:
-            yield item("结果不是最新的，要重新计算", action="去计算")
+            yield item("结果待重新计算", action="重新计算")
         elif not (is_waiting_for_others or work.is_signed):
-            yield item(NEXT_ACTIONS[round_.stage], action="去办理")
+            yield item(NEXT_ACTIONS[round_.stage], action="办理")
 
 
 def _signature_items(account: Account) -> Iterator[TodoItem]:
@@ -241,9 +241,7 @@ def _signature_items(account: Account) -> Iterator[TodoItem]:
         if change.by_id != account.id:
             detail = f"{change.by_name}已登记：{change.reason}"
             url = url_for("star.show", station_id=station.id)
-            yield appraisal_todo(
-                f"{station.name}的{change.kind.label}等您确认", detail=detail, action="去确认", url=url
-            )
+            yield appraisal_todo(f"{station.name}的{change.kind.label}待您确认", detail=detail, action="确认", url=url)
 
 
 def _signature_item(round_: Round, sign_off: SignOff) -> TodoItem:
@@ -252,16 +250,14 @@ def _signature_item(round_: Round, sign_off: SignOff) -> TodoItem:
     subject = "更正公告" if is_amendment else sign_off.step.label
     detail = f"{short_title(round_.title)}，{sign_off.prepared_by_name}已按{MEETINGS[sign_off.step]}会议纪要准备"
     url = url_for("publication_amendment.index" if is_amendment else "round.show", round_id=round_.id)
-    return appraisal_todo(f"{subject}等您确认", detail=detail, action="去确认", url=url, due=planned_end(round_))
+    return appraisal_todo(f"{subject}待您确认", detail=detail, action="确认", url=url, due=planned_end(round_))
 
 
 def _star_reminder_items(_account: Account) -> Iterator[TodoItem]:
     """Yield the numbers of stars whose yearly check is due, and of those whose rectification is overdue."""
     for reminder, count in reminder_counts(today()).items():
         if count:
-            yield appraisal_todo(
-                f"{count} 个站点的星级{reminder}", detail="", action="去登记", url=url_for("star.index")
-            )
+            yield appraisal_todo(f"{count} 个站点的星级{reminder}", detail="", action="登记", url=url_for("star.index"))
 
 
 register_todo_sources(

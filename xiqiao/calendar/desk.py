@@ -84,7 +84,7 @@ def _missing_guide(_account: Account) -> Iterator[TodoItem]:
     if month := month_without_guide(today()):
         url = url_for("guide.edit", year=month.year, month=month.month)
         yield calendar_todo(
-            f"{month.month}月指引还没有发布", "各支部照它安排主题党日", action="去编写", url=url, due=month
+            f"{month.month}月指引未发布", "各支部照它安排主题党日", action="编写指引", url=url, due=month
         )
 
 
@@ -100,7 +100,7 @@ def _missing_holidays(_account: Account) -> Iterator[TodoItem]:
         detail = f"还缺{missing}，把国办通知整篇粘贴进来" if is_partly_entered else "把国办通知粘贴进来"
         url = url_for("calendar_days.show", year=incomplete[0])
         yield calendar_todo(
-            f"{names}放假安排没有录{'全' if is_partly_entered else ''}", detail, action="去录入", url=url
+            f"{names}放假安排未录{'全' if is_partly_entered else '入'}", detail, action="录入安排", url=url
         )
 
 
@@ -139,14 +139,14 @@ register_todo_sources(
         _without_place,
         title_for_one="改期后还缺地点或讲师：{}",
         title_for_several="{} 项活动改期后还缺地点或讲师",
-        action="去补",
+        action="补充安排",
     ),
     _event_source(
         LOCAL,
         _drafts,
         title_for_one="请定时间地点：{}",
-        title_for_several="{} 项活动等支部定时间地点",
-        action="去安排",
+        title_for_several="{} 项活动待支部定时间地点",
+        action="安排活动",
         due=lambda event: event.window_until,
     ),
     _event_source(
@@ -154,29 +154,29 @@ register_todo_sources(
         _without_lecturer,
         title_for_one="讲师不能来：{}",
         title_for_several="{} 次活动的讲师不能来",
-        action="另请一位",
+        action="更换讲师",
     ),
     _event_source(
         PLANNERS,
         _with_departed_lecturer,
         title_for_one="讲师已不在，请另请一位：{}",
         title_for_several="{} 次活动的讲师已不在，请另请一位",
-        action="去换讲师",
+        action="更换讲师",
     ),
     _event_source(
         OFFICE,
         _unanswered_requests,
         feature="lectures",
-        title_for_one="等讲师答复：{}",
-        title_for_several="{} 次讲课等讲师答复",
-        action="看活动",
+        title_for_one="待讲师答复：{}",
+        title_for_several="{} 次讲课待讲师答复",
+        action="查看活动",
     ),
     _event_source(
         PLANNERS,
         _with_unchosen_artworks,
         title_for_one="作品征集已截止：{}",
         title_for_several="{} 次作品征集已截止",
-        action="去选用",
+        action="选用作品",
         anchor="artworks",
         feature="artworks",
     ),

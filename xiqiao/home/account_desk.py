@@ -35,7 +35,7 @@ def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
         else:
             detail += "请安全管理员为全镇长期授权一位"
         yield administration_todo(
-            f"没有在职的{role.label}能登录", detail=detail, action="看账号", url=url_for("account.index"), due=today()
+            f"没有在职的{role.label}能登录", detail=detail, action="查看账号", url=url_for("account.index"), due=today()
         )
 
 
@@ -43,7 +43,7 @@ def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
     if count := db.session.scalar(select(func.count(Account.id)).where(awaits_role())):
         detail = "请安全管理员授权，只看只回复的给“党员”"
         yield administration_todo(
-            f"{count} 个账号等待授权", detail=detail, action="看名单", url=url_for("account.index", state="bare")
+            f"{count} 个账号待授权", detail=detail, action="查看名单", url=url_for("account.index", state="bare")
         )
 
 
@@ -52,17 +52,17 @@ def _account_lines(_account: Account) -> Iterator[TodoItem]:
     administrators = select(Grant.account_id).where(Grant.role.in_(ADMINISTRATORS))
     if not db.session.scalar(select(exists(Account.id).where(Account.id.not_in(administrators)))):
         url = url_for("account.new")
-        yield administration_todo("还没有给党建办开通账号", detail="开通后请安全管理员授权", action="去开通", url=url)
+        yield administration_todo("还没有给党建办开通账号", detail="开通后请安全管理员授权", action="开通账号", url=url)
     if count := db.session.scalar(select(func.count(Account.id)).where(STATES["waiting"].condition)):
         url = url_for("account.index", state="waiting")
-        yield administration_todo(f"{count} 个账号还没有激活", detail="勾选后一起打印激活条", action="去打印", url=url)
+        yield administration_todo(f"{count} 个账号未激活", detail="勾选后一起打印激活条", action="打印激活条", url=url)
 
 
 def _job_lines(_account: Account) -> Iterator[TodoItem]:
     url = url_for("system.show")
     if not is_working():
         detail = "导入、通知和夜间备份都在等，请在服务器上重新启动本系统"
-        yield administration_todo("后台任务没有运行", detail=detail, action="系统状态", url=url, due=today())
+        yield administration_todo("后台任务未运行", detail=detail, action="系统状态", url=url, due=today())
     if count := len(db.session.scalars(failed_jobs()).all()):
         yield administration_todo(
             f"{count} 个后台任务失败", detail="例如夜间备份没有完成", action="系统状态", url=url, due=today()
@@ -73,12 +73,12 @@ def _grant_lines(_account: Account) -> Iterator[TodoItem]:
     """Remind of giving the office its first role, and of grants that end soon."""
     if not db.session.scalar(select(exists(Grant.id).where(Grant.role.in_(OFFICE)))):
         detail = "账号由系统管理员开通，再按任命文件授权"
-        yield administration_todo("还没有给党建办授权", detail=detail, action="去授权", url=url_for("account.index"))
+        yield administration_todo("还没有给党建办授权", detail=detail, action="办理授权", url=url_for("account.index"))
     url = url_for("grants.review")
     if expiring := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
         first_end = min(grant.until for grant in expiring if grant.until)
         yield administration_todo(
-            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first_end
+            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="复核授权", url=url, due=first_end
         )
 
 
@@ -120,7 +120,7 @@ def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
         detail = first_five(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
         url = url_for("account.new_for" if may_open else "grants.review")
-        yield administration_todo(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
+        yield administration_todo(title, detail=detail, action="开通账号" if may_open else "查看", url=url)
 
 
 def _posts_without_role(account: Person, on: date) -> Select[Post]:
@@ -134,9 +134,9 @@ def _posts_without_role(account: Person, on: date) -> Select[Post]:
 def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
     """Explain to a 书记 without a role why the desk is empty."""
     for post in db.session.scalars(_posts_without_role(account, today())):
-        title = f"您任{post.unit.short_name}书记，还没有授权"
+        title = f"您任{post.unit.short_name}书记，待授权"
         detail = "安全管理员授权以后，这里会列出要办的事"
-        yield administration_todo(title, detail=detail, action="看权限", url=url_for("me.show"))
+        yield administration_todo(title, detail=detail, action="查看权限", url=url_for("me.show"))
 
 
 register_todo_sources(

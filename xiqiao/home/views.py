@@ -28,7 +28,7 @@ bp = Blueprint("home", __name__)
 
 @bp.get("/")
 def desk() -> Response:
-    """Show the person's desk; for a leader of the town that is 全镇一页."""
+    """Show the person's desk; for a leader of the town that is 全镇概览."""
     require("open_desk")
     account = person_here()
     at = now()

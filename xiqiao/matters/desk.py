@@ -1,4 +1,4 @@
-"""To-do items about matters, for the personal desk and for the town overview (全镇一页)."""
+"""To-do items about matters, for the personal desk and for the town overview (全镇概览)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -46,10 +46,10 @@ def _own_unit_items(account: Account) -> Iterator[TodoItem]:
     to_call = [row for row in rows if not row.is_to_do]
     if to_call:
         first = to_call[0]
-        title = f"请打电话：{first.title}" if len(to_call) == 1 else f"请打电话：{len(to_call)} 件事有结果了"
+        title = f"请打电话：{first.title}" if len(to_call) == 1 else f"请打电话：{len(to_call)} 件事已有结果"
         detail = "反映人还不知道结果" if len(to_call) == 1 else f"先打这一件：{first.title}"
         url = url_for("matter_step.show", matter_id=first.id)
-        yield matter_todo(title, detail, action="去打", url=url, due=_due_day(first))
+        yield matter_todo(title, detail, action="联系反映人", url=url, due=_due_day(first))
 
 
 def _to_do_item(rows: Sequence[HeldRow]) -> TodoItem:
@@ -61,13 +61,13 @@ def _to_do_item(rows: Sequence[HeldRow]) -> TodoItem:
             "不满意": sum(row.is_complaint for row in rows),
         }
         detail = "，".join(f"{label} {count} 件" for label, count in counts.items() if count)
-        title = f"办事：{len(rows)} 件在您手上"
-        return matter_todo(title, detail, action="去办", url=url_for("matter.index", mine="y"), due=_due_day(first))
+        title = f"{len(rows)} 件事项待您办理"
+        return matter_todo(title, detail, action="办理", url=url_for("matter.index", mine="y"), due=_due_day(first))
     detail = "" if _due_day(first) else "没有期限"
     if first.is_complaint:
         detail = "反映人不满意"
     url = url_for("matter_step.show", matter_id=first.id)
-    return matter_todo(f"待{first.stage}：{first.title}", detail, action="去办", url=url, due=_due_day(first))
+    return matter_todo(f"待{first.stage}：{first.title}", detail, action="办理", url=url, due=_due_day(first))
 
 
 def _due_day(row: HeldRow) -> date | None:
@@ -95,7 +95,7 @@ def _overdue_items(_account: Account) -> Iterator[TodoItem]:
     until = eve(working_days_before(today(), in_force(OFFICE_AFTER), known_days()))
     url = url_for("matter.index", lamp=Lamp.LATE.value)
     matters = _matters_due(date.min, until)
-    yield from _summary_item(matters, measure_word="件事", state_text="逾期没有办", action="去看看", url=url)
+    yield from _summary_item(matters, measure_word="件事", state_text="逾期未办", action="查看", url=url)
 
 
 def _own_report_items(account: Account) -> Iterator[TodoItem]:
@@ -104,13 +104,13 @@ def _own_report_items(account: Account) -> Iterator[TodoItem]:
     if not reports:
         return
     own_matter = reports[0]
-    news = "有答复了"
+    news = "已答复"
     detail = "请说一声满意不满意。"
     if _is_dropped(own_matter):
-        news = "没有办理"
+        news = "未予办理"
         detail = "请看原因，不同意的可以提。"
     url = url_for("report_receipt.show", code=own_matter.report.receipt if own_matter.report else "")
-    yield matter_todo(f"{news}：{title_of(own_matter.text)}", detail, action="去看看", url=url)
+    yield matter_todo(f"{news}：{title_of(own_matter.text)}", detail, action="查看", url=url)
 
 
 def _is_dropped(matter: Matter) -> bool:
@@ -122,8 +122,10 @@ def due_matter_items(today: date, until: date) -> Iterator[TodoItem]:
     late = _matters_due(date.min, eve(today))
     soon = _matters_due(today, until)
     late_url = url_for("matter.index", lamp=Lamp.LATE.value)
-    yield from _summary_item(late, measure_word="件事", state_text="逾期没有办", action="看事项", url=late_url)
-    yield from _summary_item(soon, measure_word="件事", state_text="到期", action="看事项", url=url_for("matter.index"))
+    yield from _summary_item(late, measure_word="件事", state_text="逾期未办", action="查看事项", url=late_url)
+    yield from _summary_item(
+        soon, measure_word="件事", state_text="到期", action="查看事项", url=url_for("matter.index")
+    )
 
 
 @built_once
@@ -137,7 +139,9 @@ def closed_matter_items(month: Period) -> Iterator[TodoItem]:
     for track in Track:
         url = url_for("matter.index", state=MatterState.DONE.value, track=track.value)
         matters = _matters_closed(track, month)
-        yield from _summary_item(matters, measure_word=f"件{track.label}", state_text="办结", action="看结果", url=url)
+        yield from _summary_item(
+            matters, measure_word=f"件{track.label}", state_text="办结", action="查看结果", url=url
+        )
 
 
 @built_once

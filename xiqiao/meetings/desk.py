@@ -57,9 +57,9 @@ def _duty_lines(account: Account) -> Iterator[TodoItem]:
         branch = only_branch(account)
         names = [reminded_by[duty.key] for duty in pressing if duty.key in reminded_by]
         yield meeting_todo(
-            title=f"{len(pressing)} 项应开会议没有记录",
+            title=f"{len(pressing)} 项应开会议未记录",
             detail=f"{names[-1]}已提醒" if names else "",
-            action="看是哪些",
+            action="查看明细",
             url=f"#board-{branch.id}" if branch else url_for("duty.index"),
             due=min(duty.period.until for duty in pressing),
         )
@@ -74,7 +74,7 @@ def _confirmation_lines(account: Account) -> Iterator[TodoItem]:
     for meeting in records_to_confirm(account):
         url = url_for("transition.confirm", meeting_id=meeting.id)
         detail = f"{meeting.sitting.title}，{_unit_and_day(meeting)}"
-        yield meeting_todo(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_deadline(meeting.day))
+        yield meeting_todo(title="请确认会议记录", detail=detail, action="确认", url=url, due=_deadline(meeting.day))
 
 
 def _unit_and_day(meeting: Meeting) -> str:
@@ -109,7 +109,7 @@ def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:
         meeting_todo(
             title=f"请记录：{event.title}",
             detail=near_day_text(event),
-            action="去记录",
+            action="填写记录",
             url=url_for("event.show", event_id=event.id),
             due=_deadline(event.day),
         )
@@ -118,10 +118,10 @@ def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:
     if len(lines) <= LINES_ON_DESK:
         yield from lines
     else:
-        title = f"{len(lines)} 次会议还没有记录"
+        title = f"{len(lines)} 次会议未记录"
         detail = first_five(dict.fromkeys(event.title for event in events))
         yield meeting_todo(
-            title=title, detail=detail, action="看是哪些", url=lines[0].url, due=lines[0].due, sub_items=lines
+            title=title, detail=detail, action="查看明细", url=lines[0].url, due=lines[0].due, sub_items=lines
         )
 
 
@@ -135,7 +135,7 @@ def _draft_lines(account: Account) -> Iterator[TodoItem]:
             yield meeting_todo(
                 title=title,
                 detail=reason,
-                action="去修改",
+                action="修改",
                 url=url_for("minutes.edit", meeting_id=meeting.id),
                 due=_deadline(meeting.day),
             )
@@ -143,9 +143,11 @@ def _draft_lines(account: Account) -> Iterator[TodoItem]:
             drafts.append(meeting)
     if drafts:
         first = drafts[0]
-        title = f"{len(drafts)} 份会议记录没有写完" if len(drafts) > 1 else f"没有写完：{first.sitting.title}"
+        title = f"{len(drafts)} 份会议记录未完成" if len(drafts) > 1 else f"记录未完成：{first.sitting.title}"
         url = url_for("minutes.edit" if first.source is Source.HERE else "external_entry.edit", meeting_id=first.id)
-        yield meeting_todo(title=title, detail=_unit_and_day(first), action="接着写", url=url, due=_deadline(first.day))
+        yield meeting_todo(
+            title=title, detail=_unit_and_day(first), action="继续填写", url=url, due=_deadline(first.day)
+        )
 
 
 @built_once
@@ -176,7 +178,7 @@ def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
         is_one = len(units) == 1
         url = url_for("yearbook.show", unit_id=units[0].id, year=year) if is_one else url_for("yearbook.index")
         names = first_five(unit.short_name for unit in units)
-        yield meeting_todo(title=f"请报送{year}年支部工作手册", detail=names, action="去报送", url=url, due=due)
+        yield meeting_todo(title=f"请报送{year}年支部工作手册", detail=names, action="报送手册", url=url, due=due)
 
 
 def _task_lines(account: Account) -> Iterator[TodoItem]:
@@ -211,7 +213,7 @@ def _orphaned_task_lines(account: Account) -> Iterator[TodoItem]:
     for task in db.session.scalars(_orphaned_tasks(account)):
         title = f"会议任务的责任人{task.owner_name}已不在"
         url = url_for("task.hand_on", task_id=task.id)
-        yield meeting_todo(title=title, detail="请改由别人办理", action="去办理", url=url, due=task.due_on)
+        yield meeting_todo(title=title, detail="请变更责任人", action="办理", url=url, due=task.due_on)
 
 
 register_todo_sources(

@@ -17,7 +17,7 @@ from xiqiao.meetings.views import RecordFilter
 class RecordSearchForm(RecordFilter):
     """Filter of the list of records, with the words to find. The list's own field `search` is not used here."""
 
-    words = StringField("找什么", [Optional(), Length(max=200)], default="")
+    words = StringField("关键词", [Optional(), Length(max=200)], default="")
 
 
 bp = Blueprint("meeting_search", __name__)

@@ -37,7 +37,7 @@ def _visit_items(person: Person) -> Iterator[TodoItem]:
     names = first_five(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
     yield organisation_todo(
-        f"{len(visits)} 次走访该去了", detail=names, action="去登记", url=url, due=visits[0].planned_for
+        f"{len(visits)} 次走访待进行", detail=names, action="登记", url=url, due=visits[0].planned_for
     )
 
 

@@ -24,7 +24,7 @@ def _term_items(account: Account) -> Iterator[TodoItem]:
     if not terms:
         return
     due = min(term.due_on for term, _ in terms)
-    title = one_or_many([unit.short_name for _, unit in terms], "{}该换届了", "{} 个单位该换届了")
+    title = one_or_many([unit.short_name for _, unit in terms], "{}待换届", "{} 个单位待换届")
     yield organisation_todo(title, "请筹备换届", action="查看名单", url=url_for("network.terms"), due=due)
 
 

@@ -80,9 +80,9 @@
       var told = toldOf(link);
       var refused = marks.filter(function (each) { return isHere(each, link) && each.state === 'refused'; }).length;
       if (refused && record && record.state === 'waiting') return ['wait', '△ 还没有交上，先看下面'];
-      if (!record) return ['', '✓ 已交 ' + told.submitted];
+      if (!record) return ['', '✓ 已提交 ' + told.submitted];
       if (record.state === 'refused') return ['wait', '△ 未提交。' + record.refusal];
-      if (record.state === 'saved') return ['', '✓ 已交 ' + record.sentence];
+      if (record.state === 'saved') return ['', '✓ 已提交 ' + record.sentence];
       return ['wait', xiqiao.queue.isCutOff() ? '✓ 交了。没有网络，先存在手机里，有网络自己发出去。' : '正在提交…'];
     }
 
@@ -169,7 +169,7 @@
       var station = link.getAttribute('data-station');
       link.setAttribute('href', '#s' + station + (over || record ? '-done' : ''));
       link.querySelector('[data-said]').textContent = record && record.state === 'refused' ? '△ 未提交' :
-        record && record.state === 'waiting' ? '△ 交了，' + (xiqiao.queue.isCutOff() ? '等网络' : '还没有发出去') : record ? '✓ 已交 ' + record.sentence : told.submitted ? '✓ 已交 ' + told.submitted : '';
+        record && record.state === 'waiting' ? '△ ' + (xiqiao.queue.isCutOff() ? '待联网上传' : '待上传') : record ? '✓ 已提交 ' + record.sentence : told.submitted ? '✓ 已提交 ' + told.submitted : '';
       if (returned) returned.hidden = over;
       bar.hidden = over || !done;
       bar.max = told.asked || 1;
@@ -182,7 +182,7 @@
       var heading = list.querySelector('h1');
       var those = all(list.querySelector('.stations') || list, '[data-station]');
       var left = those.filter(function (each) { return !isOver(each, records); }).length;
-      if (those.length) heading.textContent = left ? heading.getAttribute('data-word') + '（' + left + '）' : '都评完了';
+      if (those.length) heading.textContent = left ? heading.getAttribute('data-word') + '（' + left + '）' : '今日评分已完成';
     }
 
     function settle(place, marks, records, photographs) {

@@ -48,7 +48,7 @@
     var told = JSON.parse(link.getAttribute('data-told'));
     var way = told.mends ? [xiqiao.button('修改评分', function () { takeBack(link); })] : [];
     var box = xiqiao.notice('warn', link.getAttribute('data-place'), '已经在另一台设备上交了。这台上后来评的没有算进去' + (told.mends ? '，要算就点“修改评分”。' : '。'),
-      way.concat([xiqiao.button('不用改', function () { forget(records, photographs); })]));
+      way.concat([xiqiao.button('不修改', function () { forget(records, photographs); })]));
     box.insertBefore(listed(day, records, photographs), box.lastChild);
     return box;
   }
@@ -58,7 +58,7 @@
     var told = records.filter(function (each) { return !each.stored; })[0];
     var box = xiqiao.notice('warn', records[0].place, told ? told.refusal : '这一站现在不用您评了。', [
       xiqiao.button('知道了', function () { forget(records, photographs); }),
-      xiqiao.button('再传', function () {
+      xiqiao.button('重新上传', function () {
         Promise.all(records.map(function (each) { return xiqiao.marks.settle(each, { state: 'waiting' }); })).then(xiqiao.queue.send);
       })
     ]);
@@ -75,7 +75,7 @@
       ]);
     }
     return xiqiao.notice('warn', record.place + '　' + record.title, record.refusal, [
-      make('a', { 'class': 'button', href: '#s' + record.station, 'data-to': record.indicator }, ['去改'])
+      make('a', { 'class': 'button', href: '#s' + record.station, 'data-to': record.indicator }, ['修改评分'])
     ]);
   }
 

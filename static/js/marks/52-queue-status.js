@@ -39,7 +39,7 @@
     var entry = record.entry + (record.reason ? '（' + record.reason + '）' : '');
     return xiqiao.make('li', {}, [
       record.place + '　' + record.title + '：' + entry + '。' + record.refusal + ' ',
-      named('再传', record, function () { queue.again(record); }), ' ',
+      named('重新上传', record, function () { queue.again(record); }), ' ',
       named('放弃', record, function () { (record.isPhotograph ? xiqiao.photographs : xiqiao.marks).remove([record.key]).then(queue.tell); })
     ]);
   }

@@ -198,12 +198,12 @@
       var text = '您填的：' + cardOf.words(card, record.entry) + (record.reason ? '（' + record.reason + '）' : '') +
         (stored ? '　已保存的：' + cardOf.words(card, stored.entry) + (stored.reason ? '（' + stored.reason + '）' : '') : '');
       var buttons = [
-        xiqiao.button(stored ? '用我填的' : '再传', function () {
+        xiqiao.button(stored ? '保留我填的' : '重新上传', function () {
           if (!stored) return xiqiao.queue.again(record);
           drawn(card).value = stored.number;
           xiqiao.marks.remove([record.key]).then(function () { return keep(card); });
         }),
-        xiqiao.button(stored ? '用已保存的' : '放弃', function () { give(card, record); })
+        xiqiao.button(stored ? '保留已保存的' : '放弃', function () { give(card, record); })
       ];
       var box = xiqiao.make('div', { 'class': 'both' }, [xiqiao.make('p', {}, [text]), xiqiao.make('div', { 'class': 'buttons' }, buttons)]);
       card.appendChild(box);

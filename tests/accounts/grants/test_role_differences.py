@@ -142,7 +142,7 @@ def link_to_accept(review):
 def test_an_accepted_difference_leaves_the_desks_and_stays_on_the_review(visitor, in_db):
     in_db(lambda: made_head("何炳坤", days_ago=9))
     security, lin = visitor("aan"), visitor("lin")
-    assert "温家兴的工作还没有交接" in lin.open("/")
+    assert "温家兴的工作未交接" in lin.open("/")
     review = security.open("/grants/review")
     page = security.open(link_to_accept(review))
     assert "温家兴，书记（樵东村）：现任书记是何炳坤" in page
@@ -156,7 +156,7 @@ def test_an_accepted_difference_leaves_the_desks_and_stays_on_the_review(visitor
     assert f"/grants/{in_db(lambda: grant_of('wen').id)}/end" in review, "it can still be put right there"
     assert "核对了 温家兴" in visitor("ashen").open("/log")
     assert "温家兴" not in security.open("/")
-    assert "还没有交接" not in lin.open("/")
+    assert "工作未交接" not in lin.open("/")
 
 
 def test_it_can_be_accepted_that_a_secretary_has_no_account(visitor, in_db):

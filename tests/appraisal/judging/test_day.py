@@ -138,7 +138,7 @@ class TestHandingIn:
         said = first.response.json["sentence"]
         assert re.fullmatch(r"\d+月\d+日 \d\d:\d\d", said)
         page = judge.open("/sheets/day")
-        assert f"✓ 已交 {said}" in page
+        assert f"✓ 已提交 {said}" in page
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
         assert {"mends": True, "done": 4, "submitted": said}.items() <= told(page, 1).items()
         assert "东一服务站 40 25 20 85" in judge.open("/sheets/rounds/1/comparison").words

@@ -61,7 +61,7 @@ def test_lines_that_were_edited_or_forged_are_refused_one_by_one(app, judge):
         line(judge, 5, "20", reason="长" * 301),
     ]
     answer = brought(judge, [*wrong, line(judge, 2, "A")])
-    assert answer.html.count("没有保存") >= len(wrong)
+    assert answer.html.count(">未保存<") >= len(wrong)
     for word in ("满分 30 分", "不是从您现在的", "不是您的评分表", "不由您在这个站点打分", "又保存过", "最多 300"):
         assert word in answer, word
     assert saved(app) == {"2": "A"}

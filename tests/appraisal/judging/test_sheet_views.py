@@ -35,7 +35,7 @@ class TestTheList:
         judge.submit(page, path, **fields({"3": "25"}), status=303)
         listed = judge.open("/sheets")
         assert "评分中 1/4" in listed
-        assert listed.html.count("没开始") == 2
+        assert listed.html.count("未开始") == 2
 
     def test_is_empty_for_who_is_no_judge(self, visitor):
         page = visitor("feng").open("/sheets")
@@ -183,7 +183,7 @@ class TestHandingIn:
         assert "不能再改" not in locked, "until tomorrow it can be taken back"
         assert "撤回重评" in locked
         assert 'input type="radio"' not in locked.html
-        assert "已交" in judge.open("/sheets")
+        assert "已提交" in judge.open("/sheets")
         old = page.form(path)["fields"]["token"]
         assert judge.post(path, token=old, **fields({"3": "1"})).status in (409, 422)
         judge.post(f"{path}/withdrawal", token="0", status=409)

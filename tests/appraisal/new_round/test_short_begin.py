@@ -93,7 +93,7 @@ def test_another_category_proposes_its_title_and_cap_and_keeps_typed_rules(lin):
 def test_a_table_that_cannot_be_read_is_answered_beside_the_file(lin):
     for rows, words in (
         ([["姓名", "性别"], ["甲", "男"]], "没有读到指标"),
-        ([["大项", "看什么", "怎么扣", "分值"], ["阵地", "标识", "每处扣1分", 100]], "请说明各列"),
+        ([["大项", "看什么", "怎么扣", "分值"], ["阵地", "标识", "每处扣1分", 100]], "各列含义"),
     ):
         assert words in lin.fill_in("/rounds/short", "/rounds/new", status=422, file=file_of(*rows))
 

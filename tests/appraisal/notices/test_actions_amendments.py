@@ -111,7 +111,7 @@ def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
     waits = "还要由复核人或镇领导确认"
     assert waits in clerk.open(path)
     page = verifier.open(path)
-    assert "更正公告等您确认" in verifier.open("/")
+    assert "更正公告待您确认" in verifier.open("/")
     assert waits not in page
     old_papers = internal_papers(clerk)
     verifier.submit(page, f"{path}/1/confirmation", status=303)

@@ -86,7 +86,7 @@ class TestAnObjection:
         page = lin.open(STAR)
         assert ("逾期未答复" in page) is is_late
         lin.submit(page, f"{listed}/1", outcome="upheld" if is_late else "settled", reply="属实", status=303)
-        assert ("还没有更正" in lin.open(STAR)) is is_late, "only what changes results"
+        assert ("待更正" in lin.open(STAR)) is is_late, "only what changes results"
         assert "逾期未答复" not in lin.open(listed)
 
     def test_is_of_a_day_since_the_notice_began(self, context):

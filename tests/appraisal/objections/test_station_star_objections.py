@@ -31,18 +31,18 @@ def test_an_objection_goes_from_the_line_of_the_indicator_to_the_answer_and_the_
     page = feng.open(STAR)
     assert "那天有活动" in page
     assert f'data-behaviour="draft-done" data-draft-key="{draft}"' in page.html, "it is no draft any more"
-    assert "异议等答复" in lin.open("/")
+    assert "异议待答复" in lin.open("/")
     answer = "/rounds/1/objections/1"
     lin.open(f"{answer}/facts", status=404)  # the office may not rewrite the station's own words
     lin.fill_in(STAR, answer, outcome="dismissed", reply="查过签到表，没有活动")
     with in_db:
         for station_id, login in ((2, "feng"), (1, "wen")):
             note_answers_read(db.session, station_id=station_id, account_id=person(login).id, at=now())
-    assert "第 3 项的异议有答复了" in feng.open("/")
+    assert "第 3 项的异议已答复" in feng.open("/")
     assert "查过签到表，没有活动" in feng.open(STAR)
-    assert "有答复了" not in feng.open("/"), "it was read"
+    assert "的异议已答复" not in feng.open("/"), "it was read"
     lin.fill_in(f"{answer}/answer", reply="查过照片，没有活动", reason="依据写错了")
-    assert "第 3 项的异议有答复了" in feng.open("/"), "a corrected answer is to be read again"
+    assert "第 3 项的异议已答复" in feng.open("/"), "a corrected answer is to be read again"
     assert "查过照片，没有活动" in feng.open(STAR)
 
 
@@ -82,7 +82,7 @@ def test_an_objection_is_taken_back_until_it_is_answered(visitor, notice_up, in_
     for _ in range(2):
         feng.post(f"{STAR}/objections/1/withdrawal", status=303)
     assert in_db(lambda: db.session.get(Objection, 1).state) is ObjectionState.WITHDRAWN
-    assert "有答复了" not in feng.open("/")
+    assert "的异议已答复" not in feng.open("/")
     page = feng.open(STAR)
     assert "撤回</p>" in page.html
     assert "党建办　" not in page, "the office said nothing"
@@ -109,13 +109,13 @@ def test_an_upheld_objection_to_what_judges_do_not_mark_is_for_the_office_until_
     answer = lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="答卷有假")
     assert answer.location == "/stations/1/collecting/4/correction"
     in_db(lambda: survey_corrected(2))
-    notice = "异议成立，还没有更正"
+    notice = "异议成立，待更正"
     assert notice in visitor("zhou").open("/")
     assert notice not in visitor("judge-a").open("/")
 
     in_db(survey_corrected)
     assert notice not in lin.open("/")
-    assert "结果不是最新的" in lin.open("/")
+    assert "结果待重新计算" in lin.open("/")
     assert "结果不是最新的" in lin.open("/rounds/1/diagnostics")
     assert "结果不是最新的" in visitor("feng").open(STAR), "its own people read it too"
 
@@ -136,13 +136,13 @@ def test_a_computation_alone_settles_no_upheld_objection(visitor, notice_up, in_
     lin = visitor("lin")
     for key in (1, 2):
         assert f'href="{STAR}#objection-{key}"' in lin.open("/").html
-    assert lin.open(STAR).html.count("还没有更正") == 2
+    assert lin.open(STAR).html.count("待更正") == 2
     assert "有 2 件异议成立，还没有改正" in lin.open("/rounds/1")
     assert 'href="/rounds/1/review/stars/1"' in lin.open(STAR).html, "what the meeting decided"
     in_db(survey_corrected)
     in_db(recomputed)
     in_db(lambda: decide_star(loaded_station(1), 3, reason="重新议过", minute="纪要6号", **office()))
-    assert "还没有更正" not in lin.open("/")
+    assert "待更正" not in lin.open("/")
     assert "还没有改正" not in lin.open("/rounds/1")
 
 
@@ -155,14 +155,14 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     lin.fill_in(place, f"{place}/advance")
     feng.open(STAR, status=403)
     lin.fill_in(place, f"{place}/signing")
-    assert "星级评好了" in feng.open("/")
+    assert "星级已评定" in feng.open("/")
     page = feng.open(STAR)
     assert "前可以提异议" in page
     assert "计分说明" not in page, "that is told with the notice"
     assert object_(feng, 0).status == 303
     answer = f"{place}/objections/1"
     lin.fill_in(STAR, answer, outcome="settled", reply="说得对，结果不变")
-    assert "整个结果的异议有答复了" in feng.open("/")
+    assert "整个结果的异议已答复" in feng.open("/")
     mended = f"{answer}/answer"
     assert lin.open(mended).form(mended)["fields"]["outcome"] == "settled"
     new = f"{place}/objections/new"

@@ -25,16 +25,16 @@ from xiqiao.core.db import db
 
 def test_an_upheld_objection_brings_the_sheets_back_but_nobody_their_own(visitor, notice_up, in_db):
     in_db(lambda: upheld(1, by="judge-a"))
-    assert "评分表被退回：东一服务站" in visitor("judge-b").open("/")
-    assert "评分表被退回" not in visitor("judge-a").open("/")
+    assert "评分表已退回：东一服务站" in visitor("judge-b").open("/")
+    assert "评分表已退回" not in visitor("judge-a").open("/")
     lin = visitor("lin")
-    assert "异议成立，还没有更正" in lin.open("/")
+    assert "异议成立，待更正" in lin.open("/")
     assert "由另一个人退回：评委a" in lin.open(STAR)
     path = "/rounds/1/second-looks/1"
     assert lin.fill_in(STAR, path).location == lin.open(path, status=303).location
     assert "已退回，只打开这一项" in lin.open("/")
-    assert "评分表被退回：东一服务站" in visitor("judge-a").open("/")
-    assert "异议成立，还没有更正" not in lin.open("/")
+    assert "评分表已退回：东一服务站" in visitor("judge-a").open("/")
+    assert "异议成立，待更正" not in lin.open("/")
     visitor("feng").post("/rounds/1/second-looks/1", status=403)
 
 
@@ -89,10 +89,10 @@ def test_a_second_look_opens_one_indicator_and_its_outcome_is_shown_at_the_objec
     assert "四舍五入到两位小数：98.50" in page, "the computation below is the same one"
     assert "评委a" not in page
     in_db(recomputed)
-    assert "第 3 项的异议有答复了" in visitor("feng").open("/"), "new results are to be read too"
+    assert "第 3 项的异议已答复" in visitor("feng").open("/"), "new results are to be read too"
     visitor("feng").open(STAR)
     in_db(lambda: recomputed(2))
-    assert "有答复了" not in visitor("feng").open("/"), "but not those of another round"
+    assert "的异议已答复" not in visitor("feng").open("/"), "but not those of another round"
 
 
 def test_a_second_look_that_changes_nothing_is_told_too(visitor, notice_up, in_db):
@@ -115,7 +115,7 @@ def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed
     assert "已答复。还有 5 张评分表没有退回" in lin.open(STAR)
     in_db(lambda: marked_again("judge-b"))
     judge = visitor("judge-b")
-    assert "评分表被退回" not in judge.open("/")
+    assert "评分表已退回" not in judge.open("/")
     lin.fill_in(STAR, "/rounds/1/second-looks/2")
     assert "请重看“" in judge.open("/")
 

@@ -90,7 +90,7 @@ class TestEntering:
         zhou, lin = visitor("zhou"), visitor("lin")
         type_in(zhou, path, {}, status=409, number="2")
         type_in(zhou, path, {"3": "12.5"})
-        assert ">第二遍<" in zhou.open("/rounds/1")
+        assert ">待复录<" in zhou.open("/rounds/1")
         assert "第二遍要由另一个人录" in zhou.open(path)
         assert "12.5" not in lin.open(path)
         type_in(lin, path, {"3": "12.5"}, status=204, htmx=True)

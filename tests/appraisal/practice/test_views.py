@@ -46,7 +46,7 @@ class TestTheJudge:
         for entry, deviation in (("20", "少 4 分"), ("25", "多 1 分")):
             assert judge.fill_in(TRY, **MARKS | {"m3-entry": entry}).location == COMPARISON
             assert re.search(f"{deviation}.*理由 3.*一致.*门牌褪色", judge.open(COMPARISON).words)
-        assert "试过了" in judge.open(SAMPLES)
+        assert "已试评" in judge.open(SAMPLES)
         visitor(A).open(COMPARISON, status=404)
 
     def test_gets_a_refused_sheet_back_as_it_was_typed(self, in_db, visitor):
@@ -77,7 +77,7 @@ class TestTheOffice:
         assert "满分 30 分" in lin.fill_in(new, status=422, entry_3="31", **first)
         assert lin.fill_in(new, **first).location == edit
         page = lin.open(edit)
-        assert "还有 2 项没写全" in page
+        assert "还有 2 项未填写" in page
         assert first.items() <= page.form(edit)["fields"].items()
         lin.fill_in(edit, text_2="有坡道", entry_2="A", reason_2="齐全", text_3="有岗位", entry_3="20", reason_3="一般")
         assert "可以试评" in lin.open(edit)

@@ -1,4 +1,4 @@
-"""谁还没交 for the chair and the office; sending back; and never a mark before the close."""
+"""未提交名单 for the chair and the office; sending back; and never a mark before the close."""
 
 import re
 from datetime import timedelta
@@ -131,4 +131,4 @@ def test_the_grid_leaves_empty_who_is_in_another_team(context):
     round_, (first, *_) = divided(Stage.SCORING)
     submitted(round_, first, next(judge.account.login for judge in round_.judges if not why_not_score(first, judge)))
     cells = grid_of(round_, progress_of(round_)).rows[0].cells
-    assert sorted(cells) == [("", False, False)] * 2 + [("", False, True)] + [("没交", True, False)] * 2
+    assert sorted(cells) == [("", False, False)] * 2 + [("", False, True)] + [("未提交", True, False)] * 2

@@ -33,18 +33,18 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 NEW = "/rounds/new?category=station"
-PANEL = "评委、回避、未到站"
+PANEL = "评审组和回避"
 SHEETS = "纸质评分表 统一核查项"
 #: Buttons and further acts on the page of a round.
 OFFERED = {
-    planned: {"lin": f"开始申报 修改评定办法 加评委 {PANEL} 评委分组 实地评分日程 终止这一轮", "hebo": ""},
+    planned: {"lin": f"开始申报 修改评定办法 添加评委 {PANEL} 评委分组 实地评分日程 终止评定", "hebo": ""},
     scoring: {
-        "lin": f"录入统一核查项 复制催办通知 改指标表里的错字 加站点 加评委 {PANEL} 评委分组 实地评分日程 试评 "
-        f"退回评分表 {SHEETS} 终止这一轮",
-        "judge-b": f"去评分 {PANEL} 申报自己的回避 实地评分日程 试评 {SHEETS}",
+        "lin": f"录入统一核查项 复制催办通知 更正指标表文字 添加站点 添加评委 {PANEL} 评委分组 实地评分日程 试评 "
+        f"退回评分表 {SHEETS} 终止评定",
+        "judge-b": f"进入评分 {PANEL} 申报本人回避 实地评分日程 试评 {SHEETS}",
         "ji": f"{PANEL} 实地评分日程",
     },
-    closed: {"chen": f"打印签字表 下载签字表 {PANEL} 异议 得分和评分底稿 评委诊断 终止这一轮"},
+    closed: {"chen": f"打印签字表 下载签字表 {PANEL} 异议 得分和评分底稿 评委诊断 终止评定"},
     announced: {
         "lin": f"{PANEL} 退回评分表 {SHEETS} 公示稿 异议 得分和评分底稿 评委诊断 登记加分 登记减分 登记一票否决",
         "feng": "查看公示",

@@ -63,7 +63,7 @@ def test_nobody_sees_a_figure_before_all_have_handed_in(lin, in_db):
     page = lin.open(ROUND)
     assert "还差 3 张评分表" in page
     assert "结束评分" not in page
-    assert "东一服务站 ✓ 交了 ✓ 交了 没交" in page.words
+    assert "东一服务站 ✓ 已提交 ✓ 已提交 未提交" in page.words
     assert page.html.count('class="owed"') == 3
     assert "95.00" not in page
     assert "/collecting" not in page, "the table has no marks to collect"
@@ -232,13 +232,13 @@ def test_the_office_alone_adds_a_station_while_judges_score(lin, in_db, visitor)
 def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_anew(lin, signed_list, in_db):
     lin.fill_in("/rounds/1/results/recalculation", reason="核对")
     assert "已签字，星级已生效" in lin.open(ROUND), "no star changed"
-    assert "星级名单等签字" not in lin.open("/")
+    assert "星级名单待签字" not in lin.open("/")
     with in_db:
         reopen_sheet(effective_sheet(loaded_station(1), loaded(1).judges[0]), "看错了一项", **office())
         hand_in(points="10")
     page = lin.open(ROUND)
     assert "结果不是最新的" in page
-    assert "结果不是最新的，要重新计算" in lin.open("/")
+    assert "结果待重新计算" in lin.open("/")
     assert f'{ROUND}/signing"' not in page.html
     assert lin.open("/rounds/1/signed-list", status=409)
     with refused("不是最新"), in_db:
@@ -246,7 +246,7 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
 
     in_db(lambda: recompute(loaded(1), "退回重评", **office()))
     assert "重新签字" in lin.open(ROUND)
-    assert "星级名单等签字" in lin.open("/")
+    assert "星级名单待签字" in lin.open("/")
     assert in_db(present_stars) == [5, 5, 5], "until then those that were signed"
     lin.fill_in(ROUND, SIGNING)
     assert in_db(present_stars) == [4, 5, 5]

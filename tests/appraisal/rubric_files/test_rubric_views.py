@@ -35,7 +35,7 @@ def test_each_shipped_table_goes_from_file_to_version(lin, in_db, name, count):
 def test_kinds_and_points_that_the_table_leaves_open_are_asked_before_a_version_is_made(lin):
     rows = "1,阵地,门牌,每处扣1分,30\n2,阵地,整洁,看现场,59\n3,阵地,值班,每次扣2分,\n4,其他,安全事故,一票否决,—\n"
     uploaded(lin, f"序号,一级指标,二级指标,评分标准,分值\n{rows}".encode())
-    assert "表上没有写分值" in lin.open(DRAFT)
+    assert "待填写的分值" in lin.open(DRAFT)
     assert "请填写数字" in lin.fill_in(DRAFT, status=422, most_4="很多")
     response = lin.fill_in(DRAFT, status=422, most_4="10", title_2="门牌标识")
     assert "这 1 项表上没说清" in lin.open(DRAFT)

@@ -113,10 +113,10 @@ class TestReviewing:
     def test_the_office_is_not_asked_to_review_for_the_village(self, lin, visitor, in_db):
         in_db(lambda: applying("东二", "东一", state=StationState.APPLIED))
         liang = visitor("liang")
-        assert "等您审核" not in lin.open(ROUND)
+        assert "待您审核" not in lin.open(ROUND)
         assert "通过，报镇初审" in lin.open(STATION), "it may, one by one"
         liang.fill_in(ROUND, MOVE_MANY, chosen="2", everything=None)
-        assert "1 个站点的申报等您审核" in lin.open(ROUND)
+        assert "1 个站点的申报待您审核" in lin.open(ROUND)
         liang.post(MOVE_MANY, act="pass", chosen="2", status=403)
         lin.post(MOVE_MANY, act="pass", everything="1", status=303)
         liang.post(MOVE_MANY, act="return", chosen=["1", "2"], opinion="缺面积", status=303)

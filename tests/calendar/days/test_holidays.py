@@ -49,7 +49,7 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     assert lin.submit(preview, f"{PATH}/change", status=303).location == "/calendar/days/2028"
     assert "2028-02-01 周二 休 春节" in lin.open(PATH)
     page = visitor("hebo").open("/calendar/days/2028")
-    assert ("国办发明电〔2027〕1号" in page, "没有录全" in page) == (True, True)
+    assert ("国办发明电〔2027〕1号" in page, "未录全" in page) == (True, True)
 
 
 def test_the_notice_of_2027_comes_along_and_one_that_the_office_entered_stays(context):

@@ -85,7 +85,7 @@ def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they
     form = zhou.open(links_on(page, f"/calendar/events/{alone}/")[0]).form(f"/calendar/events/{alone}/move")
     assert form["fields"]["day"] == str(off + ONE_DAY)
     assert "节日慰问，" in zhou.open(links_on(page, "/calendar/acts/new/move")[0])
-    assert "还落在放假日上" not in visitor("hebo").open(path)
+    assert "与放假日冲突" not in visitor("hebo").open(path)
     assert zhou.submit(page, f"{path}/kept", chosen=first).location == path
     left = zhou.open(path)
     assert f"“节日慰问”就在{short_day(off)}。" in left

@@ -50,7 +50,7 @@ def test_the_office_is_told_in_time_of_a_month_that_has_none(guide, todo, monkey
     ]
     monkeypatch.setattr(desk, "today", lambda: date(2029, 5, 25))
     assert todo("zhou", "指引") == [
-        ("6月指引还没有发布", "各支部照它安排主题党日", "/calendar/guides/2029/6/edit", date(2029, 6, 1))
+        ("6月指引未发布", "各支部照它安排主题党日", "/calendar/guides/2029/6/edit", date(2029, 6, 1))
     ]
     assert todo("feng", "指引") == []
     publish_guide(june, by=account("lin"), at=now())

@@ -162,7 +162,7 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
     assert [(row.action, row.target_id) for row in rows] == [(Action.CONFLICT, talk.id), (Action.CONFLICT, doctors.id)]
     assert "2027年3月8日（周一）09:00–11:00 → 2027年3月8日（周一）08:00–10:00" in rows[0].changed["原因"][1]
     assert importer.why_not_undo(traces_of(batch)) == [
-        "1 项已经发布，请先在“一起办的”撤回发布。",
+        "1 项已经发布，请先在“批量操作记录”撤回发布。",
         "义诊：导入后又改过。",
     ]
     assert_refused("导入之后又有改动", roll_back, batch, by=lin, at=now())
@@ -170,7 +170,7 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
     assert actions(plan(earlier)) == [Action.UPDATE, Action.CONFLICT]
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
     publish_event(doctors)
-    assert importer.why_not_undo(traces_of(batch)) == ["1 项已经发布，请先在“一起办的”撤回发布。"]
+    assert importer.why_not_undo(traces_of(batch)) == ["1 项已经发布，请先在“批量操作记录”撤回发布。"]
     cancel_event(doctors, "停办")
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
 

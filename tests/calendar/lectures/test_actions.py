@@ -95,7 +95,7 @@ def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor):
     assert f"樵西村请您讲课，{when}，樵西村党群服务中心。请答复能不能来。" in hebo.open("/calendar/bell")
     assert "请您讲课" in hebo.open("/")
     page = jie.open(event)
-    assert ("换时间或讲师" in page, "不请了" in page, f"{event}/publication" in page) == (True, True, False)
+    assert ("更换时间或讲师" in page, "撤回邀请" in page, f"{event}/publication" in page) == (True, True, False)
 
 
 def test_a_holiday_is_asked_about_once_for_each_day(visitor):
@@ -275,7 +275,7 @@ def test_the_desks_say_what_a_lecture_waits_for_until_its_last_day(person, todo)
         event.day, event.last_day = soon(days - 1), soon(days)
         return [f"{login} {title}" for login in ("jie", "lin", "wen") for title, *_ in todo(login, "村史")]
 
-    assert (told(), told(-1), has_left(speaker())) == (["lin 等讲师答复：村史"], [], False)
+    assert (told(), told(-1), has_left(speaker())) == (["lin 待讲师答复：村史"], [], False)
     cancelled = published("樵西村", DAY, title="村史", lecturer=speaker())
     excuse(cancelled, "何炳坤")
     cancel_event(cancelled, "停办")
@@ -289,7 +289,7 @@ def test_several_lectures_are_one_line_of_the_desk_that_leads_to_the_earliest(to
     for days, title in ((9, "村史"), (8, "党章"), (7, "村史")):
         event = lecture_asked(soon(days), "程晓岚", title=title)
     earliest = ("村史、党章", f"/calendar/events/{event.id}", soon(7))
-    assert todo("lin", "讲师") == [("3 次讲课等讲师答复", *earliest)]
+    assert todo("lin", "讲师") == [("3 次讲课待讲师答复", *earliest)]
     db.session.execute(update(Event).values(lecturer_id=None))
     assert todo("jie", "讲师") == [("3 次活动的讲师不能来", *earliest)]
 

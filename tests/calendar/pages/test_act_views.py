@@ -1,4 +1,4 @@
-"""一起办的 from the first press to 撤回, as the office, its members and their phones see it."""
+"""批量操作记录 from the first press to 撤回, as the office, its members and their phones see it."""
 
 import re
 
@@ -143,12 +143,10 @@ def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_n
         f"/calendar/acts/new/move?chosen={','.join(str(event.id) for event in events)}", day=SOON + ONE_DAY
     ).location
     assert re.search(
-        "单位：东一、东二 东一的地点或讲师另行通知。.* 还要补 东一 地点待定.* 没有动 1 项 西一 具体",
+        "单位：东一、东二 东一的地点或讲师另行通知。.* 待补事项 东一 地点待定.* 未变更 1 项 西一 具体",
         lin.open(done).words,
     )
     cancel_event(roofless, "停电")
     edited.place_words = "祠堂"
     lin.post(f"{done}/taking-back")
-    assert re.search(
-        "已撤回，1 项和原来一样。.*撤回时没有动 1 项 东一 .* 只改回一部分 1 项 东二 ", lin.open(done).words
-    )
+    assert re.search("已撤回，1 项和原来一样。.*未撤回 1 项 东一 .* 部分撤回 1 项 东二 ", lin.open(done).words)

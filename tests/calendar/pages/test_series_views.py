@@ -49,7 +49,7 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
         planner.fill_in(form, day=day, **said)
         assert event.day == day
     feng.fill_in(f"{path}/edit", place_words="祠堂")  # which the branch may choose on any day
-    assert ("看整个系列" in feng.open(path), "看整个系列" in wen.open(path)) == (False, True)
+    assert ("查看系列活动" in feng.open(path), "查看系列活动" in wen.open(path)) == (False, True)
 
 
 def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, monkeypatch):

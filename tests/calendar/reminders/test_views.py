@@ -67,12 +67,23 @@ def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(vis
     key = published(day=soon(3), wants_reply=True, title="先答的").id
     person, url = visitor("hebo"), f"/calendar/events/{key}/reply"
     desk = person.open("/")
-    order = ["下一次活动", "先答的", "有变动", "取消的", "要办的事", "后答的", "以后", "不用答的", "后答的", "最后答的"]
+    order = [
+        "下一次活动",
+        "先答的",
+        "活动变更",
+        "取消的",
+        "待办事项",
+        "后答的",
+        "后续活动",
+        "不用答的",
+        "后答的",
+        "最后答的",
+    ]
     assert [word for word in desk.words.split() if word in order] == order
-    assert f"2 项活动等您回复 后答的 {brief_day(soon(5))}前 去回复" in desk.words
+    assert f"2 项活动待您回复 后答的 {brief_day(soon(5))}前 回复" in desk.words
     clerk = visitor("feng").open("/").words
     assert f"已取消：取消的 {short_day(soon(2))} 14:30–16:00，台风 今天 查看活动" in clerk
-    assert f"3 项活动等您回复 先答的 {brief_day(soon(3))}前 去回复" in clerk
+    assert f"3 项活动待您回复 先答的 {brief_day(soon(3))}前 回复" in clerk
     assert "您已回复：请假（住院）" in person.open(
         person.submit(desk, url, answer="excused", reason="住院", status=303).location
     )
@@ -89,7 +100,7 @@ def test_the_desk_says_what_was_called_off_or_moved_today(visitor, monkeypatch):
     desk = visitor("feng").open("/")
     assert "今天有 2 项活动改期或取消" in desk
     assert "改期的、取消的" in desk
-    following, changed = visitor("hebo").open("/").html.split("有变动")
+    following, changed = visitor("hebo").open("/").html.split("活动变更")
     told = r"<b>(\D+?)</b>.*?>(已\w+)</span>"
     assert re.findall(told, following.split("下一次活动")[1]) == [("改期的", "已改期")]
     assert re.findall(told, changed.split("</ul>")[0]) == [("取消的", "已取消")]
@@ -109,7 +120,7 @@ def test_of_much_that_was_moved_the_soonest_stands_on_desk_and_card_and_the_rest
         put_off(published(day=soon(days), title=f"{days}天后的"), soon(days + 30))
     hebo, titles = visitor("hebo"), r"后天的|改到很久以后的|\d+天后的"
     desk, card = hebo.open("/").html, visitor().open(f"/c/{code}").html
-    changed = desk.split("有变动")[1].split("</ul>")[0]
+    changed = desk.split("活动变更")[1].split("</ul>")[0]
     assert re.findall(rf"<b>({titles})</b>", changed) == ["后天的", "改到很久以后的", "40天后的"]
     assert re.search(r"/calendar/bell\">还有 \d+ 项</a>", changed)
     assert card.index("照常的") < card.index("最近变更")

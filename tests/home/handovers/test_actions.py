@@ -93,7 +93,7 @@ def test_work_of_a_member_who_left_by_a_wrong_entry_goes_and_comes_back(
         page_of_member, heir = f"/members/{member('冯月好').id}", account("mai").id
     lin, aan = visitor("lin"), visitor("aan")
     opened = lin.fill_in(f"{page_of_member}/{leaving}", since=today(), basis="证明", **values).location
-    assert "冯月好的工作还没有交接" in lin.open("/")
+    assert "冯月好的工作未交接" in lin.open("/")
     page = lin.open(opened)
     assert "冯月好（已" in page
     assert page.form(opened)["fields"]["card"] == "end"
@@ -306,7 +306,7 @@ def test_the_form_lists_all_work_of_a_person_that_its_reader_may_hand_over(visit
     for login, more, first, last in (("lin", town, role, seat), ("wen", "", "", ""), ("feng", "", "", "")):
         page = visitor(login).open(path).words
         assert f"（没有，只终止） 何炳坤（1948-03生） {more}从哪天起" in page, login
-        assert f"手上的事 {first}{work}{last}1 个日历订阅{end} 个人卡{end} 送出交接" in page, login
+        assert f"在办事项 {first}{work}{last}1 个日历订阅{end} 个人卡{end} 送出交接" in page, login
     first_page, key = lin.open(path), in_db(lambda: account("feng").member_id)
     assert first_page.form(path)["fields"]["card"] == "stays"
     assert lin.open(f"/members/{key}/handover").words == first_page.words
@@ -324,7 +324,7 @@ def test_all_work_of_a_person_goes_or_ends_and_comes_back(visitor, in_db):
         "1 项活动、1 处阵地的联系人、2026年星级评定的评委 今天"
     ) in visitor("hebo").open("/").words
     assert "您的工作已交接给何炳坤 依据：调令" in visitor("feng").open("/").words
-    assert "手上的事 1 个日历订阅" not in lin.open(path).words
+    assert "在办事项 1 个日历订阅" not in lin.open(path).words
     aan.fill_in(sent, f"{sent}/withdrawal")
     assert lin.open(path).words == first_page.words
 
@@ -417,7 +417,7 @@ def test_a_successor_who_died_takes_nothing_over(visitor, in_db, roles):
     aan.fill_in(path, f"{path}/confirmation")
     in_db(lambda: carry_out_due(now() + timedelta(days=2)))
     assert "请另选接手的人" in aan.open("/")
-    assert ["冯月好的交接没有办成" in visitor(login).open("/") for login in ("lin", "zhou")] == [True, False]
+    assert ["冯月好的交接未完成" in visitor(login).open("/") for login in ("lin", "zhou")] == [True, False]
     assert roles("feng") == {"支部文书（东一）"}
     aan.fill_in(path, f"{path}/withdrawal")
     assert "麦小苗" not in lin.open(FENG)
@@ -473,7 +473,7 @@ def test_the_list_to_sign_shows_the_words_of_tasks_only_to_their_readers(visitor
     words = lin.open(sent).words
     assert f"已办好 接手的人 何炳坤 从哪天起 {day(today())} 依据 西樵委〔2026〕9号 送出 林素芬，{day(today())}" in words
     assert (
-        f"交接的事 书记（樵东村）：交给接手的人 2 项会议任务：交给接手的人 办错了的，{day(soon(7))}以前可以撤回，请找安全管理员。"
+        f"交接事项 书记（樵东村）：交给接手的人 2 项会议任务：交给接手的人 办错了的，{day(soon(7))}以前可以撤回，请找安全管理员。"
         in words
     )
     assert lin.open(f"{sent}/list.docx").response.mimetype.endswith("document")

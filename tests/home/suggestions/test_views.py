@@ -35,7 +35,7 @@ def test_the_office_answers_and_the_author_reads_it(visitor):
     assert "周小敏" in visitor("hebo").open("/suggestions/2")
     office.fill_in("/suggestions/new", text="加一张地图")
     assert office.post("/suggestions/3/answer", answer="好").status == 403, "nobody answers themselves"
-    assert "1 条意见建议等待答复" in office.open("/"), "so their own note is no work of theirs"
+    assert "1 条意见建议待答复" in office.open("/"), "so their own note is no work of theirs"
 
 
 def test_the_look_is_kept_in_the_browser(visitor):

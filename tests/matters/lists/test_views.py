@@ -93,7 +93,7 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     assert "换好了。" in hebo.open(receipt)
     hebo.fill_in(receipt, f"{receipt}/rating", satisfaction="fairly")
     assert "评价：基本满意" in hebo.open(receipt).words
-    assert "有答复了" not in hebo.open("/")
+    assert "已答复：" not in hebo.open("/")
     mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
     mai.fill_in("/matters/new", text="桥坏了", same_as=in_db(lambda: accepted(reported(at="西一")).id))
     page = mai.open("/matters").html

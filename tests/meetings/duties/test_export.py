@@ -79,7 +79,7 @@ def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, in_db):
     closed, _ = rows_in(feng.client.get("/tasks/list.xlsx?which=closed"))
     assert closed[2:8] == [None, "冯月好", "没有定", "已办结", None, str(today())]
     assert in_db(lambda: logged("access.")) == [
-        "冯月好导出了会议任务列表，1 项（情况=没有办结）",
+        "冯月好导出了会议任务列表，1 项（情况=未办结）",
         "冯月好导出了会议任务列表，1 项（情况=已办结）",
     ]
 

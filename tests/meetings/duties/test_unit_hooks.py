@@ -67,8 +67,8 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
     draft, settled = hold(ready, "东一"), hold(finalised, "东一", title="以前的会")
     in_db(merge_east_one)
     feng = visitor("feng")
-    assert "没有写完：十一月党员大会" in feng.open("/")
-    assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
+    assert "记录未完成：十一月党员大会" in feng.open("/")
+    assert "记录未完成" not in visitor("wen").open("/"), "whose village it is"
     feng.open(f"/meetings/{draft}/minutes")
     feng.fill_in(f"/meetings/{draft}", f"/meetings/{draft}/confirmation/request")
     feng.fill_in(f"/meetings/{draft}/confirmation/paper")

@@ -170,7 +170,7 @@ def test_a_record_that_waited_at_the_upgrade_is_compared_only_after_it_was_given
         meeting.sitting.items[-1].text = "何炳坤请假。"
         meeting.answers = None
     wen = Clerk(visitor("wen"), "/meetings/1/confirmation")
-    assert wen.red_buttons == ["我看过了，确认定稿"]
+    assert wen.red_buttons == ["确认定稿"]
     wen.visitor.fill_in("/meetings/1/giving-back", note="再看看")
     assert len(wen.open("/meetings/1/check").differences) == 1
 

@@ -96,7 +96,7 @@ def test_every_form_of_a_task_says_who_reads_it(visitor, hold):
 
 def test_only_a_reader_of_the_criticism_is_offered_to_hand_its_task_on(visitor, hold):
     hold(found_wanting, is_criticism=True)
-    assert ["改由别人办理" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
+    assert ["变更责任人" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
 
 
 def test_the_list_of_a_record_is_printed_and_withholds_nothing_but_criticism(visitor, hold):

@@ -88,7 +88,7 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
     for words in ("校验码相符", "地点写错", "地点 东一党群服务站 东一祠堂", "由系统重新打开"):
         assert words in page.words
     assert "东一祠堂" not in feng.open(f"{VERSIONS}/1")
-    assert "看与第 1 版的差别" in visitor("wen").open(CONFIRMATION)
+    assert "查看与第 1 版的差别" in visitor("wen").open(CONFIRMATION)
     feng.open(f"{VERSIONS}/2", status=404)
     feng.fill_in(PAPER)
     assert "打印签字，和" not in feng.open(RECORD), "the last version is signed"

@@ -173,7 +173,7 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
     assert ("已安排走访 2 人" in page, "，已过" in page) == (True, True)
     plan(visitor("zhou"), planned_for=ago(-3), purpose="探望")
     desks = [
-        re.findall(r"(\d) 次走访该去了", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
+        re.findall(r"(\d) 次走访待进行", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
     ]
     assert desks == [["3"], ["1"], [], []], "of the own branch, or planned oneself"
     old_page, keys = wen.open("/visits"), [visit.id for visit in planned()]
@@ -192,7 +192,7 @@ def test_the_desk_names_the_visits_of_the_next_three_days_the_most_urgent_first(
         plan_visit(member(name), "探望", ago(days), by=person("zhou"))
     with current_app.test_request_context():
         for login, expected in ("feng", [("郭美玲、温家兴", ago(2), "/visits?open_only=y")]), ("wen", []):
-            items = [item for item in lines_of(person(login)) if "走访该去了" in item.title]
+            items = [item for item in lines_of(person(login)) if "走访待进行" in item.title]
             assert [(item.detail, item.due, item.url) for item in items] == expected
 
 

@@ -32,7 +32,7 @@ class GuestRow(NamedTuple):
 class BeginRoundForm(RulesForm):
     """Base of the form, to which `table_form` adds the lines of the table. The guest rows are added below."""
 
-    category = SelectField("评什么", choices=of_enum(Category), coerce=Category)
+    category = SelectField("评定对象", choices=of_enum(Category), coerce=Category)
     places = TicksField("站点", coerce=int)
     judges = TicksField("评委", coerce=int)
     judges_each = RadioField("评委分组", coerce=int)

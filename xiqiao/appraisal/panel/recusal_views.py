@@ -36,7 +36,7 @@ class NotScoringForm(Form):
 
     judge_id = ChosenField("评委", coerce=int)
     stations = TicksField("不评的站点", validators=[not_blank("请勾选站点。")], coerce=int)
-    kind = ChosenField("为什么")
+    kind = ChosenField("回避类型")
     reason = text_field("说明", LONGEST_REASON, if_empty="请写明原因。")
     minute = minute_field()
 

@@ -55,9 +55,9 @@ def sample_form(indicators: Sequence[Indicator], stored_values: SimpleNamespace 
     }
     length_checks = [Length(max=300, message="最多 300 个字。")]
     for indicator in indicators:
-        fields[f"text_{indicator.id}"] = TextAreaField("评委会看到什么", length_checks, render_kw={"rows": 2})
+        fields[f"text_{indicator.id}"] = TextAreaField("现场情况", length_checks, render_kw={"rows": 2})
         fields[f"entry_{indicator.id}"] = _entry_field(indicator)
-        fields[f"reason_{indicator.id}"] = StringField("为什么这样评", length_checks)
+        fields[f"reason_{indicator.id}"] = StringField("评分理由", length_checks)
     form: EditForm = type("SampleForm", (EditForm,), fields)(obj=stored_values)
     # A complete sample needs all fields but 总的情况. The flag only removes their label 选填; it validates nothing.
     for name in fields.keys() - {"text"}:
@@ -69,7 +69,7 @@ def _entry_field(indicator: Indicator) -> SelectField | StringField:
     """Return the field for the reference mark: a choice if judges get buttons for the indicator, else a text."""
     buttons = choices_of(indicator)
     if buttons:
-        options = [("", "还没定"), *((choice.entry, choice.label) for choice in buttons)]
+        options = [("", "未定"), *((choice.entry, choice.label) for choice in buttons)]
         return SelectField("参考评分", choices=choices(options), default="")
     hint = ENTRY_HINTS.get(indicator.kind, f"0 到 {points_text(indicator.most)} 分")
     validator = checked_by(partial(points_of, indicator.kind, indicator.scale), error_prefix=f"“{indicator.title}”")
@@ -120,7 +120,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
 
     if form.accepts(save, stored_values):
         saved_sample = form.action_result
-        incomplete_text = f"已保存。还有 {saved_sample.lacking} 项没写全，写全以后评委才看得到。"
+        incomplete_text = f"已保存。还有 {saved_sample.lacking} 项未填写，写全以后评委才看得到。"
         say("已保存，评委可以试评了。" if saved_sample.is_ready else incomplete_text)
         return go("practice_sample.edit", sample_id=saved_sample.id)
     return page(

@@ -110,8 +110,8 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
 
     def cell(judge: Judge, station: Station) -> GridCell:
         if (judge.id, station.id) in owed:
-            # 第二遍: the sheet is on paper, and waits for a second copy that agrees.
-            return GridCell("第二遍" if (judge.id, station.id) in papers else "没交", is_owed=True)
+            # 待复录: the sheet is on paper, and waits for a second copy that agrees.
+            return GridCell("待复录" if (judge.id, station.id) in papers else "未提交", is_owed=True)
         if reason := reasons[station.id].get(judge.id):
             return GridCell(ASIDE[reason])
         # Nothing is owed, so the sheet is handed in, unless another team scores the station.

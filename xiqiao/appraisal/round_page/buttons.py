@@ -44,19 +44,19 @@ def _setup_acts(round_: Round) -> Iterator[RoundAct]:
     if round_.switches.sets_up:
         yield act_on(round_, "修改评定办法", endpoint="round.edit")
     if not why_not_reword(round_):
-        yield act_on(round_, "改指标表里的错字", endpoint="table.edit")
+        yield act_on(round_, "更正指标表文字", endpoint="table.edit")
     if round_.takes_stations:
-        yield act_on(round_, "加站点", endpoint="station.enter")
+        yield act_on(round_, "添加站点", endpoint="station.enter")
     if round_.stage in UNTIL_CLOSE:
-        yield act_on(round_, "加评委", endpoint="panel.appoint")
+        yield act_on(round_, "添加评委", endpoint="panel.appoint")
 
 
 def _panel_acts(round_: Round) -> Iterator[RoundAct]:
     can_change_panel = round_.stage in UNTIL_CLOSE
     if may("read_panel", round_):
-        yield act_on(round_, "评委、回避、未到站", endpoint="panel.show")
+        yield act_on(round_, "评审组和回避", endpoint="panel.show")
     if can_change_panel and own_judge(round_, person_here().id):
-        yield act_on(round_, "申报自己的回避", endpoint="recusal.own")
+        yield act_on(round_, "申报本人回避", endpoint="recusal.own")
     if can_change_panel and may("keep_rounds"):
         yield act_on(round_, "评委分组", endpoint="team.show")
     if may("keep_slips") and any(judge.account.is_guest for judge in round_.active_judges):
@@ -71,7 +71,7 @@ def _scoring_acts(round_: Round) -> Iterator[RoundAct]:
     can_mark = round_.switches.scores or round_.switches.corrects
     may_return_sheets = can_mark and may("lead_panel", round_)
     if may("read_progress", round_) and (may_return_sheets or may("read_results", round_)):
-        yield act_on(round_, "退回评分表" if may_return_sheets else "交过的评分表", endpoint="progress.show")
+        yield act_on(round_, "退回评分表" if may_return_sheets else "已提交的评分表", endpoint="progress.show")
     if can_mark and may("print_paper_sheets", round_):
         yield act_on(round_, "纸质评分表", endpoint="paper.index")
     if can_mark and may("collect_marks", round_) and shared_indicators(round_):
@@ -98,4 +98,4 @@ def _undo_acts(round_: Round) -> Iterator[RoundAct]:
     if round_.is_signed and may("keep_review"):
         yield act_on(round_, "撤回签字登记", endpoint="signed_list.withdraw_signing", version=round_.version)
     if round_.stage.next and may("stop_round", round_):
-        yield act_on(round_, "终止这一轮", endpoint="round.stop")
+        yield act_on(round_, "终止评定", endpoint="round.stop")

@@ -25,22 +25,22 @@ from xiqiao.core.display.formatting import first_five
 
 #: Label and endpoint of the button for each `Blocker.part` that is resolved on another page.
 REMEDIES = {
-    "rules": ("去修改", "round.edit"),
-    "stations": ("加站点", "station.enter"),
-    "panel": ("看评审组", "panel.show"),
-    "teams": ("去分组", "team.show"),
+    "rules": ("修改", "round.edit"),
+    "stations": ("添加站点", "station.enter"),
+    "panel": ("查看评审组", "panel.show"),
+    "teams": ("分配评委", "team.show"),
     "shared_marks": ("录入统一核查项", "shared_mark.index"),
-    "results": ("看结果", "result.index"),
-    "objections": ("去答复", "objection.index"),
-    "upheld": ("去更正", "objection.index"),
-    "amendments": ("去更正", "publication_amendment.index"),
+    "results": ("查看结果", "result.index"),
+    "objections": ("答复异议", "objection.index"),
+    "upheld": ("更正", "objection.index"),
+    "amendments": ("更正", "publication_amendment.index"),
 }
 #: Sentence and button label by the next stage, shown when nothing blocks it.
 READY: dict[Stage | None, tuple[str, str]] = {
     Stage.APPLYING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
-    Stage.SCREENING: ("没有等镇初审的申报", "结束申报"),
+    Stage.SCREENING: ("没有待镇初审的申报", "结束申报"),
     Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
-    Stage.DELIBERATING: ("评分表都交了", "结束评分，看星级"),
+    Stage.DELIBERATING: ("评分表都交了", "结束评分并计算星级"),
 }
 
 
@@ -55,7 +55,7 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
     """Return this person's next step. Applications that await their review come before everything else."""
     if to_review:
         pass_button = act_on(round_, "全部通过", endpoint="round.move_stations", act="pass", everything=len(to_review))
-        return DueStep(f"{len(to_review)} 个站点的申报等您审核", [pass_button])
+        return DueStep(f"{len(to_review)} 个站点的申报待您审核", [pass_button])
     if round_.stage in REVIEWING:
         return _reviewing_step(round_)
     if not may("keep_rounds") or not round_.stage.next:
@@ -76,7 +76,7 @@ def _ready_step(round_: Round) -> DueStep:
         override_button = act_on(
             round_, "仍然结束评分", endpoint="round.move_on", version=round_.version, is_confirmed="y"
         )
-        return DueStep(text, [act_on(round_, "加评委", endpoint="panel.appoint"), override_button])
+        return DueStep(text, [act_on(round_, "添加评委", endpoint="panel.appoint"), override_button])
     has_many_stations = round_.next_stage is Stage.SCORING and len(judged_stations(round_)) > SUGGEST_TEAMS_ABOVE
     if has_many_stations and round_.judges_each is None:
         return DueStep(text, [advance_button, act_on(round_, "先给评委分组", endpoint="team.show")])
@@ -105,7 +105,7 @@ def _reviewing_step(round_: Round) -> DueStep:
     signatures follow, the most advanced state first, since a signed short round can still go on to a 公示.
     """
     if may("read_objections") and (count := count_open_objections(round_)):
-        return DueStep(f"{count} 件异议等答复", [act_on(round_, "去答复", endpoint="objection.index")])
+        return DueStep(f"{count} 件异议待答复", [act_on(round_, "答复异议", endpoint="objection.index")])
     if not may("read_results", round_):
         text = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
         return DueStep(text, list(_general_acts(round_)))
@@ -158,11 +158,11 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
 def _general_acts(round_: Round) -> Iterator[RoundAct]:
     """Yield the buttons for a person who cannot advance the round, and for a round that has ended."""
     if round_.can_resume and may("stop_round", round_):
-        yield act_on(round_, "恢复这一轮", endpoint="round.resume", version=round_.version)
+        yield act_on(round_, "恢复评定", endpoint="round.resume", version=round_.version)
     if round_.switches.applies and may("enter_stations"):
         yield act_on(round_, "申报站点", endpoint="station.enter")
     if round_.switches.scores and own_judge(round_, person_here().id):
-        yield RoundAct("去评分", url_for("day.show"))
+        yield RoundAct("进入评分", url_for("day.show"))
     if may("read_stars", round_):
         yield act_on(round_, "查看公示", endpoint="publication.show")
 
@@ -171,7 +171,7 @@ def recalculation_button(results: ResultSet) -> RoundAct:
     """Return the button for outdated results: a link to the missing sheets if there are any, else 重新计算."""
     round_ = round_for(results.round_id)
     if missing := progress_of(round_).missing:
-        return act_on(round_, f"还差 {missing} 张评分表，看谁没交", endpoint="progress.show")
+        return act_on(round_, f"未提交名单（{missing} 张）", endpoint="progress.show")
     if round_.stage is Stage.DELIBERATING:  # before the 公示, the office need not type a reason
         return act_on(round_, "重新计算", endpoint="result.recalculate", reason="评分或者登记有变动")
     return act_on(round_, "重新计算", endpoint="result.recalculate")

@@ -1,4 +1,4 @@
-"""交过的评分表: pages to list, return (退回) and restore sheets, and to read their versions and photographs."""
+"""已提交的评分表: pages to list, return (退回) and restore sheets, and to read their versions and photographs."""
 
 from itertools import chain
 
@@ -24,7 +24,7 @@ progress = Blueprint("progress", __name__, url_prefix="/rounds/<int:round_id>")
 
 
 def back_to(round_id: int) -> tuple[str, str]:
-    return url_for("progress.show", round_id=round_id), "交过的评分表"
+    return url_for("progress.show", round_id=round_id), "已提交的评分表"
 
 
 @progress.get("/progress")

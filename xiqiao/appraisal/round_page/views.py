@@ -117,7 +117,7 @@ def _ticked_applications(round_: Round) -> list[Station]:
     if expected_count := request.form.get("everything"):
         stations = [station for station in stations if is_waiting_for_me(station)]
         if str(len(stations)) != expected_count:
-            raise RuleBroken("等您审核的申报有变动，请看过再办。")
+            raise RuleBroken("待您审核的申报有变动，请看过再办。")
     for station in stations:
         require("screen_station" if station.state is StationState.REVIEWED else "review_station", station)
     return stations
@@ -163,7 +163,7 @@ def stop(round_id: int) -> Response:
         "这一轮已终止，资料保留。",
         (url_for("round.show", round_id=round_id), round_.title),
         record=round_,
-        heading="终止这一轮",
+        heading="终止评定",
         submit="终止",
         danger=True,
         intro=f"{round_.title}。已有的资料都保留，{'不能再' if round_.stage is Stage.NOTICE else '以后可以'}恢复。",

@@ -27,7 +27,7 @@ from xiqiao.rulebook.settings import campaign_doubts
 
 
 class RubricUploadForm(Form):
-    category = RadioField("评什么", choices=of_enum(Category), default=Category.STATION.value)
+    category = RadioField("评定对象", choices=of_enum(Category), default=Category.STATION.value)
     name = text_field("名称", 60, if_empty="请填写名称。", hint="例如：党群服务站指标表（2026年）", autocomplete="off")
     source = text_field("依据", 200, if_empty="请写明依据。", hint="指标表出自哪份文件，例如：党建办〔2026〕5号")
     file = FileField(

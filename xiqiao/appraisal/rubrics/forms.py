@@ -89,7 +89,7 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], *, may_remove: bool
             f"title_{row}": text_field("名称", 60, "请填写名称。", autocomplete="off"),
             f"text_{row}": text_field("评分标准", 1000, rows=2),
             f"most_{row}": _points_field("满分"),
-            f"kind_{row}": SelectField("怎么评", choices=choices(kinds)),
+            f"kind_{row}": SelectField("评分方式", choices=choices(kinds)),
             f"figure_{row}": _points_field("每次几分"),
             f"cap_{row}": _points_field("最多扣"),
         }

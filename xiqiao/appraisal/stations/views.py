@@ -43,7 +43,7 @@ class StationMoveForm(Form):
 
 class InapplicableForm(Form):
     indicator_id = SelectField("指标", coerce=int)
-    reason = text_field("为什么不适用", 200, if_empty="请写明为什么不适用。", autocomplete="off")
+    reason = text_field("不适用的原因", 200, if_empty="请写明为什么不适用。", autocomplete="off")
     minute = minute_field()
 
 

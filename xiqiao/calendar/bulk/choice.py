@@ -1,6 +1,6 @@
 """Queries of 管理活动: the list of events to choose from, and the events chosen for an act or for printing.
 
-An act (一起办的) changes many events at once. They are chosen by a line of the calendar, by a filter, or by ticks. The
+An act (批量操作) changes many events at once. They are chosen by a line of the calendar, by a filter, or by ticks. The
 choice is always in the URL, so that a page can be loaded again or sent to a colleague.
 """
 

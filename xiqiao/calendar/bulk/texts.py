@@ -1,4 +1,4 @@
-"""Texts of an act (一起办的): its title, and its message for group chats."""
+"""Texts of an act (批量操作记录): its title, and its message for group chats."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""Pages of 一起办的: choose an act on many events, follow its progress, and take it back."""
+"""Pages of 批量操作记录: choose an act on many events, follow its progress, and take it back."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -50,6 +50,7 @@ from xiqiao.resources.queries import places
 
 #: Usual reasons; the first is chosen.
 REASONS = ("台风", "暴雨", "停电", "上级有会")
+#: Value of the choice 其他. Forms of earlier releases send it too, so it differs from its label.
 OTHER_REASON = "别的"
 #: Limit of the query argument `days`: the shift in days that the form for 改期 of an older release sends.
 MOST_DAYS_IN_ADDRESS = 60
@@ -59,13 +60,13 @@ class ActReasonForm(Form):
     """Form for a reason, which is tapped or typed."""
 
     why = RadioField(
-        "原因", choices=choices((reason, reason) for reason in (*REASONS, OTHER_REASON)), default=REASONS[0]
+        "原因", choices=choices([*((reason, reason) for reason in REASONS), (OTHER_REASON, "其他")]), default=REASONS[0]
     )
-    reason = text_field("别的原因", 200)
+    reason = text_field("其他原因", 200)
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
-        # A form of an older release has no `why`, only the typed reason, which then counts as 别的.
+        # A form of an older release has no `why`, only the typed reason, which then counts as 其他.
         if self.reason.data and not self.why.raw_data:
             self.why.data = OTHER_REASON
 
@@ -75,7 +76,7 @@ class ActReasonForm(Form):
 
     @property
     def chosen_reason(self) -> str:
-        """Return the tapped reason, or for 别的 the typed one. The hidden text box may still send an abandoned text."""
+        """Return the tapped reason, or for 其他 the typed one. The hidden text box may still send an abandoned text."""
         return str(self.reason.data if self.why.data == OTHER_REASON else self.why.data)
 
 

@@ -75,7 +75,7 @@ def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> 
 
 
 class FeedForm(Form):
-    kind = SelectField("哪一类活动")
+    kind = SelectField("订阅范围")
 
 
 @bp.route("/calendar/feeds", methods=["GET", "POST"])

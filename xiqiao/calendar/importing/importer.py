@@ -204,7 +204,7 @@ class EventsImporter(ListImporter):
         changed_traces = [trace for trace in traces if (trace["id"], trace.get("changed_at")) not in change_times]
         sentences = find_changes([trace for trace in changed_traces if trace["id"] not in published], events)
         sentences += guide_sentences
-        return [f"{len(published)} 项已经发布，请先在“一起办的”撤回发布。", *sentences] if published else sentences
+        return [f"{len(published)} 项已经发布，请先在“批量操作记录”撤回发布。", *sentences] if published else sentences
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         register = PlanRegister()

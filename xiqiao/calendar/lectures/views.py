@@ -116,7 +116,7 @@ def ask(event_id: int | None = None) -> Response:
         values,
     ):
         store_confirmed_day_off(form.action_result, form)
-        say("已记下，等讲师答复。")
+        say("已记下，待讲师答复。")
         return go("event.show", event_id=form.action_result.id)
     return page(
         "calendar/lectures/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event)

@@ -31,7 +31,7 @@ class PhotographForm(Form):
 
     caption = field_of(EventPhotograph.caption)
     may_go_out = BooleanField("可以对外（看不出是谁）")
-    is_removed = BooleanField("去掉这张")
+    is_removed = BooleanField("删除这张照片")
     shown_caption = HiddenField()
     #: "True" or "False", since a hidden field holds text.
     shown_may_go_out = HiddenField()

@@ -173,7 +173,7 @@ def move(event_id: int) -> Response:
     event = editable_event(event_id)
     form = move_form(event)
     # The texts are made before the action, which changes the event.
-    verb = "定日子" if event.has_open_day else "改期"
+    verb = "确定日期" if event.has_open_day else "改期"
     is_cancelled = event.state is EventState.CANCELLED
     state_text = f"{near_day_text(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_day_text(event)}"
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"

@@ -35,7 +35,7 @@ class ThemeForm(EditForm):
 
 class KindForm(EditForm):
     name = field_of(Kind.name)
-    whose = enum_field("应当参加的人", Whose, validators=[not_blank("请选择。")])
+    whose = enum_field("应参加人员", Whose, validators=[not_blank("请选择。")])
     position = number_field("排在第几", 1, 999, if_empty="请填写。")
     is_active = BooleanField("在用", default=True)
 

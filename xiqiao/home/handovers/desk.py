@@ -38,11 +38,11 @@ def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
         count = sum(number for number, _ in handover.taken)
         if handover.account_id == account.id and handover.changes_authority:
             title = f"您的工作已交接给{handover.successor.name}" if handover.successor else "您的授权已终止"
-            yield administration_todo(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
+            yield administration_todo(title, detail=f"依据：{handover.basis}", action="查看明细", url=url)
         elif is_received and count:
             detail = f"{handover.name}交接：{'、'.join(label for number, label in handover.taken if number)}"
             yield administration_todo(
-                f"您接手了 {count} 件事", detail=detail, action="看是哪些", url=url, due=today(), is_first=True
+                f"您接手了 {count} 件事", detail=detail, action="查看明细", url=url, due=today(), is_first=True
             )
 
 
@@ -59,12 +59,12 @@ def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
         url = url_for("handover.show", handover_id=handover.id)
         if handover.trouble:
             yield administration_todo(
-                f"{handover.name}的交接没有办成", detail=handover.trouble, action="去查看", url=url, due=today()
+                f"{handover.name}的交接未完成", detail=handover.trouble, action="查看", url=url, due=today()
             )
         elif handover.confirmed_at is None:
             detail = f"{handover.sent_by_name}送出，从{day(handover.since)}起"
             yield administration_todo(
-                f"请确认{handover.name}的交接", detail=detail, action="去确认", url=url, due=handover.since
+                f"请确认{handover.name}的交接", detail=detail, action="确认", url=url, due=handover.since
             )
 
 
@@ -97,12 +97,12 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
     lines = [line for line in _differences_on(today()) if line.account_id not in settled_ids]
     if account.holds("security_admin"):
         trouble = "授权和任职不一致"
-        action = "去处理"
+        action = "办理"
         url = url_for("grants.review")
     else:
         lines = [line for line in lines if line.has_grant]
-        trouble = "工作还没有交接"
-        action = "去交接"
+        trouble = "工作未交接"
+        action = "办理交接"
         url = url_for("handover.new", account_id=lines[0].account_id) if lines else ""
     if lines:
         names = [line.name for line in lines]

@@ -1,1 +1,1 @@
-"""全镇一页: the town on one page."""
+"""全镇概览: the town on one page."""

@@ -1,4 +1,4 @@
-"""全镇一页, of this month or a past one, for the town's leaders and the office."""
+"""全镇概览, of this month or a past one, for the town's leaders and the office."""
 
 from collections.abc import Sequence
 from datetime import date

@@ -219,7 +219,7 @@ def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
     return [
         (f"上一{length}", board_arguments(period.before)),
         (f"下一{length}", board_arguments(period.after)),
-        ("按季度看" if is_year else "看全年", board_arguments(other_period)),
+        ("按季度查看" if is_year else "查看全年", board_arguments(other_period)),
     ]
 
 

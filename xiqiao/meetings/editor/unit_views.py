@@ -32,8 +32,8 @@ def change_unit(meeting_id: int) -> Response:
         ),
         back=(url_for("meeting.show", meeting_id=meeting_id), meeting.sitting.title),
         then=url_for("minutes.edit", meeting_id=meeting_id),
-        heading="换单位",
+        heading="更换单位",
         intro=f"现在记在{meeting.unit.short_name}名下。内容和任务都保留，名册换成那个单位当天的，两边都有的人保留到会情况。",
-        submit="换到这个单位",
+        submit="更换单位",
         nothing=() if units else ("没有别的单位由您记录。",),
     )

@@ -90,7 +90,7 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     if not task.owners_before:
         task.owners = _owners(task.meeting, task.item, entered_task.owner_name, task.owners)
     elif entered_task.owner_name != task.owner_name:
-        raise RuleBroken("这项任务换过人，再换请用“改由别人办理”。", "owner_name")
+        raise RuleBroken("这项任务换过人，再换请用“变更责任人”。", "owner_name")
     task.text = entered_task.text
     task.owner_name = entered_task.owner_name
     task.due_on = entered_task.due_on
@@ -108,7 +108,7 @@ def _logged_values(task: Task) -> dict[str, object]:
 def hand_on_task(
     task: Task, owner_name: str, reason: str, *, since: date | None = None, by: Person | None, at: datetime
 ) -> list[str]:
-    """Give a task to other people (改由别人办理), and return the names that match no member, or several.
+    """Give a task to other people (变更责任人), and return the names that match no member, or several.
 
     They have it from `since`, by default from today. Papers of earlier days keep the old name. Raises RuleBroken.
     """
@@ -122,7 +122,7 @@ def hand_on_task(
     former_owners = task.owners_before or []
     if former_owners and since.isoformat() < former_owners[-1][0]:
         last_change = day(date.fromisoformat(former_owners[-1][0]))
-        raise RuleBroken(f"上一次改由别人办理是{last_change}，日期不能更早。", "since")
+        raise RuleBroken(f"上一次变更责任人是{last_change}，日期不能更早。", "since")
     task.owners_before = [*former_owners, (since.isoformat(), old_name)]
     task.owner_name = owner_name
     names = names_in(owner_name)

@@ -52,7 +52,7 @@ from xiqiao.meetings.tasks.queries import (
 )
 from xiqiao.meetings.tasks.targets import target_choices, target_link
 
-STATE_CHOICES = [("open", "没有办结"), ("closed", "已办结"), ("all", "全部")]
+STATE_CHOICES = [("open", "未办结"), ("closed", "已办结"), ("all", "全部")]
 
 
 class TaskNoteForm(Form):
@@ -251,7 +251,7 @@ def hand_on(task_id: int) -> Response:
         action,
         done=str,  # the action returns the sentence
         back=(url_for("task.show", task_id=task_id), "返回"),
-        heading="改由别人办理",
+        heading="变更责任人",
         intro=f"{task.text}。现在由{task.owner_name}办理；会议记录不用重新打开，上面的名字不变。",
     )
 

@@ -44,7 +44,7 @@ class SignatureForm(ConfirmForm):
 
 
 class GiveBackForm(Form):
-    note = text_field("要改什么", 200, "请写明要改什么。", hint="例如：第二项决议没有写明票数", rows=4)
+    note = text_field("修改意见", 200, "请写明要改什么。", hint="例如：第二项决议没有写明票数", rows=4)
 
 
 bp = Blueprint("transition", __name__, url_prefix="/meetings/<int:meeting_id>")
