@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from tests.appraisal.applications import applying
-from tests.appraisal.results.helpers import DECIDED, announced, change, closed, concluded, decided, settled
+from tests.appraisal.results.helpers import DECIDED, amended, announced, change, closed, concluded, decided, settled
 from tests.appraisal.rounds.helpers import (
     day_planned,
     dismissed,
@@ -146,6 +146,16 @@ class TestTheUnitOfAStation:
             set_day(last, day)
             assert ("星级正在公示" in desk_of("feng")) == is_open, day
             assert ("公示期满，待镇党委审定" in desk_of("lin")) != is_open, day
+
+    def test_is_not_given_the_longer_notice_of_another_station(self, in_db, desk_of, set_day):
+        with in_db:
+            round_, (*_, third) = announced()
+            first_end = last_objection_day(round_.id)
+            amended(third, 5, first_end)
+        assert f"有异议的在{short_day(first_end)}前提出" in desk_of("feng")
+        set_day(first_end, 1)
+        assert "星级正在公示" not in desk_of("feng")
+        assert "公示期满" not in desk_of("lin")
 
     def test_learns_of_a_signed_list_for_two_weeks_if_it_took_part(self, context):
         round_, (first, *_) = closed()

@@ -17,7 +17,7 @@ from xiqiao.appraisal.desk_queries import (
     undecided_recusals,
 )
 from xiqiao.appraisal.models import Round, StationState
-from xiqiao.appraisal.notices.queries import last_day_to_object
+from xiqiao.appraisal.notices.queries import last_day_to_object, published_notice_end
 from xiqiao.appraisal.objections.queries import (
     answered_objections,
     objections_to_correct,
@@ -144,7 +144,8 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
     unit_paths = tuple(account.reach(*LOCAL))
     for round_ in db.session.scalars(rounds_with_news(account, today())).all():
         round_title = short_title(round_.title)
-        due = planned_end(round_)
+        # An amendment extends the 公示 for its own stations only, which `_corrected_star_items` tells.
+        due = published_notice_end(round_.id) if round_.stage is Stage.NOTICE else planned_end(round_)
         if round_.stage is Stage.APPLYING:
             names = [place.name for place in places_to_enter(round_) if place.unit.path.startswith(unit_paths)]
             if names:

@@ -9,10 +9,12 @@ from xiqiao.appraisal.notices.actions import read_stored
 from xiqiao.appraisal.notices.queries import last_objection_day, published_amendments, published_notice_end
 from xiqiao.appraisal.objections.actions import ObjectionFacts, receive_objection
 from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days, next_working_day
+from xiqiao.core import clock
 from xiqiao.core.clock import at_hour, today
 
 UNSIGNED = ["还没有登记镇党委会议纪要。"]
@@ -57,6 +59,15 @@ class TestTheLastDay:
 
 
 class TestAnAmendment:
+    def test_moves_the_day_after_which_the_stage_is_late(self, context, monkeypatch):
+        round_, (*_, third) = announced()
+        amended(third, 5, published_notice_end(round_.id))
+        until = last_objection_day(round_.id)
+        for day, is_late in ((until, False), (until + timedelta(days=1), True)):
+            monkeypatch.setattr(clock, "today", lambda day=day: day)
+            (step,) = (step for step in steps_of(loaded(round_.id)) if step.stage is Stage.NOTICE)
+            assert (step.until.day, step.is_late) == (until, is_late)
+
     def test_opens_its_stations_to_objections_for_as_many_working_days_again(self, context):
         round_, (first, _, third) = announced()
         day = published_notice_end(round_.id) + timedelta(days=7)

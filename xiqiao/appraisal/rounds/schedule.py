@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.notices.queries import published_notice_end
+from xiqiao.appraisal.notices.queries import last_objection_day
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.calendar.days.holidays import known_days
@@ -48,7 +48,7 @@ def _planned_steps(round_: Round) -> Iterator[RoundStep]:
         lengths=round_.days,
         calendar=known_days(),
         today=clock.today(),
-        published_end=published_notice_end(round_.id) if round_.stage is Stage.NOTICE else None,
+        published_end=last_objection_day(round_.id) if round_.stage is Stage.NOTICE else None,
     )
 
 
