@@ -5,7 +5,7 @@ import re
 from tests.cast import account, member, one
 from tests.log import log_entries, logged
 from tests.members.conftest import BRANCH
-from tests.members.people import assert_refused
+from tests.members.people import assert_refused, enrol
 from xiqiao.accounts.cards.actions import Card, card_of, issue_card, revoke_card, valid_cards
 from xiqiao.core.clock import now
 from xiqiao.members.models import Standing
@@ -66,6 +66,17 @@ def test_the_card_of_somebody_with_a_working_role_is_for_that_person_and_the_off
     assert "温家兴" in printed.words.partition("另有工作角色")[0]
     assert all(code in visitor(login).open(path) for login in ("wen", "zhou"))
     assert in_db(lambda: logged("access.card_read")) == ["周小敏查看了 温家兴 的个人卡"]
+
+
+def test_the_cards_of_namesakes_have_the_month_of_birth(visitor, in_db):
+    with in_db:
+        key = enrol("李明", short="东一", birth="1961-02-03").id
+        enrol("李明", short="东一", birth="1990-11")
+        enrol("罗耀祥", short="西一", birth="2001-01")
+    feng = visitor("feng")
+    names = re.findall("<h2>(.*?)</h2>", feng.fill_in(f"/units/{BRANCH}/cards", status=200).html)
+    assert {"李明（1961-02生）", "李明（1990-11生）", "罗耀祥"} <= set(names)
+    assert "<h2>李明（1961-02生）</h2>" in feng.open(f"/members/{key}/card")
 
 
 def seen(client, path):

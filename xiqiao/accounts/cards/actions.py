@@ -3,6 +3,7 @@
 A member has at most one valid card, and it does not expire.
 """
 
+from collections import Counter
 from datetime import datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, select
@@ -94,6 +95,12 @@ def card_holders(unit: Unit) -> list[Member]:
     """Return the present members of a unit, by branch."""
     members = db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT)))
     return sorted(members, key=lambda member: member.unit_path)
+
+
+def shared_names(unit: Unit) -> set[str]:
+    """Return the names that several present members of a unit have. Their cards also show the month of birth."""
+    counts = Counter(member.name for member in card_holders(unit))
+    return {name for name, count in counts.items() if count > 1}
 
 
 def issue_cards_for_printing(unit: Unit, *, by: Person, at: datetime) -> list[Card]:

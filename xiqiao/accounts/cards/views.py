@@ -9,6 +9,7 @@ from xiqiao.accounts.cards.actions import (
     issue_card,
     issue_cards_for_printing,
     revoke_card,
+    shared_names,
     valid_cards,
 )
 from xiqiao.audit.record import record_access
@@ -40,7 +41,8 @@ def card_page(member: Member, card: Card | None, form: Form) -> Response:
     """Show the card with its secret address. If it is another person's, that is logged."""
     if card and member.id != current_user.member_id:
         record_access("access.card_read", by=current_user, about=member.reference)
-    return page("accounts/cards/card.html", form.status, member=member, card=card, form=form)
+    names = shared_names(member.branch) if card and member.branch else set()
+    return page("accounts/cards/card.html", form.status, member=member, card=card, form=form, shared_names=names)
 
 
 @bp.post("/members/<int:member_id>/card/revocation")
@@ -78,5 +80,6 @@ def print_cards(unit_id: int) -> Response:
         "accounts/cards/cards.html",
         unit=unit,
         cards=issue_cards_for_printing(unit, by=current_user, at=now()),
+        shared_names=shared_names(unit),
         left_out=[member.name for member in card_holders(unit) if not may("keep_card", member)],
     )
