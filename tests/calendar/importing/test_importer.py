@@ -1,6 +1,7 @@
 """A plan from above becomes drafts; what was touched since is nobody's to overwrite; a batch goes back as it came."""
 
 from datetime import date
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -106,6 +107,31 @@ def test_a_row_without_a_unit_belongs_to_that_of_the_title_or_of_the_sheet():
     for title, sheet, short in (("东二党支部计划", "西一", "东二"), ("活动计划", "西一", "西一")):
         (row,) = staged_rows(take_in(book([[title], ["标题", "日期"], ["义诊", "2027-3-5"]], sheet=sheet)))
         assert row.changed["承办"][1] == short
+
+
+def test_the_address_of_a_poster_does_not_follow_from_the_plan_alone(app, monkeypatch):
+    uids = set()
+    for secret in ("one", "another"):
+        monkeypatch.setitem(app.config, "SECRET_KEY", secret)
+        batch = confirmed(plan(TALK))
+        uids.add(event_called("专题学习会").uid)
+        rolled_back(batch)
+    assert len(uids) == 2
+
+
+@pytest.mark.parametrize("is_of_earlier_release", [False, True])
+def test_a_renamed_draft_is_found_again_and_keeps_the_address_of_its_poster(is_of_earlier_release):
+    confirmed(plan(TALK))
+    talk = event_called("专题学习会")
+    if is_of_earlier_release:
+        identity = f"{talk.title}|{talk.starts_at.isoformat()}|{talk.unit_id}"
+        talk.uid = f"plan-{sha256(identity.encode()).hexdigest()[:30]}"
+    talk.title = "改了名"
+    uid = talk.uid
+    batch = plan(TALK)
+    assert actions(batch) == [Action.UPDATE]
+    confirmed(batch)
+    assert event_called("专题学习会").uid == uid
 
 
 FIRST = """标题,日期,开始时间,地点,主题,联系人,内容

@@ -19,9 +19,10 @@ from xiqiao.calendar.importing.matches import (
     compare_with_event,
     load_events_by,
     match_by_title,
+    match_by_uid,
     values_of_event,
 )
-from xiqiao.calendar.importing.rows import DAY, END, LAST_DAY, MOST_CHARACTERS, START, PlanRegister
+from xiqiao.calendar.importing.rows import DAY, END, LAST_DAY, MOST_CHARACTERS, START, PlanRegister, event_uid
 from xiqiao.calendar.importing.series_offers import likely_plan_year, year_of_row
 from xiqiao.calendar.importing.times import hours_or_words
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState, Kind, Theme
@@ -142,7 +143,7 @@ class EventsImporter(ListImporter):
             for row in valid_rows
         ]
         plans = [outcome.plan for outcome in row_outcomes if outcome.action is Action.NEW]
-        existing = load_events_by(Event.uid, [plan["uid"] for plan in plans])
+        existing = match_by_uid(plans)
         existing |= match_by_title([plan for plan in plans if plan["uid"] not in existing], list(existing.values()))
         # An import sets `changed_at` to its confirmation time, so any other time means a change by hand.
         confirmation_times = select(Batch.confirmed_at).where(Batch.kind == self.kind, Batch.confirmed_at.is_not(None))
@@ -182,7 +183,8 @@ class EventsImporter(ListImporter):
                 fill_event(event, plan)
                 event.changed_at = confirmed.at
                 event.bump()
-            event.uid = outcome.plan["uid"]
+            if event.uid != outcome.plan["uid"]:  # equal in a draft of an earlier release, which may have a poster
+                event.uid = event_uid(outcome.plan["uid"])
             event.is_provisional = outcome.plan["is_provisional"]
             written_events.append((event, outcome.title, old))
         db.session.flush()

@@ -14,7 +14,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.calendar.days.texts import event_time_text
-from xiqiao.calendar.importing.rows import TIME, UID_PREFIX, drop_findings
+from xiqiao.calendar.importing.rows import TIME, UID_PREFIX, drop_findings, event_uid
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.settings import LONGEST_DELAY
@@ -46,6 +46,12 @@ def load_events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) ->
     events = select(column, Event).options(*WHOLE_EVENTS)
     results = [db.session.execute(events.where(column.in_(portion))) for portion in split_keys(values)]
     return {value: event for rows in results for value, event in rows}
+
+
+def match_by_uid(row_values: Sequence[dict[str, Any]]) -> dict[str, Event]:
+    """Return the events that were made of these rows, by the row's uid, which earlier releases stored as it is."""
+    row_uids = {uid: values["uid"] for values in row_values for uid in (values["uid"], event_uid(values["uid"]))}
+    return {row_uids[uid]: event for uid, event in load_events_by(Event.uid, list(row_uids)).items()}
 
 
 def match_by_title(row_values: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:

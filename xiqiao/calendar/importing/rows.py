@@ -18,6 +18,7 @@ from xiqiao.calendar.themes.queries import kind_finder, kinds, themes, usual_the
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
+from xiqiao.core.http.ids import code_for
 from xiqiao.core.text.characters import folded
 from xiqiao.files.store import digest_of
 from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict
@@ -42,8 +43,13 @@ TIME = "时间"
 
 
 def _uid_of(identity: str) -> str:
-    """Return the uid of an imported event. It is the same when its plan is imported again."""
+    """Return the uid of a row. It is the same when its plan is imported again."""
     return UID_PREFIX + digest_of(identity.encode())[:30]
+
+
+def event_uid(row_uid: str) -> str:
+    """Return the uid for the event of a row. It is in the address of the poster, so it depends on the secret key."""
+    return _uid_of(code_for("imported event", 0, row_uid))
 
 
 def drop_findings(row: Row, label: str) -> None:
