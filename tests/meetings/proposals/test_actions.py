@@ -157,3 +157,4 @@ def test_speeches_bare_titles_and_criticism_propose_nothing(start):
     for is_criticism, passages in ((False, ["由何炳坤负责"]), (True, [])):
         item.is_criticism = is_criticism
         assert [each.passage for each in Proposals(meeting).open] == passages
+    assert [each.passage for each in Proposals(meeting, with_criticism=True).open] == ["由何炳坤负责"]

@@ -57,6 +57,7 @@ def test_a_vote_in_the_text_must_be_entered_or_refused_and_a_task_need_not(conte
     meeting.sitting.items[0].text = "讨论修路，赞成8票。由罗耀祥负责。"
     assert missing(meeting) == "check:表决与原文不一致，待核对。"
     proposals = Proposals(meeting)
+    assert list(finalising_errors(meeting, proposals=proposals)) == [("表决与原文不一致，待核对。", "check")]
     proposals.refuse(proposals.open[0].key)
     assert missing(meeting) == ""
 

@@ -77,11 +77,15 @@ class Proposal:
 
 
 class Proposals:
-    """Proposals for one record: all votes and tasks in its open text that nobody has entered yet."""
+    """Proposals for one record: all votes and tasks in its open text that nobody has entered yet.
 
-    def __init__(self, meeting: Meeting) -> None:
+    `with_criticism` also reads the closed text, which no page may do.
+    """
+
+    def __init__(self, meeting: Meeting, *, with_criticism: bool | None = None) -> None:
         self.meeting = meeting
-        self.mentions = {mention.key: mention for mention in mentions_in(meeting)}
+        mentions = mentions_in(meeting, with_criticism=bool(with_criticism))
+        self.mentions = {mention.key: mention for mention in mentions}
         answers = db.session.scalars(select(ProposalAnswer).where(ProposalAnswer.meeting_id == meeting.id))
         self._answers = {answer.key: answer for answer in answers}
         self._adopt_former_answers()

@@ -34,7 +34,7 @@ class Workflow:
         self._meeting = meeting
         if self.shows_checks:
             self.roll_changes = "；".join(pending_roll_changes(meeting))
-            self.missing = list(finalising_errors(meeting, self.comparison))
+            self.missing = list(finalising_errors(meeting, comparison=self.comparison))
             late_hints = [self.late_entry_text] if self.late_entry_text else []
             self.hints = [*late_hints, *hints(meeting)]
         self.next_steps = list(next_steps(meeting)) if may_keep and meeting.is_settled and meeting.is_kept_here else []

@@ -37,10 +37,13 @@ def text_readings(meeting: Meeting) -> list[Any]:
     return [*items, pasted_text, *mentions_in(meeting)]
 
 
-def finalising_errors(meeting: Meeting, comparison: Comparison | None = None) -> Iterator[tuple[str, str]]:
+def finalising_errors(
+    meeting: Meeting, proposals: Proposals | None = None, *, comparison: Comparison | None = None
+) -> Iterator[tuple[str, str]]:
     """Yield a sentence for each gap, open question or difference that prevents 定稿, with its section of the page.
 
-    A page passes in the `comparison` that it has already made. No sentence quotes the text, which may be closed.
+    A caller passes in the `proposals` or the `comparison` that it already has. No sentence quotes the text, which may
+    be closed.
     """
     if not meeting.is_kept_here:
         if meeting.source is Source.BRIEF and (meeting.expected is None or meeting.present is None):
@@ -59,7 +62,7 @@ def finalising_errors(meeting: Meeting, comparison: Comparison | None = None) ->
             yield f"表决“{vote.subject}”以后到会情况改过，人数对不上。请更正这次表决，重新计算。", f"vote-{vote.id}"
     if reason := tally_contradiction(meeting):
         yield reason, "assessments"
-    if differences := (comparison or Comparison(meeting, Proposals(meeting))).open:
+    if differences := (comparison or Comparison(meeting, proposals or Proposals(meeting))).open:
         labels = "、".join(dict.fromkeys(difference.label for difference in differences))
         yield f"{labels}与原文不一致，待核对。", CHECK
 
