@@ -63,6 +63,8 @@ class AgendaLine:
     #: Names or number of the units, for display.
     units: str = ""
     cancelled_units: str = ""
+    #: Hall of the unit of `event`, or else of `own_event`, if the series leaves the place to each unit.
+    hall: str = ""
 
     @property
     def is_cancelled(self) -> bool:
@@ -75,7 +77,13 @@ class AgendaLine:
 
     @property
     def place_label(self) -> str:
-        return self.event.place_label if self.event else self.place or "地点各自定"
+        return (self.hall or self.event.place_label) if self.event else self.place or "地点各自定"
+
+    @property
+    def own_place_label(self) -> str:
+        """Return the place of the viewer's event in a gathered line, if it is not that of the line."""
+        place = (self.hall or self.own_event.place_label) if self.own_event else ""
+        return "" if place == self.place_label else place
 
     def start_text(self, on: date | None = None) -> str:
         """Return the start of the line as shown on one of its days, by default the first.

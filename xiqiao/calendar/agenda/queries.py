@@ -21,6 +21,7 @@ from xiqiao.calendar.agenda.criteria import (
 )
 from xiqiao.calendar.agenda.lines import AgendaLine, Circle
 from xiqiao.calendar.days.texts import last_evening, time_text
+from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import (
     PARTY_DAY,
@@ -54,8 +55,9 @@ GATHERED_LAYERS = {Scope.VILLAGE: (Layer.BRANCH,), Scope.TOWN: (Layer.BRANCH, La
 def lines(criteria: AgendaCriteria, limit: int | None = None) -> list[AgendaLine]:
     """Return the lines in the order of time, at most `limit`."""
     if criteria.scope is Scope.MINE:
-        events = db.session.scalars(_own_events(criteria.template, limit), criteria.viewer.parameters)
-        agenda = [_line_of_event(event) for event in events]
+        events = db.session.scalars(_own_events(criteria.template, limit), criteria.viewer.parameters).all()
+        halls = own_halls(events)
+        agenda = [_line_of_event(event, halls) for event in events]
     else:
         agenda = _gathered_lines(criteria)
     agenda.sort(key=lambda line: (line.day, line.starts_at, line.count > 1, line.title, line.event_id))
@@ -70,7 +72,7 @@ def _own_events(criteria: AgendaCriteria, limit: int | None) -> Select[Event]:
     return events.order_by(Event.day, Event.starts_at, Event.id).limit(limit)
 
 
-def _line_of_event(event: Event) -> AgendaLine:
+def _line_of_event(event: Event, halls: Mapping[int, str]) -> AgendaLine:
     return AgendaLine(
         day=event.day,
         starts_at=event.starts_at,
@@ -82,6 +84,7 @@ def _line_of_event(event: Event) -> AgendaLine:
         is_provisional=event.is_provisional,
         has_open_day=event.has_open_day,
         circle=Circle.INVITED if event.audience is Audience.INVITED else Circle.ALL,
+        hall=halls.get(event.id, ""),
     )
 
 
@@ -136,10 +139,11 @@ def _gathered_lines(criteria: AgendaCriteria) -> list[AgendaLine]:
         groups = [*groups, *db.session.execute(_groups(criteria.template), criteria.viewer.parameters)]
     event_ids = {group.first_id for group in groups} | set(own_event_ids.values())
     events = {event.id: event for event in db.session.scalars(_events_by_id(), {"ids": [*event_ids]})}
+    halls = own_halls(events.values())
     agenda = []
     for group in groups:
         keys = [getattr(group, key) for key in LINE_KEYS]
-        agenda.append(_line_of_group(group, events, own_id=own_event_ids.get((*keys, group.own_title))))
+        agenda.append(_line_of_group(group, events, halls, own_id=own_event_ids.get((*keys, group.own_title))))
     return agenda
 
 
@@ -264,14 +268,16 @@ def _own_events_with_keys(criteria: AgendaCriteria) -> Rows:
     )
 
 
-def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> AgendaLine:
+def _line_of_group(
+    group: Row[Any], events: Mapping[int, Event], halls: Mapping[int, str], own_id: int | None
+) -> AgendaLine:
     """Return the line for a row of `_groups`. `own_id` is the id of the viewer's event in it."""
     first_event = events[group.first_id]
     own_event = events.get(own_id) if own_id else None
     circle = Circle(group.circle)
     if group.event_count == 1:  # a group of one is that event
         return replace(
-            _line_of_event(first_event), series_id=group.common_series_id, own_event=own_event, circle=circle
+            _line_of_event(first_event, halls), series_id=group.common_series_id, own_event=own_event, circle=circle
         )
     # `group.ends_at` is set only if all events have the same time, so the first one can stand for them.
     is_long = first_event.is_whole_day or last_evening(first_event) > first_event.day
@@ -294,6 +300,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         circle=circle,
         units=_units_text(group.units, group.unit_count),
         cancelled_units=_units_text(group.cancelled_units, group.cancelled_unit_count),
+        hall=halls.get(own_event.id, "") if own_event else "",
     )
 
 

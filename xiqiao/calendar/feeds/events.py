@@ -6,10 +6,11 @@ from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Event, EventState
 
 
-def as_feed_event(event: Event, url: str = "") -> FeedEvent:
+def as_feed_event(event: Event, url: str = "", hall: str = "") -> FeedEvent:
     """Convert an event for calendar programs, without its participants and the contact's phone.
 
-    `url` is its public page, if it has one. An event without a fixed day is put on the last possible day.
+    `url` is its public page, if it has one. `hall` replaces its place. An event without a fixed day is put on the last
+    possible day.
     """
     day = event.last_day if event.has_open_day else event.day
     status = FeedStatus.TENTATIVE if event.is_provisional else FeedStatus.CONFIRMED
@@ -25,7 +26,7 @@ def as_feed_event(event: Event, url: str = "") -> FeedEvent:
         ends=event.last_day + timedelta(days=1) if event.is_whole_day else event.ends_at,
         sequence=event.sequence,
         status=status,
-        place=event.place_label,
+        place=hall or event.place_label,
         description=_description(event),
         contact=event.contact,
         categories=(event.theme.name, *(kind.name for kind in event.kinds)),

@@ -1,10 +1,13 @@
 """订阅: the page of a person's feeds, the addresses that calendar programs read, and the file of one event."""
 
+from collections.abc import Sequence
+
 from flask import Blueprint, Response, request
 from flask_login import current_user
 from wtforms import SelectField
 
 from xiqiao.calendar.announcements.views import poster_url, published_event
+from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.queries import units_at
 from xiqiao.calendar.feeds.actions import (
     Feed,
@@ -18,8 +21,8 @@ from xiqiao.calendar.feeds.actions import (
     revoke_feed,
 )
 from xiqiao.calendar.feeds.events import as_feed_event
-from xiqiao.calendar.feeds.ical import MEDIA_TYPE, render_event, render_feed, version_of
-from xiqiao.calendar.models import Theme
+from xiqiao.calendar.feeds.ical import MEDIA_TYPE, FeedEvent, render_event, render_feed, version_of
+from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.themes.queries import themes
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, require
@@ -46,7 +49,7 @@ def read(code: str) -> Response:
     feed = feed_by_code(code)
     if feed is None:
         return Response("没有找到\n", 404, content_type="text/plain; charset=utf-8")
-    events = [as_feed_event(event, poster_url(event)) for event in events_in(feed, today())]
+    events = _feed_events(events_in(feed, today()))
     version = version_of(feed.title, events)
     is_unchanged = request.if_none_match.contains_weak(version)
     content = b"" if is_unchanged else render_feed(feed.title, events)
@@ -58,8 +61,13 @@ def read(code: str) -> Response:
 @bp.get("/calendar/events/<int:event_id>/event.ics")
 def event_file(event_id: int) -> Response:
     event = published_event(event_id)
-    content = render_event(as_feed_event(event, poster_url(event)))
+    content = render_event(_feed_events([event])[0])
     return _response(content, digest_of(content), file_name=f"event-{event.id}.ics", inline=False)
+
+
+def _feed_events(events: Sequence[Event]) -> list[FeedEvent]:
+    halls = own_halls(events)
+    return [as_feed_event(event, poster_url(event), halls.get(event.id, "")) for event in events]
 
 
 def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> Response:

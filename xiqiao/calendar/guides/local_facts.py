@@ -4,13 +4,13 @@ A series that the town plans for all branches cannot name these. They are looked
 follow a changed 指引 or phone. What the branch entered for the event always comes first.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from sqlalchemy import Row, and_, bindparam, extract, select
 
+from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.guides.actions import MonthlyGuide
 from xiqiao.calendar.models import PARTY_DAY, Event, Kind
@@ -18,10 +18,6 @@ from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.text.phones import readable_phone
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Place, PlaceKind
-
-#: A series' place that means each unit's own hall: 各支部党群服务站.
-OWN_HALL = re.compile("各.*(服务站|服务中心|活动室|阵地)")
 
 
 @dataclass(frozen=True)
@@ -40,11 +36,12 @@ class LocalFacts:
 
 
 def local_facts(events: Sequence[Event]) -> dict[int, LocalFacts]:
-    """Return the facts by event id, in one query."""
+    """Return the facts by event id."""
     if not events:
         return {}
     rows = {row.id: row for row in db.session.execute(_facts(), {"ids": [event.id for event in events]})}
-    return {event.id: _facts_of(event, rows[event.id]) for event in events}
+    halls = own_halls(events)
+    return {event.id: _facts_of(event, rows[event.id], halls.get(event.id, "")) for event in events}
 
 
 def local_facts_of(event: Event) -> LocalFacts:
@@ -53,7 +50,7 @@ def local_facts_of(event: Event) -> LocalFacts:
 
 def local_place_label(event: Event) -> str:
     """Return the place of an event, with the unit's own hall for 各支部党群服务站."""
-    return local_facts_of(event).hall or event.place_label
+    return own_halls([event]).get(event.id, event.place_label)
 
 
 @built_once
@@ -63,22 +60,13 @@ def _facts() -> Rows:
         MonthlyGuide.month == extract("month", Event.day),
         MonthlyGuide.published_at.is_not(None),
     )
-    hall = select(Place.name).where(
-        Place.unit_id == Event.unit_id,
-        Place.kind.in_((PlaceKind.SERVICE_CENTRE, PlaceKind.SERVICE_STATION)),
-        Place.opened_on.is_(None) | (Place.opened_on <= Event.day),
-        Place.closed_on.is_(None) | (Place.closed_on >= Event.day),
-    )
     return (
         select(
             Event.id,
             Event.kinds.any(Kind.key == PARTY_DAY).label("is_party_day"),
             MonthlyGuide.topic,
-            hall.order_by(Place.id).limit(1).scalar_subquery().label("hall"),
             Unit.short_name,
             Unit.phone,
-            Series.place_id,
-            Series.place_words,
             Series.contact,
             Series.contact_phone,
         )
@@ -89,10 +77,8 @@ def _facts() -> Rows:
     )
 
 
-def _facts_of(event: Event, row: Row[Any]) -> LocalFacts:
+def _facts_of(event: Event, row: Row[Any], hall: str) -> LocalFacts:
     """Return the facts of an event. The row has the values of its series only if another unit planned that."""
-    has_place_of_series = event.place_words == row.place_words and not (event.place_id or row.place_id)
-    means_own_hall = OWN_HALL.fullmatch(event.place_words) or not (event.place_words or event.online or event.route_id)
     contact = event.contact
     phone = event.contact_phone
     if row.phone and (contact, phone) == (row.contact, row.contact_phone):
@@ -104,7 +90,7 @@ def _facts_of(event: Event, row: Row[Any]) -> LocalFacts:
     return LocalFacts(
         is_party_day=row.is_party_day,
         topic=(row.topic or "") if row.is_party_day else "",
-        hall=(row.hall or "") if has_place_of_series and means_own_hall else "",
+        hall=hall,
         contact=contact,
         phone=phone,
     )

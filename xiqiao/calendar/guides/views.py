@@ -5,6 +5,7 @@ from typing import Any
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
+from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.guides.actions import (
     MonthlyGuide,
     all_guides,
@@ -52,6 +53,7 @@ class GuideForm(EditForm):
 
 bp = Blueprint("guide", __name__, url_prefix="/calendar/guides")
 bp.add_app_template_global(local_facts_of)
+bp.add_app_template_global(own_halls)
 
 
 @bp.get("")
