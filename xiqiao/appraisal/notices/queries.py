@@ -115,7 +115,9 @@ def notice_periods(round_id: int, station_id: int | None = None) -> Iterator[tup
 
 def last_objection_day(round_id: int) -> date | None:
     """Return the last day of the notice or of its amendments; None if there is no notice."""
-    return max((until for _, until in notice_periods(round_id)), default=None)
+    notice = select(Publication.until).filter_by(round_id=round_id, kind=PublicationKind.NOTICE, step=Stage.NOTICE)
+    amendments = select(Amendment.until).where(Amendment.round_id == round_id, Amendment.published_at.is_not(None))
+    return max(filter(None, db.session.scalars(notice.union_all(amendments))), default=None)
 
 
 def published_notice_end(round_id: int) -> date | None:
