@@ -1,4 +1,4 @@
-"""Pages for marks that a device could not send: the import of their file, and the service worker that stores them."""
+"""Import of a file with marks that a device could not send, and the address of the former service worker."""
 
 from flask import Blueprint, Response, current_app, make_response
 from flask_login import current_user
@@ -31,7 +31,7 @@ def upload() -> Response:
 @marks_file.get("/worker.js")
 @public
 def worker() -> Response:
-    """Send the service worker, which controls /sheets and all pages below."""
+    """Send a service worker that removes the one of earlier releases. Phones also ask here if the server answers."""
     response = make_response(current_app.extensions["assets"]["worker.js"])
     response.mimetype = "text/javascript"
     response.headers["Service-Worker-Allowed"] = "/sheets"
