@@ -22,7 +22,7 @@ from itertools import count
 from statistics import median
 from typing import Any
 
-from sqlalchemy import Engine, event, select
+from sqlalchemy import Engine, event, func, select
 from werkzeug.test import Client, TestResponse
 
 from bench.crowd import new_cards, newcomers
@@ -168,6 +168,8 @@ def costs(app: Intranet) -> list[Cost]:
         own = select(Meeting).join(Unit).where(Unit.short_name == "东一").order_by(Meeting.day.desc())
         final_id = db.session.scalars(own.where(Meeting.state == MeetingState.FINAL)).first().id
         autosave, mark = an_autosave(visitors[CLERK], tokens[CLERK], own), a_mark(visitors[JUDGE], tokens[JUDGE])
+        by_size = select(Station.round_id).group_by(Station.round_id).order_by(func.count().desc())
+        largest_round = db.session.scalar(by_size.limit(1))
         cards, stranger = new_cards(VISITS), app.test_client()
         rows = [
             Cost("plain Flask page, 50 rows", lambda: yardstick.get("/")),
@@ -183,6 +185,7 @@ def costs(app: Intranet) -> list[Cost]:
             Cost("应开会议 of the town", opened(OFFICE, f"/duties/{town}"), 48, 10),
             Cost("the town's year", opened(OFFICE, f"/meetings/books/{town}"), 68, 19),
             Cost("现有星级", opened(OFFICE, "/stars"), 48, 18),
+            Cost("a round's result", opened(OFFICE, f"/rounds/{largest_round}/results"), 31, 14),
             Cost("a final record", opened(CLERK, f"/meetings/{final_id}"), 10, 22),
             Cost("calendar, list of the town", opened(OFFICE, "/calendar?scope=town"), 15, 12),
             Cost("calendar, month of the town", opened(OFFICE, "/calendar/month?scope=town"), 17, 10),
