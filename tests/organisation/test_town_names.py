@@ -60,3 +60,14 @@ def test_a_contact_that_the_office_wrote_stays_as_written(person):
 def test_papers_from_before_the_town_became_a_street_keep_their_words(context):
     become_a_street(since=ago(1), basis="撤镇设街道")
     assert [town_wording("上级党委", day) for day in (date(2020, 1, 1), today())] == ["上级党委", "上级党工委"]
+
+
+def test_the_form_and_the_figures_of_a_street_name_its_committee(visitor, in_db):
+    in_db(become_a_street)
+    town_id, community_id = in_db(lambda: (unit("白沙街道").id, unit("樵园社区").id))
+    office = visitor("lin")
+    form = office.open(f"/units/{town_id}/edit")
+    assert ("（街道党工委）" in form, "党委" in form.words) == (True, False)
+    figures = office.open(f"/units/{town_id}/figures")
+    assert ("街道党工委" in figures, "镇党委" in figures) == (True, False)
+    assert "党工委" not in office.open(f"/units/{community_id}/edit"), "a community keeps its 党委"

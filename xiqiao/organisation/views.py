@@ -13,6 +13,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import (
     ChosenField,
     DayField,
+    choices,
     enum_field,
     field_of,
     label_of,
@@ -27,6 +28,7 @@ from xiqiao.organisation.actions import create_unit, edit_unit, move_unit, refus
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.policy import kinds_to_found
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.organisation.unit_choice import back_to, offer_units, unit_or_404
 
 BASIS_HINT = "批复或会议，例如：组字〔2026〕12号"
@@ -127,6 +129,8 @@ def edit(unit_id: int) -> Response:
     unit = editable_unit(unit_id)
     form = ChangeForm.drawn(unit)
     form.offer_forms([unit.kind])
+    if unit.kind is UnitKind.TOWN:
+        form.form.choices = choices((possible.value, town_wording(possible.label)) for possible in FORMS[unit.kind])
     return ask(
         form,
         lambda: edit_unit(
@@ -147,7 +151,7 @@ def edit(unit_id: int) -> Response:
         back_to(unit),
         record=unit,
         heading="变更单位",
-        intro=f"{unit.name}（{unit.kind.label}）",
+        intro=f"{unit.name}（{town_wording(unit.kind.label)}）",
         draft=f"unit:{unit.id}",
     )
 
