@@ -102,3 +102,9 @@ def test_attendance_that_is_not_marked_is_refused_once_by_the_action(visitor, be
     feng = visitor("feng")
     assert "没有登记到会情况" not in feng.open(url())
     assert take(feng, status=422, method="hands", in_favour=1).html.count("没有登记到会情况") == 1
+
+
+def test_the_numbers_of_ballots_say_when_they_are_needed(feng):
+    form = feng.open(url("election"))
+    assert all(f"{label} 票数合计少于实到人数时必填" in form.words for label in ("发出选票", "收回选票"))
+    assert "要填发出和收回的票数" in take(feng, "election", 422, seats=1, candidates="梁甲 6")

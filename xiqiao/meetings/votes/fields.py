@@ -70,7 +70,7 @@ class CandidatesField(ParsedField):
         return "\n".join(map(str, value))
 
 
-def figure(label: str, *, required_text: str = "", default: int | None = None) -> IntegerField:
+def figure(label: str, *, required_text: str = "", default: int | None = None, hint: str = "") -> IntegerField:
     """Return a field for a count. It is required only if `required_text`, the error for an empty field, is given."""
     is_filled = not_blank(required_text) if required_text else Optional()
-    return IntegerField(label, [is_filled, FIGURE_LIMITS], default=default)
+    return IntegerField(label, [is_filled, FIGURE_LIMITS], default=default, description=hint)
