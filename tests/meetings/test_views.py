@@ -85,7 +85,7 @@ def test_a_recorder_begins_records_of_her_own_units_and_is_offered_no_other_vill
     feng = visitor("feng")
     assert "西一" not in feng.open("/meetings/new")
     assert "樵西村" not in visitor("wen").open("/meetings/new")
-    assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
+    assert "选择会议单位" in feng.open("/meetings/new?choose=y")
     for path in ("new", "briefs/new"):
         feng.open(f"/meetings/{path}?unit={unit_id(in_db, '东二')}", status=403)
 
@@ -142,7 +142,7 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
     page, assembly = feng.open(action), kind_id(in_db, "members_meeting")
     asked = feng.submit(page, action, status=422, **new_fields(kind))
     assert "党小组会由党小组开，请选择是哪个党小组" in asked
-    assert "哪个党小组" in feng.submit(asked, action, status=422, group=group, starts="半夜")
+    assert 'name="group"' in feng.submit(asked, action, status=422, group=group, starts="半夜").html
     assert "不选党小组" in feng.submit(asked, action, status=422, group=group, kinds=assembly)
     beside = unit_id(in_db, "东二")
     for chosen, holders in (
@@ -159,7 +159,7 @@ def test_a_meeting_of_a_group_that_is_begun_from_its_event_is_asked_whose_it_is(
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
-    assert "哪个党小组" in feng.open(answer.location)
+    assert 'name="group"' in feng.open(answer.location).html
 
 
 def test_the_only_group_of_a_branch_need_not_be_chosen(visitor, in_db):

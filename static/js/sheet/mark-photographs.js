@@ -59,8 +59,8 @@
 
     function item(record) {
       var again = xiqiao.button('重新上传', function () { xiqiao.queue.again(record); });
-      var drop = xiqiao.button('去掉', function () { photographs.remove([record.key]).then(function () { xiqiao.queue.tell(); }); });
-      drop.setAttribute('aria-label', '去掉没有上传的照片：' + record.title);
+      var drop = xiqiao.button('删除', function () { photographs.remove([record.key]).then(function () { xiqiao.queue.tell(); }); });
+      drop.setAttribute('aria-label', '删除未上传的照片：' + record.title);
       return make('span', {}, (record.small ? [make('img', { src: record.small, alt: '' })] : [])
         .concat(record.state === 'refused' ? [' ' + record.refusal + ' ', again, ' '] : [' 待上传 ']).concat([drop]));
     }

@@ -30,7 +30,7 @@
       var judges = count('[name=judges]:checked') + Array.prototype.filter.call(
         form.querySelectorAll('[data-guest] input'), function (name) { return name.value.trim(); }).length;
       var least = Number(form.getAttribute('data-least'));
-      var missing = [open && open + ' 项没说清'];
+      var missing = [open && open + ' 项待确认'];
       if (!applies.checked) missing.push(!stations && '站点', judges < least && (judges ? '评委 ' + (least - judges) + ' 名' : '评委'));
       missing = missing.filter(Boolean);
       Array.prototype.forEach.call(form.querySelectorAll('[data-applies]'), function (part) {

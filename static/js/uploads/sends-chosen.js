@@ -40,9 +40,9 @@
 
     function line(name, drop) {
       var said = xiqiao.make('span', { role: 'status' });
-      var button = xiqiao.button('去掉', drop);
+      var button = xiqiao.button('删除', drop);
       var item = xiqiao.make('li', { 'data-photograph': '' }, [name + ' ', said, ' ', button]);
-      button.setAttribute('aria-label', '去掉照片：' + name);
+      button.setAttribute('aria-label', '删除照片：' + name);
       list.appendChild(item);
       return { element: item, say: function (words) { said.textContent = words; } };
     }

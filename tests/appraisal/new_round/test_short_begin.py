@@ -63,7 +63,7 @@ def test_open_wording_is_answered_by_a_button_and_points_are_scaled_to_a_hundred
     unclear = [2, "卫生", "安全卫生", "环境整洁", 20], [3, "卫生", "满意度", "随机访问5名群众。", 50]
     place = table_sent(lin, *TABLE[:3], *unclear)
     page = lin.open(place)
-    assert "这 2 项表上没说清" in page
+    assert "待确认的指标（2）" in page
     assert page.form(place)["fields"]["answer_4"] == "0", "free scoring needs no press"
     page = lin.submit(page, place, status=422, answer_5="1", **ticks)
     assert "全表加起来是 <b>80 分</b>" in page

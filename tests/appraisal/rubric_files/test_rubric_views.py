@@ -38,7 +38,7 @@ def test_kinds_and_points_that_the_table_leaves_open_are_asked_before_a_version_
     assert "待填写的分值" in lin.open(DRAFT)
     assert "请填写数字" in lin.fill_in(DRAFT, status=422, most_4="很多")
     response = lin.fill_in(DRAFT, status=422, most_4="10", title_2="门牌标识")
-    assert "这 1 项表上没说清" in lin.open(DRAFT)
+    assert "待确认的指标（1）" in lin.open(DRAFT)
     assert "应当正好 100" in lin.submit(response, DRAFT, status=422, kind_3="manual")
     assert "打开页面之后改过" in lin.submit(response, DRAFT, kind_3="manual", most_3="60", version="0")
     made = lin.open(lin.submit(response, DRAFT, kind_3="manual", most_3="60").location)

@@ -74,14 +74,14 @@ def test_a_photograph_is_for_those_who_read_one_of_its_records(feng, visitor, be
 def test_a_removed_photograph_is_put_back_with_its_caption_within_a_day(feng, in_db):
     add(feng, "red", "green")
     feng.post(WORDS, **{"words-1": "清理水圳"})
-    assert "去掉了 red.jpg" in feng.post(WORDS, htmx=True, remove=1)
+    assert "已删除 red.jpg" in feng.post(WORDS, htmx=True, remove=1)
     restored = feng.post(WORDS, htmx=True, **{"put-back": "y"})
-    assert ("清理水圳" in restored, "去掉了" in restored) == (True, False)
+    assert ("清理水圳" in restored, "已删除 " in restored) == (True, False)
     feng.post(WORDS, remove=1)
     for hours in (23, 25):
         with in_db:
             db.session.execute(update(RememberedAct).values(at=now() - timedelta(hours=hours)))
-        assert ("去掉了" in feng.open(MINUTES)) is (hours < 24)
+        assert ("已删除 " in feng.open(MINUTES)) is (hours < 24)
 
 
 def test_a_photograph_that_was_uploaded_again_is_not_put_back(feng, in_db):

@@ -77,7 +77,7 @@ def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in
     for action, step, order in (("3/move", "up", "一三二"), ("1/move", "down", "三一二"), ("2/removal", "", "三一")):
         assert feng.submit(page, f"{FILES}/{action}", step=step).location == FILES
         assert in_db(lambda: "".join(each.file.name[0] for each in loaded(1).files)) == order
-    assert "去掉了 一.jpg" in feng.submit(page, f"{FILES}/1/removal", htmx=True)
+    assert "已删除 一.jpg" in feng.submit(page, f"{FILES}/1/removal", htmx=True)
     feng.open(f"{FILES}/1", status=404)
     assert in_db(lambda: last_removal(loaded(other))) is None
     assert "共 2 个附件" in feng.post(f"{FILES}/putting-back", htmx=True)

@@ -60,7 +60,7 @@ def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor,
     key = in_db(enabled)
     liang, village = visitor("liang"), unit_id(in_db, "樵东村")
     page = liang.open(f"/meetings/books/{village}?year={YEAR}")
-    assert ("2 个支部还没有报送" in page, f"/meetings/books/{key}?year={YEAR}" in page) == (True, True)
+    assert ("2 个支部未报送" in page, f"/meetings/books/{key}?year={YEAR}" in page) == (True, True)
     page = liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
     assert page.html.index(">东一") < page.html.index(">东二")
     assert f"请以下支部报送{YEAR}年支部工作手册：东一、东二。" in page

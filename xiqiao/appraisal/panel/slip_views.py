@@ -61,7 +61,7 @@ def add(round_id: int) -> Response:
         appoint,
         lambda judge: f"已聘请 {judge.name}。请打印评委条交给本人。",
         (url_for("judge_slip.show", round_id=round_id), "评委条"),
-        heading="加没有账号的评委",
+        heading="添加无账号的评委",
         submit="聘请",
     )
 

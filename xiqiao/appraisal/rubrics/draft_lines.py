@@ -64,8 +64,8 @@ class DraftLine:
 
     @property
     def marking_text(self) -> str:
-        """Describe how the line is marked, also if that is unclear (没说清) or not the task of the judges."""
-        text = "没说清" if self.kind is None or self.is_unclear else marking_text(self.kind, self.scale)
+        """Describe how the line is marked, also if that is unclear (待确认) or not the task of the judges."""
+        text = "待确认" if self.kind is None or self.is_unclear else marking_text(self.kind, self.scale)
         return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
 
     @property

@@ -54,13 +54,13 @@ class LectureForm(DayForm):
     """Request for a lecture. Only people who plan for several units choose the unit."""
 
     topic = SelectField("讲师和课题", [not_blank("请选择讲师和课题。")])
-    day = PickedDayField("哪天", [not_blank("请填写日期。")])
+    day = PickedDayField("日期", [not_blank("请填写日期。")])
     is_off = DayQuestionsForm.is_off
-    starts = ClockField("几点开始", [not_blank("请填写开始时间。")], description="例如 14:30")
-    place_words = text_field("在哪里讲", 60, "请写明在哪里讲。")
-    unit_id = SelectField("哪个单位听课", coerce=int)
+    starts = ClockField("开始时间", [not_blank("请填写开始时间。")], description="例如 14:30")
+    place_words = text_field("讲课地点", 60, "请写明讲课地点。")
+    unit_id = SelectField("听课单位", coerce=int)
     guest = field_of(Event.guest)
-    ends = ClockField("几点结束", [Optional()], description="不填按两小时", start_field="starts")
+    ends = ClockField("结束时间", [Optional()], description="不填按两小时", start_field="starts")
     content = text_field("说明", 500, hint="讲师和听课的人都看得到，例如：初二学生 120 人；有投影", rows=3)
     contact = PlannedForm.contact
     contact_phone = PlannedForm.contact_phone

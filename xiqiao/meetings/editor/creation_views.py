@@ -190,7 +190,7 @@ def new() -> Response:
         if len(units) != 1 and event is None:
             all_units = units_to_plan_for(viewer_of(current_user))
             back = url_for("meeting.index"), "会议记录"
-            return units_page(heading="记录哪个单位的会议", units=all_units, endpoint="meeting.new", back=back)
+            return units_page(heading="选择会议单位", units=all_units, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
     # A form that was sent to an address without a unit may name any unit of the person.
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)

@@ -14,7 +14,7 @@ from xiqiao.meetings.views import bp
 
 
 class OtherUnitForm(Form):
-    unit_id = ChosenField("哪个单位开的会", coerce=int)
+    unit_id = ChosenField("会议单位", coerce=int)
 
 
 @bp.route("/<int:meeting_id>/unit", methods=["GET", "POST"])

@@ -106,7 +106,7 @@ def _choose_unit() -> Response:
         return go("external_brief.new", unit=units[0].id)
     uses_history = True  # the link goes back in the browser where it can
     return units_page(
-        heading="登记哪个单位的纸质记录",
+        heading="选择纸质记录的单位",
         units=units,
         endpoint="external_brief.new",
         back=(url_for("duty.index"), "应开会议", uses_history),

@@ -48,7 +48,7 @@ def kinds_field(hint: str = "", *, with_former: bool = False) -> TicksField:
 
 def party_group_field() -> TicksField:
     """Make the field for 党小组. `offer_groups` fills its choices."""
-    return TicksField("哪个党小组", coerce=int, description="支部开的会不选", validate_choice=False)
+    return TicksField("党小组", coerce=int, description="支部开的会不选", validate_choice=False)
 
 
 def offer_groups(form: Form, units: Sequence[Unit]) -> None:

@@ -59,7 +59,7 @@ class TaskNoteForm(Form):
     """Form for a note on progress, for closing and for reopening; each has its button."""
 
     text = text_field("情况", 300, "请写明情况。", rows=4)
-    done_on = DayField("哪天办结", [Optional()], is_past=True, description="不是今天办结的才填，例如 12月20日")
+    done_on = DayField("办结日期", [Optional()], is_past=True, description="不是今天办结的才填，例如 12月20日")
     due_on = DayField("延期到", [Optional()], is_planned=True, description="改期限的才填，在上面写明原因")
 
 
@@ -70,7 +70,7 @@ class TaskClosingForm(TaskNoteForm):
 
 
 class HandOnForm(Form):
-    owner_name = text_field("改由谁办理", 40, "请填写由谁办理。", hint="几个人用顿号隔开", autocomplete="off")
+    owner_name = text_field("新责任人", 40, "请填写由谁办理。", hint="几个人用顿号隔开", autocomplete="off")
     since = DayField("从哪天起", [Optional()], is_past=True, description="不填就是今天")
     reason = text_field("原因", 200, "请写明原因。", hint="例如：工作调动")
 
