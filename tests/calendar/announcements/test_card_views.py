@@ -55,7 +55,8 @@ def test_a_card_lists_ninety_days_and_what_is_cancelled_after_tomorrow_only_amon
     put_off(published(title="第9天"), soon(9))
     page = nobody.open(card)
     parts = [re.findall(r"<b>第(.+?)天", part) for part in re.split("<h2>最近变更|<h2>以后", page.html)]
-    assert (parts, "/reply" in page) == ([["0", "1"], ["2", "9"], ["90"]], False)
+    assert (parts, "/reply" in page) == ([["0"], ["1", "2", "9"], ["90"]], False)
+    assert re.findall(r"with-actions.*?<b>第(.+?)天", page.html.replace(">\n", ">")) == ["0", "1", "9", "90"]
     assert re.findall(f"(今天 )?{short_day(soon(-2))}开始", page.html) == ["今天 "], "what lasts for days stands once"
     page = nobody.open(f"{card}/events/{off.id}")
     assert ("原因：台风" in page, "/reply" in page) == (True, False)
