@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import Select, bindparam, or_, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.accounts.models import Account
@@ -28,6 +28,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 from xiqiao.core.roles import OFFICE
+from xiqiao.core.storage.statements import built_once
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.organisation.data_sources import source_label
 
@@ -95,28 +96,40 @@ def shared_lines(round_: Round) -> list[SharedLine]:
     return lines
 
 
+#: Account ids of the judges who are recused at a station.
+RECUSED_ACCOUNTS = (
+    select(Judge.account_id)
+    .join(Recusal, Recusal.judge_id == Judge.id)
+    .where(Recusal.station_id == bindparam("station"), Recusal.state == RecusalState.UPHELD)
+)
+
+
 def recused_accounts(station: Station) -> Select[int]:
     """Return the query for the account ids of judges who are recused at the station."""
-    query = select(Judge.account_id).join(Recusal, Recusal.judge_id == Judge.id)
-    return query.where(Recusal.station_id == station.id, Recusal.state == RecusalState.UPHELD)
+    return RECUSED_ACCOUNTS.params(station=station.id)
 
 
 def refuse_recused(station: Station, by: Person) -> None:
     """Refuse a judge who is recused at the station."""
-    if by.id in db.session.scalars(recused_accounts(station)).all():
+    if by.id in db.session.scalars(RECUSED_ACCOUNTS, {"station": station.id}).all():
         raise RuleBroken(f"您在{station.name}回避，不能采集和更正。")
 
 
 def other_collectors(station: Station, by: Person, on: date) -> list[str]:
     """Return the names of people who may be the second collector: judges and the office, unless recused."""
-    judges = select(Judge.account_id).where(Judge.round_id == station.round_id, Judge.left_at.is_(None))
+    return list(db.session.scalars(_collectors(on), {"round": station.round_id, "station": station.id, "by": by.id}))
+
+
+@built_once
+def _collectors(on: date) -> Select[str]:
+    judges = select(Judge.account_id).where(Judge.round_id == bindparam("round"), Judge.left_at.is_(None))
     query = select(Account.name).where(
         or_(Account.id.in_(judges), Account.id.in_(role_holders(OFFICE, on))),
-        Account.id.not_in(recused_accounts(station)),
-        Account.id != by.id,
+        Account.id.not_in(RECUSED_ACCOUNTS),
+        Account.id != bindparam("by"),
         Account.disabled_at.is_(None),
     )
-    return list(db.session.scalars(query.order_by(Account.name_pinyin, Account.id)))
+    return query.order_by(Account.name_pinyin, Account.id)
 
 
 def refuse_lone_collector(second_name: str, station: Station, *, by: Person, at: datetime) -> None:
