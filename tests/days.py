@@ -1,7 +1,8 @@
 """Days counted from today."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
+from xiqiao.core import clock
 from xiqiao.core.clock import today
 
 
@@ -11,3 +12,14 @@ def ago(days: int) -> date:
 
 def soon(days: int = 20) -> date:
     return today() + timedelta(days)
+
+
+def stop_clock(monkeypatch, moment: datetime) -> None:
+    """Let the program's clock stand still at this moment. Files, locks and browsers keep the real time."""
+
+    class Stopped(datetime):
+        @classmethod
+        def now(cls, tz=None):
+            return moment.astimezone(tz)
+
+    monkeypatch.setattr(clock, "datetime", Stopped)

@@ -19,6 +19,7 @@ from werkzeug.exceptions import HTTPException
 from werkzeug.routing import RequestRedirect
 
 from tests import engines
+from tests.days import stop_clock
 from tests.imports.staged import post_file, read
 from tests.visitor import Visitor
 from xiqiao.core import clock
@@ -36,18 +37,10 @@ EXCLUDED = ("system.show", "me.second_factor")
 MOST = 60
 
 
-class FixedDateTime(datetime):
-    """A clock that stands still."""
-
-    @classmethod
-    def now(cls, tz=None):
-        return datetime(2026, 6, 17, 2, 0, tzinfo=UTC).astimezone(tz)
-
-
 @pytest.fixture
 def demonstration():
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(clock, "datetime", FixedDateTime)
+        stop_clock(patch, datetime(2026, 6, 17, 2, 0, tzinfo=UTC))
         patch.setattr(secrets, "SystemRandom", lambda: Random(0))  # letters of judges
         with engines.running(engines.new_settings()) as app:
             with app.app_context():

@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
@@ -17,27 +18,40 @@ from xiqiao.demo.meetings import RecordHistory, make_meetings
 from xiqiao.demo.outreach import make_outreach
 from xiqiao.demo.random_township import make_township
 from xiqiao.demo.resources import make_resources
+from xiqiao.demo.story.township import tell_story
 from xiqiao.demo.township import CAST, PASSWORD, make_cast
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search.index import indexed_at_once
 from xiqiao.operations.installation import add_installation
 
-__all__ = ["CAST", "PASSWORD", "add_work", "install"]
+__all__ = ["CAST", "PASSWORD", "add_work", "begin_story", "install"]
 
 
-def install(at: datetime, *, size: int | None = None) -> None:
-    """Fill a new database with the demonstration, and commit.
+def begin_story(at: datetime) -> None:
+    """Fill a new database with the cast of the default demonstration, and commit. `add_work` tells the rest."""
+    _install_cast(at, is_for_any_day=True)
+    db.session.commit()
 
-    `size` is the option SIZE of `make run`. With None, meetings, matters and rounds are left to a later `add_work`.
-    With 0 they are made at once, with the records of a few weeks. A higher number first adds that many townships of
-    about 300 branches and 6,000 members each, and makes the records of years and a large round.
-    """
+
+def _install_cast(at: datetime, *, is_for_any_day: bool = False) -> dict[str, Account]:
+    """Make units, people and places. Return the accounts by login."""
     add_installation(demo=True, at=at)
     progress.info("单位和人员")
     people = make_cast(at)
-    make_members(people, at)
+    make_members(people, at, is_for_any_day=is_for_any_day)
     progress.info("阵地和线路")
     make_resources(people, local(at).date())
+    return people
+
+
+def install(at: datetime, *, size: int | None = None) -> None:
+    """Fill a new database with samples of every state and of rare cases, and commit.
+
+    `size` is the option SIZE of `make run`. With 0 there are the records of a few weeks, and a round in each stage. A
+    higher number first adds that many townships of about 300 branches and 6,000 members each, and makes the records
+    of years and a large round. With None there is only the cast and its calendar; `add_work` can add the rest.
+    """
+    people = _install_cast(at)
     for number in range(size or 0):
         make_township(number, at)
     progress.info("日历")
@@ -61,11 +75,15 @@ def _make_work(people: dict[str, Account], at: datetime, history: RecordHistory)
 
 
 def add_work(at: datetime) -> bool:
-    """Make the meetings, matters and rounds of the demonstration, if they are missing.
+    """Make what is missing after `begin_story` or `install`, and commit. Return whether anything was made.
 
-    Return whether anything was made. The function commits twice, so a call after an interruption makes only the rest.
+    A call after an interruption makes only the rest.
     """
     people = {account.login: account for account in db.session.scalars(select(Account))}
+    if db.session.scalar(select(Event.id).limit(1)) is None:
+        tell_story(people, at)
+        db.session.commit()
+        return True
     lacks_work = db.session.scalar(select(Meeting.id).limit(1)) is None
     if lacks_work:
         _make_work(people, at, RecordHistory.HALF_A_YEAR)

@@ -251,19 +251,19 @@ def make_lessons(people: dict[str, Account]) -> None:
         )
 
 
-def request_lecture(people: dict[str, Account], at: datetime) -> None:
+def request_lecture(people: dict[str, Account], at: datetime, days_ahead: int = 16) -> None:
     """Let a branch ask for a lecturer, who has not answered yet."""
     maker = CalendarMaker(people, at)
     lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name == "何炳坤")).one()
-    plan = replace(maker.plan("村里的变化我看见", maker.today + timedelta(days=16)), lecturer=lecturer)
+    plan = replace(maker.plan("村里的变化我看见", maker.today + timedelta(days=days_ahead)), lecturer=lecturer)
     ask_lecturer(plan, drawn_from=None, by=people["jie"], at=at)
 
 
-def call_for_artworks(people: dict[str, Account], at: datetime) -> None:
+def call_for_artworks(people: dict[str, Account], at: datetime, days_ahead: int = 24) -> None:
     """Publish a 作品征集 with one chosen artwork."""
     maker = CalendarMaker(people, at)
-    until = maker.today + timedelta(days=17)
-    event = maker.publish("樵山诗联征集和朗诵会", until + timedelta(days=7), artworks_until=until)
+    day = maker.today + timedelta(days=days_ahead)
+    event = maker.publish("樵山诗联征集和朗诵会", day, artworks_until=day - timedelta(days=7))
     artwork = send_artwork(
         event,
         artwork=None,

@@ -5,7 +5,7 @@ from typing import Any
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local
-from xiqiao.core.dates import PartialDate
+from xiqiao.core.dates import PartialDate, later
 from xiqiao.demo.material import rows_of
 from xiqiao.demo.township import units_by_short_name
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
@@ -21,16 +21,22 @@ from xiqiao.organisation.terms import begin_term
 #: Documents that the entries cite: an approval of the town for posts and terms, and the roster for enrolments.
 BASIS = "西樵委〔2026〕5号"
 ROSTER = "演示名册"
-#: Day of the last 换届. Like the other days here it is fixed, so the demonstration needs a clock after them.
+#: Day of the last 换届.
 ELECTED_ON = date(2026, 3, 1)
+#: Month as of which the days in this module are written. The story moves them along with today.
+WRITTEN_FOR = date(2026, 11, 1)
+PROBATIONER = "麦小苗"
+SPRING_VISIT = "春节前慰问老党员"
 
 
-def make_members(accounts: dict[str, Account], at: datetime) -> None:
+def make_members(accounts: dict[str, Account], at: datetime, *, is_for_any_day: bool = False) -> None:
     """Enter the members of the cast's branches, with their groups, posts, terms and special cases.
 
     The branches have duties from the start of this year. A functional branch (功能型) is added for 双报到.
+    With `is_for_any_day`, the days from which deadlines run follow today, and nothing names a season.
     """
     today = local(at).date()
+    months_later = (today.year - WRITTEN_FOR.year) * 12 + today.month - WRITTEN_FOR.month if is_for_any_day else 0
     units = units_by_short_name()
     for unit in units.values():
         unit.enabled_on = date(today.year, 1, 1) if unit.is_branch else None
@@ -47,16 +53,21 @@ def make_members(accounts: dict[str, Account], at: datetime) -> None:
     )
     members = dict[str, Member]()
     for row in rows_of("members"):
+        if row["name"] == PROBATIONER:
+            row["joined"] = later(date.fromisoformat(row["joined"]), months=months_later).isoformat()
         member = enrol(row, units, at)
         members[row["name"]] = member
         if "login" in row:
             accounts[row["login"]].member_id = member.id
+    elected_on = later(ELECTED_ON, months=months_later)
     for row in rows_of("posts"):
         member = members[row["name"]]
-        take_post(member, units[row["unit"]], PostKind(row["kind"]), since=ELECTED_ON, basis=BASIS, by=None)
-    for short_name, began_on in (("东一", ELECTED_ON), ("西一", ELECTED_ON), ("机关一支部", date(2024, 2, 20))):
+        take_post(member, units[row["unit"]], PostKind(row["kind"]), since=elected_on, basis=BASIS, by=None)
+    organ_elected_on = elected_on if is_for_any_day else date(2024, 2, 20)
+    for short_name, began_on in (("东一", elected_on), ("西一", elected_on), ("机关一支部", organ_elected_on)):
         begin_term(units[short_name], began_on=began_on, due_on=None, basis=BASIS, by=None)
-    enter_facts(members, units, visitor=accounts["lin"], at=at)
+    purpose = "看望卧床的老党员" if is_for_any_day else SPRING_VISIT
+    enter_facts(members, units, visitor=accounts["lin"], at=at, months_later=months_later, purpose=purpose)
 
 
 def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
@@ -78,13 +89,24 @@ def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
     )
 
 
-def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: Account, at: datetime) -> None:
-    """Enter special cases of membership, such as being away or on probation, and plan a visit."""
+def enter_facts(
+    members: dict[str, Member],
+    units: dict[str, Unit],
+    *,
+    visitor: Account,
+    at: datetime,
+    months_later: int = 0,
+    purpose: str = SPRING_VISIT,
+) -> None:
+    """Enter special cases of membership, such as being away or on probation, and plan a visit of this purpose."""
 
     def enter(name: str, kind: FactKind, since: date, basis: str = "演示", **fact_values: Any) -> None:
-        fact = new_fact(members[name], kind, since, basis=basis, by=None, at=at, **fact_values)
+        fact = new_fact(
+            members[name], kind, later(since, months=months_later), basis=basis, by=None, at=at, **fact_values
+        )
         add_fact(members[name], fact, by=None, at=at)
 
+    approved_on = later(date(2026, 1, 1), months=months_later)
     enter("黄国权", FactKind.AWAY, date(2026, 2, 20))
     enter("邓建业", FactKind.DISCIPLINARY_PROBATION, date(2026, 1, 8))
     enter(
@@ -95,7 +117,7 @@ def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: 
         left_out_class=LeftOutClass.BEDRIDDEN,
         left_out_scope=LeftOutScope.ELECTION,
         consent="西樵委〔2026〕3号",
-        approval="2026年1月支部党员大会",
+        approval=f"{approved_on.year}年{approved_on.month}月支部党员大会",
     )
     enter("冼婉仪", FactKind.PARTICIPATION, date(2026, 4, 1), basis="双报到", unit=units["樵园花园"])
     enrol_member(
@@ -104,9 +126,9 @@ def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: 
         branch=units["东一"],
         kind=FactKind.HOSTED,
         birth=PartialDate(1987, 5),
-        since=date(2026, 5, 6),
+        since=later(date(2026, 5, 6), months=months_later),
         basis="流动党员活动证",
         by=None,
         at=at,
     )
-    plan_visit(members["关树根"], "春节前慰问老党员", local(at).date() + timedelta(days=30), by=visitor)
+    plan_visit(members["关树根"], purpose, local(at).date() + timedelta(days=30), by=visitor)

@@ -20,7 +20,7 @@ from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
 
 #: Password of all accounts. A demonstration listens only on the local machine.
-PASSWORD = "lychee-garden-lane"  # noqa: S105  # printed by `make run`
+PASSWORD = "lychee-garden-lane"  # noqa: S105  # shown on the sign-in page
 
 
 @dataclass(frozen=True)

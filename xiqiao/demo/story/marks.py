@@ -1,0 +1,89 @@
+"""Marks of the story's judges: each station has faults that add up to about the score which it is meant to get."""
+
+import random
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import pairwise
+
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.sheets.marks import MarkEntry, points_for
+from xiqiao.demo.material import rows_of
+from xiqiao.demo.round_maker import entry_for
+
+#: Most faults at one indicator.
+MOST_FAULTS = 3
+#: Most points by which the sheets of two judges differ.
+MOST_DIFFERENCE = 1
+#: Weight of an indicator that has no row in the table `faults`.
+USUAL_WEIGHT = 3
+
+
+def _is_rate(indicator: Indicator) -> bool:
+    """Return whether the points are computed from a rate, so that the scale has hundredths."""
+    return indicator.kind is IndicatorKind.AUTO or indicator.scale.step == Decimal("0.01")
+
+
+def takes_one_tap(indicator: Indicator) -> bool:
+    """Return whether every mark is a button, and needs no reason."""
+    return indicator.kind in (IndicatorKind.TIER, IndicatorKind.MANUAL) and not _is_rate(indicator)
+
+
+class Marker:
+    """Inventor of the marks for one rubric."""
+
+    def __init__(self, indicators: Sequence[Indicator]) -> None:
+        self.indicators = indicators
+        self.rows = {row["indicator"]: row for row in rows_of("faults")}
+        self.total = sum(indicator.most for indicator in indicators)
+        #: Points that each further fault costs, by indicator id.
+        self.costs = {indicator.id: self.costs_of(indicator) for indicator in indicators}
+
+    def costs_of(self, indicator: Indicator) -> list[Decimal]:
+        points = [points_for(indicator, self.entry(indicator, count).entry) for count in range(MOST_FAULTS + 1)]
+        return [before - after for before, after in pairwise(points) if before > after]
+
+    def entry(self, indicator: Indicator, fault_count: int) -> MarkEntry:
+        """Return the mark for this many faults. In a survey a fault is a person who chooses the second answer."""
+        scale = indicator.scale
+        if indicator.kind is IndicatorKind.SURVEY:
+            answers = ((scale.people or 10) - fault_count, fault_count, 0)[: len(scale.answers)]
+            return MarkEntry(",".join(map(str, answers)))
+        if indicator.kind is IndicatorKind.COUNT and scale.per:
+            return MarkEntry(str(max(int(scale.most / scale.per) - fault_count, 0)))
+        if _is_rate(indicator):
+            return MarkEntry(str(max(scale.most - fault_count, Decimal(0))))
+        mark = entry_for(indicator, strictness=fault_count, number=0)
+        return replace(mark, reason=self.rows[indicator.title]["reason"]) if mark.reason else mark
+
+    def faults_for(self, score: float, indicators: Sequence[Indicator], rng: random.Random) -> Counter[int]:
+        """Return numbers of faults by indicator id that lower 100 points to `score`, or to a little above it."""
+        return self.with_more_faults(Counter(), self.total * Decimal(100 - score) / 100, indicators, rng)
+
+    def as_seen_by_a_judge(
+        self, faults: Counter[int], indicators: Sequence[Indicator], rng: random.Random
+    ) -> dict[int, MarkEntry]:
+        """Return a judge's marks by indicator id. Each judge notices a small fault that the others may miss."""
+        noticed = self.with_more_faults(faults, Decimal(MOST_DIFFERENCE), indicators, rng)
+        return {indicator.id: self.entry(indicator, noticed[indicator.id]) for indicator in indicators}
+
+    def with_more_faults(
+        self, faults: Counter[int], points: Decimal, indicators: Sequence[Indicator], rng: random.Random
+    ) -> Counter[int]:
+        """Return `faults` with further ones, which together cost at most these points."""
+        faults = faults.copy()
+        while affordable := [
+            (indicator, cost)
+            for indicator in indicators
+            for cost in self.costs[indicator.id][faults[indicator.id] :][:1]
+            if cost <= points
+        ]:
+            weights = [
+                int(self.rows.get(indicator.title, {}).get("weight", USUAL_WEIGHT)) for indicator, _ in affordable
+            ]
+            ((indicator, cost),) = rng.choices(affordable, weights)
+            faults[indicator.id] += 1
+            points -= cost
+        return faults
