@@ -194,7 +194,9 @@ def built(settings: Settings) -> Settings:
     with app.app_context():
         migrate()
         install(now())
-        db.session.get_one(Installation, 1).created_at = now().replace(2000)  # tests tell of years gone by
+        installation = db.session.get_one(Installation, 1)
+        installation.created_at = now().replace(2000)  # tests tell of years gone by
+        installation.demo = False  # they see the pages of a real installation, also from other computers
         db.session.commit()
         db.engine.dispose()
     return settings

@@ -81,7 +81,8 @@ def test_a_round_is_told_in_each_stage(context):
     """What is told obeys the rules, and every room of a round has something to show; so it is in the first days of a year,
     when its judges had their part in the years before. On PostgreSQL tests/appraisal/rounds/test_whole_round.py tells one.
     """
-    db.session.get_one(Installation, 1).created_at = now()
+    installation = db.session.get_one(Installation, 1)
+    installation.demo, installation.created_at = True, now()
     people = {account.login: account for account in db.session.scalars(select(Account))}
     make_rounds(people, start_of_day(date(today().year, 1, 3)))
     assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"

@@ -86,7 +86,8 @@ def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothi
     monkeypatch.setattr("xiqiao.demo.add_work", lambda at: print("会议和评定"))
     launch.finish_demonstration(app)
     printed = capsys.readouterr().out
-    assert printed.index("会议和评定") < printed.index("lychee-garden-lane"), "before that nobody can sign in"
+    assert printed.index("会议和评定") < printed.index("Demonstration ready: http://"), "before that nobody can sign in"
+    assert len(printed.splitlines()) <= 4
     before = rows(new_instance)
     launch.prepare_intranet(create_app())
     assert rows(new_instance) == before
@@ -94,6 +95,8 @@ def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothi
 
 def test_a_demonstration_is_not_served_to_who_asks_for_none(new_instance, monkeypatch):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
+    with closing(sqlite3.connect(new_instance / "xiqiao.sqlite3")) as connection, connection:
+        connection.execute("UPDATE installation SET demo = 1")
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
     for start in (launch.prepare_intranet, launch.prepare_outward):

@@ -157,9 +157,7 @@ def make_database(app: Intranet) -> None:
         if db.session.get(Installation, 1) is None:  # also after an interrupted first start
             show_progress()
             if is_demo_wanted():
-                from xiqiao.demo import install
-
-                install(now(), size=demo_size())
+                install_demonstration()
             else:
                 add_installation(demo=False, at=now())
                 db.session.commit()
@@ -169,6 +167,15 @@ def make_database(app: Intranet) -> None:
         if is_other_key():  # ask before the present key is noted
             print(OTHER_KEY.format(instance_folder() / "secret_key"), file=sys.stderr)
         note_key()
+
+
+def install_demonstration() -> None:
+    from xiqiao.demo import begin_story, install
+
+    if (size := demo_size()) is None:
+        begin_story(now())
+    else:
+        install(now(), size=size)
 
 
 def refuse_unfit_database() -> None:
@@ -191,7 +198,7 @@ def address_text() -> str:
 
 
 def finish_demonstration(app: Intranet) -> None:
-    """Add meetings, matters and rounds to the demonstration, then print its address and accounts.
+    """Add meetings, matters and rounds to the demonstration, then print its address.
 
     On SQLite nobody can sign in before that: signing in writes, too.
     """
@@ -201,8 +208,8 @@ def finish_demonstration(app: Intranet) -> None:
         from xiqiao.demo import add_work
 
         add_work(now())
-        print(f"\n西樵党建内网：{address_text()}\nDemonstration ready: open this address in a browser.", flush=True)
-        print_cast()
+        print(f"\n演示已启动 Demonstration ready: {address_text()}")
+        print("打开后选一个身份，按 Ctrl-C 停止。Open it and tap a role. Ctrl-C stops it.", flush=True)
 
 
 def prepare_outward(app: Intranet) -> None:
@@ -244,7 +251,7 @@ def show_progress() -> None:
     """Print the steps of making the database on one line."""
     from xiqiao.demo.material import progress
 
-    print("正在建立数据库", end="", flush=True)
+    print("正在建立数据库 Making the database", end="", flush=True)
     handler = logging.StreamHandler(sys.stdout)
     handler.terminator = ""
     handler.setFormatter(logging.Formatter(" … %(message)s"))
@@ -276,15 +283,6 @@ def is_loopback() -> bool:
         return ipaddress.ip_address(host()).is_loopback
     except ValueError:
         return host() == "localhost"
-
-
-def print_cast() -> None:
-    from xiqiao.demo import CAST, PASSWORD
-
-    print(f"演示账号（密码都是 {PASSWORD}）：")
-    for character in CAST:
-        print(f"  {character.login:<8}{character.name}  {character.part}")
-    print(STOP_HINT, flush=True)
 
 
 def refuse_taken_port() -> None:

@@ -36,6 +36,7 @@ SOURCES = {
     **{f"{feature}.css": (f"css/{feature}/*.css", "css/shared/*.css") for feature in STYLED},
     "sign-in.css": ("css/accounts/sign-in.css",),  # the first page of a phone fetches no more than it needs
     "town.css": ("css/town/*.css",),  # for 全镇概览
+    "entrance.css": ("css/entrance/*.css",),  # only a demonstration fetches it
     "app.js": ("js/*.js",),
     **{f"{folder}.js": (f"js/{folder}/*.js",) for folder in SCRIPTS},
     "worker.js": ("worker/*.js",),

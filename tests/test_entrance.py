@@ -1,0 +1,74 @@
+"""The doors of the demonstration use the ordinary sign-in, and a real installation has none of them."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests import engines
+from tests.visitor import Visitor, links_on
+from xiqiao.core.db import db
+from xiqiao.demo import CAST, PASSWORD
+from xiqiao.operations.installation import Installation
+
+pytestmark = pytest.mark.own_app
+JOB = "/demonstration/job"
+
+
+@pytest.fixture
+def demonstration(app):
+    with app.app_context():
+        db.session.get_one(Installation, 1).demo = True
+        db.session.commit()
+
+
+def logins_on(page):
+    return [button["value"] for button in page.document.all("button") if button.get("name") == "login"]
+
+
+def test_a_real_installation_has_no_door_strip_or_password(visitor):
+    judge = visitor("gu", address="10.0.0.8")
+    for page in (visitor().open("/sign-in"), judge.open("/"), judge.open("/sheets/day"), judge.open(JOB, 404)):
+        assert not logins_on(page)
+        assert not [text for text in (PASSWORD, "entrance.css", "演示") if text in page]
+
+
+def test_the_sign_in_page_offers_the_whole_cast_and_the_strip_switches(demonstration, visitor):
+    guest = visitor()
+    entrance = guest.open("/sign-in")
+    assert logins_on(entrance)[:4] == ["gu", "feng", "hebo", "zhou"]
+    assert sorted(logins_on(entrance)) == sorted(character.login for character in CAST)
+    page = entrance
+    for login, path in (("gu", "/sheets/day"), ("feng", "/meetings"), ("zhou", "/stars"), ("axi", "/"), ("hebo", "/")):
+        assert guest.submit(page, "/sign-in", status=303, login=login).location == JOB
+        assert guest.open(JOB, 303).location == path
+        page = guest.open(path)
+        assert logins_on(page) == ["gu", "feng", "hebo", "zhou"]
+    (card,) = links_on(page, "http://localhost/c/")
+    assert "何炳坤，下面是您最近的活动" in visitor().open(card)
+
+
+def test_a_door_is_refused_like_any_sign_in_with_a_wrong_password(demonstration, visitor):
+    guest = visitor()
+    refusal = guest.submit(guest.open("/sign-in"), "/sign-in", status=422, login="gu", password="changed since")
+    assert {"open": ""} in refusal.document.all("details"), "the error stands in the folded form"
+    assert guest.open(JOB, 303).location.startswith("/sign-in")
+
+
+def status_for(app, address, **headers):
+    return Visitor(app, address).client.get("/sign-in", headers=headers).status_code
+
+
+def test_a_demonstration_answers_only_its_own_computer(demonstration, app):
+    for address, status in (("127.0.0.1", 200), ("::1", 200), ("::ffff:127.0.0.1", 200), ("10.0.0.8", 403), ("", 403)):
+        assert status_for(app, address) == status, address
+    assert status_for(app, "127.0.0.1", **{"X-Forwarded-For": "10.0.0.8"}) == 403, "a proxy on this computer"
+    colleague = Visitor(app, "10.0.0.8")
+    refusal = colleague.post("/sign-in", status=403, login="lin", password=PASSWORD)
+    assert "DEMO=0" in refusal
+    assert PASSWORD not in refusal
+
+
+def test_behind_a_trusted_proxy_the_address_of_the_client_counts(demonstration, settings):
+    with engines.running(replace(settings, trusted_proxies=1)) as app:
+        for client, status in (("127.0.0.1", 200), ("10.0.0.8", 403)):
+            assert status_for(app, "127.0.0.1", **{"X-Forwarded-For": client}) == status, client

@@ -1,0 +1,149 @@
+"""The default demonstration is believable on any day."""
+
+import re
+from collections import Counter
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select
+
+from tests import engines
+from tests.cast import person, unit
+from tests.days import stop_clock
+from tests.visitor import Visitor, links_on
+from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.sheets.entries import save_entries
+from xiqiao.appraisal.sheets.marks import MarkEntry
+from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.queries import whole_sheets
+from xiqiao.appraisal.sheets.submissions import missing_on, submit_sheet
+from xiqiao.appraisal.stars.queries import present_records
+from xiqiao.calendar.days.holidays import known_days
+from xiqiao.calendar.days.working_days import is_holiday, previous_working_day
+from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.photographs.actions import photographs_of
+from xiqiao.core.clock import at_hour, now, today
+from xiqiao.core.db import db
+from xiqiao.demo import CAST, add_work, begin_story
+from xiqiao.demo.material import rows_of
+from xiqiao.matters.models import Matter
+from xiqiao.meetings.duties.queries import late_duties
+from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.meetings.queries import with_relations
+from xiqiao.operations.schema import migrate
+from xiqiao.organisation.models import first_level_of
+
+JOB = "/demonstration/job"
+#: 元旦, 春节, 七一, and 国庆 of a year whose holidays are not announced yet.
+DAYS = (date(2027, 1, 1), date(2027, 2, 10), date(2027, 7, 1), date(2028, 10, 3))
+
+
+@pytest.mark.parametrize("day", DAYS, ids=str)
+def test_the_story_holds(day, monkeypatch):
+    """Telling it takes ten seconds, so one test checks all statements."""
+    stop_clock(monkeypatch, at_hour(day, 10))
+    with engines.running(engines.new_settings()) as app:
+        with app.app_context():
+            migrate()
+            begin_story(now())
+            assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"
+            check_stars()
+            check_records()
+            check_calendar()
+            late = select(Matter.title).where(Matter.due_on < today())
+            assert set(db.session.scalars(late)) <= {"村心篮球场的井盖松了"}, "during 春节 it is still in time"
+        people = {character.login: signed_in(app, character.login) for character in CAST}
+        check_desks(people)
+        check_member(people["hebo"], people["feng"])
+        check_clerk(people["feng"])
+        check_judge_and_office(people["gu"], people["zhou"])
+
+
+def signed_in(app, login):
+    visitor = Visitor(app)
+    visitor.sign_in_as(login)
+    return visitor
+
+
+def check_stars():
+    records = present_records()
+    stars = {
+        category: Counter(record.star for record in records if record.station.round.category is category)
+        for category in Category
+    }
+    assert stars[Category.STATION] == {5: 20, 4: 40, 3: 31, 0: 9}
+    assert (stars[Category.CENTRE].total(), stars[Category.CENTRE][0], stars[Category.PARK]) == (10, 2, {5: 1})
+    stations = [record for record in records if record.station.round.category is Category.STATION]
+    assert len({first_level_of(record.station.unit_path) for record in stations}) == 14
+    assert len({first_level_of(record.station.unit_path) for record in stations if record.star == 5}) >= 10
+    assert [record.star for record in stations if record.station.unit_id == unit("东一").id] == [5]
+    assert all(35 <= (today() - record.decided_on).days <= 44 for record in records)
+
+
+def check_records():
+    records = db.session.scalars(with_relations(select(Meeting))).unique().all()
+    (draft,) = (record for record in records if not record.is_settled)
+    assert (draft.state, draft.day) == (MeetingState.DRAFT, previous_working_day(today(), known_days()).day)
+    assert not [record.day for record in records if is_holiday(record.day, known_days())]
+    from_events = [record for record in records if record.source is Source.HERE and record.sitting.event_id]
+    assert len(from_events) >= 14
+    assert today() - min(record.day for record in from_events) > timedelta(days=150)
+    assert not late_duties(["/"], today())
+
+
+def check_calendar():
+    events = db.session.scalars(select(Event)).all()
+    of_one_day = [event for event in events if event.ends_at - event.starts_at < timedelta(days=1)]
+    assert not [(event.title, event.day) for event in of_one_day if is_holiday(event.day, known_days())]
+    assert [event.reason for event in events if event.state in (EventState.MOVED, EventState.CANCELLED)] == ["场地检修"]
+    assert [event.day <= today() for event in events if photographs_of(event)] == [True]
+    assert any("七一" in event.title and event.day >= today() for event in events)
+
+
+def check_desks(people):
+    """Nothing is overdue but one 微实事, and the office has a few tasks."""
+    for login, visitor in people.items():
+        words = visitor.open("/").words
+        assert words.count("已逾期") <= any(line in words for line in ("井盖松了", "件事项待您办理")), (
+            f"{login}: {words}"
+        )
+    office_desk = people["zhou"].open("/").words
+    assert int(re.search(r"有 (\d+) 项待办", office_desk)[1]) <= 5, office_desk
+
+
+def check_member(member, clerk):
+    desk = member.open(member.open(JOB, 303).location)
+    theme, month = re.search(r"下一次活动 .{0,20}主题党日 本月主题：(\S+) (\d+)月", desk.words).groups()
+    assert theme == rows_of("party_days")[int(month) - 1]["title"]
+    action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
+    member.submit(desk, action, status=303, answer="attend")
+    replies = clerk.open(action.removesuffix("/reply") + "/replies").words
+    assert "参加 何炳坤 罗耀祥 请假 黄国权" in replies
+
+
+def check_clerk(clerk):
+    path = clerk.open(JOB, 303).location
+    draft = clerk.open(path)
+    action = next(form["action"] for form in draft.document.forms if "/proposals/" in form["action"])
+    clerk.submit(draft, action, status=303, act="take")
+    assert "祠堂前地坪改造 通过 赞成 6，反对 0，弃权 1" in clerk.open(path).words
+
+
+def check_judge_and_office(judge, office):
+    """The judge submits the only open sheet with the lowest marks, and the office signs the 补评."""
+    stars = office.open(office.open(JOB, 303).location)
+    assert "91 / 目标 100" in stars.words
+    job = judge.open(JOB, 303).location
+    with judge.app.app_context():
+        (sheet,) = db.session.scalars(whole_sheets().where(ScoreSheet.state == SheetState.DRAFT))
+        assert job == f"/sheets/day#s{sheet.station_id}"
+        unmarked = missing_on(sheet).unmarked
+        assert len(unmarked) == 3
+        marks = {indicator.id: MarkEntry("D" if indicator.scale.tiers else "0") for indicator in unmarked}
+        assert not save_entries(sheet, marks, is_form=True, by=person("gu"), at=now())
+        submit_sheet(sheet, drawn_from=sheet.version, by=person("gu"), at=now())
+        db.session.commit()
+    latest_round = links_on(stars, "/rounds/")[0]
+    for step in ("advance", "signing"):
+        office.fill_in(latest_round, f"{latest_round}/{step}")
+    assert "94 / 目标 100" in office.open("/stars").words

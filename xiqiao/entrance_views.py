@@ -1,0 +1,177 @@
+"""Entrance of the demonstration: four doors on the sign-in page, a strip that switches, and no other computers.
+
+A door is a button of the ordinary sign-in form, with the published password. A real installation shows none of this.
+`xiqiao.demo` is imported where it is needed, which saves memory there.
+"""
+
+import ipaddress
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from flask import Blueprint, Flask, Response, abort, current_app, request, url_for
+from flask_login import current_user
+from sqlalchemy import func, select
+
+from xiqiao.accounts.cards.actions import valid_cards
+from xiqiao.appraisal.judging.day_lines import day_lines
+from xiqiao.appraisal.models import Round
+from xiqiao.core.authority import person_here, require
+from xiqiao.core.db import db
+from xiqiao.core.http.errors import render_bare
+from xiqiao.core.pages import go, go_to
+from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.meetings.queries import visible_meetings
+from xiqiao.operations.installation import is_demo
+
+#: Headers by which a proxy on this computer shows that the request came from another.
+PROXY_HEADERS = ("Forwarded", "X-Forwarded-For", "X-Real-IP")
+
+
+def _open_sheet_url() -> str:
+    """Return the address of the sheet that the judge is working on, else of the list of stations."""
+    lines = [line.sheet_line for line in day_lines(current_user.id) if not line.sheet_line.is_submitted]
+    return url_for("day.show", _anchor=f"s{lines[0].station.id}" if lines else None)
+
+
+def _latest_record_url() -> str:
+    """Return the address of the clerk's latest draft, else of the list of records."""
+    drafts = visible_meetings(person_here()).where(Meeting.state == MeetingState.DRAFT, Meeting.source == Source.HERE)
+    draft = db.session.scalars(drafts.order_by(None).order_by(Meeting.day.desc()).limit(1)).first()
+    return url_for("minutes.edit", meeting_id=draft.id) if draft else url_for("meeting.index")
+
+
+def _own_card_url() -> str | None:
+    card = valid_cards([current_user.member_id]).get(current_user.member_id)
+    return card.url if card else None
+
+
+def _latest_round_url() -> str | None:
+    round_id = db.session.scalar(select(func.max(Round.id)))
+    return url_for("round.show", round_id=round_id) if round_id else None
+
+
+class Hint(NamedTuple):
+    """Instructions on one page for a visitor who reads no Chinese. A link follows them if `url` returns one."""
+
+    text: str
+    link_text: str = ""
+    url: Callable[[], str | None] = lambda: None
+
+
+@dataclass(frozen=True)
+class Door:
+    """Person of the cast, with the job that their button opens. Each text is a pair of Chinese and English."""
+
+    login: str
+    role: tuple[str, str]
+    job: tuple[str, str]
+    #: Name of an icon of the navigation, and of a colour of the themes.
+    icon: str
+    colour: str
+    url: Callable[[], str]
+    #: Hints by the endpoint of their page.
+    hints: dict[str, Hint]
+
+
+DOORS = (
+    Door(
+        "gu",
+        role=("评委", "Judge"),
+        job=("在手机上给服务站打分", "scores a station"),
+        icon="评定",
+        colour="amber",
+        url=_open_sheet_url,
+        hints={"day.show": Hint("下一未评项 goes to the next open item. Mark each, then tap 提交 (submit).")},
+    ),
+    Door(
+        "feng",
+        role=("文书", "Clerk"),
+        job=("写完上一次会议的记录", "writes the minutes"),
+        icon="会议",
+        colour="blue",
+        url=_latest_record_url,
+        hints={
+            "minutes.edit": Hint(
+                "Tap 记入表决 (enter the vote) and read 通过 (carried). "
+                "Then 没有其他表决 (no other votes) and 打印送签 (print)."
+            )
+        },
+    ),
+    Door(
+        "hebo",
+        role=("党员", "Member"),
+        job=("查看主题党日，参加或请假", "replies to a party day"),
+        icon="日程",
+        colour="rose",
+        url=lambda: url_for("home.desk"),
+        hints={"home.desk": Hint("Tap 参加 (attend) or 请假 (be excused).", "个人卡 His card", _own_card_url)},
+    ),
+    Door(
+        "zhou",
+        role=("党建办", "Office"),
+        job=("查看全镇各站的星级", "sees all stations' stars"),
+        icon="工作台",
+        colour="teal",
+        url=lambda: url_for("star.index"),
+        hints={
+            "star.index": Hint(
+                "Tap a station to see how its star was counted.", "最近一轮 Latest round", _latest_round_url
+            ),
+            "round.show": Hint("When the judge has submitted, the red buttons close the round and sign its list."),
+        },
+    ),
+)
+
+bp = Blueprint("entrance", __name__, url_prefix="/demonstration")
+
+
+def init_entrance(app: Flask) -> None:
+    """Call this before the functions that read a session or a token are added to requests."""
+    app.before_request(refuse_other_computers)
+    app.context_processor(entrance_context)
+    app.register_blueprint(bp)
+
+
+def refuse_other_computers() -> Response | None:
+    """Refuse a request to a demonstration that comes from the network, whichever server listens there."""
+    if _is_from_this_computer() or not is_demo():
+        return None
+    text = {
+        "heading": "演示只能在本机打开",
+        "sentence": "演示账号的密码是公开的。The demonstration is for its own computer only.",
+        "advice": ["正式使用，请换一个数据文件夹，不带演示数据启动。For real use start another folder with DEMO=0."],
+    }
+    return render_bare("errors/bare.html", {"status": 403, "reference": "", "kept_texts": [], **text})
+
+
+def _is_from_this_computer() -> bool:
+    """Return whether the client has a loopback address. Behind a proxy it is known only with `trusted_proxies`."""
+    if not current_app.config["SETTINGS"].trusted_proxies and any(name in request.headers for name in PROXY_HEADERS):
+        return False
+    try:
+        address = ipaddress.ip_address(request.remote_addr or "")
+    except ValueError:
+        return False
+    return (getattr(address, "ipv4_mapped", None) or address).is_loopback
+
+
+def entrance_context() -> dict[str, Any]:
+    """Give the templates `entrance`. It is None in a real installation, and on the server for the open net."""
+    if not is_demo() or current_app.config["OUTWARD"]:
+        return {"entrance": None}
+    from xiqiao.demo import CAST, PASSWORD
+
+    logins = {door.login for door in DOORS}
+    others = [character for character in CAST if character.login not in logins]
+    return {"entrance": {"doors": DOORS, "others": others, "password": PASSWORD}}
+
+
+@bp.get("/job")
+def job() -> Response:
+    """Go to the job of the person who came through a door; for the rest of the cast that is their desk."""
+    require("open_desk")
+    if not is_demo():
+        abort(404)
+    door = next((door for door in DOORS if door.login == current_user.login), None)
+    return go_to(door.url()) if door else go("home.desk")
