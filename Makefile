@@ -2,7 +2,7 @@
 PYTHON ?= python3
 BIN = .venv/bin
 
-.PHONY: run install upgrade test quick check lint bench soak bundle setup setup-dev setup-tests lock
+.PHONY: run install upgrade test quick check lint bench soak pictures bundle setup setup-dev setup-tests lock
 
 run: setup ## start at 127.0.0.1:5000 (PORT=, HOST=, DEMO=0, PUBLIC=1, XIQIAO_INSTANCE=, DATABASE_URL=)
 	@$(BIN)/python -m xiqiao.launch
@@ -30,6 +30,9 @@ bench: setup-dev ## what pages cost a whole township (SCALE=10: how that grows)
 
 soak: setup-tests ## everything in its long form and on both engines: new examples, crash loops, all people in all looks (hours)
 	@$(BIN)/python -m tests.run --soak --postgresql
+
+pictures: setup-dev ## the pictures of the READMEs, from a new demonstration (needs Chromium)
+	@$(BIN)/python -m tests.pictures
 
 bundle: setup-dev ## a folder with its own Python, for Linux and Windows without a network (KINDS=, CONDA_CHANNEL=)
 	@$(BIN)/python tools/bundle.py $(KINDS)

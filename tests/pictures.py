@@ -1,0 +1,87 @@
+"""`make pictures`: do the three jobs in a new demonstration, and photograph them for the READMEs."""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from playwright.sync_api import Browser, Page, sync_playwright
+
+from tests.browser import chromium
+from tests.ports import free_port
+from xiqiao.config import ROOT
+
+PHONE = {"width": 360, "height": 640}
+DESKTOP = {"width": 1280, "height": 720}
+
+
+@contextmanager
+def demonstration() -> Iterator[str]:
+    """Start the default demonstration in a temporary folder, and yield the address that it prints."""
+    inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
+    with tempfile.TemporaryDirectory() as folder:
+        environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
+        command = [sys.executable, "-m", "xiqiao.launch"]
+        with subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, encoding="utf-8") as launcher:
+            try:
+                yield next(line for line in launcher.stdout if "Demonstration ready" in line).split()[-1]
+            finally:
+                launcher.terminate()
+
+
+def photograph(page: Page, file: Path) -> None:
+    page.wait_for_load_state("networkidle")
+    page.screenshot(path=file)
+
+
+@contextmanager
+def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, int] = PHONE) -> Iterator[Page]:
+    """Yield the page that a door opens, without the demonstration's strip."""
+    with browser.new_context(viewport=viewport, device_scale_factor=1.5, locale="zh-CN") as context:
+        context.add_init_script(
+            "addEventListener('DOMContentLoaded', () => document.querySelector('.doors-strip')?.remove())"
+        )
+        page = context.new_page()
+        page.goto(address)
+        page.get_by_role("button", name=role).click()
+        page.wait_for_url(lambda url: "/sign-in" not in url)
+        yield page
+
+
+def press(page: Page, label: str) -> None:
+    page.get_by_role("button", name=re.compile(f"^{label}")).click()
+
+
+def take_pictures(browser: Browser, address: str, folder: Path) -> None:
+    """Do each job behind its door, and save the pictures. Raises an error of Playwright if a job cannot be done."""
+    with behind_door(browser, address, "Office:", DESKTOP) as page:
+        photograph(page, folder / "stars.png")
+    with behind_door(browser, address, "Judge:") as page:
+        page.locator("b:visible", has_text="14 / 17").wait_for()
+        photograph(page, folder / "sheet.png")
+        for title in ("安全与卫生", "办实事成效", "亮身份"):
+            page.locator("[data-card]:visible", has_text=title).locator("label").first.click()
+        press(page, "提交")
+        page.get_by_text("✓ 已提交").locator("visible=true").wait_for()
+    with behind_door(browser, address, "Clerk:") as page:
+        press(page, "记入表决")
+        page.get_by_text("计票依据").wait_for()
+        press(page, "没有其他表决")
+        page.get_by_role("link", name="主持人已在纸质签字").wait_for()
+        page.locator("#marked p", has_text="经举手").evaluate("line => line.scrollIntoView()")
+        page.get_by_role("heading", name="表决", exact=True).first.evaluate("row => row.scrollIntoView()")
+        photograph(page, folder / "record.png")
+    with behind_door(browser, address, "Member:") as page:
+        photograph(page, folder / "member.png")
+        press(page, "参加")
+        page.get_by_text("您已回复：参加").wait_for()
+
+
+if __name__ == "__main__":
+    with demonstration() as url, sync_playwright() as playwright:
+        path = chromium() or sys.exit("没有 Chromium。Chromium is missing: apt-get install chromium")
+        take_pictures(playwright.chromium.launch(executable_path=path, args=["--no-sandbox"]), url, ROOT / "docs")
