@@ -33,13 +33,13 @@ def test_one_button_marks_as_seen_what_the_page_showed_and_every_page_has_the_la
     page = person.open("/calendar/bell")
     published()
     published()
-    assert "3 条没看过" in person.open("/calendar/bell")
+    assert "3 条未读" in person.open("/calendar/bell")
     person.submit(page, "/calendar/bell/seen", status=303)
     assert '<span class="count">2' in person.open("/")
     with statements() as seen:
         assert '<span class="count">2' in person.open("/me")
     assert not [each for each in seen if "event" in each]
-    assert "3 条没看过" in visitor("mai").open("/calendar/bell")
+    assert "3 条未读" in visitor("mai").open("/calendar/bell")
 
 
 def test_nonsense_for_the_moment_marks_all_up_to_now(visitor):
@@ -47,7 +47,7 @@ def test_nonsense_for_the_moment_marks_all_up_to_now(visitor):
     for drawn_at in ("x", "2026-01-01T00:00:00", "9999-12-31T23:59:59+00:00"):
         published()
         person.post("/calendar/bell/seen", drawn_at=drawn_at, status=303)
-        assert "没看过" not in person.open("/calendar/bell"), drawn_at
+        assert "条未读" not in person.open("/calendar/bell"), drawn_at
 
 
 def test_kinds_are_turned_off_and_on_again_by_ticks(visitor):
