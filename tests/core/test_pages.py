@@ -38,7 +38,7 @@ def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
 
 def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app):
     with app.test_request_context(headers=HTMX):
-        pages.say("请核对。", "warning")
+        pages.flash_message("请核对。", "warning")
         pages.offer_undo("撤销", "/undo")
         pages.draft_saved("")
         part = pages.part(TEMPLATE, pages.go_to("/a#b"), 422)

@@ -29,7 +29,7 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.core.http.idempotency import missed_hidden_value, set_hidden_value
-from xiqiao.core.pages import draft_saved, go_to, page, say
+from xiqiao.core.pages import draft_saved, flash_message, go_to, page
 from xiqiao.core.times.times_of_day import clock_of
 
 #: Replacements for WTForms' number fields, which read numbers as people type them.
@@ -224,7 +224,7 @@ def ask(
     depend on it.
     """
     if form.accepts(action, record):
-        say(done(form.action_result) if callable(done) else done)
+        flash_message(done(form.action_result) if callable(done) else done)
         return go_to((then(form.action_result) if callable(then) else then) or back[0])
     return page(template, form.status, form=form, back=back, **context)
 

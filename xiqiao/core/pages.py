@@ -1,4 +1,4 @@
-"""Responses of views (`page`, `part`, `go`), their messages (`say`), and what they need to know of the request.
+"""Responses of views (pages, partials and redirects), their messages, and what they need to know of the request.
 
 That is its feature, the headers of HTMX, and whether an address to return to is ours (`local_path`). htmx-flask is
 used for request headers only: its response helper lacks some swap names, and does not escape Chinese.
@@ -60,7 +60,7 @@ def page(template: str, status: int = 200, **context: Any) -> Response:
 
 
 def part(template: str, fallback: Response, status: int = 200, **context: Any) -> Response:
-    """Return a part of a page, with the messages of `say`; without HTMX, return the redirect `fallback`.
+    """Return a part of a page, with the messages of `flash_message`; without HTMX, return the redirect `fallback`.
 
     The target of `fallback` is kept in `g.part_of`, so that a repeated form is sent there (`destination_of`).
     """
@@ -97,7 +97,7 @@ def destination_of(response: Response) -> str:
     return str(headers.get("Location") or headers.get("HX-Redirect") or g.get("part_of", ""))
 
 
-def say(sentence: str, kind: str = "done") -> None:
+def flash_message(sentence: str, kind: str = "done") -> None:
     """Show a message on the next page or part. Its kind is `done`, `warning` or `error`."""
     flash(sentence, kind)
 

@@ -15,7 +15,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import go, part, say, wants_part
+from xiqiao.core.pages import flash_message, go, part, wants_part
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, file_or_404, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -71,11 +71,11 @@ class AttachmentViews:
             status = 201 if added else 200  # tells the script whether it was a duplicate
             return part(self.template, go(self.endpoint, **url_arguments), status=status, **context)
         if added:
-            say(f"已添加{self.noun}：{'、'.join(upload.name for upload in added)}。")
+            flash_message(f"已添加{self.noun}：{'、'.join(upload.name for upload in added)}。")
         if duplicate_names := [upload.name for upload in received if upload not in added]:
-            say(f"原来就有：{'、'.join(duplicate_names)}。")
+            flash_message(f"原来就有：{'、'.join(duplicate_names)}。")
         for warning in warnings:
-            say(warning, "warning")
+            flash_message(warning, "warning")
         return go(self.endpoint, **url_arguments)
 
     def _store_new(self, received: list[Received], owner: AttachmentOwner) -> list[Received]:
@@ -105,7 +105,7 @@ class AttachmentViews:
         self.refuse_change(owner)
         owner.files.remove(file)
         self._record(f"{self.kind}.file_removed", owner, file.name)
-        say(f"已去掉{self.noun}：{file.name}。")
+        flash_message(f"已去掉{self.noun}：{file.name}。")
         return go(self.endpoint, **url_arguments)
 
     def _record(self, act: str, owner: AttachmentOwner, name: str) -> None:

@@ -6,7 +6,7 @@ from flask_wtf.file import FileField
 
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import say
+from xiqiao.core.pages import flash_message
 from xiqiao.files.models import File
 from xiqiao.files.settings import LARGEST_IN_WORDS, SUFFIXES
 from xiqiao.files.store import store_file
@@ -40,5 +40,5 @@ def store_upload(received: list[Received]) -> File | None:
     if upload.inspected is None:
         raise RuleBroken(f"{upload.fault}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
     if upload.inspected.warning:
-        say(upload.inspected.warning, "warning")
+        flash_message(upload.inspected.warning, "warning")
     return store_file(upload.inspected, upload.name, by=current_user, at=now())

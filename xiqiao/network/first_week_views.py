@@ -10,7 +10,7 @@ from xiqiao.core.display.formatting import first_five
 from xiqiao.core.fields import DayField, label_of, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.imports.batches.queries import visible_batches
 from xiqiao.imports.batches.rereading import read_again
 from xiqiao.imports.models import Batch, BatchState
@@ -87,7 +87,7 @@ def enable() -> Response:
     form = EnableForm(data={"enabled_on": proposed_first_day()})
     units = units_to_enable()
     if form.accepts(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
-        say(f"已填写 {len(units)} 个单位的启用日期。")
+        flash_message(f"已填写 {len(units)} 个单位的启用日期。")
         return go("network.first_week")
     back = url_for("network.first_week"), "建档进度"
     intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_five(unit.short_name for unit in units)}。"

@@ -7,7 +7,7 @@ from xiqiao.appraisal.queries import is_any_round_scoring
 from xiqiao.core.authority import outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.jobs.channels import has_channel, send_to_each_channel
 from xiqiao.jobs.lock import running_worker
 from xiqiao.operations.backups.actions import list_backups
@@ -51,7 +51,7 @@ def show() -> Response:
 def resend(message_id: int) -> Response:
     require("settle_messages")
     find_message(message_id).resend(by=current_user, at=now())
-    say("已排队，几秒后再发。")
+    flash_message("已排队，几秒后再发。")
     return go("system.show")
 
 
@@ -59,7 +59,7 @@ def resend(message_id: int) -> Response:
 def drop(message_id: int) -> Response:
     require("settle_messages")
     find_message(message_id).drop(by=current_user, at=now())
-    say("不再发这条通知。")
+    flash_message("不再发这条通知。")
     return go("system.show")
 
 
@@ -71,9 +71,11 @@ def send_test() -> Response:
         subject = f"{town_names().intranet}测试消息"
         faults = send_to_each_channel(subject, "收到这条消息，说明通知渠道已经接通。不用回复。")
     for name, fault in faults.items():
-        say(f"{name}：{fault}。" if fault else f"{name}：已收下，请在群里或邮箱里核对。", "error" if fault else "done")
+        flash_message(
+            f"{name}：{fault}。" if fault else f"{name}：已收下，请在群里或邮箱里核对。", "error" if fault else "done"
+        )
     if not faults:
-        say("还没有设置 channel_urls，没有可以试的通知渠道。", "warning")
+        flash_message("还没有设置 channel_urls，没有可以试的通知渠道。", "warning")
     return go("system.show")
 
 
@@ -81,7 +83,7 @@ def send_test() -> Response:
 def dismiss_job(job_id: int) -> Response:
     require("settle_messages")
     dismiss_failure(job_id, by=current_user)
-    say("已处理，不再提醒。")
+    flash_message("已处理，不再提醒。")
     return go("system.show")
 
 

@@ -14,7 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.filters import PageNumber, QueryForm
 from xiqiao.core.forms import EditForm, ReasonForm, ask
-from xiqiao.core.pages import go, go_to, say
+from xiqiao.core.pages import flash_message, go, go_to
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
 from xiqiao.resources.queries import history_of, villages_and_unit
@@ -146,7 +146,7 @@ def _close(resource: Resource) -> Response:
 def _reopen(resource: Resource) -> Response:
     form = EditForm()
     reopen(resource, drawn_from=form.version.data, by=current_user)
-    say(f"已恢复使用：{resource.name}。")
+    flash_message(f"已恢复使用：{resource.name}。")
     return go_to(url_of(resource))
 
 

@@ -15,7 +15,7 @@ from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.http.features import is_on
-from xiqiao.core.pages import draft_saved, go, page, say
+from xiqiao.core.pages import draft_saved, flash_message, go, page
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import EVER, Definition, definition_of, definitions
@@ -143,7 +143,7 @@ def edit(key: str) -> Response:
         )
     ):
         draft_saved(f"rule:{key}")
-        say(f"已保存：{definition.label}。")
+        flash_message(f"已保存：{definition.label}。")
         return go(definition.endpoint, year=definition.year) if definition.endpoint else go("rules.show", key=key)
     return page("rulebook/edit.html", form.status, definition=definition, form=form)
 

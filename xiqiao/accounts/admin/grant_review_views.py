@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 
 @bp.route("/grants/review", methods=["GET", "POST"])
@@ -25,7 +25,7 @@ def review() -> Response:
     grants = open_grants()
     if request.method == "POST":
         record("grant.reviewed", by=current_user, count=len(grants))
-        say("已记录本次授权复核。")
+        flash_message("已记录本次授权复核。")
         return go("grants.review")
     return page(
         "accounts/admin/review.html",
@@ -44,7 +44,7 @@ def give_by_posts() -> Response:
     require("give_grant")
     post_ids = [post_id for text in request.form.get("posts", "").split() if (post_id := id_of(text))]
     count = grant_missing_roles(post_ids, by=current_user, at=now())
-    say(f"已给 {count} 名书记授权。")
+    flash_message(f"已给 {count} 名书记授权。")
     return go("grants.review")
 
 

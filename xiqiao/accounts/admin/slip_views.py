@@ -21,7 +21,7 @@ from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows, ticked_rows
 from xiqiao.members.register.queries import listed_members
 
@@ -52,7 +52,7 @@ def print_slips() -> Response:
         return page("accounts/admin/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
     # Accounts without a slip come first. If one with a slip is among these, none of the rest lacks a slip.
     if waiting.has_more and not with_slip:
-        say(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
+        flash_message(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
     return issue_and_show_slips(accounts if keep_or_replace == "replace" else without_slip)
 
 

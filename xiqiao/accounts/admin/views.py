@@ -26,7 +26,7 @@ from xiqiao.core.fields import ParsedField, choices, field_of, label_of, phone_f
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ReasonForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import count_all, first_rows
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import Member
@@ -243,7 +243,7 @@ def end_all_sessions(account_id: int) -> Response:
     account = account_or_404(account_id)
     require("disable_account", account)
     count = sign_out_sessions(account, reason="系统管理员结束", by=current_user, at=now())
-    say(f"已结束 {count} 处登录。")
+    flash_message(f"已结束 {count} 处登录。")
     return go("account.show", account_id=account.id)
 
 
@@ -252,5 +252,5 @@ def reset_factor(account_id: int) -> Response:
     account = account_or_404(account_id)
     require("disable_account", account)
     reset_second_factor(account, by=current_user, at=now())
-    say("动态口令已重置。")
+    flash_message("动态口令已重置。")
     return go("account.show", account_id=account.id)

@@ -19,7 +19,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.forms import ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.organisation.models import Unit
 
 SIGNED_OUT_ELSEWHERE = "本人在其他设备退出"
@@ -61,7 +61,7 @@ def end_others() -> Response:
     count = sign_out_sessions(
         current_user, reason=SIGNED_OUT_ELSEWHERE, except_session=current_session(), by=current_user, at=now()
     )
-    say(f"已退出其他 {count} 处登录。")
+    flash_message(f"已退出其他 {count} 处登录。")
     return go("me.show")
 
 
@@ -86,7 +86,7 @@ def own_second_factor() -> Response:
     require("keep_own_account")
 
     def go_back() -> Response:
-        say("动态口令已启用，下次登录时要用。")
+        flash_message("动态口令已启用，下次登录时要用。")
         return go("me.show")
 
     return enrol_second_factor(current_user, then=go_back)

@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, plain_digits, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, go_to, local_path, page, say
+from xiqiao.core.pages import flash_message, go, go_to, local_path, page
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.queries import in_force
 
@@ -99,7 +99,7 @@ def sign_in() -> Response:
         )
     session = authentication.begin_session(account, remember=form.remember.data, passed_second_factor=False, at=at)
     if form.remember.data and not session.is_remembered:
-        say("只有党员账号能保持登录，您下次还要输入密码。", "warning")
+        flash_message("只有党员账号能保持登录，您下次还要输入密码。", "warning")
     return go_to_next_step(session, form.next.data)
 
 
@@ -195,7 +195,7 @@ def new_password() -> Response:
     # An expired password is renewed after the second factor. After a slip, the second factor is still to come.
     response = complete_step(session, passed_second_factor=not is_activation)
     if is_activation:
-        say("密码已设好。")
+        flash_message("密码已设好。")
     return response
 
 

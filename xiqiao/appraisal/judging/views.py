@@ -37,7 +37,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refusal_of
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.rulebook.queries import in_force
@@ -150,7 +150,7 @@ def save(station_id: int) -> Response:
         return sheet_page(own_sheet(station_id), entries, refusals)
     if request.form.get("act") == "submit":
         return go("submission.ask", station_id=station_id)
-    say(f"已保存 {local(now()):%H:%M}。")
+    flash_message(f"已保存 {local(now()):%H:%M}。")
     return go("sheet.show", station_id=station_id)
 
 
@@ -233,7 +233,7 @@ def submit(station_id: int) -> Response:
     except RuleBroken as error:
         return submission_page(own_sheet(station_id), error.sentence)
     undo_hint = "" if why_not_take_back(sheet, now()) else "当天之内可以自己撤回。"
-    say(f"已提交{sheet.station.name}的评分表。{undo_hint}")
+    flash_message(f"已提交{sheet.station.name}的评分表。{undo_hint}")
     return go("sheet.show", station_id=station_id)
 
 
@@ -244,7 +244,7 @@ def take_back_sheet(station_id: int) -> Response:
     if sheet.submitted_at is not None:
         refuse_other_sheet(sheet, request.form.get("token", ""))
         take_back(sheet, by=current_user, at=now())
-        say("已撤回，分数都还在。改好以后请再提交。")
+        flash_message("已撤回，分数都还在。改好以后请再提交。")
     return go("sheet.show", station_id=station_id)
 
 

@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.imports.formats.workbook import SUFFIXES
 
 #: Success message for each stage in which a round can begin.
@@ -79,7 +79,7 @@ def begin_with_own(draft_id: int) -> Response:
     require("keep_rounds")
     draft = db.session.get(RubricDraft, draft_id)
     if draft is None:
-        say("这份表已经开始了一轮，或者已经删掉。要再用，在“以前的表”里选。")
+        flash_message("这份表已经开始了一轮，或者已经删掉。要再用，在“以前的表”里选。")
         return go("short.choose")
     return _begin(draft, url_for("short.begin_with_own", draft_id=draft_id))
 
@@ -101,6 +101,6 @@ def _begin(table: RubricDraft, url: str) -> Response:
         return begin_page.apply_button(act)
     if form.accepts(begin_page.save_round):
         teams_hint = "评委已分组，打分以前可以在“评委分组”里调整。" if form.action_result.judges_each else ""
-        say(BEGUN_TEXTS[form.first_stage] + teams_hint)
+        flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint)
         return go("round.show", round_id=form.action_result.id)
     return begin_page.response(form.status)

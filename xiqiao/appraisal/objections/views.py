@@ -32,7 +32,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, go_to, page, say
+from xiqiao.core.pages import flash_message, go, go_to, page
 
 #: Choice for an objection that is not about one indicator.
 WHOLE_RESULT = 0
@@ -159,14 +159,14 @@ def answer(round_id: int, objection_id: int) -> Response:
     if not form.accepts(save_answer, objection):
         return star_page(station_for(objection.station_id, "read_derivation"), open_at=f"o{objection_id}", form=form)
     if remaining := sheets_to_return(objection):
-        say(f"已答复。还有 {len(remaining)} 张评分表没有退回，等评委交回以后，或者由另一个人退回。")
+        flash_message(f"已答复。还有 {len(remaining)} 张评分表没有退回，等评委交回以后，或者由另一个人退回。")
     elif is_for_second_look(objection):
-        say("已答复，评分表已退给评委，只打开这一项。")
+        flash_message("已答复，评分表已退给评委，只打开这一项。")
     elif objection.recount_since and objection.marked_indicator:
-        say("已答复。请更正这一项，再重新计算。")
+        flash_message("已答复。请更正这一项，再重新计算。")
         return go("shared_mark.correct", station_id=objection.station_id, indicator_id=objection.indicator_id)
     else:
-        say("已答复。")
+        flash_message("已答复。")
     return go_to(objection_address(objection))
 
 
@@ -238,7 +238,7 @@ def return_remaining_sheets(round_id: int, objection_id: int) -> Response:
     return_sheets(objection, by=current_user, at=now())
     remaining_count = len(sheets_to_return(objection))
     if remaining_count:
-        say(f"还有 {remaining_count} 张，等评委交回以后，或者由另一个人退回。")
+        flash_message(f"还有 {remaining_count} 张，等评委交回以后，或者由另一个人退回。")
     else:
-        say("已退回，只打开这一项。")
+        flash_message("已退回，只打开这一项。")
     return go("progress.show", round_id=round_id)

@@ -26,7 +26,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 
 class TeamsForm(Form):
@@ -65,7 +65,7 @@ def show(round_id: int) -> Response:
 
     posted_form = choice.form if is_choosing else form
     if posted_form.accepts(store_teams):
-        say("已分组。")
+        flash_message("已分组。")
         return go("team.show", round_id=round_id)
     round_ = round_for(round_id)  # reloaded, since a refused action is rolled back
     teams = judges_by_station(round_)
@@ -84,7 +84,7 @@ def show(round_id: int) -> Response:
 @bp.post("/dissolution")
 def dissolve(round_id: int) -> Response:
     dissolve_teams(round_for(round_id, "read_panel", "keep_rounds"), by=current_user, at=now())
-    say("已取消分组，全体评委评全部站点。")
+    flash_message("已取消分组，全体评委评全部站点。")
     return go("panel.show", round_id=round_id)
 
 

@@ -25,7 +25,7 @@ from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refusal_of
-from xiqiao.core.pages import draft_saved, go, page, say
+from xiqiao.core.pages import draft_saved, flash_message, go, page
 
 paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/paper-sheets")
 
@@ -137,10 +137,10 @@ def enter(sheet_code: str) -> Response:
     draft_saved(f"paper:{paper.code}")
     paper = paper_to_enter(sheet_code)  # reloaded to include the new copy
     if paper.is_disputed:
-        say("两遍有不同的地方。请对照纸质表，改您录错的，再把这张纸交给另一个录入的人对照。", "warning")
+        flash_message("两遍有不同的地方。请对照纸质表，改您录错的，再把这张纸交给另一个录入的人对照。", "warning")
         return go("paper_entry.show", sheet_code=paper.code)
     success = f"两遍相同，{paper.judge.name}在{paper.station.name}的评分表已提交。"
-    say(success if paper.is_submitted else "第一遍已录入。请把这张纸交给另一个人录第二遍。")
+    flash_message(success if paper.is_submitted else "第一遍已录入。请把这张纸交给另一个人录第二遍。")
     return go("paper.index", round_id=paper.station.round_id)
 
 

@@ -16,7 +16,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import sign_list, take_back_signing
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import go, say
+from xiqiao.core.pages import flash_message, go
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 
@@ -47,7 +47,7 @@ def sign(round_id: int) -> Response:
         sign_list(round_, met_on=form.met_on.data, minute=form.minute.data, by=current_user, at=now())
 
     if form.accepts_unchanged(round_, save_signing):
-        say("已提交，等复核人或镇领导核对。" if form.minute.data else "已签好，星级记入“现有星级”。")
+        flash_message("已提交，等复核人或镇领导核对。" if form.minute.data else "已签好，星级记入“现有星级”。")
         return go("round.show", round_id=round_id)
     return round_page(round_for(round_id), signing=form)
 
@@ -56,7 +56,7 @@ def sign(round_id: int) -> Response:
 def withdraw_signing(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     take_back_signing(round_, drawn_from=request.form.get("version", type=int), by=current_user)
-    say("已撤回，星级不再记入“现有星级”。")
+    flash_message("已撤回，星级不再记入“现有星级”。")
     return go("round.show", round_id=round_id)
 
 
@@ -70,7 +70,7 @@ def confirm(round_id: int) -> Response:
     confirm_sign_off(round_, request.form.get("sign_off", type=int), by=current_user, at=now())
     if "version" in request.form:
         advance(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
-    say(f"已确认，现在是“{round_.stage.label}”。")
+    flash_message(f"已确认，现在是“{round_.stage.label}”。")
     return go("round.show", round_id=round_id)
 
 
@@ -87,7 +87,7 @@ def vote(round_id: int) -> Response:
         recompute(round_, "评审会表决", by=current_user, at=now())
 
     if form.accepts(save_votes):
-        say("已登记表决，重新算过。")
+        flash_message("已登记表决，重新算过。")
         return go("round.show", round_id=round_id)
     return round_page(round_for(round_id), votes={group.station_ids: form})
 

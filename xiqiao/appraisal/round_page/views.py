@@ -26,7 +26,7 @@ from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import ticked_rows
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
@@ -136,7 +136,7 @@ def move_stations(round_id: int) -> Response:
         return f"{len(stations)} 个站点已{move.label}。"
 
     if form.accepts(move_ticked):
-        say(form.action_result)
+        flash_message(form.action_result)
         return go("round.show", round_id=round_id)
     return round_page(round_for(round_id), opinion=form)
 
@@ -145,7 +145,7 @@ def move_stations(round_id: int) -> Response:
 def move_back(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_rounds")
     stage = go_back(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
-    say(f"已退回“{stage.label}”。")
+    flash_message(f"已退回“{stage.label}”。")
     return go("round.show", round_id=round_id)
 
 
@@ -174,5 +174,5 @@ def stop(round_id: int) -> Response:
 def resume(round_id: int) -> Response:
     round_ = round_for(round_id, "stop_round")
     stage = resume_round(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
-    say(f"已恢复，接着在“{stage.label}”阶段办。")
+    flash_message(f"已恢复，接着在“{stage.label}”阶段办。")
     return go("round.show", round_id=round_id)

@@ -21,7 +21,7 @@ from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.forms import EditForm
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 #: Prefixes of the fields that remain editable after the first mark.
 WORDING_FIELDS = ("title_", "text_", "version")
@@ -59,7 +59,7 @@ def edit(round_id: int) -> Response:
     stored_values = {field.name: field.data for field in table_form(EditForm, lines, may_remove=False, formdata=None)}
     stored_values["version"] = round_.version
     if form.accepts(save_table, SimpleNamespace(**stored_values)):
-        say("指标表已改好。")
+        flash_message("指标表已改好。")
         return go("round.show", round_id=round_id)
     return page(
         "appraisal/rounds/correct_table.html",

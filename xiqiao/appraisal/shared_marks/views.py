@@ -31,7 +31,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 NEEDS_SECOND = "统一核查项要有两个人，请写明另一位采集人。"
 
@@ -81,7 +81,7 @@ def draw(round_id: int) -> Response:
     round_ = round_for(round_id, "collect_marks")
     require("keep_rounds")
     changed_count = draw_anew(round_, by=person_here(), at=now())
-    say(
+    flash_message(
         f"已重新提取，{changed_count} 项有变化，所有评委的评分表上都是新的数。"
         if changed_count
         else "系统数据没有变化。"
@@ -147,7 +147,7 @@ def save(station_id: int, indicator_id: int) -> Response:
 
     if form.accepts(store_mark):
         warning = survey_doubt(indicator, form.action_result.entry)
-        say(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
+        flash_message(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
         return go("shared_mark.show", station_id=station_id)
     return collecting_page(station_to_collect(station_id), {indicator_id: form}, form.status)
 

@@ -27,7 +27,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import text_field
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.files.store import send
 
 
@@ -72,7 +72,7 @@ def index(round_id: int) -> Response:
         )
 
     if form.accepts_unchanged(round_, save_amendment):
-        say("已准备。请复核人或镇领导确认后发布。")
+        flash_message("已准备。请复核人或镇领导确认后发布。")
         return go("publication_amendment.index", round_id=round_id)
     return page(
         "appraisal/sign_offs/amendments.html",
@@ -99,7 +99,7 @@ def amendment_or_404(round_: Round, amendment_id: int) -> Amendment:
 def confirm(round_id: int, amendment_id: int) -> Response:
     amendment = amendment_or_404(round_for(round_id, "confirm_results", "read_results"), amendment_id)
     confirm_amendment(amendment, by=current_user, at=now())
-    say("已确认，更正公告已发布。")
+    flash_message("已确认，更正公告已发布。")
     return go("publication_amendment.show", round_id=round_id, amendment_id=amendment_id)
 
 

@@ -25,7 +25,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 #: Choice for an adjustment that belongs to no indicator.
 NO_INDICATOR = 0
@@ -157,7 +157,7 @@ def decide(round_id: int, station_id: int) -> Response:
         )
 
     if form.accepts_unchanged(round_, save_decision):
-        say(f"已确定{station.name}的星级。")
+        flash_message(f"已确定{station.name}的星级。")
         return go("round.show", round_id=round_id)
     return page(
         "appraisal/sign_offs/decide_star.html",

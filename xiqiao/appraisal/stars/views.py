@@ -21,7 +21,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import go, go_to, page, say
+from xiqiao.core.pages import flash_message, go, go_to, page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
@@ -148,7 +148,7 @@ def confirm(station_id: int, change_id: int) -> Response:
     station = station_for(station_id, "read_star_history")
     require("confirm_results", station.round)
     confirm_change(station, change_id, by=current_user, at=now())
-    say("已确认，现在生效。")
+    flash_message("已确认，现在生效。")
     return go("station_star.show", station_id=station_id, _anchor="years")
 
 

@@ -25,7 +25,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 
 class EnterForm(Form):
@@ -89,7 +89,7 @@ def enter(round_id: int) -> Response:
 
     if form.accepts(enter_places):
         names = first_five(station.name for station in form.action_result)
-        say(f"{names}已列入参评。" if skips_application else f"已建立{names}的申报，请填写自评。")
+        flash_message(f"{names}已列入参评。" if skips_application else f"已建立{names}的申报，请填写自评。")
         if skips_application or len(form.action_result) > 1:
             return go("round.show", round_id=round_id)
         return go("station.show", station_id=form.action_result[0].id)
@@ -139,7 +139,7 @@ def move(station_id: int) -> Response:
         move_station(station, station_move.to, opinion=form.opinion.data, vetoes=vetoes, by=current_user, at=now())
 
     if form.accepts(store_move):
-        say(f"{station.name}：{station_move.to.label}。")
+        flash_message(f"{station.name}：{station_move.to.label}。")
         return go("station.show", station_id=station.id)
     return _station_page(station_or_404(station_id), form)
 
@@ -180,5 +180,5 @@ def apply_again(station_id: int, indicator_id: int) -> Response:
     require("screen_station", station)
     indicator = indicator_of(indicator_id)
     apply_indicator_again(station, indicator, by=current_user, at=now())
-    say(f"“{indicator.title}”重新参加评分。")
+    flash_message(f"“{indicator.title}”重新参加评分。")
     return go("station.show", station_id=station.id)

@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -89,7 +89,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
             file=store_upload(received),
         )
     ):
-        say("已收到。选用以前，只有您和举办单位看得到。")
+        flash_message("已收到。选用以前，只有您和举办单位看得到。")
         return go("event.show", event_id=event_id, _anchor="artworks")
     return page(
         "calendar/artworks/artwork_edit.html",
@@ -112,7 +112,7 @@ def remove(event_id: int, artwork_id: int) -> Response:
     event = read_event(event_id)
     artwork = _editable_artwork(event, artwork_id)
     remove_artwork(event, artwork, by=current_user)
-    say(f"已收回：{artwork.title}。")
+    flash_message(f"已收回：{artwork.title}。")
     return go("event.show", event_id=event_id, _anchor="artworks")
 
 

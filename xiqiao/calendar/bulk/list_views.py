@@ -36,7 +36,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 
 #: Kind of act for each value of the button `act`.
@@ -152,6 +152,6 @@ def copy() -> Response:
         return copy_month(unit, old_month=later(first_day, months=-1), new_month=first_day, by=current_user, at=now())
 
     if form.accepts(copy_into):
-        say(f"已沿用 {len(form.action_result)} 项，都是草稿，请逐项核对后发布。")
+        flash_message(f"已沿用 {len(form.action_result)} 项，都是草稿，请逐项核对后发布。")
         return go("bulk.index")
     return page("calendar/bulk/copy.html", form.status, form=form, unit=unit)

@@ -15,7 +15,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.rulebook.definitions import YEARS
 from xiqiao.rulebook.queries import setting_in_force
 
@@ -59,5 +59,5 @@ def keep(year: int) -> Response:
     for group in events_on_days_off(year, viewer_of(current_user)):
         if group.first.id in ticked_ids():
             group.confirm()
-            say(f"“{group.first.title}”就在{short_day(group.first.day)}。")
+            flash_message(f"“{group.first.title}”就在{short_day(group.first.day)}。")
     return go("calendar_days.show", year=year)

@@ -26,7 +26,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.rulebook.definitions import YEARS
 
 #: Months that are offered for a new guide, as a quarter is often written at once.
@@ -111,14 +111,14 @@ def edit(year: int, month: int) -> Response:
 @bp.post("/<int:year>/<int:month>/publication")
 def publish(year: int, month: int) -> Response:
     publish_guide(_editable_guide(year, month), by=current_user, at=now())
-    say("已发布。本月主题会写在各支部的主题党日上。")
+    flash_message("已发布。本月主题会写在各支部的主题党日上。")
     return go("guide.show", year=year, month=month)
 
 
 @bp.post("/<int:year>/<int:month>/withdrawal")
 def withdraw(year: int, month: int) -> Response:
     withdraw_guide(_editable_guide(year, month), by=current_user)
-    say("已撤回成草稿。取用过的活动不变。")
+    flash_message("已撤回成草稿。取用过的活动不变。")
     return go("guide.show", year=year, month=month)
 
 
@@ -135,5 +135,5 @@ def take(event_id: int) -> Response:
     """Copy the guide of the month into the event."""
     event = editable_event(event_id)
     take_guide(event, published_guide(event.day), by=current_user, at=now())
-    say("已把月度指引写进活动内容，可以再修改。")
+    flash_message("已把月度指引写进活动内容，可以再修改。")
     return go("event.show", event_id=event.id)

@@ -40,7 +40,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField, choices, field_of, not_blank, text_field
 from xiqiao.core.forms import reason_form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.roles import OFFICE
 from xiqiao.organisation.models import Unit
@@ -116,7 +116,7 @@ def ask(event_id: int | None = None) -> Response:
         values,
     ):
         store_confirmed_day_off(form.action_result, form)
-        say("已记下，待讲师答复。")
+        flash_message("已记下，待讲师答复。")
         return go("event.show", event_id=form.action_result.id)
     return page(
         "calendar/lectures/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event)
@@ -185,7 +185,7 @@ def _asked_event(event_id: int) -> Event:
 @bp.post("/<int:event_id>/acceptance")
 def accept(event_id: int) -> Response:
     accept_lecture(_asked_event(event_id), by=current_user, at=now())
-    say("已答应，排进日历了。")
+    flash_message("已答应，排进日历了。")
     return go("event.show", event_id=event_id)
 
 
@@ -194,6 +194,6 @@ def decline(event_id: int) -> Response:
     event = _asked_event(event_id)
     form = reason_form(longest=100)
     if form.accepts(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
-        say("已告诉请课的单位。")
+        flash_message("已告诉请课的单位。")
         return go("lecture.index")
     return event_page(visible_event(event_id), form)

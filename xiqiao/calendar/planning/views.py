@@ -48,7 +48,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
@@ -73,7 +73,7 @@ def answer(event_id: int, act: AnswerAct) -> Response:
     event = read_event(event_id)
     form = answer_form(act)
     if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
-        say(form.action_result)
+        flash_message(form.action_result)
         return go("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)
 
@@ -120,7 +120,7 @@ def new() -> Response:
         lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
     ):
         store_confirmed_day_off(form.action_result, form)
-        say("已存为草稿。核对后点“发布”，大家才看得到。")
+        flash_message("已存为草稿。核对后点“发布”，大家才看得到。")
         return go("event.show", event_id=form.action_result.id)
     picker = picker_of(form, unit=unit)
     return page("calendar/planning/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker)
@@ -137,7 +137,7 @@ def edit(event_id: int) -> Response:
     elif event.day_part and form.starts.data is not None:
         form.is_whole_day.data = False
     if not is_month_turned() and form.accepts(lambda: _save(form, event), values):
-        say("已保存。")
+        flash_message("已保存。")
         return go("event.show", event_id=event.id)
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
@@ -155,7 +155,7 @@ def _save(form: EventForm, event: Event) -> None:
 def publish(event_id: int) -> Response:
     event = editable_event(event_id)
     actions.publish_event(event, by=current_user, at=now())
-    say("已发布。可以把通知文字复制到微信群。" if event.ends_at > now() else "已发布。")
+    flash_message("已发布。可以把通知文字复制到微信群。" if event.ends_at > now() else "已发布。")
     return go("event.show", event_id=event.id)
 
 
@@ -164,7 +164,7 @@ def withdraw_publication(event_id: int) -> Response:
     """撤回 of an event that was just published."""
     event = editable_event(event_id)
     actions.take_back_event(event, by=current_user, at=now())
-    say("已撤回成草稿，没有通知任何人。")
+    flash_message("已撤回成草稿，没有通知任何人。")
     return go("event.show", event_id=event.id)
 
 
@@ -179,7 +179,7 @@ def move(event_id: int) -> Response:
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
     if not is_month_turned() and form.accepts(lambda: _move(form, event)):
-        say(f"已{verb}。")
+        flash_message(f"已{verb}。")
         return go("event.show", event_id=event_id)
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return page(
@@ -242,7 +242,7 @@ def restore(event_id: int) -> Response:
 def discard(event_id: int) -> Response:
     event = editable_event(event_id)
     actions.discard_draft(event, by=current_user)
-    say("已删除。")
+    flash_message("已删除。")
     return go("calendar.index")
 
 

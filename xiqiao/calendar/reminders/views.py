@@ -13,7 +13,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 
 bp = Blueprint("reminder", __name__, url_prefix="/calendar/bell")
 
@@ -42,7 +42,7 @@ def see() -> Response:
     with suppress(ValueError, TypeError):  # the text is not a date and time, or has no time zone
         until = min(until, datetime.fromisoformat(request.form.get("drawn_at", "")))
     see_all(current_user.id, until)
-    say("已全部标为看过。")
+    flash_message("已全部标为看过。")
     return go("reminder.index")
 
 
@@ -52,5 +52,5 @@ def choose() -> Response:
     require("read_calendar")
     ticked = request.form.getlist("kind")
     choose_kinds(current_user.id, [kind for kind in NoticeKind if kind.value in ticked])
-    say("已保存。")
+    flash_message("已保存。")
     return go("reminder.index")

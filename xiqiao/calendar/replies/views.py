@@ -34,7 +34,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.members.models import Member
 from xiqiao.members.register.typed_names import members_named
 
@@ -125,7 +125,7 @@ def enter_others(event_id: int) -> Response:
     if not form.accepts(enter_all):
         return sign_ups_page(event_with_own_lists(event_id), form)
     for member, row in form.action_result:
-        say(f"{member.name}：{sign_up_confirmation(row)}")
+        flash_message(f"{member.name}：{sign_up_confirmation(row)}")
     return go("reply.index", event_id=event_id)
 
 
@@ -140,7 +140,7 @@ def take_out(event_id: int, member_id: int) -> Response:
     if not people_on_own_lists([member], event):
         abort(404)
     sign_ups.withdraw(event, member, by=current_user, at=now())
-    say(f"已代{member.name}退出报名。")
+    flash_message(f"已代{member.name}退出报名。")
     return go("reply.index", event_id=event_id)
 
 
@@ -187,7 +187,7 @@ def answer_for(event_id: int) -> Response:
         return len(people)
 
     if form.accepts(enter_all):
-        say(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
+        flash_message(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return go("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
     return replies_page(event, own_summary(event), form)
@@ -198,7 +198,9 @@ def move_up(event_id: int) -> Response:
     """Promote people from the queue again. Usually this happens without a button."""
     event = editable_event(event_id)
     promoted = sign_ups.promote(event, now())
-    say(f"递补了 {len(promoted)} 人。" if promoted else "没有人可以递补：没有空出名额，没有人候补，或者活动已经开始。")
+    flash_message(
+        f"递补了 {len(promoted)} 人。" if promoted else "没有人可以递补：没有空出名额，没有人候补，或者活动已经开始。"
+    )
     return go("reply.index", event_id=event.id)
 
 
@@ -241,7 +243,7 @@ def tick_arrivals(event_id: int) -> Response:
         return abs(len(people_who_came(event)) - count_before)
 
     if form.accepts(tick_all):
-        say(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
+        flash_message(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
         return go("reply.arrivals", event_id=event_id)
     return arrivals_page(event_with_own_lists(event_id), form)
 
@@ -272,5 +274,5 @@ def at_the_door(event_id: int, code: str) -> Response:
 def arrive_myself(event_id: int, code: str) -> Response:
     event = event_by_door_code(event_id, code)
     arrive_at_door(event, own_member(), by=current_user, at=now())
-    say("已登记到场。")
+    flash_message("已登记到场。")
     return go("event.show", event_id=event.id)

@@ -18,7 +18,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
@@ -71,7 +71,7 @@ def new() -> Response:
     form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
     fill_series_choices(form, unit)
     if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
-        say(f"已安排系列活动：{form.action_result.title}。")
+        flash_message(f"已安排系列活动：{form.action_result.title}。")
         return go("series.show", series_id=form.action_result.id)
     return page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
 
@@ -85,7 +85,7 @@ def change(series_id: int) -> Response:
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
     if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
-        say("已调整。以前的活动不变。")
+        flash_message("已调整。以前的活动不变。")
         return go("series.show", series_id=form.action_result.id)
     return page("calendar/series/series_edit.html", form.status, form=form, series=series)
 

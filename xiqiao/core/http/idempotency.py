@@ -23,7 +23,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import destination_of, go_to, say
+from xiqiao.core.pages import destination_of, flash_message, go_to
 
 FIELD = "form_key"
 #: Fields that may differ when the same form is sent again, and that nobody typed.
@@ -108,7 +108,7 @@ def _answer_again(row: AnsweredForm) -> Response:
     unseen = session.get("_flashes", ())  # the cookie may have arrived without its page
     for kind, sentence in row.messages:
         if (kind, sentence) not in unseen:
-            say(sentence, kind)
+            flash_message(sentence, kind)
     return go_to(row.redirect_url)
 
 

@@ -10,7 +10,7 @@ from xiqiao.core.fields import text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, local_path, page, say
+from xiqiao.core.pages import flash_message, go, local_path, page
 from xiqiao.core.paging import first_rows
 from xiqiao.home.suggestions.actions import make_suggestion, visible_suggestions
 
@@ -47,7 +47,7 @@ def new() -> Response:
     require("make_suggestion")
     form = SuggestionForm(page=local_path(request.args.get("page")) or "/")
     if form.accepts(lambda: make_suggestion(text=form.text.data, page=form.page.data, by=current_user, at=now())):
-        say("已提交，党建办答复后会显示在这里。")
+        flash_message("已提交，党建办答复后会显示在这里。")
         return go("suggestions.index")
     return page(
         "home/suggestions/suggestion_new.html",
@@ -72,6 +72,6 @@ def answer(suggestion_id: int) -> Response:
         lambda: suggestion.give_answer(form.answer.data, drawn_from=form.version.data, by=current_user, at=now()),
         suggestion,
     ):
-        say("已答复。")
+        flash_message("已答复。")
         return go("suggestions.show", suggestion_id=suggestion.id)
     return page("home/suggestions/suggestion.html", form.status, suggestion=suggestion, form=form)

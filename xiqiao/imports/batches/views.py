@@ -15,7 +15,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, part, say
+from xiqiao.core.pages import flash_message, go, page, part
 from xiqiao.core.paging import first_rows
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
@@ -171,7 +171,7 @@ def take_rows_in(batch_id: int) -> Response:
     if rows := left_out_rows(batch, ticked_ids()):
         include_rows(batch, rows, at=now())
     else:
-        say("请先勾选还在的。")
+        flash_message("请先勾选还在的。")
     return go("imports.show", batch_id=batch.id)
 
 
@@ -270,7 +270,7 @@ def confirm_batch(batch_id: int) -> Response:
     except RegisterChanged:
         batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
         read_again(batch, {}, at=now())
-        say("预览以后名册或程序有过更新，已重新比对，请看过再导入。")
+        flash_message("预览以后名册或程序有过更新，已重新比对，请看过再导入。")
     return go("imports.show", batch_id=batch.id)
 
 
@@ -286,7 +286,7 @@ def compare(batch_id: int) -> Response:
 def discard_batch(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     discard(batch, by=current_user)
-    say("没有导入任何内容。")
+    flash_message("没有导入任何内容。")
     return go("imports.upload", kind=batch.kind)
 
 

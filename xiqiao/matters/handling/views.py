@@ -9,7 +9,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.forms import Form, display_text
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.matters.deadlines import countdown_today, deadline_of
 from xiqiao.matters.handling.defaults import fresh_step_form, posted_step_form
@@ -78,7 +78,7 @@ def do_act(matter_id: int, act: str) -> Response:
         raise RuleBroken(f"现在不能{matter_act.label}。")
     form = matter_act.form.for_matter(matter)
     if form.accepts(lambda: matter_act.do(matter, form), form.stored_record(matter)):
-        say(f"{matter_act.label}：已登记。")
+        flash_message(f"{matter_act.label}：已登记。")
         return go_after_change(matter)
     return page("matters/handling/act.html", form.status, matter=visible_matter(matter_id), form=form, act=matter_act)
 
@@ -165,7 +165,7 @@ def do_step(matter_id: int, step_id: int) -> Response:
     form = posted_step_form(matter, step)
     if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
         has_moved_on = step.done_on or step.since  # a posted notice has `since`; a failed vote has neither
-        say(form.action_result or f"“{step.name}”已登记。", "done" if has_moved_on else "warning")
+        flash_message(form.action_result or f"“{step.name}”已登记。", "done" if has_moved_on else "warning")
         return go_after_change(matter)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 
@@ -184,7 +184,7 @@ def start_record(matter_id: int, step_id: int) -> Response:
     ):
         if form.action_result.is_settled:  # a final record cannot be edited, so there is nothing to do on its page
             return go("matter_step.show", matter_id=matter_id)
-        say(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
+        flash_message(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
         return go("meeting.show", meeting_id=form.action_result.id)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 

@@ -11,7 +11,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import day_done
 from xiqiao.matters.lists.views import bp
@@ -83,7 +83,7 @@ def new() -> Response:
         return add_photographs(matter, photographs)
 
     if form.accepts(save):
-        say("已收到。办到哪一步，在这里看得到。")
+        flash_message("已收到。办到哪一步，在这里看得到。")
         matter = form.action_result
         if may("read_matter", matter) and may("handle_matters"):
             return go("matter_step.show", matter_id=matter.id)
@@ -137,7 +137,7 @@ def begin(track: str) -> Response:
     ):
         matter = form.action_result
         next_action = "接着办第一步" if may("handle_matter", matter) else f"第一步由{matter.holder.short_name}办"
-        say(f"已登记，{next_action}。")
+        flash_message(f"已登记，{next_action}。")
         return go("matter_step.show", matter_id=matter.id)
     return page(
         "matters/intake/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin()

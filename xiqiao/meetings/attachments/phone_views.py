@@ -9,7 +9,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
-from xiqiao.core.pages import go, is_target, page, part, say
+from xiqiao.core.pages import flash_message, go, is_target, page, part
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import MOST_FILES, UploadResult, add_attachments
 from xiqiao.meetings.attachments.views import meeting_for_files
@@ -34,7 +34,7 @@ def close(meeting_id: int) -> Response:
     meeting = meeting_for_files(meeting_id)
     refuse_settled(meeting)
     close_uploads(meeting, "记录人关闭", by=current_user, at=now())
-    say("二维码已失效。")
+    flash_message("二维码已失效。")
     return go("attachment.index", meeting_id=meeting_id)
 
 

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, part, say, swap_into, wants_part
+from xiqiao.core.pages import flash_message, go, part, swap_into, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -72,7 +72,7 @@ def photographs_part(
     """
     if not wants_part():
         for fault in faults:
-            say(fault, "warning")
+            flash_message(fault, "warning")
     response = part(
         "meetings/attachments/_photographs_sent.html",
         _back_to_photographs(meeting),

@@ -9,7 +9,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page, part, say, wants_part
+from xiqiao.core.pages import flash_message, go, page, part, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -81,8 +81,8 @@ def add_file(meeting_id: int) -> Response:
             **files_context(meeting),
         )
     for message in (*result.faults, *result.warnings):
-        say(message, "warning")
-    say(f"收到 {result.added} 个附件。")
+        flash_message(message, "warning")
+    flash_message(f"收到 {result.added} 个附件。")
     return files_page
 
 
@@ -143,5 +143,5 @@ def check(meeting_id: int) -> Response:
     meeting = meeting_for_files(meeting_id)
     is_checked = request.form.get("act") != "undo"
     mark_checked(meeting, is_checked=is_checked, by=current_user, at=now())
-    say("已标明：与纸质记录核对过。" if is_checked else "已撤销核对。")
+    flash_message("已标明：与纸质记录核对过。" if is_checked else "已撤销核对。")
     return go("meeting.show", meeting_id=meeting_id)

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.records.display import read_record
@@ -41,7 +41,7 @@ def do(key: str) -> Response:
     # A confirmation cannot be undone, since it stores a version that never changes.
     refusals = undoable("归档", apply, by=current_user) if transition is ARCHIVE else apply()
     if len(refusals) < len(meetings):
-        say(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")
+        flash_message(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")
     if not refusals:
         return go("meeting.index", **RecordFilter.read().filter_arguments())
     # A refused record was rolled back, so its relations must be read again.

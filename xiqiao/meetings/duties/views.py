@@ -14,7 +14,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import ask, reason_form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import slice_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.meetings.duties.actions import remind_unit, take_reminder_back, unwaive_duty, waive_duties
@@ -163,7 +163,7 @@ def remind(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("remind_of_duties", unit_id)
     duties = lacking_duties(unit, *rule_and_period_or_404(kind, year, month))
     count = remind_unit(unit, duties, by=current_user, at=now())
-    say(f"已提醒 {count} 个单位，显示在他们的工作台，到完成或者免计为止。")
+    flash_message(f"已提醒 {count} 个单位，显示在他们的工作台，到完成或者免计为止。")
     return go("duty.lacking", unit_id=unit.id, kind=kind, year=year, month=month)
 
 
@@ -176,11 +176,11 @@ def remind_below(unit_id: int, below_id: int) -> Response:
     duties = urgent_duties(board_of([unit_below.path], period), today())
     if "back" in request.form:
         take_reminder_back(unit_below, duties, by=current_user)
-        say(f"已撤回对{unit_below.short_name}的提醒。")
+        flash_message(f"已撤回对{unit_below.short_name}的提醒。")
     else:
         count = remind_unit(unit_below, duties, by=current_user, at=now())
         units_text = f"的 {count} 个单位" if count > 1 else ""
-        say(f"已提醒{unit_below.short_name}{units_text}，显示在工作台，到完成或者免计为止。")
+        flash_message(f"已提醒{unit_below.short_name}{units_text}，显示在工作台，到完成或者免计为止。")
     return go("duty.show", unit_id=unit.id, number=request.args.get("number"), **board_arguments(period))
 
 
@@ -207,7 +207,7 @@ def unwaive(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("waive_duty", unit_id)
     duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
     unwaive_duty(duty, by=current_user)
-    say("已取消免计，重新计入。")
+    flash_message("已取消免计，重新计入。")
     return go("duty.show", unit_id=unit.id, **board_arguments(duty.period))
 
 
@@ -241,7 +241,7 @@ def missed(unit_id: int) -> Response:
         require("waive_duty", unit)
     chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]
     if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
-        say(f"已免计 {form.action_result} 项。")
+        flash_message(f"已免计 {form.action_result} 项。")
         return go("duty.missed", unit_id=unit.id)
     return page(
         "meetings/duties/duties_missed.html",

@@ -9,7 +9,7 @@ from xiqiao.core.dates import parse_day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, say, wants_part
+from xiqiao.core.pages import flash_message, go, wants_part
 from xiqiao.core.times.times_of_day import parse_minutes
 from xiqiao.meetings.editor.minutes_views import bp, minutes_page
 from xiqiao.meetings.models import CRITICISM, VOTES, YEAR, Meeting
@@ -62,7 +62,7 @@ def _store(meeting: Meeting, question: str, value: str, *, stamp: str) -> None:
         answers.answer_fact(meeting, **{name: _within(value, longest)}, by=current_user, at=now())
     elif question == "day":
         for sentence in _store_time(meeting, value):
-            say(sentence)
+            flash_message(sentence)
     elif question == "lecturer":
         answers.answer_lecturer(meeting, _within(value, LONGEST_NAME), by=current_user, at=now())
     elif question == YEAR:

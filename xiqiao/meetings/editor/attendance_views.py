@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.core.clock import now
-from xiqiao.core.pages import draft_saved, go, page, say
+from xiqiao.core.pages import draft_saved, flash_message, go, page
 from xiqiao.meetings.attendance.actions import mark_of
 from xiqiao.meetings.attendance.forms import (
     attendance_answer,
@@ -52,7 +52,7 @@ def sheet(meeting_id: int) -> Response:
         answer = attendance_answer(meeting, FORM_ID, form, marks=form.marks(meeting), saved_at=now())
         return save_response(answer, lambda: go("attendance.sheet", meeting_id=meeting_id), saved_meeting=meeting)
     draft_saved(attendance_draft(meeting, FORM_ID))
-    say("已保存。")
+    flash_message("已保存。")
     return go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
 
 
@@ -62,5 +62,5 @@ def refresh(meeting_id: int) -> Response:
     """Read the roll again after the register was corrected, with new 签到 and 请假 (重新核对名册)."""
     meeting = kept_meeting(meeting_id)
     changes = refresh_roll(meeting, by=current_user)
-    say(f"名册已重新核对，{'；'.join(changes) or '没有变化'}。")
+    flash_message(f"名册已重新核对，{'；'.join(changes) or '没有变化'}。")
     return go("attendance.sheet", meeting_id=meeting.id)

@@ -26,7 +26,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, is_target, page, part, say, swap_into
+from xiqiao.core.pages import flash_message, go, is_target, page, part, swap_into
 from xiqiao.core.roles import LOCAL
 from xiqiao.files.settings import DOCX, IMAGES
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -137,7 +137,7 @@ class StartForm(Form):
             else:
                 raise RuleBroken(f"{file.name}：这里只收 Word（.docx）和照片，其他文件请稍后作为附件添加。", "file")
             if file.inspected.warning:
-                say(file.inspected.warning, "warning")
+                flash_message(file.inspected.warning, "warning")
         return photographs
 
 
@@ -160,7 +160,7 @@ def start(event_id: int) -> Response:
 
 def show_new_record(meeting: Meeting) -> Response:
     """Say that the record was begun, and go to the page where it is written."""
-    say(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
+    flash_message(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
     return go("minutes.edit", meeting_id=meeting.id)
 
 

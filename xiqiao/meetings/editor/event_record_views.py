@@ -4,7 +4,7 @@ from flask import Response
 from flask_login import current_user
 
 from xiqiao.core.clock import now
-from xiqiao.core.pages import go, say
+from xiqiao.core.pages import flash_message, go
 from xiqiao.meetings.editor.event_records import (
     doubtful_record,
     link_event,
@@ -26,7 +26,7 @@ def choose_event(meeting_id: int, event_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     event = recorded_event(event_id)
     link_event(meeting, event, by=current_user, at=now())
-    say("已记下：这次活动的记录就是这一份。")
+    flash_message("已记下：这次活动的记录就是这一份。")
     return go("event.show", event_id=event.id)
 
 
@@ -36,5 +36,5 @@ def withdraw_event(meeting_id: int, event_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     event = recorded_event(event_id)
     unlink_event(meeting, event, by=current_user, at=now())
-    say("已撤回：这份记录不是这次活动的。记录还在。")
+    flash_message("已撤回：这份记录不是这次活动的。记录还在。")
     return go("event.show", event_id=event.id)

@@ -23,7 +23,7 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, not_blank, 
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.http.idempotency import set_hidden_value
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
+from xiqiao.core.pages import draft_saved, flash_message, go, page, part, swap_into, wants_part
 from xiqiao.meetings.attendance.forms import attendance_answer, save_marks
 from xiqiao.meetings.attendance.models import AbsenceReason
 from xiqiao.meetings.attendance.short_form import (
@@ -281,7 +281,7 @@ def save_facts(meeting_id: int) -> Response:
     if is_autosave:
         return save_response(answer, lambda: redirect, saved_meeting=meeting)
     draft_saved(answer.draft)
-    say("已保存。" + "".join(form.action_result))
+    flash_message("已保存。" + "".join(form.action_result))
     return redirect
 
 
@@ -381,7 +381,7 @@ def remove(meeting_id: int, item_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     item = readable_item(meeting, item_id)
     remove_item(meeting, item, by=current_user)
-    say(f"已删除议题“{item.title}”。")
+    flash_message(f"已删除议题“{item.title}”。")
     return go("minutes.edit", meeting_id=meeting.id)
 
 

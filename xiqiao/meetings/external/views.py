@@ -16,7 +16,7 @@ from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.meetings.attendance.rolls import expected_by_roll
 from xiqiao.meetings.external.actions import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
@@ -87,11 +87,11 @@ def new() -> Response:
             form.outline(holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
         )
     ):
-        say("已登记。")
+        flash_message("已登记。")
         meeting = form.action_result
         roll_count = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
         if roll_count and roll_count != meeting.expected:
-            say(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
+            flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return go("meeting.show", meeting_id=meeting.id)
     # A refusal rolls back, so the unit is read again (`Form.accepts`).
     return page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
@@ -155,7 +155,7 @@ def edit(meeting_id: int) -> Response:
         ),
         stored_values,
     ):
-        say("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
+        flash_message("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
         return go("meeting.show", meeting_id=meeting_id)
     # A refusal rolls back, so the record is read again (`Form.accepts`).
     return page("meetings/external/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))

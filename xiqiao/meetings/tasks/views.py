@@ -21,7 +21,7 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, is_target, page, part, say, swap_into
+from xiqiao.core.pages import flash_message, go, is_target, page, part, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.duties.export import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
@@ -226,7 +226,7 @@ def _submit_note(task_id: int, form: TaskNoteForm, action: Callable[[], None], d
     """Run the action and return to the page of the button, or show the task with the errors."""
     if not form.accepts(action):
         return task_page(visible_task(task_id), form)
-    say(done_text)
+    flash_message(done_text)
     if "meeting" in request.form:  # the button was on the page of this record
         return go("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
     return go("task.show", task_id=task_id)
@@ -265,7 +265,7 @@ def choose_target(task_id: int) -> Response:
     if form.accepts(
         lambda: set_task_target(task, target, drawn_from=form.version.data, by=current_user), stored_target(task)
     ):
-        say("已登记。")
+        flash_message("已登记。")
         return go("task.show", task_id=task_id)
     return task_page(visible_task(task_id), TaskNoteForm(formdata=None), form)
 
@@ -285,7 +285,7 @@ def give(meeting_id: int) -> Response:
     item = requested_item(meeting)
     form = TaskForm.with_hints(meeting, item)
     if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
-        say("任务已交办。")
+        flash_message("任务已交办。")
         warn_of_unknown_names(form.action_result)
         return _back_to_record(meeting, TaskForm.with_hints(meeting, only_item(meeting), formdata=None), is_given=True)
     meeting = kept_meeting(meeting_id)  # a refusal rolls back, so it is read again
@@ -329,9 +329,9 @@ def _owners_elsewhere_text(task: Task) -> str:
 
 def warn_of_unknown_names(task: Task) -> None:
     if text := _owners_elsewhere_text(task):
-        say(text)
+        flash_message(text)
     if names := unknown_names(task):
-        say(f"名册上没有对上“{'、'.join(names)}”，不会出现在本人的工作台。写错了的可以更正。", "warning")
+        flash_message(f"名册上没有对上“{'、'.join(names)}”，不会出现在本人的工作台。写错了的可以更正。", "warning")
 
 
 def fully_readable_task(task_id: int, rule: str) -> Task:
@@ -349,7 +349,7 @@ def correct(task_id: int) -> Response:
     form = TaskForm.with_hints(task.meeting, task.item, obj=task)
     meeting_id = task.meeting_id
     if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
-        say("任务已更正。")
+        flash_message("任务已更正。")
         warn_of_unknown_names(task)
         return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
     task = fully_readable_task(task_id, "correct_task")  # a refusal rolls back, so it is read again
@@ -361,5 +361,5 @@ def withdraw(task_id: int) -> Response:
     task = fully_readable_task(task_id, "correct_task")
     meeting_id = task.meeting_id
     withdraw_task(task, by=current_user)
-    say("任务已撤销。")
+    flash_message("任务已撤销。")
     return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")

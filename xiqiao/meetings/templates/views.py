@@ -15,7 +15,7 @@ from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import LARGEST
@@ -104,7 +104,9 @@ def show(kind_id: int, document: str) -> Response:
         else:
             upload = inspect(content, name)
             add_template(kind, document_kind, upload, name=name, note=form.note.data or "", by=current_user, at=now())
-            say(upload.warning or "已上传，还没有启用。请先下载样例看版式。", "warning" if upload.warning else "done")
+            flash_message(
+                upload.warning or "已上传，还没有启用。请先下载样例看版式。", "warning" if upload.warning else "done"
+            )
             return go("template.show", kind_id=kind_id, document=document)
     uses = uses_of(kind_id, document_kind)
     return page(
@@ -144,7 +146,7 @@ def change(template_id: int, puts_in_use: bool) -> Response:
             try_template(content, template.kind.name)
     change_use(template, puts_in_use=puts_in_use, by=current_user, at=now())
     if puts_in_use:
-        say(f"已启用第 {template.number} 版。以后定稿的记录用它，已经定稿的仍用原来的格式。")
+        flash_message(f"已启用第 {template.number} 版。以后定稿的记录用它，已经定稿的仍用原来的格式。")
     else:
-        say("已停用模板，恢复通用格式。")
+        flash_message("已停用模板，恢复通用格式。")
     return go("template.show", kind_id=template.kind_id, document=template.document.value)

@@ -11,7 +11,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals.answers import take_former_defaults
@@ -64,7 +64,7 @@ def submit(meeting_id: int) -> Response:
         return go("transition.check", meeting_id=meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())
     invitation = f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。"
-    say(invitation if can_chair_sign_in(meeting) else "已提交。")
+    flash_message(invitation if can_chair_sign_in(meeting) else "已提交。")
     return go("meeting.show", meeting_id=meeting_id)
 
 
@@ -115,7 +115,7 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
         )
 
     if form.accepts(action):
-        say(f"{confirmation_text(confirmation, why_chair_cannot)}，《{meeting.sitting.title}》定稿。")
+        flash_message(f"{confirmation_text(confirmation, why_chair_cannot)}，《{meeting.sitting.title}》定稿。")
         if confirmation is not Confirmation.PAPER and (waiting_records := records_to_confirm(current_user)):
             return go("transition.confirm", meeting_id=waiting_records[0].id)
         return go("meeting.show", meeting_id=meeting.id)
@@ -167,7 +167,7 @@ def archive(meeting_id: int) -> Response:
         by=current_user,
         about=meeting.reference,
     )
-    say("已归档。")
+    flash_message("已归档。")
     return go("meeting.show", meeting_id=meeting_id)
 
 
@@ -206,7 +206,7 @@ def void(meeting_id: int) -> Response:
 def restore(meeting_id: int) -> Response:
     meeting = meeting_for(meeting_id, "reopen_meeting")
     transitions.restore(meeting, by=current_user, at=now())
-    say(f"已恢复，现在是“{meeting.state.label}”。")
+    flash_message(f"已恢复，现在是“{meeting.state.label}”。")
     return go("meeting.show", meeting_id=meeting_id)
 
 

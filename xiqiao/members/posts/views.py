@@ -15,7 +15,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, go_to, page, say
+from xiqiao.core.pages import flash_message, go, go_to, page
 from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import (
@@ -100,7 +100,7 @@ def leave(post_id: int) -> Response:
     post = editable_post(post_id)
     form = LeaveForm(data={"until": post.until, "basis": post.left_basis})
     if form.accepts(lambda: leave_post(post, until=form.until.data, basis=form.basis.data, by=current_user)):
-        say(f"已登记免职，{day(form.until.data)}是最后一天。")
+        flash_message(f"已登记免职，{day(form.until.data)}是最后一天。")
         return go_to(handover_url([post.member_id], post.unit) or url_for("network.show", unit_id=post.unit_id))
     post = editable_post(post_id)  # a refusal rolls back the session, which expires the loaded post
     return page("members/posts/leave_post.html", form.status, form=form, post=post, today=today())
@@ -111,7 +111,7 @@ def return_to(post_id: int) -> Response:
     """Take back 免职."""
     post = editable_post(post_id)
     return_to_post(post, by=current_user)
-    say(f"已撤回免职，{post.member.name}仍任{post.kind.label}。")
+    flash_message(f"已撤回免职，{post.member.name}仍任{post.kind.label}。")
     return go("network.show", unit_id=post.unit_id)
 
 
@@ -119,7 +119,7 @@ def return_to(post_id: int) -> Response:
 def withdraw(post_id: int) -> Response:
     post = editable_post(post_id)
     handover_address = withdraw_post(post, by=current_user)
-    say(f"已撤销{post.member.name}的任职登记{HAND_BACK if handover_address else ''}。")
+    flash_message(f"已撤销{post.member.name}的任职登记{HAND_BACK if handover_address else ''}。")
     return go_to(handover_address or url_for("network.show", unit_id=post.unit_id))
 
 

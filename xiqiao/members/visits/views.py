@@ -14,7 +14,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
 from xiqiao.members.forms import FormAboutPeople
 from xiqiao.members.models import Member, Visit
@@ -106,7 +106,7 @@ def elders() -> Response:
             by=current_user,
         )
     ):
-        say(f"已安排走访 {plan_form.action_result} 人。")
+        flash_message(f"已安排走访 {plan_form.action_result} 人。")
         return go("visit.index")
     elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
     return page(
@@ -142,7 +142,7 @@ def index() -> Response:
             by=current_user,
         )
     ):
-        say(f"已登记走访 {form.action_result} 人。")
+        flash_message(f"已登记走访 {form.action_result} 人。")
         return go("visit.index")
     return page(
         "members/visits/visits.html",
@@ -205,7 +205,7 @@ def show(visit_id: int) -> Response:
             add_to_note(visit, form.note.data, drawn_from=form.version.data, by=current_user)
 
     if form.accepts(save, visit):
-        say("已登记走访情况。")
+        flash_message("已登记走访情况。")
         return go("visit.index")
     return page("members/visits/visit.html", form.status, form=form, visit=visit_or_404(visit_id))
 
@@ -213,12 +213,12 @@ def show(visit_id: int) -> Response:
 @bp.post("/visits/<int:visit_id>/not-made")
 def unmake(visit_id: int) -> Response:
     unmake_visit(visit_or_404(visit_id), by=current_user)
-    say("已改回“还没走访”。")
+    flash_message("已改回“还没走访”。")
     return go("visit.show", visit_id=visit_id)
 
 
 @bp.post("/visits/<int:visit_id>/withdrawal")
 def withdraw(visit_id: int) -> Response:
     withdraw_visit(visit_or_404(visit_id), by=current_user)
-    say("已撤回走访安排。")
+    flash_message("已撤回走访安排。")
     return go("visit.index")

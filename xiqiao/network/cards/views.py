@@ -13,7 +13,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.models import File
 from xiqiao.files.store import send
@@ -123,5 +123,5 @@ def withdraw_pledge(member_id: int) -> Response:
     member = one_or_404(members_with_branch(), member_id)
     require("withdraw_pledge", member)
     save_pledge(member, pledge="", by=current_user)
-    say("已撤下。")
+    flash_message("已撤下。")
     return go("display.pledges")

@@ -10,7 +10,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.pages import flash_message, go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -72,7 +72,7 @@ def edit(lesson_id: int | None = None) -> Response:
         ),
         lesson,
     ):
-        say("已保存。")
+        flash_message("已保存。")
         return go("lesson.index")
     return page("resources/lessons/lesson_edit.html", form.status, form=form, lesson=lesson)
 
@@ -82,5 +82,5 @@ def remove(lesson_id: int) -> Response:
     require("keep_lessons")
     lesson = one_or_404(all_lessons(), lesson_id)
     remove_lesson(lesson, by=current_user)
-    say(f"已删除：{lesson.title}。")
+    flash_message(f"已删除：{lesson.title}。")
     return go("lesson.index")
