@@ -25,7 +25,7 @@ from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.rulebook.definitions import YEARS
 
@@ -60,7 +60,7 @@ def index() -> Response:
     """Show 日程 from today or another day on. The office is redirected to the month of the whole town."""
     require("read_calendar")
     if not request.args and usual_scope() is Scope.TOWN:
-        return go("calendar.month")
+        return redirect_to("calendar.month")
     form = CalendarQuery.read()
     viewer = viewer_of(current_user)
     since = form.day.data or today()

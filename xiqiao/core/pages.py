@@ -73,7 +73,7 @@ def part(template: str, fallback: Response, status: int = 200, **context: Any) -
     return make_response(html, status)
 
 
-def go(endpoint: str, **values: Any) -> Response:
+def redirect_to(endpoint: str, **values: Any) -> Response:
     """Redirect to a view."""
     return go_to(url_for(endpoint, **values))
 

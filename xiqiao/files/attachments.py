@@ -15,7 +15,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import flash_message, go, part, wants_part
+from xiqiao.core.pages import flash_message, part, redirect_to, wants_part
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, file_or_404, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -69,14 +69,14 @@ class AttachmentViews:
         if wants_part():  # the script uploads one file per request
             context = {"thing": owner, "feature": request.blueprint, "where": url_arguments, "warnings": warnings}
             status = 201 if added else 200  # tells the script whether it was a duplicate
-            return part(self.template, go(self.endpoint, **url_arguments), status=status, **context)
+            return part(self.template, redirect_to(self.endpoint, **url_arguments), status=status, **context)
         if added:
             flash_message(f"已添加{self.noun}：{'、'.join(upload.name for upload in added)}。")
         if duplicate_names := [upload.name for upload in received if upload not in added]:
             flash_message(f"原来就有：{'、'.join(duplicate_names)}。")
         for warning in warnings:
             flash_message(warning, "warning")
-        return go(self.endpoint, **url_arguments)
+        return redirect_to(self.endpoint, **url_arguments)
 
     def _store_new(self, received: list[Received], owner: AttachmentOwner) -> list[Received]:
         """Store and return the uploads whose content the owner does not have yet. Raises RuleBroken."""
@@ -106,7 +106,7 @@ class AttachmentViews:
         owner.files.remove(file)
         self._record(f"{self.kind}.file_removed", owner, file.name)
         flash_message(f"已去掉{self.noun}：{file.name}。")
-        return go(self.endpoint, **url_arguments)
+        return redirect_to(self.endpoint, **url_arguments)
 
     def _record(self, act: str, owner: AttachmentOwner, name: str) -> None:
         unit_path = getattr(owner, "unit_path", NOTHING)

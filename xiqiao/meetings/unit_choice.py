@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from flask import Response
 
 from xiqiao.core.authority import person_here, require
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.meetings.unit_queries import units_of_roles
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_choice import unit_or_404
@@ -41,5 +41,5 @@ def own_units_page(heading: str, endpoint: str) -> Response:
     """Let the person choose one of their units, or redirect to it if they have only one."""
     units = units_of_roles(person_here())
     if len(units) == 1:
-        return go(endpoint, unit_id=units[0].id)
+        return redirect_to(endpoint, unit_id=units[0].id)
     return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")

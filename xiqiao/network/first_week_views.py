@@ -10,7 +10,7 @@ from xiqiao.core.display.formatting import first_five
 from xiqiao.core.fields import DayField, label_of, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.imports.batches.queries import visible_batches
 from xiqiao.imports.batches.rereading import read_again
 from xiqiao.imports.models import Batch, BatchState
@@ -47,7 +47,7 @@ def town_name() -> Response:
     require("import_units")
     unit = town() or abort(404)
     if has_members():
-        return go("unit.edit", unit_id=unit.id)
+        return redirect_to("unit.edit", unit_id=unit.id)
     has_usual_name = unit.name == TownNames(unit.short_name).committee
     proposed_name = request.args.get("name") or unit.short_name
     proposed_full_name = request.args.get("full_name") or ("" if has_usual_name else unit.name)
@@ -88,7 +88,7 @@ def enable() -> Response:
     units = units_to_enable()
     if form.accepts(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
         flash_message(f"已填写 {len(units)} 个单位的启用日期。")
-        return go("network.first_week")
+        return redirect_to("network.first_week")
     back = url_for("network.first_week"), "建档进度"
     intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_five(unit.short_name for unit in units)}。"
     empty_message = [] if units else ["单位都填了启用日期。"]  # `ui/ask.html` shows it instead of the form

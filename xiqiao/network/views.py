@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.periods import period_of
 from xiqiao.meetings.duties.queries import board_of
@@ -55,7 +55,7 @@ def index() -> Response:
 def below(unit_id: int) -> Response:
     """Redirect a former address, which bookmarks may still hold, to the page of the unit."""
     require("read_network")
-    return go("network.show", unit_id=unit_or_404(unit_id).id)
+    return redirect_to("network.show", unit_id=unit_or_404(unit_id).id)
 
 
 @bp.get("/units/<int:unit_id>")

@@ -7,7 +7,7 @@ from xiqiao.appraisal.queries import is_any_round_scoring
 from xiqiao.core.authority import outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.jobs.channels import has_channel, send_to_each_channel
 from xiqiao.jobs.lock import running_worker
 from xiqiao.operations.backups.actions import list_backups
@@ -52,7 +52,7 @@ def resend(message_id: int) -> Response:
     require("settle_messages")
     find_message(message_id).resend(by=current_user, at=now())
     flash_message("已排队，几秒后再发。")
-    return go("system.show")
+    return redirect_to("system.show")
 
 
 @bp.post("/system/messages/<int:message_id>/dropping")
@@ -60,7 +60,7 @@ def drop(message_id: int) -> Response:
     require("settle_messages")
     find_message(message_id).drop(by=current_user, at=now())
     flash_message("不再发这条通知。")
-    return go("system.show")
+    return redirect_to("system.show")
 
 
 @bp.post("/system/messages/test")
@@ -76,7 +76,7 @@ def send_test() -> Response:
         )
     if not faults:
         flash_message("还没有设置 channel_urls，没有可以试的通知渠道。", "warning")
-    return go("system.show")
+    return redirect_to("system.show")
 
 
 @bp.post("/system/jobs/<int:job_id>/dismissal")
@@ -84,7 +84,7 @@ def dismiss_job(job_id: int) -> Response:
     require("settle_messages")
     dismiss_failure(job_id, by=current_user)
     flash_message("已处理，不再提醒。")
-    return go("system.show")
+    return redirect_to("system.show")
 
 
 @bp.get("/healthz")

@@ -23,7 +23,7 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.core.forms import EditForm, Form, ask
-from xiqiao.core.pages import flash_message, go
+from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.organisation.actions import create_unit, edit_unit, move_unit, refuse_ended
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
@@ -230,7 +230,7 @@ def withdraw_end(unit_id: int) -> Response:
     require("keep_unit", unit)
     undo_ending(unit, by=current_user, at=now())
     flash_message(f"已撤回：{unit.name}。")
-    return go("network.show", unit_id=unit.id)
+    return redirect_to("network.show", unit_id=unit.id)
 
 
 @bp.app_template_filter()

@@ -19,7 +19,7 @@ from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blan
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.own_units import find_home
 from xiqiao.members.models import Visit
@@ -248,7 +248,7 @@ def withdraw(visit_id: int) -> Response:
     require("keep_outreach", visit.unit)
     withdraw_note(visit, by=current_user)
     flash_message("已删除这条记录。")
-    return go("outreach.show", unit_id=unit_id)
+    return redirect_to("outreach.show", unit_id=unit_id)
 
 
 @bp.get("/themes")

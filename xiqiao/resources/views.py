@@ -14,7 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.filters import PageNumber, QueryForm
 from xiqiao.core.forms import EditForm, ReasonForm, ask
-from xiqiao.core.pages import flash_message, go, go_to
+from xiqiao.core.pages import flash_message, go_to, redirect_to
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
 from xiqiao.resources.queries import history_of, villages_and_unit
@@ -159,4 +159,4 @@ def index() -> Response:
     """Redirect to the list of places, or with `?words=` to the search."""
     require("read_resources")
     words = request.args.get("words")
-    return go("search.index", words=words) if words else go("place.index")
+    return redirect_to("search.index", words=words) if words else redirect_to("place.index")

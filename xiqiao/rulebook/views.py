@@ -15,7 +15,7 @@ from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.http.features import is_on
-from xiqiao.core.pages import draft_saved, flash_message, go, page
+from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import EVER, Definition, definition_of, definitions
@@ -118,7 +118,7 @@ def show(key: str) -> Response:
     require("read_rules")
     definition = definition_of(key)
     if definition is None:  # the rule may have existed in an earlier version
-        return go("rules.index")
+        return redirect_to("rules.index")
     current = setting_in_force(definition)
     return page("rulebook/show.html", definition=definition, history=history(definition), current=current)
 
@@ -144,7 +144,11 @@ def edit(key: str) -> Response:
     ):
         draft_saved(f"rule:{key}")
         flash_message(f"已保存：{definition.label}。")
-        return go(definition.endpoint, year=definition.year) if definition.endpoint else go("rules.show", key=key)
+        return (
+            redirect_to(definition.endpoint, year=definition.year)
+            if definition.endpoint
+            else redirect_to("rules.show", key=key)
+        )
     return page("rulebook/edit.html", form.status, definition=definition, form=form)
 
 

@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 
 
 @bp.route("/grants/review", methods=["GET", "POST"])
@@ -26,7 +26,7 @@ def review() -> Response:
     if request.method == "POST":
         record("grant.reviewed", by=current_user, count=len(grants))
         flash_message("已记录本次授权复核。")
-        return go("grants.review")
+        return redirect_to("grants.review")
     return page(
         "accounts/admin/review.html",
         grants=grants,
@@ -45,7 +45,7 @@ def give_by_posts() -> Response:
     post_ids = [post_id for text in request.form.get("posts", "").split() if (post_id := id_of(text))]
     count = grant_missing_roles(post_ids, by=current_user, at=now())
     flash_message(f"已给 {count} 名书记授权。")
-    return go("grants.review")
+    return redirect_to("grants.review")
 
 
 class AcceptedDifferencesForm(Form):

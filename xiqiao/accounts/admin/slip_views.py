@@ -21,7 +21,7 @@ from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows, ticked_rows
 from xiqiao.members.register.queries import listed_members
 
@@ -37,7 +37,7 @@ def print_slips() -> Response:
     """
     require("list_accounts")
     if request.form.get("act") == "grant":  # the list of accounts has one form for both of its buttons
-        return go("grants.give", accounts=[account.id for account in ticked_accounts()])
+        return redirect_to("grants.give", accounts=[account.id for account in ticked_accounts()])
     waiting = first_rows(waiting_accounts(current_user, ticked_ids("unit")), size=MOST_SLIPS)
     accounts = ticked_accounts() or waiting.rows
     if not accounts:
@@ -87,7 +87,7 @@ def new_for(member_id: int | None = None) -> Response:
     if member_id is None:
         members = {post.member_id: post.member for post in heads_needing_account()}
     elif account := account_of_member(member_id):
-        return go("account.show", account_id=account.id)
+        return redirect_to("account.show", account_id=account.id)
     else:
         members = {member_id: one_or_404(listed_members(), member_id)}
     form = MembersForm(data={"members": [*members]})

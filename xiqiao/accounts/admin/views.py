@@ -26,7 +26,7 @@ from xiqiao.core.fields import ParsedField, choices, field_of, label_of, phone_f
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ReasonForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import count_all, first_rows
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import Member
@@ -244,7 +244,7 @@ def end_all_sessions(account_id: int) -> Response:
     require("disable_account", account)
     count = sign_out_sessions(account, reason="系统管理员结束", by=current_user, at=now())
     flash_message(f"已结束 {count} 处登录。")
-    return go("account.show", account_id=account.id)
+    return redirect_to("account.show", account_id=account.id)
 
 
 @bp.post("/<int:account_id>/second-factor/reset")
@@ -253,4 +253,4 @@ def reset_factor(account_id: int) -> Response:
     require("disable_account", account)
     reset_second_factor(account, by=current_user, at=now())
     flash_message("动态口令已重置。")
-    return go("account.show", account_id=account.id)
+    return redirect_to("account.show", account_id=account.id)

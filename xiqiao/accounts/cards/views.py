@@ -17,7 +17,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form, ReasonForm
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.members.models import Member
 from xiqiao.members.roster.views import member_for
 from xiqiao.organisation.unit_choice import back_to, unit_or_404
@@ -32,7 +32,7 @@ def show(member_id: int) -> Response:
     if request.method == "POST":
         issue_card(member, by=current_user, at=now())
         flash_message("个人卡已制好。以前的卡（如果有）已失效。")
-        return go("card.show", member_id=member.id)
+        return redirect_to("card.show", member_id=member.id)
     card = valid_cards([member.id]).get(member.id)
     return card_page(member, card, ReasonForm())
 
@@ -54,7 +54,7 @@ def revoke(member_id: int) -> Response:
         raise RuleBroken("现在没有有效的个人卡。")
     if form.accepts(lambda: revoke_card(card, reason=form.reason.data, by=current_user, at=now())):
         flash_message("个人卡已作废。")
-        return go("card.show", member_id=member.id)
+        return redirect_to("card.show", member_id=member.id)
     return card_page(member, card, form)
 
 

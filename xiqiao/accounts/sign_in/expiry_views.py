@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import plain_digits
 from xiqiao.core.forms import Form
 from xiqiao.core.http.errors import error_response
-from xiqiao.core.pages import go, swap_into, trigger, wants_part
+from xiqiao.core.pages import redirect_to, swap_into, trigger, wants_part
 
 
 class SignInAgainForm(Form):
@@ -57,9 +57,9 @@ def sign_in_again() -> Response:
     except RuleBroken as error:
         return sign_in_dialog(account, 422, error=error.sentence)
     if authentication.next_step(account, passed_second_factor=True, at=at):  # the dialog cannot show further steps
-        return go("sign_in.sign_in")
+        return redirect_to("sign_in.sign_in")
     authentication.begin_session(account, remember=False, passed_second_factor=True, at=at)
-    response = make_response("") if wants_part() else go("home.desk")  # 31-token.js shows the advice
+    response = make_response("") if wants_part() else redirect_to("home.desk")  # 31-token.js shows the advice
     return with_new_token(response, account)
 
 
@@ -124,7 +124,7 @@ def answer_anonymous(_error: Exception) -> Response:
     page names the account. Everything else gets the error page.
     """
     if request.method in SAFE_METHODS and not wants_part():
-        return go("sign_in.sign_in", next=request.full_path.rstrip("?"))
+        return redirect_to("sign_in.sign_in", next=request.full_path.rstrip("?"))
     if request.headers.get("X-Polling"):  # a poll must not change the page
         return swap_into(make_response("", 401), "this", "none")
     db.session.rollback()

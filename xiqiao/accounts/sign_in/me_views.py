@@ -19,7 +19,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.forms import ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.organisation.models import Unit
 
 SIGNED_OUT_ELSEWHERE = "本人在其他设备退出"
@@ -52,7 +52,7 @@ def end_session(session_id: int) -> Response:
     require("keep_own_account")
     session = one_or_404(sessions_of(current_user.id), session_id)
     sign_out_session(session, reason=SIGNED_OUT_ELSEWHERE, by=current_user, at=now())
-    return go("me.show")
+    return redirect_to("me.show")
 
 
 @me.post("/sessions/end-others")
@@ -62,7 +62,7 @@ def end_others() -> Response:
         current_user, reason=SIGNED_OUT_ELSEWHERE, except_session=current_session(), by=current_user, at=now()
     )
     flash_message(f"已退出其他 {count} 处登录。")
-    return go("me.show")
+    return redirect_to("me.show")
 
 
 @me.route("/password", methods=["GET", "POST"])
@@ -87,6 +87,6 @@ def own_second_factor() -> Response:
 
     def go_back() -> Response:
         flash_message("动态口令已启用，下次登录时要用。")
-        return go("me.show")
+        return redirect_to("me.show")
 
     return enrol_second_factor(current_user, then=go_back)

@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, plain_digits, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, go_to, local_path, page
+from xiqiao.core.pages import flash_message, go_to, local_path, page, redirect_to
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.queries import in_force
 
@@ -85,7 +85,7 @@ bp = Blueprint("sign_in", __name__)
 @public
 def sign_in() -> Response:
     if request.method != "POST" and current_user.is_authenticated:
-        return go("home.desk")
+        return redirect_to("home.desk")
     at = now()
     form = SignInForm(next=local_path(request.args.get("next")) or "", login=cookie.pop(TYPED, ""))
     if not form.validate_on_submit():
@@ -108,7 +108,7 @@ def go_to_next_step(session: Session, target: str | None) -> Response:
     path = local_path(target)
     if session.pending:
         cookie[NEXT] = path or ""
-        return go(f"sign_in.{session.pending}")  # the endpoint has the name of the step
+        return redirect_to(f"sign_in.{session.pending}")  # the endpoint has the name of the step
     response = go_to(path or url_for("home.desk"))
     if device := remember_device(session.account, now()):
         response.set_cookie(
@@ -238,4 +238,4 @@ def sign_out() -> Response:
     require("keep_own_account")
     record("account.signed_out", by=current_user, about=current_user.reference, device=device_label())
     end_current_session(now())
-    return go("sign_in.sign_in")
+    return redirect_to("sign_in.sign_in")

@@ -13,7 +13,7 @@ from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
 from xiqiao.appraisal.sheets.queries import photographs_on
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.store import digest_of, send
 from xiqiao.files.uploads import Received, inspect_uploads
 from xiqiao.rulebook.queries import in_force
@@ -89,7 +89,7 @@ def add(station_id: int, indicator_id: int) -> Response:
     for fault in faults:
         flash_message(fault, "error")
     flash_message(f"收到 {len(received_files) - len(faults)} 张照片。")
-    return go("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
+    return redirect_to("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
 
 
 @photographs.post("/<photograph_key>", endpoint="send")
@@ -128,4 +128,4 @@ def remove(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     indicator = indicator_of(indicator_id)
     remove_photograph(sheet, indicator, photograph_or_404(sheet, indicator_id, photograph_key), by=current_user)
     flash_message("已去掉照片。")
-    return go("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
+    return redirect_to("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)

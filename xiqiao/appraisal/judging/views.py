@@ -37,7 +37,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refusal_of
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.rulebook.queries import in_force
@@ -77,7 +77,7 @@ def index() -> Response:
 def begin_all(round_id: int) -> Response:
     """Redirect to 今天的评分. This is the former address of a form that began all sheets; old pages still post it."""
     judge_or_404(round_id)
-    return go("day.show")
+    return redirect_to("day.show")
 
 
 @own_sheets.get("/<int:station_id>")
@@ -135,7 +135,7 @@ def sheet_page(
 def begin(station_id: int) -> Response:
     judge, station = judge_at(station_id)
     begin_sheet(station, judge, at=now())
-    return go("sheet.show", station_id=station_id)
+    return redirect_to("sheet.show", station_id=station_id)
 
 
 @own_sheets.post("/<int:station_id>")
@@ -149,9 +149,9 @@ def save(station_id: int) -> Response:
         db.session.rollback()  # the page must not show the other marks as saved
         return sheet_page(own_sheet(station_id), entries, refusals)
     if request.form.get("act") == "submit":
-        return go("submission.ask", station_id=station_id)
+        return redirect_to("submission.ask", station_id=station_id)
     flash_message(f"已保存 {local(now()):%H:%M}。")
-    return go("sheet.show", station_id=station_id)
+    return redirect_to("sheet.show", station_id=station_id)
 
 
 @own_sheets.post("/<int:station_id>/marks/<int:indicator_id>")
@@ -234,7 +234,7 @@ def submit(station_id: int) -> Response:
         return submission_page(own_sheet(station_id), error.sentence)
     undo_hint = "" if why_not_take_back(sheet, now()) else "当天之内可以自己撤回。"
     flash_message(f"已提交{sheet.station.name}的评分表。{undo_hint}")
-    return go("sheet.show", station_id=station_id)
+    return redirect_to("sheet.show", station_id=station_id)
 
 
 @submissions.post("/<int:station_id>/withdrawal")
@@ -245,7 +245,7 @@ def take_back_sheet(station_id: int) -> Response:
         refuse_other_sheet(sheet, request.form.get("token", ""))
         take_back(sheet, by=current_user, at=now())
         flash_message("已撤回，分数都还在。改好以后请再提交。")
-    return go("sheet.show", station_id=station_id)
+    return redirect_to("sheet.show", station_id=station_id)
 
 
 @submissions.get("/<int:station_id>/document")

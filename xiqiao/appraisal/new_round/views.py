@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.imports.formats.workbook import SUFFIXES
 
 #: Success message for each stage in which a round can begin.
@@ -57,7 +57,7 @@ def choose() -> Response:
     if draft := upload.draft:
         source = shortened(upload.name or draft.name, 200)
         store_draft(draft, category=guessed_category(draft), name=draft.name, source=source, by=current_user, at=now())
-        return go("short.begin_with_own", draft_id=draft.id)
+        return redirect_to("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:
         return page("appraisal/new_round/short_columns.html", form.status, form=form, headings=upload.headings)
@@ -80,7 +80,7 @@ def begin_with_own(draft_id: int) -> Response:
     draft = db.session.get(RubricDraft, draft_id)
     if draft is None:
         flash_message("这份表已经开始了一轮，或者已经删掉。要再用，在“以前的表”里选。")
-        return go("short.choose")
+        return redirect_to("short.choose")
     return _begin(draft, url_for("short.begin_with_own", draft_id=draft_id))
 
 
@@ -102,5 +102,5 @@ def _begin(table: RubricDraft, url: str) -> Response:
     if form.accepts(begin_page.save_round):
         teams_hint = "评委已分组，打分以前可以在“评委分组”里调整。" if form.action_result.judges_each else ""
         flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint)
-        return go("round.show", round_id=form.action_result.id)
+        return redirect_to("round.show", round_id=form.action_result.id)
     return begin_page.response(form.status)

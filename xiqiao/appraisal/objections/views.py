@@ -32,7 +32,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, go_to, page
+from xiqiao.core.pages import flash_message, go_to, page, redirect_to
 
 #: Choice for an objection that is not about one indicator.
 WHOLE_RESULT = 0
@@ -164,7 +164,7 @@ def answer(round_id: int, objection_id: int) -> Response:
         flash_message("已答复，评分表已退给评委，只打开这一项。")
     elif objection.recount_since and objection.marked_indicator:
         flash_message("已答复。请更正这一项，再重新计算。")
-        return go("shared_mark.correct", station_id=objection.station_id, indicator_id=objection.indicator_id)
+        return redirect_to("shared_mark.correct", station_id=objection.station_id, indicator_id=objection.indicator_id)
     else:
         flash_message("已答复。")
     return go_to(objection_address(objection))
@@ -225,7 +225,7 @@ def _ask_for_correction(objection: Objection, form: EditForm, action: Callable[[
 def redirect_to_sheets(round_id: int, objection_id: int) -> Response:
     """Redirect a former address to the list of sheets."""
     round_for(round_id, "lead_panel")
-    return go("progress.show", round_id=round_id)
+    return redirect_to("progress.show", round_id=round_id)
 
 
 @objections.post("/second-looks/<int:objection_id>")
@@ -241,4 +241,4 @@ def return_remaining_sheets(round_id: int, objection_id: int) -> Response:
         flash_message(f"还有 {remaining_count} 张，等评委交回以后，或者由另一个人退回。")
     else:
         flash_message("已退回，只打开这一项。")
-    return go("progress.show", round_id=round_id)
+    return redirect_to("progress.show", round_id=round_id)

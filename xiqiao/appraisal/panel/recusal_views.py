@@ -25,7 +25,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, TicksField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go
+from xiqiao.core.pages import flash_message, redirect_to
 
 #: Value of the choice 未到站, which the form offers beside the kinds of recusal.
 ABSENT = "absent"
@@ -57,7 +57,7 @@ def propose(round_id: int) -> Response:
     """Register the recusals that follow from the judges' relations to villages."""
     count = propose_recusals(round_for(round_id, "read_panel", "tend_panel"), by=current_user, at=now())
     flash_message(f"按名册登记了 {count} 项回避，不对的请改认定。" if count else "名册里没有新的回避。")
-    return go("panel.show", round_id=round_id)
+    return redirect_to("panel.show", round_id=round_id)
 
 
 @bp.route("/recusals/new", methods=["GET", "POST"], endpoint="enter")
@@ -172,7 +172,7 @@ def withdraw(round_id: int, recusal_id: int) -> Response:
     require("declare_recusal", recusal.judge)
     withdraw_recusal(recusal, by=current_user, at=now())
     flash_message("已撤回，请组长认定。")
-    return go("recusal.own", round_id=round_id)
+    return redirect_to("recusal.own", round_id=round_id)
 
 
 @bp.post("/judges/<int:judge_id>/absences/<int:station_id>/removal")
@@ -182,4 +182,4 @@ def withdraw_absence(round_id: int, judge_id: int, station_id: int) -> Response:
     station = find_or_404(judged_stations(round_), station_id)
     take_back_absence(judge, station, by=current_user)
     flash_message("已撤销未到站的登记。")
-    return go("panel.show", round_id=round_id)
+    return redirect_to("panel.show", round_id=round_id)

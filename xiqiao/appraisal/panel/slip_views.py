@@ -25,7 +25,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
 
@@ -98,7 +98,7 @@ def issue(round_id: int) -> Response:
         judge_ids = [judge_id for judge_id, slip in slips_of(round_).items() if slip is None]
     for judge_id in judge_ids:
         issue_slip(find_or_404(round_.judges, judge_id), by=current_user, at=now())
-    return go("judge_slip.show", round_id=round_id)
+    return redirect_to("judge_slip.show", round_id=round_id)
 
 
 @bp.route("/rounds/<int:round_id>/judge-slips/<int:judge_id>/voiding", methods=["GET", "POST"])

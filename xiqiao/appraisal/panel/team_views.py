@@ -26,7 +26,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 
 
 class TeamsForm(Form):
@@ -66,7 +66,7 @@ def show(round_id: int) -> Response:
     posted_form = choice.form if is_choosing else form
     if posted_form.accepts(store_teams):
         flash_message("已分组。")
-        return go("team.show", round_id=round_id)
+        return redirect_to("team.show", round_id=round_id)
     round_ = round_for(round_id)  # reloaded, since a refused action is rolled back
     teams = judges_by_station(round_)
     return page(
@@ -85,7 +85,7 @@ def show(round_id: int) -> Response:
 def dissolve(round_id: int) -> Response:
     dissolve_teams(round_for(round_id, "read_panel", "keep_rounds"), by=current_user, at=now())
     flash_message("已取消分组，全体评委评全部站点。")
-    return go("panel.show", round_id=round_id)
+    return redirect_to("panel.show", round_id=round_id)
 
 
 @bp.route("/more", methods=["GET", "POST"])

@@ -25,7 +25,7 @@ from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refusal_of
-from xiqiao.core.pages import draft_saved, flash_message, go, page
+from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
 
 paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/paper-sheets")
 
@@ -37,7 +37,7 @@ def index(round_id: int) -> Response:
     code = request.args.get("code", "").strip()
     if ids := read_code(code):
         judge_id, station_id = ids
-        return go("paper_entry.show", sheet_code=code_of(judge_id=judge_id, station_id=station_id))
+        return redirect_to("paper_entry.show", sheet_code=code_of(judge_id=judge_id, station_id=station_id))
     may_read_progress = bool(may("read_progress", round_))
     return page(
         "appraisal/paper_sheets/paper_sheets.html",
@@ -82,7 +82,7 @@ def show(sheet_code: str) -> Response:
     paper = paper_or_404(sheet_code)
     if paper.judge.account_id == current_user.id:
         require("score_as", paper.judge)
-        return go("sheet.show", station_id=paper.station.id)
+        return redirect_to("sheet.show", station_id=paper.station.id)
     require("enter_paper_sheets", paper.station.round)
     return typing_page(paper)
 
@@ -138,13 +138,13 @@ def enter(sheet_code: str) -> Response:
     paper = paper_to_enter(sheet_code)  # reloaded to include the new copy
     if paper.is_disputed:
         flash_message("两遍有不同的地方。请对照纸质表，改您录错的，再把这张纸交给另一个录入的人对照。", "warning")
-        return go("paper_entry.show", sheet_code=paper.code)
+        return redirect_to("paper_entry.show", sheet_code=paper.code)
     success = f"两遍相同，{paper.judge.name}在{paper.station.name}的评分表已提交。"
     flash_message(success if paper.is_submitted else "第一遍已录入。请把这张纸交给另一个人录第二遍。")
-    return go("paper.index", round_id=paper.station.round_id)
+    return redirect_to("paper.index", round_id=paper.station.round_id)
 
 
 @paper_entries.post("/discarding")
 def enter_anew(sheet_code: str) -> Response:
     """Redirect to the sheet. This is the former address of a form that discarded a copy; old pages still post it."""
-    return go("paper_entry.show", sheet_code=paper_to_enter(sheet_code).code)
+    return redirect_to("paper_entry.show", sheet_code=paper_to_enter(sheet_code).code)

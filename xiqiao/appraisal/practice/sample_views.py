@@ -36,7 +36,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.attachments import AttachmentViews, serve_files
 
 #: Hints for the kinds of indicators whose entry is not simply the points.
@@ -122,7 +122,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
         saved_sample = form.action_result
         incomplete_text = f"已保存。还有 {saved_sample.lacking} 项未填写，写全以后评委才看得到。"
         flash_message("已保存，评委可以试评了。" if saved_sample.is_ready else incomplete_text)
-        return go("practice_sample.edit", sample_id=saved_sample.id)
+        return redirect_to("practice_sample.edit", sample_id=saved_sample.id)
     return page(
         "appraisal/practice/sample.html", form.status, round_=round_, sample=sample, form=form, indicators=indicators
     )
@@ -134,7 +134,7 @@ def copy(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_samples")
     sample = copy_sample(request.form.get("sample", 0, type=int), round_, by=current_user, at=now())
     flash_message(f"已沿用样例 {sample.name}，请看一看是否还合适。")
-    return go("practice_sample.edit", sample_id=sample.id)
+    return redirect_to("practice_sample.edit", sample_id=sample.id)
 
 
 photographs = AttachmentViews(

@@ -21,7 +21,7 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import draft_saved, go, page
+from xiqiao.core.pages import draft_saved, page, redirect_to
 from xiqiao.rulebook.queries import in_force
 
 practice = Blueprint("practice", __name__)
@@ -73,7 +73,7 @@ def fill(sample_id: int) -> Response:
         refusals = hand_in_practice(sample, judge, entries, at=now())
         if not refusals:
             draft_saved(f"drill:{sample_id}")
-            return go("practice.compare", sample_id=sample_id)
+            return redirect_to("practice.compare", sample_id=sample_id)
     marks, _ = practice_marks(sample, entries)
     cards = [
         IndicatorCard(

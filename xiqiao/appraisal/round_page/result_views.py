@@ -33,7 +33,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import ask, reason_form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.core.papers.word import word_of
 from xiqiao.files.store import send
 from xiqiao.imports.exports.downloads import as_download
@@ -172,7 +172,7 @@ def show_diagnostics(round_id: int) -> Response:
 def redirect_to_round(round_id: int, number: int) -> Response:
     """Redirect two former addresses to the round. The latest computation is now always the valid one."""
     round_for(round_id, "read_results", "keep_review")
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 derivations = Blueprint("result_derivation", __name__, url_prefix="/stations/<int:station_id>/derivation")
@@ -183,4 +183,4 @@ derivations = Blueprint("result_derivation", __name__, url_prefix="/stations/<in
 def redirect_to_star(station_id: int) -> Response:
     """Redirect two former addresses to the page of the star."""
     station_for(station_id, "read_derivation")
-    return go("station_star.show", station_id=station_id)
+    return redirect_to("station_star.show", station_id=station_id)

@@ -16,7 +16,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import sign_list, take_back_signing
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, go
+from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 
@@ -28,7 +28,7 @@ def paper(round_id: int) -> Response:
     """Send the list as a Word file. Until scoring has closed, redirect to the page of the round."""
     round_ = round_for(round_id)
     if not round_.switches.shows_results:
-        return go("round.show", round_id=round_id)
+        return redirect_to("round.show", round_id=round_id)
     require("read_results", round_)
     results = required_set(round_)
     refuse_outdated(results)
@@ -48,7 +48,7 @@ def sign(round_id: int) -> Response:
 
     if form.accepts_unchanged(round_, save_signing):
         flash_message("已提交，等复核人或镇领导核对。" if form.minute.data else "已签好，星级记入“现有星级”。")
-        return go("round.show", round_id=round_id)
+        return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), signing=form)
 
 
@@ -57,7 +57,7 @@ def withdraw_signing(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     take_back_signing(round_, drawn_from=request.form.get("version", type=int), by=current_user)
     flash_message("已撤回，星级不再记入“现有星级”。")
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 @bp.post("/sign-off/confirmation")
@@ -71,7 +71,7 @@ def confirm(round_id: int) -> Response:
     if "version" in request.form:
         advance(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
     flash_message(f"已确认，现在是“{round_.stage.label}”。")
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 @bp.post("/review/votes")
@@ -88,7 +88,7 @@ def vote(round_id: int) -> Response:
 
     if form.accepts(save_votes):
         flash_message("已登记表决，重新算过。")
-        return go("round.show", round_id=round_id)
+        return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), votes={group.station_ids: form})
 
 
@@ -100,7 +100,7 @@ def vote(round_id: int) -> Response:
 def redirect_to_round(round_id: int) -> Response:
     """Redirect addresses of earlier releases to the page of the round."""
     round_for(round_id)
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 @bp.post("/review/stars", endpoint="ask_minute")

@@ -26,7 +26,7 @@ from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import ticked_rows
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
@@ -66,7 +66,7 @@ def edit(round_id: int) -> Response:
     """Change the rules and the rubric of a round in preparation."""
     round_ = round_for(round_id, "keep_rounds")
     if request.method != "POST" and not round_.switches.sets_up:  # a late POST gets the refusal of the action
-        return go("round.show", round_id=round_id)
+        return redirect_to("round.show", round_id=round_id)
     stored_values = SimpleNamespace(
         **form_values(round_), rubric_id=round_.rubric_id or NO_RUBRIC, version=round_.version
     )
@@ -104,7 +104,7 @@ def move_on(round_id: int) -> Response:
         is_confirmed = "is_confirmed" in request.form
         version = request.form.get("version", type=int)
         advance(round_, drawn_from=version, is_confirmed=is_confirmed, by=current_user, at=now())
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 def _ticked_applications(round_: Round) -> list[Station]:
@@ -137,7 +137,7 @@ def move_stations(round_id: int) -> Response:
 
     if form.accepts(move_ticked):
         flash_message(form.action_result)
-        return go("round.show", round_id=round_id)
+        return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), opinion=form)
 
 
@@ -146,7 +146,7 @@ def move_back(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_rounds")
     stage = go_back(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
     flash_message(f"已退回“{stage.label}”。")
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 @bp.route("/<int:round_id>/stop", methods=["GET", "POST"])
@@ -175,4 +175,4 @@ def resume(round_id: int) -> Response:
     round_ = round_for(round_id, "stop_round")
     stage = resume_round(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
     flash_message(f"已恢复，接着在“{stage.label}”阶段办。")
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)

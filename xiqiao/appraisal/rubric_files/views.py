@@ -21,7 +21,7 @@ from xiqiao.core.fields import choices, of_enum, text_field
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.imports.formats.workbook import SUFFIXES
 from xiqiao.rulebook.settings import campaign_doubts
 
@@ -111,7 +111,7 @@ def upload() -> Response:
             at=now(),
         )
         flash_message(f"读到 {len(draft.lines)} 项指标。请核对。")
-        return go("rubric_draft.show", draft_id=draft.id)
+        return redirect_to("rubric_draft.show", draft_id=draft.id)
     if uploaded.headings:
         return page("appraisal/rubric_files/rubric_columns.html", form.status, form=form, headings=uploaded.headings)
     kinds = "、".join(kind.label for kind in IndicatorKind)
@@ -137,7 +137,7 @@ def check(draft_id: int) -> Response:
 
     if request.form.get("act") != "stay" and form.accepts(save_version, draft):  # 更新预览 stores nothing
         flash_message("指标表已生成，不能再改；要改请导入新的一版。")
-        return go("rubric.show", rubric_id=form.action_result.id)
+        return redirect_to("rubric.show", rubric_id=form.action_result.id)
     return page(
         "appraisal/rubric_files/rubric_draft.html",
         form.status,
@@ -151,11 +151,11 @@ def check(draft_id: int) -> Response:
 @rubric_drafts.post("/<int:draft_id>/kinds")
 def ask_kinds(draft_id: int) -> Response:
     """Redirect to the draft. This is the former address of a form that pages of older releases still post."""
-    return go("rubric_draft.show", draft_id=draft_or_404(draft_id).id)
+    return redirect_to("rubric_draft.show", draft_id=draft_or_404(draft_id).id)
 
 
 @rubric_drafts.post("/<int:draft_id>/removal")
 def discard(draft_id: int) -> Response:
     discard_draft(draft_or_404(draft_id), by=current_user)
     flash_message("已放弃，没有生成指标表。")
-    return go("rubric.index")
+    return redirect_to("rubric.index")

@@ -31,7 +31,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 
 NEEDS_SECOND = "统一核查项要有两个人，请写明另一位采集人。"
 
@@ -86,7 +86,7 @@ def draw(round_id: int) -> Response:
         if changed_count
         else "系统数据没有变化。"
     )
-    return go("shared_mark.index", round_id=round_id)
+    return redirect_to("shared_mark.index", round_id=round_id)
 
 
 def station_to_collect(station_id: int) -> Station:
@@ -148,7 +148,7 @@ def save(station_id: int, indicator_id: int) -> Response:
     if form.accepts(store_mark):
         warning = survey_doubt(indicator, form.action_result.entry)
         flash_message(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
-        return go("shared_mark.show", station_id=station_id)
+        return redirect_to("shared_mark.show", station_id=station_id)
     return collecting_page(station_to_collect(station_id), {indicator_id: form}, form.status)
 
 

@@ -27,7 +27,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import text_field
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.store import send
 
 
@@ -73,7 +73,7 @@ def index(round_id: int) -> Response:
 
     if form.accepts_unchanged(round_, save_amendment):
         flash_message("已准备。请复核人或镇领导确认后发布。")
-        return go("publication_amendment.index", round_id=round_id)
+        return redirect_to("publication_amendment.index", round_id=round_id)
     return page(
         "appraisal/sign_offs/amendments.html",
         form.status,
@@ -100,7 +100,7 @@ def confirm(round_id: int, amendment_id: int) -> Response:
     amendment = amendment_or_404(round_for(round_id, "confirm_results", "read_results"), amendment_id)
     confirm_amendment(amendment, by=current_user, at=now())
     flash_message("已确认，更正公告已发布。")
-    return go("publication_amendment.show", round_id=round_id, amendment_id=amendment_id)
+    return redirect_to("publication_amendment.show", round_id=round_id, amendment_id=amendment_id)
 
 
 @amendment_notices.get("/<int:amendment_id>")

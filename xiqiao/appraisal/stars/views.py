@@ -21,7 +21,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, go, go_to, page
+from xiqiao.core.pages import flash_message, go_to, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
@@ -92,7 +92,7 @@ def show(station_id: int) -> Response:
     """Show a station's stars of all years, or redirect to its derivation page, which also lists them."""
     station = station_for(station_id, "read_star_history")
     if may("read_derivation", station):
-        return go("station_star.show", station_id=station_id, _anchor="years")
+        return redirect_to("station_star.show", station_id=station_id, _anchor="years")
     return page(
         "appraisal/stars/star_history.html",
         station=station,
@@ -149,7 +149,7 @@ def confirm(station_id: int, change_id: int) -> Response:
     require("confirm_results", station.round)
     confirm_change(station, change_id, by=current_user, at=now())
     flash_message("已确认，现在生效。")
-    return go("station_star.show", station_id=station_id, _anchor="years")
+    return redirect_to("station_star.show", station_id=station_id, _anchor="years")
 
 
 star_history = Blueprint("star_history", __name__, url_prefix="/rounds/history")

@@ -25,7 +25,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 
 
 class EnterForm(Form):
@@ -61,7 +61,7 @@ stations = Blueprint("station", __name__)
 def index(round_id: int) -> Response:
     """Redirect a former address to the page of the round, which now lists its stations."""
     round_for(round_id)
-    return go("round.show", round_id=round_id)
+    return redirect_to("round.show", round_id=round_id)
 
 
 @stations.route("/rounds/<int:round_id>/stations/new", methods=["GET", "POST"])
@@ -91,8 +91,8 @@ def enter(round_id: int) -> Response:
         names = first_five(station.name for station in form.action_result)
         flash_message(f"{names}已列入参评。" if skips_application else f"已建立{names}的申报，请填写自评。")
         if skips_application or len(form.action_result) > 1:
-            return go("round.show", round_id=round_id)
-        return go("station.show", station_id=form.action_result[0].id)
+            return redirect_to("round.show", round_id=round_id)
+        return redirect_to("station.show", station_id=form.action_result[0].id)
     return page("appraisal/stations/enter_station.html", form.status, round_=round_, form=form, places=places)
 
 
@@ -140,7 +140,7 @@ def move(station_id: int) -> Response:
 
     if form.accepts(store_move):
         flash_message(f"{station.name}：{station_move.to.label}。")
-        return go("station.show", station_id=station.id)
+        return redirect_to("station.show", station_id=station.id)
     return _station_page(station_or_404(station_id), form)
 
 
@@ -181,4 +181,4 @@ def apply_again(station_id: int, indicator_id: int) -> Response:
     indicator = indicator_of(indicator_id)
     apply_indicator_again(station, indicator, by=current_user, at=now())
     flash_message(f"“{indicator.title}”重新参加评分。")
-    return go("station.show", station_id=station.id)
+    return redirect_to("station.show", station_id=station.id)

@@ -25,7 +25,7 @@ from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.store import file_or_404, send
 
 cards = Blueprint("announcement_schedule", __name__, url_prefix="/c/<code>")
@@ -92,7 +92,7 @@ def answer(code: str, event_id: int, act: AnswerAct) -> Response:
     by_name = card_signature(card.member)
     if form.accepts(lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)):
         flash_message(form.action_result)
-        return go("announcement_schedule.event", code=code, event_id=event_id)
+        return redirect_to("announcement_schedule.event", code=code, event_id=event_id)
     card = card_or_404(code)  # read again, since the refusal rolled the transaction back
     return outward_event_page(event_of_member(card.member_id, event_id), card, form)
 

@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -90,7 +90,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
         )
     ):
         flash_message("已收到。选用以前，只有您和举办单位看得到。")
-        return go("event.show", event_id=event_id, _anchor="artworks")
+        return redirect_to("event.show", event_id=event_id, _anchor="artworks")
     return page(
         "calendar/artworks/artwork_edit.html",
         form.status,
@@ -113,7 +113,7 @@ def remove(event_id: int, artwork_id: int) -> Response:
     artwork = _editable_artwork(event, artwork_id)
     remove_artwork(event, artwork, by=current_user)
     flash_message(f"已收回：{artwork.title}。")
-    return go("event.show", event_id=event_id, _anchor="artworks")
+    return redirect_to("event.show", event_id=event_id, _anchor="artworks")
 
 
 @bp.post(f"{ARTWORKS_URL}/<int:artwork_id>/choice")
@@ -121,4 +121,4 @@ def choose(event_id: int, artwork_id: int) -> Response:
     event = editable_event(event_id)
     artwork = find_or_404(artworks_of(event), artwork_id)
     choose_artwork(event, artwork, is_chosen=request.form.get("chosen") == "y", by=current_user)
-    return go("event.show", event_id=event_id, _anchor="artworks")
+    return redirect_to("event.show", event_id=event_id, _anchor="artworks")

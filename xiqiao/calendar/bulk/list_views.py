@@ -36,7 +36,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 
 #: Kind of act for each value of the button `act`.
@@ -114,9 +114,9 @@ def choose() -> Response:
         publication = begin_act(kind, allowed_events(events, kind), by=current_user, at=now())
         is_all_published = publication.state is ActState.DONE and not counts_of(publication.id).left
         if first_day and EventChoice.read().batch.data and is_all_published:  # an imported plan: show its year
-            return go("calendar.year", year=first_day.year)
-        return go("act.show", act_id=publication.id)
-    return go("act.new", kind=kind.value, **arguments)
+            return redirect_to("calendar.year", year=first_day.year)
+        return redirect_to("act.show", act_id=publication.id)
+    return redirect_to("act.new", kind=kind.value, **arguments)
 
 
 @bp.post("/cancellation", defaults={"act": "cancel"})
@@ -127,14 +127,14 @@ def change(act: str) -> Response:
     require("plan_events")
     _, arguments = _ticked_events()
     sent_values = {name: request.form.get(name) or None for name in ("days", "reason", "place_id", "place_words")}
-    return go("act.new", kind=ACTS_BY_BUTTON[act].value, **arguments, **sent_values)
+    return redirect_to("act.new", kind=ACTS_BY_BUTTON[act].value, **arguments, **sent_values)
 
 
 @bp.post("/taking-back")
 def take_back() -> Response:
     """Redirect a form that was drawn before an upgrade to the list of acts, where publications are taken back."""
     require("plan_events")
-    return go("act.index")
+    return redirect_to("act.index")
 
 
 @bp.route("/copy", methods=["GET", "POST"])
@@ -153,5 +153,5 @@ def copy() -> Response:
 
     if form.accepts(copy_into):
         flash_message(f"已沿用 {len(form.action_result)} 项，都是草稿，请逐项核对后发布。")
-        return go("bulk.index")
+        return redirect_to("bulk.index")
     return page("calendar/bulk/copy.html", form.status, form=form, unit=unit)

@@ -44,7 +44,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, field_of, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, part
+from xiqiao.core.pages import page, part, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.queries import places
 
@@ -151,7 +151,7 @@ def new(kind: str) -> Response:
     is_from_calendar = choice.scope.data and choice.day.data
     form = _form(act_kind, selection)
     if selection and form.accepts(lambda: _begin_from_form(act_kind, events, form=form, selection=selection)):
-        return go("act.show", act_id=form.action_result.id)
+        return redirect_to("act.show", act_id=form.action_result.id)
     return page(
         "calendar/bulk/acts_new.html",
         form.status,
@@ -240,12 +240,14 @@ def progress(act_id: int) -> Response:
     """Return the part of the page that is fetched again while the act runs; then redirect to the page."""
     act = _permitted_act(act_id)
     if act.state not in (ActState.RUNNING, ActState.UNDOING):
-        return go("act.show", act_id=act.id)
-    return part("calendar/bulk/acts_progress.html", go("act.show", act_id=act.id), act=act, counts=counts_of(act.id))
+        return redirect_to("act.show", act_id=act.id)
+    return part(
+        "calendar/bulk/acts_progress.html", redirect_to("act.show", act_id=act.id), act=act, counts=counts_of(act.id)
+    )
 
 
 @bp.post("/<int:act_id>/taking-back")
 def undo(act_id: int) -> Response:
     act = _permitted_act(act_id)
     undo_act(act, by=current_user, at=now())
-    return go("act.show", act_id=act.id)
+    return redirect_to("act.show", act_id=act.id)

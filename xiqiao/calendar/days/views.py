@@ -15,7 +15,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.rulebook.definitions import YEARS
 from xiqiao.rulebook.queries import setting_in_force
 
@@ -60,4 +60,4 @@ def keep(year: int) -> Response:
         if group.first.id in ticked_ids():
             group.confirm()
             flash_message(f"“{group.first.title}”就在{short_day(group.first.day)}。")
-    return go("calendar_days.show", year=year)
+    return redirect_to("calendar_days.show", year=year)

@@ -32,7 +32,7 @@ from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.town_names import town_wording
 
@@ -109,7 +109,7 @@ def index() -> Response:
 
     if form.accepts(make):
         flash_message("地址有了，请按下面的步骤加到手机日历。")
-        return go("feed.index")
+        return redirect_to("feed.index")
     feeds = [(feed, outward_url("feed.read", code=feed.code)) for feed in feeds_of(current_user.id)]
     return page("calendar/feeds/feeds.html", form.status, feeds=feeds, form=form)
 
@@ -119,4 +119,4 @@ def revoke(feed_id: int) -> Response:
     require("read_calendar")
     revoke_feed(find_or_404(feeds_of(current_user.id), feed_id), by=current_user, at=now())
     flash_message("这个地址已停用，用它的日历不再更新。")
-    return go("feed.index")
+    return redirect_to("feed.index")

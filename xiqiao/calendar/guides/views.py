@@ -26,7 +26,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.rulebook.definitions import YEARS
 
 #: Months that are offered for a new guide, as a quarter is often written at once.
@@ -112,14 +112,14 @@ def edit(year: int, month: int) -> Response:
 def publish(year: int, month: int) -> Response:
     publish_guide(_editable_guide(year, month), by=current_user, at=now())
     flash_message("已发布。本月主题会写在各支部的主题党日上。")
-    return go("guide.show", year=year, month=month)
+    return redirect_to("guide.show", year=year, month=month)
 
 
 @bp.post("/<int:year>/<int:month>/withdrawal")
 def withdraw(year: int, month: int) -> Response:
     withdraw_guide(_editable_guide(year, month), by=current_user)
     flash_message("已撤回成草稿。取用过的活动不变。")
-    return go("guide.show", year=year, month=month)
+    return redirect_to("guide.show", year=year, month=month)
 
 
 def _editable_guide(year: int, month: int) -> MonthlyGuide:
@@ -136,4 +136,4 @@ def take(event_id: int) -> Response:
     event = editable_event(event_id)
     take_guide(event, published_guide(event.day), by=current_user, at=now())
     flash_message("已把月度指引写进活动内容，可以再修改。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)

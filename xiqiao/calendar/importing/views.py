@@ -20,7 +20,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.core.times.times_of_day import minutes_of
 from xiqiao.imports.batches.next_steps import NextStep, steps_after
 from xiqiao.imports.batches.preview import rows_in
@@ -58,7 +58,7 @@ def series() -> Response:
     batch = db.session.scalar(visible_batches(current_user).join(StagedRow).where(StagedRow.id == row_id))
     offer = offered_series(batch).get(row_id) if batch else None
     if offer is None:  # it was planned meanwhile
-        return go("series.index")
+        return redirect_to("series.index")
     unit = db.session.get_one(Unit, offer["unit_id"])
     form = SeriesForm.drawn(SimpleNamespace(**_form_values(offer, unit)))
     fill_series_choices(form, unit)

@@ -40,7 +40,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField, choices, field_of, not_blank, text_field
 from xiqiao.core.forms import reason_form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.core.roles import OFFICE
 from xiqiao.organisation.models import Unit
@@ -117,7 +117,7 @@ def ask(event_id: int | None = None) -> Response:
     ):
         store_confirmed_day_off(form.action_result, form)
         flash_message("已记下，待讲师答复。")
-        return go("event.show", event_id=form.action_result.id)
+        return redirect_to("event.show", event_id=form.action_result.id)
     return page(
         "calendar/lectures/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event)
     )
@@ -186,7 +186,7 @@ def _asked_event(event_id: int) -> Event:
 def accept(event_id: int) -> Response:
     accept_lecture(_asked_event(event_id), by=current_user, at=now())
     flash_message("已答应，排进日历了。")
-    return go("event.show", event_id=event_id)
+    return redirect_to("event.show", event_id=event_id)
 
 
 @bp.post("/<int:event_id>/refusal")
@@ -195,5 +195,5 @@ def decline(event_id: int) -> Response:
     form = reason_form(longest=100)
     if form.accepts(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
         flash_message("已告诉请课的单位。")
-        return go("lecture.index")
+        return redirect_to("lecture.index")
     return event_page(visible_event(event_id), form)

@@ -21,7 +21,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, page, part, wants_part
+from xiqiao.core.pages import flash_message, page, part, redirect_to, wants_part
 from xiqiao.files.store import file_or_404, send
 from xiqiao.files.uploads import inspect_uploads
 
@@ -56,7 +56,7 @@ def add(event_id: int) -> Response:
         for warning in warnings:
             flash_message(warning, "warning")
     photographs = photographs_of(event)
-    redirect = go("event.show", event_id=event_id, _anchor="photographs")
+    redirect = redirect_to("event.show", event_id=event_id, _anchor="photographs")
     status = 201 if len(photographs) > old_count else 200  # 200: the event had these photographs already
     context = {"event_id": event_id, "photographs": photographs, "warnings": warnings}
     return part("calendar/photographs/_photographs_sent.html", redirect, status=status, **context)
@@ -83,7 +83,7 @@ def edit(event_id: int) -> Response:
         for photograph, form in forms:
             _save(event, photograph, form)
         flash_message("已保存。")
-        return go("event.show", event_id=event_id, _anchor="photographs")
+        return redirect_to("event.show", event_id=event_id, _anchor="photographs")
     status = max((form.status for _, form in forms), default=200)
     return page("calendar/photographs/photographs.html", status, event=event, forms=forms)
 

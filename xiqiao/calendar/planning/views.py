@@ -48,7 +48,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
@@ -74,7 +74,7 @@ def answer(event_id: int, act: AnswerAct) -> Response:
     form = answer_form(act)
     if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
         flash_message(form.action_result)
-        return go("event.show", event_id=event_id)
+        return redirect_to("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)
 
 
@@ -121,7 +121,7 @@ def new() -> Response:
     ):
         store_confirmed_day_off(form.action_result, form)
         flash_message("已存为草稿。核对后点“发布”，大家才看得到。")
-        return go("event.show", event_id=form.action_result.id)
+        return redirect_to("event.show", event_id=form.action_result.id)
     picker = picker_of(form, unit=unit)
     return page("calendar/planning/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker)
 
@@ -138,7 +138,7 @@ def edit(event_id: int) -> Response:
         form.is_whole_day.data = False
     if not is_month_turned() and form.accepts(lambda: _save(form, event), values):
         flash_message("已保存。")
-        return go("event.show", event_id=event.id)
+        return redirect_to("event.show", event_id=event.id)
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
     picker = picker_of(form, unit=event.unit, event=event)
@@ -156,7 +156,7 @@ def publish(event_id: int) -> Response:
     event = editable_event(event_id)
     actions.publish_event(event, by=current_user, at=now())
     flash_message("已发布。可以把通知文字复制到微信群。" if event.ends_at > now() else "已发布。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)
 
 
 @bp.post("/<int:event_id>/taking-back")
@@ -165,7 +165,7 @@ def withdraw_publication(event_id: int) -> Response:
     event = editable_event(event_id)
     actions.take_back_event(event, by=current_user, at=now())
     flash_message("已撤回成草稿，没有通知任何人。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)
 
 
 @bp.route("/<int:event_id>/move", methods=["GET", "POST"])
@@ -180,7 +180,7 @@ def move(event_id: int) -> Response:
     back_link = link_to(event)
     if not is_month_turned() and form.accepts(lambda: _move(form, event)):
         flash_message(f"已{verb}。")
-        return go("event.show", event_id=event_id)
+        return redirect_to("event.show", event_id=event_id)
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return page(
         "calendar/planning/move.html",
@@ -243,7 +243,7 @@ def discard(event_id: int) -> Response:
     event = editable_event(event_id)
     actions.discard_draft(event, by=current_user)
     flash_message("已删除。")
-    return go("calendar.index")
+    return redirect_to("calendar.index")
 
 
 attachments = AttachmentViews(

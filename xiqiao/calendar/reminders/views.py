@@ -13,7 +13,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 
 bp = Blueprint("reminder", __name__, url_prefix="/calendar/bell")
 
@@ -43,7 +43,7 @@ def see() -> Response:
         until = min(until, datetime.fromisoformat(request.form.get("drawn_at", "")))
     see_all(current_user.id, until)
     flash_message("已全部标为看过。")
-    return go("reminder.index")
+    return redirect_to("reminder.index")
 
 
 @bp.post("/kinds")
@@ -53,4 +53,4 @@ def choose() -> Response:
     ticked = request.form.getlist("kind")
     choose_kinds(current_user.id, [kind for kind in NoticeKind if kind.value in ticked])
     flash_message("已保存。")
-    return go("reminder.index")
+    return redirect_to("reminder.index")

@@ -34,7 +34,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.members.models import Member
 from xiqiao.members.register.typed_names import members_named
 
@@ -126,7 +126,7 @@ def enter_others(event_id: int) -> Response:
         return sign_ups_page(event_with_own_lists(event_id), form)
     for member, row in form.action_result:
         flash_message(f"{member.name}：{sign_up_confirmation(row)}")
-    return go("reply.index", event_id=event_id)
+    return redirect_to("reply.index", event_id=event_id)
 
 
 @bp.post("/sign-ups/<int:member_id>/withdrawal")
@@ -141,7 +141,7 @@ def take_out(event_id: int, member_id: int) -> Response:
         abort(404)
     sign_ups.withdraw(event, member, by=current_user, at=now())
     flash_message(f"已代{member.name}退出报名。")
-    return go("reply.index", event_id=event_id)
+    return redirect_to("reply.index", event_id=event_id)
 
 
 def own_summary(event: Event) -> replies.ReplySummary:
@@ -188,7 +188,7 @@ def answer_for(event_id: int) -> Response:
 
     if form.accepts(enter_all):
         flash_message(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
-        return go("reply.index", event_id=event_id)
+        return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
     return replies_page(event, own_summary(event), form)
 
@@ -201,7 +201,7 @@ def move_up(event_id: int) -> Response:
     flash_message(
         f"递补了 {len(promoted)} 人。" if promoted else "没有人可以递补：没有空出名额，没有人候补，或者活动已经开始。"
     )
-    return go("reply.index", event_id=event.id)
+    return redirect_to("reply.index", event_id=event.id)
 
 
 @bp.get("/arrivals")
@@ -244,7 +244,7 @@ def tick_arrivals(event_id: int) -> Response:
 
     if form.accepts(tick_all):
         flash_message(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
-        return go("reply.arrivals", event_id=event_id)
+        return redirect_to("reply.arrivals", event_id=event_id)
     return arrivals_page(event_with_own_lists(event_id), form)
 
 
@@ -275,4 +275,4 @@ def arrive_myself(event_id: int, code: str) -> Response:
     event = event_by_door_code(event_id, code)
     arrive_at_door(event, own_member(), by=current_user, at=now())
     flash_message("已登记到场。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)

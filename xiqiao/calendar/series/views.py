@@ -18,7 +18,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
@@ -72,7 +72,7 @@ def new() -> Response:
     fill_series_choices(form, unit)
     if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
-        return go("series.show", series_id=form.action_result.id)
+        return redirect_to("series.show", series_id=form.action_result.id)
     return page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
 
 
@@ -86,7 +86,7 @@ def change(series_id: int) -> Response:
     form.needs(reason="请写明原因。")
     if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         flash_message("已调整。以前的活动不变。")
-        return go("series.show", series_id=form.action_result.id)
+        return redirect_to("series.show", series_id=form.action_result.id)
     return page("calendar/series/series_edit.html", form.status, form=form, series=series)
 
 
@@ -99,7 +99,7 @@ def end(series_id: int) -> Response:
             series, since=form.since.data, reason=form.reason.data, by=current_user, at=now(), today=today()
         )
     ):
-        return go("act.show", act_id=form.action_result.id)
+        return redirect_to("act.show", act_id=form.action_result.id)
     effect = (
         "那天起已发布的取消，草稿删除，改过时间的也一样。半小时内刚发布、没有人回复过的直接撤回。结束以后可以撤回。"
     )

@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import DayField, choices, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.home.handovers.actions import confirm_handover, send_handover, withdraw_handover
 from xiqiao.home.handovers.defaults import colleagues_of, keys_proposed_to_stay, offered_parts, post_of_successor
 from xiqiao.home.handovers.handover import Handover
@@ -66,7 +66,7 @@ def new(member_id: int = 0, account_id: int = 0) -> Response:
     leaver = leaver_or_404(member_id=member_id, account_id=account_id)
     require("hand_over", leaver.unit)
     if open_handover := open_handover_of(leaver):
-        return go("handover.show", handover_id=open_handover.id)
+        return redirect_to("handover.show", handover_id=open_handover.id)
     parts = offered_parts(leaver)
     form = _handover_form(leaver, parts)
     if form.accepts(lambda: _send(form, leaver, parts)):
@@ -74,7 +74,7 @@ def new(member_id: int = 0, account_id: int = 0) -> Response:
         flash_message(
             "交接已办好。" if handover.done_at else "已送出。涉及授权的等安全管理员确认，以后的日期到那天自动生效。"
         )
-        return go("handover.show", handover_id=handover.id)
+        return redirect_to("handover.show", handover_id=handover.id)
     leaver = leaver_or_404(member_id=member_id, account_id=account_id)  # a refusal has expired its rows
     days = WITHDRAWN_WITHIN.days
     return page("home/handovers/handover_new.html", form.status, form=form, leaver=leaver, parts=parts, days=days)
@@ -111,7 +111,7 @@ def confirm(handover_id: int) -> Response:
     require("confirm_handover", handover)
     confirm_handover(handover, by=current_user, at=now())
     flash_message("已确认，交接办好了。" if handover.done_at else "已确认，到日子自动生效。")
-    return go("handover.show", handover_id=handover_id)
+    return redirect_to("handover.show", handover_id=handover_id)
 
 
 @bp.post("/handovers/<int:handover_id>/withdrawal")
@@ -120,7 +120,7 @@ def withdraw(handover_id: int) -> Response:
     require("withdraw_handover", handover)
     withdraw_handover(handover, by=current_user, at=now())
     flash_message("已撤回交接，都恢复原样。")
-    return go("handover.show", handover_id=handover_id)
+    return redirect_to("handover.show", handover_id=handover_id)
 
 
 @papers_at(bp, "/handovers/<int:handover_id>/list", "docx")

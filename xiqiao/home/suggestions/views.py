@@ -10,7 +10,7 @@ from xiqiao.core.fields import text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, local_path, page
+from xiqiao.core.pages import flash_message, local_path, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.home.suggestions.actions import make_suggestion, visible_suggestions
 
@@ -48,7 +48,7 @@ def new() -> Response:
     form = SuggestionForm(page=local_path(request.args.get("page")) or "/")
     if form.accepts(lambda: make_suggestion(text=form.text.data, page=form.page.data, by=current_user, at=now())):
         flash_message("已提交，党建办答复后会显示在这里。")
-        return go("suggestions.index")
+        return redirect_to("suggestions.index")
     return page(
         "home/suggestions/suggestion_new.html",
         form.status,
@@ -73,5 +73,5 @@ def answer(suggestion_id: int) -> Response:
         suggestion,
     ):
         flash_message("已答复。")
-        return go("suggestions.show", suggestion_id=suggestion.id)
+        return redirect_to("suggestions.show", suggestion_id=suggestion.id)
     return page("home/suggestions/suggestion.html", form.status, suggestion=suggestion, form=form)

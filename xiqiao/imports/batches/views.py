@@ -15,7 +15,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page, part
+from xiqiao.core.pages import flash_message, page, part, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
@@ -108,7 +108,7 @@ def upload(kind: str) -> Response:
     else:
         del form.day
     if form.accepts(lambda: _receive(form, importer)):
-        return go("imports.show", batch_id=form.action_result.id)
+        return redirect_to("imports.show", batch_id=form.action_result.id)
     return page(
         "imports/batches/upload.html",
         form.status,
@@ -145,7 +145,7 @@ def columns(batch_id: int) -> Response:
     """Show the meaning of each column, which can be changed."""
     batch = batch_or_404(batch_id)
     if batch.state is not BatchState.READY or not batch.columns_read:
-        return go("imports.show", batch_id=batch.id)
+        return redirect_to("imports.show", batch_id=batch.id)
     return _columns_page(batch, answers_form(batch))
 
 
@@ -158,7 +158,7 @@ def answers(batch_id: int) -> Response:
     keys_by_header = column_answers(form, batch.columns_read)
     other_answers = form.question_answers(batch)
     if form.accepts(lambda: read_with_answers(batch, columns=keys_by_header, other_answers=other_answers, at=now())):
-        return go("imports.show", batch_id=batch.id)
+        return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
     is_from_columns_page = "column_0" in request.form
     return _columns_page(batch, form) if is_from_columns_page else _preview_page(batch, form)
@@ -172,7 +172,7 @@ def take_rows_in(batch_id: int) -> Response:
         include_rows(batch, rows, at=now())
     else:
         flash_message("请先勾选还在的。")
-    return go("imports.show", batch_id=batch.id)
+    return redirect_to("imports.show", batch_id=batch.id)
 
 
 def _columns_page(batch: Batch, form: AnswersForm) -> Response:
@@ -197,8 +197,8 @@ def progress(batch_id: int) -> Response:
     """Answer the polling of the page: with the progress, or with a redirect once the list has been read."""
     batch = batch_or_404(batch_id)
     if batch.state is not BatchState.READING:
-        return go("imports.show", batch_id=batch.id)
-    return part("imports/batches/_progress.html", fallback=go("imports.show", batch_id=batch.id), batch=batch)
+        return redirect_to("imports.show", batch_id=batch.id)
+    return part("imports/batches/_progress.html", fallback=redirect_to("imports.show", batch_id=batch.id), batch=batch)
 
 
 def _group_page(batch: Batch, query: PreviewFilter) -> Response:
@@ -271,7 +271,7 @@ def confirm_batch(batch_id: int) -> Response:
         batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
         read_again(batch, {}, at=now())
         flash_message("预览以后名册或程序有过更新，已重新比对，请看过再导入。")
-    return go("imports.show", batch_id=batch.id)
+    return redirect_to("imports.show", batch_id=batch.id)
 
 
 @bp.post("/batches/<int:batch_id>/compare")
@@ -279,7 +279,7 @@ def compare(batch_id: int) -> Response:
     """Have the list compared with the present register again."""
     batch = batch_or_404(batch_id)
     read_again(batch, {}, at=now())
-    return go("imports.show", batch_id=batch.id)
+    return redirect_to("imports.show", batch_id=batch.id)
 
 
 @bp.post("/batches/<int:batch_id>/discard")
@@ -287,7 +287,7 @@ def discard_batch(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     discard(batch, by=current_user)
     flash_message("没有导入任何内容。")
-    return go("imports.upload", kind=batch.kind)
+    return redirect_to("imports.upload", kind=batch.kind)
 
 
 @bp.route("/batches/<int:batch_id>/roll-back", methods=["GET", "POST"])
@@ -295,7 +295,7 @@ def roll_back_batch(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     form = Form()
     if form.accepts(lambda: roll_back(batch, by=current_user, at=now())):
-        return go("imports.show", batch_id=batch.id)
+        return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
     importer = importers()[batch.kind]
     traces = traces_of(batch)

@@ -9,7 +9,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.forms import Form, display_text
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.matters.deadlines import countdown_today, deadline_of
 from xiqiao.matters.handling.defaults import fresh_step_form, posted_step_form
@@ -64,7 +64,7 @@ def require_handling(matter: Matter) -> None:
 def go_after_change(matter: Matter) -> Response:
     """Go back to the matter, or to the list if this person has just given it away."""
     may_read = may("read_matter", matter)
-    return go("matter_step.show", matter_id=matter.id) if may_read else go("matter.index")
+    return redirect_to("matter_step.show", matter_id=matter.id) if may_read else redirect_to("matter.index")
 
 
 @bp.route("/<act>", methods=["GET", "POST"])
@@ -183,9 +183,9 @@ def start_record(matter_id: int, step_id: int) -> Response:
         lambda: begin_record(matter, step, on=form.on.data, place=place, asks=asks, by=current_user, at=now())
     ):
         if form.action_result.is_settled:  # a final record cannot be edited, so there is nothing to do on its page
-            return go("matter_step.show", matter_id=matter_id)
+            return redirect_to("matter_step.show", matter_id=matter_id)
         flash_message(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
-        return go("meeting.show", meeting_id=form.action_result.id)
+        return redirect_to("meeting.show", meeting_id=form.action_result.id)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 
 

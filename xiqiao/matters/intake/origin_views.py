@@ -9,7 +9,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, go_to, page
+from xiqiao.core.pages import flash_message, go_to, page, redirect_to
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects.rules import PROJECT_READERS
 from xiqiao.matters.reports.actions import report_matter
@@ -117,5 +117,5 @@ def go_to_new_matter(matter: Matter, fallback_url: str) -> Response:
     """Say who has the new matter, and go to it, or to `fallback_url` if the person may not read the matter."""
     flash_message(f"已转为{matter.track.label}，待{matter.holder.short_name}{matter.stage}。")
     if may("read_matter", matter):
-        return go("matter_step.show", matter_id=matter.id)
+        return redirect_to("matter_step.show", matter_id=matter.id)
     return go_to(fallback_url)

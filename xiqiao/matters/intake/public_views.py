@@ -13,7 +13,7 @@ from xiqiao.core.authority import outward
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
 from xiqiao.core.http.outward import outward_url
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import RatingForm
 from xiqiao.matters.handling.receipts import find_by_receipt, progress_values
@@ -56,7 +56,7 @@ def report(code: str) -> Response:
     if form.accepts(save):
         photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
         flash_message(f"已收到，谢谢您。{photograph_count_text}")
-        return go("report_receipt.show", code=form.action_result.report.receipt)
+        return redirect_to("report_receipt.show", code=form.action_result.report.receipt)
     return page(
         "matters/intake/station_report.html",
         form.status,
@@ -108,7 +108,7 @@ def show(code: str) -> Response:
     if form.accepts(save, SimpleNamespace(version=matter.version)):
         is_satisfied = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
         flash_message("谢谢，已经记下。" if is_satisfied else "已经记下，会接着办。")
-        return go("report_receipt.show", code=code)
+        return redirect_to("report_receipt.show", code=code)
     if form.is_submitted():  # the refused action was rolled back, so the matters are loaded again
         own_matter, matter = report_and_handled_matter(code)
     return page(

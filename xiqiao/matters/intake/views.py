@@ -11,7 +11,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import day_done
 from xiqiao.matters.lists.views import bp
@@ -86,10 +86,10 @@ def new() -> Response:
         flash_message("已收到。办到哪一步，在这里看得到。")
         matter = form.action_result
         if may("read_matter", matter) and may("handle_matters"):
-            return go("matter_step.show", matter_id=matter.id)
+            return redirect_to("matter_step.show", matter_id=matter.id)
         if matter.report.account_id is None:  # the receipt belongs to the caller
-            return go("matter.index")
-        return go("report_receipt.show", code=matter.report.receipt)
+            return redirect_to("matter.index")
+        return redirect_to("report_receipt.show", code=matter.report.receipt)
     return page(
         "matters/intake/report.html",
         form.status,
@@ -138,7 +138,7 @@ def begin(track: str) -> Response:
         matter = form.action_result
         next_action = "接着办第一步" if may("handle_matter", matter) else f"第一步由{matter.holder.short_name}办"
         flash_message(f"已登记，{next_action}。")
-        return go("matter_step.show", matter_id=matter.id)
+        return redirect_to("matter_step.show", matter_id=matter.id)
     return page(
         "matters/intake/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin()
     )

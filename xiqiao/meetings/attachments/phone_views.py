@@ -9,7 +9,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, go, is_target, page, part
+from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import MOST_FILES, UploadResult, add_attachments
 from xiqiao.meetings.attachments.views import meeting_for_files
@@ -26,7 +26,7 @@ bp = Blueprint("attachment_phone", __name__)
 @bp.post("/meetings/<int:meeting_id>/phone")
 def issue(meeting_id: int) -> Response:
     open_upload(meeting_for_files(meeting_id), by=current_user, at=now())
-    return go("attachment.index", meeting_id=meeting_id, _anchor="phone")
+    return redirect_to("attachment.index", meeting_id=meeting_id, _anchor="phone")
 
 
 @bp.post("/meetings/<int:meeting_id>/phone/closing")
@@ -35,7 +35,7 @@ def close(meeting_id: int) -> Response:
     refuse_settled(meeting)
     close_uploads(meeting, "记录人关闭", by=current_user, at=now())
     flash_message("二维码已失效。")
-    return go("attachment.index", meeting_id=meeting_id)
+    return redirect_to("attachment.index", meeting_id=meeting_id)
 
 
 def access_or_404(code: str) -> PhoneAccess:

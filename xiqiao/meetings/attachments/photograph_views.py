@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, part, swap_into, wants_part
+from xiqiao.core.pages import flash_message, part, redirect_to, swap_into, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -60,7 +60,7 @@ def save_words(meeting_id: int) -> Response:
 
 
 def _back_to_photographs(meeting: Meeting) -> Response:
-    return go("minutes.edit", meeting_id=meeting.id, _anchor="photographs")
+    return redirect_to("minutes.edit", meeting_id=meeting.id, _anchor="photographs")
 
 
 def photographs_part(

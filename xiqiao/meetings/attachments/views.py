@@ -9,7 +9,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, go, page, part, wants_part
+from xiqiao.core.pages import flash_message, page, part, redirect_to, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -51,7 +51,7 @@ def meeting_for_files(meeting_id: int) -> Meeting:
 
 def files_part(meeting: Meeting) -> Response:
     """Update the list of files and 已核对; without htmx return to their page."""
-    files_page = go("attachment.index", meeting_id=meeting.id)
+    files_page = redirect_to("attachment.index", meeting_id=meeting.id)
     return part("meetings/attachments/_files.html", files_page, is_fresh=True, **files_context(meeting))
 
 
@@ -71,7 +71,7 @@ def add_file(meeting_id: int) -> Response:
     if not received:
         raise RuleBroken("请选择文件。")
     result = add_attachments(meeting, received, by=current_user, at=now())
-    files_page = go("attachment.index", meeting_id=meeting_id)
+    files_page = redirect_to("attachment.index", meeting_id=meeting_id)
     if wants_part():  # the upload script sends one file at a time
         return part(
             "meetings/attachments/_files_sent.html",
@@ -144,4 +144,4 @@ def check(meeting_id: int) -> Response:
     is_checked = request.form.get("act") != "undo"
     mark_checked(meeting, is_checked=is_checked, by=current_user, at=now())
     flash_message("已标明：与纸质记录核对过。" if is_checked else "已撤销核对。")
-    return go("meeting.show", meeting_id=meeting_id)
+    return redirect_to("meeting.show", meeting_id=meeting_id)

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.records.display import read_record
@@ -43,7 +43,7 @@ def do(key: str) -> Response:
     if len(refusals) < len(meetings):
         flash_message(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")
     if not refusals:
-        return go("meeting.index", **RecordFilter.read().filter_arguments())
+        return redirect_to("meeting.index", **RecordFilter.read().filter_arguments())
     # A refused record was rolled back, so its relations must be read again.
     return _bulk_page(transition, [meeting for meeting in ticked_records() if meeting.id in refusals], refusals)
 

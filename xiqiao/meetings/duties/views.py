@@ -14,7 +14,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import ask, reason_form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import slice_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.meetings.duties.actions import remind_unit, take_reminder_back, unwaive_duty, waive_duties
@@ -164,7 +164,7 @@ def remind(unit_id: int, kind: str, year: int, month: int) -> Response:
     duties = lacking_duties(unit, *rule_and_period_or_404(kind, year, month))
     count = remind_unit(unit, duties, by=current_user, at=now())
     flash_message(f"已提醒 {count} 个单位，显示在他们的工作台，到完成或者免计为止。")
-    return go("duty.lacking", unit_id=unit.id, kind=kind, year=year, month=month)
+    return redirect_to("duty.lacking", unit_id=unit.id, kind=kind, year=year, month=month)
 
 
 @bp.post("/<int:unit_id>/below/<int:below_id>/reminder")
@@ -181,7 +181,7 @@ def remind_below(unit_id: int, below_id: int) -> Response:
         count = remind_unit(unit_below, duties, by=current_user, at=now())
         units_text = f"的 {count} 个单位" if count > 1 else ""
         flash_message(f"已提醒{unit_below.short_name}{units_text}，显示在工作台，到完成或者免计为止。")
-    return go("duty.show", unit_id=unit.id, number=request.args.get("number"), **board_arguments(period))
+    return redirect_to("duty.show", unit_id=unit.id, number=request.args.get("number"), **board_arguments(period))
 
 
 @bp.route("/<int:unit_id>/<kind>/<int:year>/<int:month>/waiver", methods=["GET", "POST"])
@@ -208,7 +208,7 @@ def unwaive(unit_id: int, kind: str, year: int, month: int) -> Response:
     duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
     unwaive_duty(duty, by=current_user)
     flash_message("已取消免计，重新计入。")
-    return go("duty.show", unit_id=unit.id, **board_arguments(duty.period))
+    return redirect_to("duty.show", unit_id=unit.id, **board_arguments(duty.period))
 
 
 def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
@@ -242,7 +242,7 @@ def missed(unit_id: int) -> Response:
     chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]
     if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
         flash_message(f"已免计 {form.action_result} 项。")
-        return go("duty.missed", unit_id=unit.id)
+        return redirect_to("duty.missed", unit_id=unit.id)
     return page(
         "meetings/duties/duties_missed.html",
         form.status,

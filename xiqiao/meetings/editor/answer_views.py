@@ -9,7 +9,7 @@ from xiqiao.core.dates import parse_day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go, wants_part
+from xiqiao.core.pages import flash_message, redirect_to, wants_part
 from xiqiao.core.times.times_of_day import parse_minutes
 from xiqiao.meetings.editor.minutes_views import bp, minutes_page
 from xiqiao.meetings.models import CRITICISM, VOTES, YEAR, Meeting
@@ -52,8 +52,10 @@ def answer(meeting_id: int) -> Response:
         raise RuleBroken("这份记录的全文另存，请用“更正并重新定稿”。")
     _store(meeting, form.question.data, form.value.data, stamp=form.stamp.data or "")
     if request.form.get("then") == "check":
-        return go("transition.check", meeting_id=meeting_id)
-    return minutes_page(load_meeting(meeting_id)) if wants_part() else go("minutes.edit", meeting_id=meeting_id)
+        return redirect_to("transition.check", meeting_id=meeting_id)
+    return (
+        minutes_page(load_meeting(meeting_id)) if wants_part() else redirect_to("minutes.edit", meeting_id=meeting_id)
+    )
 
 
 def _store(meeting: Meeting, question: str, value: str, *, stamp: str) -> None:

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.core.clock import now
-from xiqiao.core.pages import draft_saved, flash_message, go, page
+from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
 from xiqiao.meetings.attendance.actions import mark_of
 from xiqiao.meetings.attendance.forms import (
     attendance_answer,
@@ -50,10 +50,12 @@ def sheet(meeting_id: int) -> Response:
         take_former_defaults(meeting)
     if is_autosave_request():
         answer = attendance_answer(meeting, FORM_ID, form, marks=form.marks(meeting), saved_at=now())
-        return save_response(answer, lambda: go("attendance.sheet", meeting_id=meeting_id), saved_meeting=meeting)
+        return save_response(
+            answer, lambda: redirect_to("attendance.sheet", meeting_id=meeting_id), saved_meeting=meeting
+        )
     draft_saved(attendance_draft(meeting, FORM_ID))
     flash_message("已保存。")
-    return go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
+    return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
 
 
 @bp.post("/arrivals")  # former address, to which open pages of older releases still post
@@ -63,4 +65,4 @@ def refresh(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     changes = refresh_roll(meeting, by=current_user)
     flash_message(f"名册已重新核对，{'；'.join(changes) or '没有变化'}。")
-    return go("attendance.sheet", meeting_id=meeting.id)
+    return redirect_to("attendance.sheet", meeting_id=meeting.id)

@@ -26,7 +26,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, go, is_target, page, part, swap_into
+from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to, swap_into
 from xiqiao.core.roles import LOCAL
 from xiqiao.files.settings import DOCX, IMAGES
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -148,10 +148,10 @@ def start(event_id: int) -> Response:
     require("record_meetings")
     if meeting := readable_record(event):
         is_writable = meeting.is_open and may("keep_meeting", meeting)
-        return go("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
+        return redirect_to("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
     units = event_units_to_record_for(event, current_user)
     if not can_start_at_once(event, units):
-        return go("meeting.new", event=event.id)
+        return redirect_to("meeting.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, asks=True, by=current_user, at=now())
     if "asked" not in request.form:  # the button of an earlier release
         take_former_defaults(load_meeting(meeting.id))
@@ -161,7 +161,7 @@ def start(event_id: int) -> Response:
 def show_new_record(meeting: Meeting) -> Response:
     """Say that the record was begun, and go to the page where it is written."""
     flash_message(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
-    return go("minutes.edit", meeting_id=meeting.id)
+    return redirect_to("minutes.edit", meeting_id=meeting.id)
 
 
 def _permitted_units_and_event() -> tuple[list[Unit], Event | None]:

@@ -4,7 +4,7 @@ from flask import Response
 from flask_login import current_user
 
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, go
+from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.meetings.editor.event_records import (
     doubtful_record,
     link_event,
@@ -27,7 +27,7 @@ def choose_event(meeting_id: int, event_id: int) -> Response:
     event = recorded_event(event_id)
     link_event(meeting, event, by=current_user, at=now())
     flash_message("已记下：这次活动的记录就是这一份。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)
 
 
 @bp.post("/<int:meeting_id>/event/<int:event_id>/withdrawal")
@@ -37,4 +37,4 @@ def withdraw_event(meeting_id: int, event_id: int) -> Response:
     event = recorded_event(event_id)
     unlink_event(meeting, event, by=current_user, at=now())
     flash_message("已撤回：这份记录不是这次活动的。记录还在。")
-    return go("event.show", event_id=event.id)
+    return redirect_to("event.show", event_id=event.id)

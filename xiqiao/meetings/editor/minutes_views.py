@@ -23,7 +23,7 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, not_blank, 
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.http.idempotency import set_hidden_value
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import draft_saved, flash_message, go, page, part, swap_into, wants_part
+from xiqiao.core.pages import draft_saved, flash_message, page, part, redirect_to, swap_into, wants_part
 from xiqiao.meetings.attendance.forms import attendance_answer, save_marks
 from xiqiao.meetings.attendance.models import AbsenceReason
 from xiqiao.meetings.attendance.short_form import (
@@ -221,7 +221,7 @@ def mark_absent(meeting_id: int) -> Response:
         return save_response(answer, lambda: minutes_page(meeting, absences=answer))
     if request.form.get("act") == "rest":  # the button of earlier releases
         take_former_defaults(meeting)
-    redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
+    redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
     if is_autosave_request():
         answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=ticked_marks(meeting, form), saved_at=now())
         return save_response(answer, lambda: redirect, saved_meeting=meeting)
@@ -249,7 +249,7 @@ def restore_day_and_kinds(form: FactsForm, sitting: Sitting) -> str:
 @bp.get("/facts", endpoint="facts")
 def former_facts_page(meeting_id: int) -> Response:
     """Redirect from the address that the facts had in older releases."""
-    return go("minutes.edit", meeting_id=kept_meeting(meeting_id).id, _anchor="facts")
+    return redirect_to("minutes.edit", meeting_id=kept_meeting(meeting_id).id, _anchor="facts")
 
 
 @bp.post("/facts")
@@ -277,7 +277,7 @@ def save_facts(meeting_id: int) -> Response:
         return save_response(answer, lambda: minutes_page(meeting, facts=answer))
     set_hidden_value(form.version.name, meeting.sitting.version)
     answer = replace(facts_answer(meeting, form), saved_at=now(), unsaved_text=unsaved_text)
-    redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="facts")
+    redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="facts")
     if is_autosave:
         return save_response(answer, lambda: redirect, saved_meeting=meeting)
     draft_saved(answer.draft)
@@ -297,7 +297,7 @@ def edit(meeting_id: int) -> Response:
     """Open the page on which a record is written. Records kept elsewhere have a short form."""
     meeting = kept_meeting(meeting_id)
     refuse_settled(meeting)
-    return minutes_page(meeting) if meeting.is_kept_here else go("external_entry.edit", meeting_id=meeting_id)
+    return minutes_page(meeting) if meeting.is_kept_here else redirect_to("external_entry.edit", meeting_id=meeting_id)
 
 
 @bp.post("/items")
@@ -315,7 +315,7 @@ def add(meeting_id: int) -> Response:
 def item_response(meeting: Meeting, item: AgendaItem, template: str, *, target: str, swap: str) -> Response:
     """Show the stored form of one item. `target` and `swap` tell htmx where to put it."""
     answer = stored_item_answer(item)
-    redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
+    redirect = redirect_to("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
     response = part(
         template, redirect, meeting=meeting, item=item, answer=answer, new_item_form=NewItemForm(formdata=None)
     )
@@ -358,7 +358,7 @@ def save(meeting_id: int, item_id: int) -> Response:
     needs_new_hints = old_readings is None or old_readings != text_readings(meeting)
     if needs_new_hints:
         load_relations(meeting)
-    redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
+    redirect = redirect_to("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
     return save_response(answer, lambda: redirect, saved_meeting=meeting if needs_new_hints else None)
 
 
@@ -373,7 +373,7 @@ def move(meeting_id: int, item_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     item = readable_item(meeting, item_id)
     move_item(meeting, item, step=-1 if request.form.get("step") == "up" else 1)
-    return go("minutes.edit", meeting_id=meeting.id, _anchor=f"item{item.id}")
+    return redirect_to("minutes.edit", meeting_id=meeting.id, _anchor=f"item{item.id}")
 
 
 @bp.post("/items/<int:item_id>/removal")
@@ -382,7 +382,7 @@ def remove(meeting_id: int, item_id: int) -> Response:
     item = readable_item(meeting, item_id)
     remove_item(meeting, item, by=current_user)
     flash_message(f"已删除议题“{item.title}”。")
-    return go("minutes.edit", meeting_id=meeting.id)
+    return redirect_to("minutes.edit", meeting_id=meeting.id)
 
 
 @bp.post("/proposals/<key>")
@@ -398,8 +398,8 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
     else:  # the button 记入
         proposals.take(key, by=current_user, at=now())
     if request.form.get("then") == "check":
-        return go("transition.check", meeting_id=meeting_id)
-    redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="proposals")
+        return redirect_to("transition.check", meeting_id=meeting_id)
+    redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="proposals")
     meeting = load_meeting(meeting.id)  # with the vote or task that was just entered
     response = part(
         "meetings/editor/_proposal_answered.html",

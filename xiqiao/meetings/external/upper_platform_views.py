@@ -8,7 +8,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.external.upper_platform import finalised_records, set_platform_tick
 from xiqiao.meetings.models import Meeting
@@ -48,4 +48,4 @@ def tick() -> Response:
         require("keep_meeting", meeting)
     count = set_platform_tick(records, by=current_user, ticked_at=None if is_undo else now())
     flash_message(f"已取消 {count} 份记录的勾选。" if is_undo else f"已勾选 {count} 份记录：已录上级平台。")
-    return go("external_platform.index", ticked="y" if is_undo else None)
+    return redirect_to("external_platform.index", ticked="y" if is_undo else None)

@@ -16,7 +16,7 @@ from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.meetings.attendance.rolls import expected_by_roll
 from xiqiao.meetings.external.actions import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
@@ -92,7 +92,7 @@ def new() -> Response:
         roll_count = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
         if roll_count and roll_count != meeting.expected:
             flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
-        return go("meeting.show", meeting_id=meeting.id)
+        return redirect_to("meeting.show", meeting_id=meeting.id)
     # A refusal rolls back, so the unit is read again (`Form.accepts`).
     return page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
 
@@ -103,7 +103,7 @@ def _choose_unit() -> Response:
         raise RuleBroken("请先选择单位。")
     units = units_to_record_for(person_here())
     if len(units) == 1:
-        return go("external_brief.new", unit=units[0].id)
+        return redirect_to("external_brief.new", unit=units[0].id)
     uses_history = True  # the link goes back in the browser where it can
     return units_page(
         heading="选择纸质记录的单位",
@@ -138,7 +138,7 @@ def edit(meeting_id: int) -> Response:
     if request.method != "POST":
         refuse_settled(meeting)
         if meeting.is_kept_here:
-            return go("minutes.edit", meeting_id=meeting.id)
+            return redirect_to("minutes.edit", meeting_id=meeting.id)
     stored_values = correction_values(meeting)
     form = RecordCorrectionForm(obj=stored_values)
     form.drop("group")
@@ -156,6 +156,6 @@ def edit(meeting_id: int) -> Response:
         stored_values,
     ):
         flash_message("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
-        return go("meeting.show", meeting_id=meeting_id)
+        return redirect_to("meeting.show", meeting_id=meeting_id)
     # A refusal rolls back, so the record is read again (`Form.accepts`).
     return page("meetings/external/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))

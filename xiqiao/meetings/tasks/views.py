@@ -21,7 +21,7 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, is_target, page, part, swap_into
+from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.duties.export import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
@@ -228,8 +228,8 @@ def _submit_note(task_id: int, form: TaskNoteForm, action: Callable[[], None], d
         return task_page(visible_task(task_id), form)
     flash_message(done_text)
     if "meeting" in request.form:  # the button was on the page of this record
-        return go("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
-    return go("task.show", task_id=task_id)
+        return redirect_to("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
+    return redirect_to("task.show", task_id=task_id)
 
 
 @bp.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
@@ -266,7 +266,7 @@ def choose_target(task_id: int) -> Response:
         lambda: set_task_target(task, target, drawn_from=form.version.data, by=current_user), stored_target(task)
     ):
         flash_message("已登记。")
-        return go("task.show", task_id=task_id)
+        return redirect_to("task.show", task_id=task_id)
     return task_page(visible_task(task_id), TaskNoteForm(formdata=None), form)
 
 
@@ -306,7 +306,7 @@ def _back_to_record(meeting: Meeting, form: TaskForm, *, is_given: bool = False)
 
     With `is_given`, a task was just added, and the form stays open for the next one.
     """
-    record_page = go("minutes.edit", meeting_id=meeting.id, _anchor="tasks")
+    record_page = redirect_to("minutes.edit", meeting_id=meeting.id, _anchor="tasks")
     if not is_target("tasks"):
         return record_page
     tasks_part = part(
@@ -351,7 +351,7 @@ def correct(task_id: int) -> Response:
     if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
         flash_message("任务已更正。")
         warn_of_unknown_names(task)
-        return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
+        return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
     task = fully_readable_task(task_id, "correct_task")  # a refusal rolls back, so it is read again
     return page("meetings/tasks/give_task.html", form.status, meeting=task.meeting, task=task, form=form)
 
@@ -362,4 +362,4 @@ def withdraw(task_id: int) -> Response:
     meeting_id = task.meeting_id
     withdraw_task(task, by=current_user)
     flash_message("任务已撤销。")
-    return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
+    return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="tasks")

@@ -15,7 +15,7 @@ from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import LARGEST
@@ -107,7 +107,7 @@ def show(kind_id: int, document: str) -> Response:
             flash_message(
                 upload.warning or "已上传，还没有启用。请先下载样例看版式。", "warning" if upload.warning else "done"
             )
-            return go("template.show", kind_id=kind_id, document=document)
+            return redirect_to("template.show", kind_id=kind_id, document=document)
     uses = uses_of(kind_id, document_kind)
     return page(
         "meetings/templates/template.html",
@@ -149,4 +149,4 @@ def change(template_id: int, puts_in_use: bool) -> Response:
         flash_message(f"已启用第 {template.number} 版。以后定稿的记录用它，已经定稿的仍用原来的格式。")
     else:
         flash_message("已停用模板，恢复通用格式。")
-    return go("template.show", kind_id=template.kind_id, document=template.document.value)
+    return redirect_to("template.show", kind_id=template.kind_id, document=template.document.value)

@@ -11,7 +11,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals.answers import take_former_defaults
@@ -61,11 +61,11 @@ def submit(meeting_id: int) -> Response:
     if "asked" not in request.form and meeting.is_kept_here:  # the form of an earlier release
         take_former_defaults(meeting)
     if _has_differences(meeting):
-        return go("transition.check", meeting_id=meeting_id)
+        return redirect_to("transition.check", meeting_id=meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())
     invitation = f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。"
     flash_message(invitation if can_chair_sign_in(meeting) else "已提交。")
-    return go("meeting.show", meeting_id=meeting_id)
+    return redirect_to("meeting.show", meeting_id=meeting_id)
 
 
 def _has_differences(meeting: Meeting) -> bool:
@@ -77,7 +77,7 @@ def check(meeting_id: int) -> Response:
     """Show the differences between text and record (提交前核对)."""
     meeting = kept_meeting(meeting_id)
     if not (meeting.is_open and meeting.is_kept_here):
-        return go("meeting.show", meeting_id=meeting_id)
+        return redirect_to("meeting.show", meeting_id=meeting_id)
     return page("meetings/workflow/check.html", meeting=meeting, workflow=Workflow(meeting))
 
 
@@ -86,7 +86,9 @@ def confirm(meeting_id: int) -> Response:
     """Confirm the record as its chair, or as the secretary for the chair."""
     meeting = meeting_for(meeting_id, "confirm_meeting")
     if meeting.state is MeetingState.DRAFT and may("keep_meeting", meeting) and _has_differences(meeting):
-        return go("transition.check", meeting_id=meeting_id)  # a chair who wrote the record does not submit it first
+        return redirect_to(
+            "transition.check", meeting_id=meeting_id
+        )  # a chair who wrote the record does not submit it first
     confirmation = confirmation_by(current_user, meeting)
     form = ConfirmForm() if confirmation is Confirmation.CHAIR else DelegateForm()
     return _confirmation_page(meeting, form, confirmation)
@@ -99,7 +101,7 @@ def confirm_paper(meeting_id: int) -> Response:
     if has_criticism(meeting):  # nobody may finalise a text that they cannot read in full
         require("read_criticism", meeting)
     if _has_differences(meeting):
-        return go("transition.check", meeting_id=meeting_id)
+        return redirect_to("transition.check", meeting_id=meeting_id)
     return _confirmation_page(meeting, SignatureForm(data={"signed_on": today()}), Confirmation.PAPER)
 
 
@@ -117,8 +119,8 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
     if form.accepts(action):
         flash_message(f"{confirmation_text(confirmation, why_chair_cannot)}，《{meeting.sitting.title}》定稿。")
         if confirmation is not Confirmation.PAPER and (waiting_records := records_to_confirm(current_user)):
-            return go("transition.confirm", meeting_id=waiting_records[0].id)
-        return go("meeting.show", meeting_id=meeting.id)
+            return redirect_to("transition.confirm", meeting_id=waiting_records[0].id)
+        return redirect_to("meeting.show", meeting_id=meeting.id)
     meeting = visible_meeting(meeting.id)  # a refusal rolls back, so it is read again
     form.seen.data = digest_now(meeting)
     return page(
@@ -168,7 +170,7 @@ def archive(meeting_id: int) -> Response:
         about=meeting.reference,
     )
     flash_message("已归档。")
-    return go("meeting.show", meeting_id=meeting_id)
+    return redirect_to("meeting.show", meeting_id=meeting_id)
 
 
 @bp.route("/reopening", methods=["GET", "POST"])
@@ -207,7 +209,7 @@ def restore(meeting_id: int) -> Response:
     meeting = meeting_for(meeting_id, "reopen_meeting")
     transitions.restore(meeting, by=current_user, at=now())
     flash_message(f"已恢复，现在是“{meeting.state.label}”。")
-    return go("meeting.show", meeting_id=meeting_id)
+    return redirect_to("meeting.show", meeting_id=meeting_id)
 
 
 @bp.get("/versions")

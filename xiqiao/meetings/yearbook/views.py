@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import reading_aside
 from xiqiao.core.fields import choices
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import slice_of
 from xiqiao.core.papers.word import word_of
 from xiqiao.files.store import send
@@ -142,7 +142,7 @@ def submit(unit_id: int) -> Response:
         content = word_of(yearbook_papers(Yearbook(unit, year, today()), _footer()))
     submit_yearbook(unit_or_404(unit_id), year, content, by=current_user, at=now())
     flash_message(f"已报送{year}年支部工作手册，村（社区）和镇党建办都能打开。以后记录又有改动的，可以再报送一次。")
-    return go("yearbook.show", unit_id=unit_id, year=year)
+    return redirect_to("yearbook.show", unit_id=unit_id, year=year)
 
 
 @bp.get("/<int:unit_id>/submission.docx")

@@ -15,7 +15,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, go_to, page
+from xiqiao.core.pages import flash_message, go_to, page, redirect_to
 from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import (
@@ -112,7 +112,7 @@ def return_to(post_id: int) -> Response:
     post = editable_post(post_id)
     return_to_post(post, by=current_user)
     flash_message(f"已撤回免职，{post.member.name}仍任{post.kind.label}。")
-    return go("network.show", unit_id=post.unit_id)
+    return redirect_to("network.show", unit_id=post.unit_id)
 
 
 @posts.post("/posts/<int:post_id>/withdrawal")

@@ -14,7 +14,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
 from xiqiao.members.forms import FormAboutPeople
 from xiqiao.members.models import Member, Visit
@@ -107,7 +107,7 @@ def elders() -> Response:
         )
     ):
         flash_message(f"已安排走访 {plan_form.action_result} 人。")
-        return go("visit.index")
+        return redirect_to("visit.index")
     elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
     return page(
         "members/visits/to_visit.html",
@@ -143,7 +143,7 @@ def index() -> Response:
         )
     ):
         flash_message(f"已登记走访 {form.action_result} 人。")
-        return go("visit.index")
+        return redirect_to("visit.index")
     return page(
         "members/visits/visits.html",
         form.status,
@@ -206,7 +206,7 @@ def show(visit_id: int) -> Response:
 
     if form.accepts(save, visit):
         flash_message("已登记走访情况。")
-        return go("visit.index")
+        return redirect_to("visit.index")
     return page("members/visits/visit.html", form.status, form=form, visit=visit_or_404(visit_id))
 
 
@@ -214,11 +214,11 @@ def show(visit_id: int) -> Response:
 def unmake(visit_id: int) -> Response:
     unmake_visit(visit_or_404(visit_id), by=current_user)
     flash_message("已改回“还没走访”。")
-    return go("visit.show", visit_id=visit_id)
+    return redirect_to("visit.show", visit_id=visit_id)
 
 
 @bp.post("/visits/<int:visit_id>/withdrawal")
 def withdraw(visit_id: int) -> Response:
     withdraw_visit(visit_or_404(visit_id), by=current_user)
     flash_message("已撤回走访安排。")
-    return go("visit.index")
+    return redirect_to("visit.index")

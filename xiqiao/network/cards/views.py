@@ -13,7 +13,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.files.models import File
 from xiqiao.files.store import send
@@ -124,4 +124,4 @@ def withdraw_pledge(member_id: int) -> Response:
     require("withdraw_pledge", member)
     save_pledge(member, pledge="", by=current_user)
     flash_message("已撤下。")
-    return go("display.pledges")
+    return redirect_to("display.pledges")

@@ -9,7 +9,7 @@ from xiqiao.core.authority import may, outward, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import choices, none_if_empty, not_blank
 from xiqiao.core.forms import Form, ask
-from xiqiao.core.pages import go
+from xiqiao.core.pages import redirect_to
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.operations.privacy.forgetting import decide, expired, is_undecided
 from xiqiao.operations.privacy.notice import HEADINGS, privacy_notice
@@ -55,7 +55,7 @@ def propose_forgetting() -> Response:
     """Ask the office of an older installation, once, whether to switch the rule on."""
     require("change_rule", FORGETTING)
     if not is_undecided():
-        return go("rules.show", key=FORGETTING.key)
+        return redirect_to("rules.show", key=FORGETTING.key)
     reports, objections = expired(today())
     form = ForgettingForm()
     return ask(

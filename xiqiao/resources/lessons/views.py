@@ -10,7 +10,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go, page
+from xiqiao.core.pages import flash_message, page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -73,7 +73,7 @@ def edit(lesson_id: int | None = None) -> Response:
         lesson,
     ):
         flash_message("已保存。")
-        return go("lesson.index")
+        return redirect_to("lesson.index")
     return page("resources/lessons/lesson_edit.html", form.status, form=form, lesson=lesson)
 
 
@@ -83,4 +83,4 @@ def remove(lesson_id: int) -> Response:
     lesson = one_or_404(all_lessons(), lesson_id)
     remove_lesson(lesson, by=current_user)
     flash_message(f"已删除：{lesson.title}。")
-    return go("lesson.index")
+    return redirect_to("lesson.index")

@@ -15,7 +15,7 @@ from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.http.ids import code_for, id_in, is_proved
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import go, page
+from xiqiao.core.pages import page, redirect_to
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
@@ -206,7 +206,7 @@ def shift_stop(stop_id: int) -> Response:
     """Move a stop up or down by one."""
     stop = editable_stop(stop_id)
     move_stop(stop, up=request.form.get("way") == "up", by=current_user)
-    return go("route.order_stops", route_id=stop.route_id, _anchor=f"stop-{stop.position}")
+    return redirect_to("route.order_stops", route_id=stop.route_id, _anchor=f"stop-{stop.position}")
 
 
 @bp.route("/stops/<int:stop_id>/remove", methods=["GET", "POST"])
