@@ -19,7 +19,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import render_bare
-from xiqiao.core.pages import go_to, redirect_to
+from xiqiao.core.pages import redirect_to, redirect_to_path
 from xiqiao.meetings.models import Meeting, MeetingState, Source
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.operations.installation import is_demo
@@ -174,4 +174,4 @@ def job() -> Response:
     if not is_demo():
         abort(404)
     door = next((door for door in DOORS if door.login == current_user.login), None)
-    return go_to(door.url()) if door else redirect_to("home.desk")
+    return redirect_to_path(door.url()) if door else redirect_to("home.desk")

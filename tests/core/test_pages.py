@@ -20,9 +20,9 @@ def test_htmx_is_told_where_an_answer_goes(app):
         for response, headers in (
             (pages.page(TEMPLATE), "HX-Retarget=#main HX-Reselect=#main HX-Reswap=outerHTML"),
             (pages.swap_into(Response(), "#a", "none"), "HX-Retarget=#a HX-Reswap=none"),
-            (pages.go_to("/a?b=1#d"), "HX-Redirect=/a?b=1#d HX-Refresh=true"),
-            (pages.go_to("/a?b=1"), "HX-Redirect=/a?b=1"),
-            (pages.go_to("/a#d"), "HX-Redirect=/a#d"),
+            (pages.redirect_to_path("/a?b=1#d"), "HX-Redirect=/a?b=1#d HX-Refresh=true"),
+            (pages.redirect_to_path("/a?b=1"), "HX-Redirect=/a?b=1"),
+            (pages.redirect_to_path("/a#d"), "HX-Redirect=/a#d"),
             (pages.trigger(Response(), "saved", by="温"), r'HX-Trigger={"saved": {"by": "\u6e29"}}'),
         ):
             assert htmx_headers(response) == headers
@@ -33,7 +33,7 @@ def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
     with app.test_request_context(headers={**HTMX, header: "true", "HX-Target": "list"}):
         assert not pages.is_target("list")
         assert not htmx_headers(pages.swap_into(pages.page(TEMPLATE), "#a"))
-        assert pages.part(TEMPLATE, pages.go_to("/a")).location == "/a"
+        assert pages.part(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
 
 
 def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app):
@@ -41,7 +41,7 @@ def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app)
         pages.flash_message("请核对。", "warning")
         pages.offer_undo("撤销", "/undo")
         pages.draft_saved("")
-        part = pages.part(TEMPLATE, pages.go_to("/a#b"), 422)
+        part = pages.part(TEMPLATE, pages.redirect_to_path("/a#b"), 422)
         assert (part.status_code, pages.destination_of(part), "请核对。" in part.data.decode()) == (422, "/a", True)
         assert get_flashed_messages(with_categories=True) == [("warning", "请核对。"), ("undo", "撤销 /undo")]
 

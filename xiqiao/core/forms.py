@@ -29,7 +29,7 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.core.http.idempotency import missed_hidden_value, set_hidden_value
-from xiqiao.core.pages import draft_saved, flash_message, go_to, page
+from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to_path
 from xiqiao.core.times.times_of_day import clock_of
 
 #: Replacements for WTForms' number fields, which read numbers as people type them.
@@ -225,7 +225,7 @@ def ask(
     """
     if form.accepts(action, record):
         flash_message(done(form.action_result) if callable(done) else done)
-        return go_to((then(form.action_result) if callable(then) else then) or back[0])
+        return redirect_to_path((then(form.action_result) if callable(then) else then) or back[0])
     return page(template, form.status, form=form, back=back, **context)
 
 

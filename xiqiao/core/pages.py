@@ -75,10 +75,10 @@ def part(template: str, fallback: Response, status: int = 200, **context: Any) -
 
 def redirect_to(endpoint: str, **values: Any) -> Response:
     """Redirect to a view."""
-    return go_to(url_for(endpoint, **values))
+    return redirect_to_path(url_for(endpoint, **values))
 
 
-def go_to(path: str) -> Response:
+def redirect_to_path(path: str) -> Response:
     """Redirect with 303, or with HX-Redirect, since HTMX would put the new page into the old one."""
     if wants_part():
         response = make_response("", 204)

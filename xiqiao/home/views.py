@@ -8,7 +8,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.pages import go_to, local_path, page
+from xiqiao.core.pages import local_path, page, redirect_to_path
 from xiqiao.home.appearance import appearance, store_appearance
 from xiqiao.home.desk import waiting_for
 from xiqiao.home.desk_panels import (
@@ -70,7 +70,7 @@ def set_appearance() -> Response:
     theme = request.form.get("theme", current_look.theme)
     if "login" in request.form:  # the sign-in is drawn anew, and must not lose the login that was typed
         session[TYPED] = request.form["login"][:60]
-    response = go_to(local_path(request.values.get("next")) or "/")
+    response = redirect_to_path(local_path(request.values.get("next")) or "/")
     if response.headers.pop("HX-Redirect", None):
         response.headers["HX-Refresh"] = "true"  # a page that the phone has cached would keep its old look
     store_appearance(response, is_large=is_large, theme=theme)

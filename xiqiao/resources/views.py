@@ -14,7 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.filters import PageNumber, QueryForm
 from xiqiao.core.forms import EditForm, ReasonForm, ask
-from xiqiao.core.pages import flash_message, go_to, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
 from xiqiao.resources.queries import history_of, villages_and_unit
@@ -147,7 +147,7 @@ def _reopen(resource: Resource) -> Response:
     form = EditForm()
     reopen(resource, drawn_from=form.version.data, by=current_user)
     flash_message(f"已恢复使用：{resource.name}。")
-    return go_to(url_of(resource))
+    return redirect_to_path(url_of(resource))
 
 
 bp = Blueprint("resources", __name__, url_prefix="/resources")

@@ -13,7 +13,7 @@ from xiqiao.core.authority import public
 from xiqiao.core.clock import now
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.http.idempotency import RETENTION, AnsweredForm, sweep_answered
-from xiqiao.core.pages import go_to
+from xiqiao.core.pages import redirect_to_path
 from xiqiao.home.suggestions.actions import Suggestion
 
 NEW = "/suggestions/new"
@@ -78,7 +78,7 @@ def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_coo
     @app.post("/served/<way>")
     @public
     def view(way):
-        response = go_to(f"/{next(numbers)}")
+        response = redirect_to_path(f"/{next(numbers)}")
         if way == "cookie":
             response.set_cookie("large")
         elif way == "sign-in":
@@ -94,7 +94,7 @@ def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_coo
 
 @pytest.mark.own_app
 def test_another_file_or_another_tick_is_another_form(app, visitor):
-    app.post("/served")(public(lambda: go_to("/rules")))
+    app.post("/served")(public(lambda: redirect_to_path("/rules")))
     person = visitor("hebo")
     for octet, ticks, status in ((b"a", "12", 303), (b"a", "12", 303), (b"b", "12", 409), (b"a", "13", 409)):
         file = io.BytesIO(octet), "名册.csv"
@@ -113,8 +113,8 @@ def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(ap
         if len(calls) == 1:
             with reading_aside():
                 assert Context().run(second_window.post, "/served", form_key="k").location == "/second"
-            return go_to("/first")
-        return go_to("/second")
+            return redirect_to_path("/first")
+        return redirect_to_path("/second")
 
     person, second_window = visitor("hebo"), visitor("hebo")
     assert person.post("/served", form_key="k").location == "/second"

@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, plain_digits, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go_to, local_path, page, redirect_to
+from xiqiao.core.pages import flash_message, local_path, page, redirect_to, redirect_to_path
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.queries import in_force
 
@@ -109,7 +109,7 @@ def go_to_next_step(session: Session, target: str | None) -> Response:
     if session.pending:
         cookie[NEXT] = path or ""
         return redirect_to(f"sign_in.{session.pending}")  # the endpoint has the name of the step
-    response = go_to(path or url_for("home.desk"))
+    response = redirect_to_path(path or url_for("home.desk"))
     if device := remember_device(session.account, now()):
         response.set_cookie(
             DEVICE_COOKIE, device, max_age=DEVICE_COOKIE_AGE, httponly=True, samesite="Lax", secure=request.is_secure

@@ -29,7 +29,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404, one_or_404
-from xiqiao.core.pages import flash_message, go_to, page
+from xiqiao.core.pages import flash_message, page, redirect_to_path
 
 
 class StationObjectionForm(Form):
@@ -117,7 +117,7 @@ def object_to(station_id: int, indicator_id: int) -> Response:
     if form.accepts(lambda: object_for_station(station, indicator, form.text.data, by=current_user, at=now())):
         objection = form.action_result
         flash_message(f"已提交。党建办在{objection.due_on.month}月{objection.due_on.day}日前答复，答复写在这里。")
-        return go_to(objection_address(objection))
+        return redirect_to_path(objection_address(objection))
     return star_page(station, open_at=f"i{indicator_id}", form=form)
 
 
@@ -129,4 +129,4 @@ def take_back(station_id: int, objection_id: int) -> Response:
     objection = one_or_404(own_objections(station.id, account_id=current_user.id), objection_id)
     withdraw_own_objection(objection, by=current_user, at=now())
     flash_message("已撤回。")
-    return go_to(objection_address(objection))
+    return redirect_to_path(objection_address(objection))

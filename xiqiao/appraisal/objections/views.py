@@ -32,7 +32,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go_to, page, redirect_to
+from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
 
 #: Choice for an objection that is not about one indicator.
 WHOLE_RESULT = 0
@@ -135,7 +135,9 @@ def receive(round_id: int) -> Response:
 @objections.get("/objections/<int:objection_id>")
 def show(round_id: int, objection_id: int) -> Response:
     """Redirect to the objection on the page of the star."""
-    return go_to(objection_address(one_or_404(objections_of(round_for(round_id, "read_objections")), objection_id)))
+    return redirect_to_path(
+        objection_address(one_or_404(objections_of(round_for(round_id, "read_objections")), objection_id))
+    )
 
 
 @objections.post("/objections/<int:objection_id>")
@@ -167,7 +169,7 @@ def answer(round_id: int, objection_id: int) -> Response:
         return redirect_to("shared_mark.correct", station_id=objection.station_id, indicator_id=objection.indicator_id)
     else:
         flash_message("已答复。")
-    return go_to(objection_address(objection))
+    return redirect_to_path(objection_address(objection))
 
 
 @objections.route("/objections/<int:objection_id>/facts", methods=["GET", "POST"])

@@ -21,7 +21,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, go_to, page, redirect_to
+from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
 from xiqiao.core.paging import first_rows
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
@@ -111,7 +111,7 @@ def change(station_id: int) -> Response:
     back_url = url_for("star.show", station_id=station_id)
     kind = request.values.get("kind", type=ChangeKind)
     if kind is None:
-        return go_to(back_url)
+        return redirect_to_path(back_url)
     form = StarChangeForm.for_kind(kind, star_record)
     changes = star_record.unwithdrawn_changes
     last_change_text = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""

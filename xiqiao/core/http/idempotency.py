@@ -23,7 +23,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import destination_of, flash_message, go_to
+from xiqiao.core.pages import destination_of, flash_message, redirect_to_path
 
 FIELD = "form_key"
 #: Fields that may differ when the same form is sent again, and that nobody typed.
@@ -109,7 +109,7 @@ def _answer_again(row: AnsweredForm) -> Response:
     for kind, sentence in row.messages:
         if (kind, sentence) not in unseen:
             flash_message(sentence, kind)
-    return go_to(row.redirect_url)
+    return redirect_to_path(row.redirect_url)
 
 
 def _restore_hidden_values(row: AnsweredForm) -> None:

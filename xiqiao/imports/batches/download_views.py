@@ -8,7 +8,7 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.clock import today
 from xiqiao.core.fields import YearField
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import go_to
+from xiqiao.core.pages import redirect_to_path
 from xiqiao.imports.batches.views import importer_or_404
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.workbooks import list_workbook
@@ -33,7 +33,7 @@ def show(kind: str) -> Response:
     """Download the present data of a list. A yearly list has the data of one year."""
     importer = importer_or_404(kind)
     if url := importer.download_page():
-        return go_to(url)
+        return redirect_to_path(url)
     if likely_year := importer.likely_year(today()):
         chosen_year = DownloadYearQuery.read().year.data
         year, records = yearly_records(importer, likely_year, chosen_year=chosen_year, by=current_user)

@@ -9,7 +9,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, go_to, page, redirect_to
+from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects.rules import PROJECT_READERS
 from xiqiao.matters.reports.actions import report_matter
@@ -118,4 +118,4 @@ def go_to_new_matter(matter: Matter, fallback_url: str) -> Response:
     flash_message(f"已转为{matter.track.label}，待{matter.holder.short_name}{matter.stage}。")
     if may("read_matter", matter):
         return redirect_to("matter_step.show", matter_id=matter.id)
-    return go_to(fallback_url)
+    return redirect_to_path(fallback_url)

@@ -15,7 +15,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, go_to, page, redirect_to
+from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
 from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import (
@@ -101,7 +101,9 @@ def leave(post_id: int) -> Response:
     form = LeaveForm(data={"until": post.until, "basis": post.left_basis})
     if form.accepts(lambda: leave_post(post, until=form.until.data, basis=form.basis.data, by=current_user)):
         flash_message(f"已登记免职，{day(form.until.data)}是最后一天。")
-        return go_to(handover_url([post.member_id], post.unit) or url_for("network.show", unit_id=post.unit_id))
+        return redirect_to_path(
+            handover_url([post.member_id], post.unit) or url_for("network.show", unit_id=post.unit_id)
+        )
     post = editable_post(post_id)  # a refusal rolls back the session, which expires the loaded post
     return page("members/posts/leave_post.html", form.status, form=form, post=post, today=today())
 
@@ -120,7 +122,7 @@ def withdraw(post_id: int) -> Response:
     post = editable_post(post_id)
     handover_address = withdraw_post(post, by=current_user)
     flash_message(f"已撤销{post.member.name}的任职登记{HAND_BACK if handover_address else ''}。")
-    return go_to(handover_address or url_for("network.show", unit_id=post.unit_id))
+    return redirect_to_path(handover_address or url_for("network.show", unit_id=post.unit_id))
 
 
 terms = Blueprint("term", __name__, url_prefix="/units/<int:unit_id>/term")
