@@ -18,7 +18,7 @@ def test_htmx_is_told_where_an_answer_goes(app):
     with app.test_request_context(headers={**HTMX, "HX-Target": "list", "HX-Current-URL": "http://localhost/a?b=1#c"}):
         assert (pages.current_page_path(), pages.is_target("list"), pages.is_target("main")) == ("/a", True, False)
         for response, headers in (
-            (pages.page(TEMPLATE), "HX-Retarget=#main HX-Reselect=#main HX-Reswap=outerHTML"),
+            (pages.render_page(TEMPLATE), "HX-Retarget=#main HX-Reselect=#main HX-Reswap=outerHTML"),
             (pages.swap_into(Response(), "#a", "none"), "HX-Retarget=#a HX-Reswap=none"),
             (pages.redirect_to_path("/a?b=1#d"), "HX-Redirect=/a?b=1#d HX-Refresh=true"),
             (pages.redirect_to_path("/a?b=1"), "HX-Redirect=/a?b=1"),
@@ -32,7 +32,7 @@ def test_htmx_is_told_where_an_answer_goes(app):
 def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
     with app.test_request_context(headers={**HTMX, header: "true", "HX-Target": "list"}):
         assert not pages.is_target("list")
-        assert not htmx_headers(pages.swap_into(pages.page(TEMPLATE), "#a"))
+        assert not htmx_headers(pages.swap_into(pages.render_page(TEMPLATE), "#a"))
         assert pages.part(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
 
 
@@ -48,7 +48,7 @@ def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app)
 
 def test_a_page_knows_when_its_form_was_refused(app):
     with app.test_request_context():
-        assert [pages.page(TEMPLATE, status).data for status in (200, 409, 422)] == [b"False", b"True", b"True"]
+        assert [pages.render_page(TEMPLATE, status).data for status in (200, 409, 422)] == [b"False", b"True", b"True"]
 
 
 def test_only_paths_of_this_site_are_followed():

@@ -13,7 +13,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 
 
@@ -45,4 +45,4 @@ def index() -> Response:
         actor=form.actor.data, act=form.act.data, subject=form.thing.data, since=form.since.data, until=form.until.data
     )
     entries = first_rows(newest_entries(*conditions, before_number=form.before.data))
-    return page("audit/index.html", form=form, entries=entries, head=head(), redaction_text=redaction_text())
+    return render_page("audit/index.html", form=form, entries=entries, head=head(), redaction_text=redaction_text())

@@ -25,7 +25,7 @@ from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.rulebook.definitions import YEARS
 
@@ -66,7 +66,7 @@ def index() -> Response:
     since = form.day.data or today()
     until = since + timedelta(days=DAYS_IN_LIST)
     agenda, until = lines_up_to(form.criteria(viewer, since, until), LINES_IN_LIST)
-    return page(
+    return render_page(
         "calendar/index.html",
         since=since,
         days=by_first_day(agenda, since),
@@ -97,7 +97,7 @@ def month(year: int | None = None, month: int | None = None) -> Response:
     coming_lines = [line for line in agenda if line.last_day >= coming_since and line.day <= coming_until]
     sheet = month_sheet(weeks, agenda)
     chosen_day = form.day.data if form.day.data and since <= form.day.data <= until else None
-    return page(
+    return render_page(
         "calendar/month.html",
         first=first,
         weeks=sheet,
@@ -136,7 +136,7 @@ def week(year: int | None = None, month: int = 0, day: int = 0) -> Response:
     monday = days[0]
     sunday = days[-1]
     agenda = lines(form.criteria(viewer, monday, sunday))
-    return page(
+    return render_page(
         "calendar/week.html",
         week=days,
         neighbours=(monday - timedelta(days=7), monday + timedelta(days=7)),
@@ -160,7 +160,7 @@ def year(year: int | None = None) -> Response:
     if form.chosen_scope is not Scope.MINE:  # the plan is printed, and the same for everybody
         agenda = [line for line in agenda if line.circle is not Circle.INVITED]
     rows = plan_rows(agenda, first.year)
-    return page("calendar/year.html", year=first.year, rows=rows, **_common_context(form, viewer, first))
+    return render_page("calendar/year.html", year=first.year, rows=rows, **_common_context(form, viewer, first))
 
 
 @bp.get("/day/<int:year>/<int:month>/<int:day>")
@@ -174,4 +174,4 @@ def gathered(year: int, month: int, day: int) -> Response:
         form.criteria(viewer, on, on), series_id=form.series.data, like=form.like.data, circle=form.circle.data
     )
     events = first_rows(group, form.number.data)
-    return page("calendar/gathered.html", on=on, listing=events, **_common_context(form, viewer, on))
+    return render_page("calendar/gathered.html", on=on, listing=events, **_common_context(form, viewer, on))

@@ -29,7 +29,7 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.core.http.idempotency import missed_hidden_value, set_hidden_value
-from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to_path
+from xiqiao.core.pages import draft_saved, flash_message, redirect_to_path, render_page
 from xiqiao.core.times.times_of_day import clock_of
 
 #: Replacements for WTForms' number fields, which read numbers as people type them.
@@ -226,7 +226,7 @@ def ask(
     if form.accepts(action, record):
         flash_message(done(form.action_result) if callable(done) else done)
         return redirect_to_path((then(form.action_result) if callable(then) else then) or back[0])
-    return page(template, form.status, form=form, back=back, **context)
+    return render_page(template, form.status, form=form, back=back, **context)
 
 
 class ReasonForm(Form):

@@ -47,7 +47,7 @@ def swap_into(response: Response, selector: str, swap: str = "outerHTML") -> Res
     return response
 
 
-def page(template: str, status: int = 200, **context: Any) -> Response:
+def render_page(template: str, status: int = 200, **context: Any) -> Response:
     """Return a whole page. With status 409 or 422 its title says that the form was refused.
 
     HTMX replaces title and #main, whatever the target of the form and the status. So forms need no part of their own.

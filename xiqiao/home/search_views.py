@@ -5,7 +5,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import require
 from xiqiao.core.filters import WordsForm
-from xiqiao.core.pages import page, wants_part
+from xiqiao.core.pages import render_page, wants_part
 from xiqiao.core.search.registry import search
 
 bp = Blueprint("search", __name__)
@@ -19,4 +19,4 @@ def index() -> Response:
     groups = search(current_user, form.words.data)
     if wants_part():
         return make_response(render_template("home/_found.html", form=form, groups=groups))
-    return page("home/search.html", form=form, groups=groups)
+    return render_page("home/search.html", form=form, groups=groups)

@@ -8,7 +8,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.pages import local_path, page, redirect_to_path
+from xiqiao.core.pages import local_path, redirect_to_path, render_page
 from xiqiao.home.appearance import appearance, store_appearance
 from xiqiao.home.desk import waiting_for
 from xiqiao.home.desk_panels import (
@@ -37,7 +37,7 @@ def desk() -> Response:
     if begins_with_town(account):
         return town_page(month_of(today()), desk_lines=waiting_for(account, news), unseen=refresh_unseen_count(news))
     panels = event_panels(account, coming_lines(account, viewer, at), news=news, at=at)
-    return page(
+    return render_page(
         "home/desk.html",
         unseen=refresh_unseen_count(news),
         waiting=waiting_for(account, panels.other_news),
@@ -57,7 +57,7 @@ def desk() -> Response:
 @bp.get("/more")
 def more() -> Response:
     require("open_desk")
-    return page("home/more.html")
+    return render_page("home/more.html")
 
 
 @bp.post("/appearance")

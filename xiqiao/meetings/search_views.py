@@ -7,7 +7,7 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.meetings.queries import visible_meetings, without_void
 from xiqiao.meetings.search.results import hits_of
 from xiqiao.meetings.search.terms import terms_of
@@ -39,4 +39,4 @@ def index() -> Response:
     if not form.state.data:
         records = without_void(records)
     hits = hits_of(records, current_user, terms=terms, page_number=form.number.data)
-    return page("meetings/search.html", status, form=form, terms=terms, listing=hits)
+    return render_page("meetings/search.html", status, form=form, terms=terms, listing=hits)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from flask import Response
 
 from xiqiao.core.authority import person_here, require
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.meetings.unit_queries import units_of_roles
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_choice import unit_or_404
@@ -25,7 +25,7 @@ def units_page(
     `back` has the address and label of the link to the previous page, and optionally whether it uses the history of
     the browser. `advice` is a sentence for people whose unit is not listed.
     """
-    return page(
+    return render_page(
         "meetings/units.html", heading=heading, units=units, endpoint=endpoint, key=key, back=back, advice=advice
     )
 

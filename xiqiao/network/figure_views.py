@@ -9,7 +9,7 @@ from wtforms.validators import AnyOf, NumberRange, Optional
 from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField
 from xiqiao.core.filters import PageNumber
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.meetings.unit_choice import unit_for
 from xiqiao.members.models import Sex, Standing
@@ -63,7 +63,7 @@ def show(unit_id: int) -> Response:
     form.on.data = on
     state = state_on(unit, on)
     figures = Census(state, on).figures() if state else None
-    return page(
+    return render_page(
         "network/figures.html",
         unit=unit,
         state=state,
@@ -84,7 +84,7 @@ def people(unit_id: int) -> Response:
     on = form.on.data or today()
     state = state_on(unit, on) or abort(404)
     members = first_rows(Census(state, on).select_members(form.values), form.number.data, LONG_PAGE)
-    return page(
+    return render_page(
         "network/figure_people.html",
         unit=unit,
         state=state,

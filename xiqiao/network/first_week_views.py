@@ -10,7 +10,7 @@ from xiqiao.core.display.formatting import first_five
 from xiqiao.core.fields import DayField, label_of, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.batches.queries import visible_batches
 from xiqiao.imports.batches.rereading import read_again
 from xiqiao.imports.models import Batch, BatchState
@@ -31,7 +31,7 @@ from xiqiao.organisation.town_names import TownNames
 @bp.get("/first-week")
 def first_week() -> Response:
     require("read_first_week")
-    return page(
+    return render_page(
         "network/first_week.html", steps=setup_steps(today()), waiting_accounts_by_unit=waiting_accounts_by_unit()
     )
 
@@ -92,6 +92,6 @@ def enable() -> Response:
     back = url_for("network.first_week"), "建档进度"
     intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_five(unit.short_name for unit in units)}。"
     empty_message = [] if units else ["单位都填了启用日期。"]  # `ui/ask.html` shows it instead of the form
-    return page(
+    return render_page(
         "ui/ask.html", form.status, form=form, heading="启用单位", intro=intro, back=back, nothing=empty_message
     )

@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.periods import period_of
 from xiqiao.meetings.duties.queries import board_of
@@ -40,7 +40,7 @@ def index() -> Response:
     units = find_units(form.words.data)
     units_above_by_id = units_above_each(units)
     offices, tiles_by_kind = tiles_below(root) if root and not form.words.data else ([], {})
-    return page(
+    return render_page(
         "network/index.html",
         form=form,
         root=root,
@@ -73,7 +73,7 @@ def show(unit_id: int) -> Response:
     if may("keep_posts", unit):
         # The newest term may begin in the future; then no election is due any more.
         dues = dues_of(unit, today(), posts=posts, term=newest_term, counts=counts)
-    return page(
+    return render_page(
         "network/show.html",
         unit=unit,
         above=units_above(unit),
@@ -96,4 +96,4 @@ def terms() -> Response:
     """List the terms of the person's units that end soon or have ended (换届提醒)."""
     require("read_network")
     terms_and_units = db.session.execute(terms_to_watch(current_user, announced_until(today()))).all()
-    return page("network/terms.html", terms=terms_and_units, today=today())
+    return render_page("network/terms.html", terms=terms_and_units, today=today())

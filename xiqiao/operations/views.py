@@ -7,7 +7,7 @@ from xiqiao.appraisal.queries import is_any_round_scoring
 from xiqiao.core.authority import outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.jobs.channels import has_channel, send_to_each_channel
 from xiqiao.jobs.lock import running_worker
 from xiqiao.operations.backups.actions import list_backups
@@ -31,7 +31,7 @@ bp = Blueprint("system", __name__)
 @bp.get("/system")
 def show() -> Response:
     require("read_system")
-    return page(
+    return render_page(
         "home/system.html",
         findings=examine(quick=True),
         backups=list_backups()[:BACKUPS_LISTED],

@@ -19,7 +19,7 @@ from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blan
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.own_units import find_home
 from xiqiao.members.models import Visit
@@ -137,7 +137,7 @@ def index() -> Response:
         db.session.scalars(villages()),
         key=lambda unit: (unit.id not in visited_ids, not (home and unit.contains(home))),
     )
-    return page("outreach/index.html", villages=units, teams=teams, visited_ids=visited_ids)
+    return render_page("outreach/index.html", villages=units, teams=teams, visited_ids=visited_ids)
 
 
 @bp.get("/<int:unit_id>")
@@ -147,7 +147,7 @@ def show(unit_id: int) -> Response:
     form = PageNumber.read()
     visits = first_rows(visible_notes_at(unit, current_user), form.number.data)
     all_series = arrangements(unit)  # a team that is replaced tomorrow may still visit today
-    return page(
+    return render_page(
         "outreach/show.html",
         unit=unit,
         series=all_series[-1] if all_series else None,
@@ -262,7 +262,7 @@ def theme() -> Response:
     events = db.session.scalars(published_campaigns()).all()
     campaign = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
     visits = first_rows(notes_of_campaign(campaign), form.number.data, LONG_PAGE)
-    return page(
+    return render_page(
         "outreach/theme.html",
         campaign=campaign,
         events=events,

@@ -15,7 +15,7 @@ from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.http.features import is_on
-from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
+from xiqiao.core.pages import draft_saved, flash_message, redirect_to, render_page
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import EVER, Definition, definition_of, definitions
@@ -100,7 +100,7 @@ def index() -> Response:
         rules = [definition for definition in rules if form.fits(_search_text(definition))]
     groups = grouped_rows((definition.group, definition) for definition in rules)
     names = sorted(groups, key=lambda name: (name not in FIRST_GROUPS, name))
-    return page(
+    return render_page(
         "rulebook/index.html", form=form, groups=[(name, groups[name]) for name in names], present_value=_present_value
     )
 
@@ -120,7 +120,7 @@ def show(key: str) -> Response:
     if definition is None:  # the rule may have existed in an earlier version
         return redirect_to("rules.index")
     current = setting_in_force(definition)
-    return page("rulebook/show.html", definition=definition, history=history(definition), current=current)
+    return render_page("rulebook/show.html", definition=definition, history=history(definition), current=current)
 
 
 @bp.route("/<key>/change", methods=["GET", "POST"])
@@ -149,7 +149,7 @@ def edit(key: str) -> Response:
             if definition.endpoint
             else redirect_to("rules.show", key=key)
         )
-    return page("rulebook/edit.html", form.status, definition=definition, form=form)
+    return render_page("rulebook/edit.html", form.status, definition=definition, form=form)
 
 
 def _proposed_change(definition: Definition[Any]) -> dict[str, Any]:
@@ -171,8 +171,8 @@ def preview(key: str) -> Response:
     require("change_rule", definition)
     form = RuleForm(definition)
     if not form.validate_on_submit() or "back" in request.form:
-        return page("rulebook/edit.html", form.status, definition=definition, form=form)
-    return page(
+        return render_page("rulebook/edit.html", form.status, definition=definition, form=form)
+    return render_page(
         "rulebook/preview.html",
         definition=definition,
         form=form,

@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 
 @bp.route("/grants/review", methods=["GET", "POST"])
@@ -27,7 +27,7 @@ def review() -> Response:
         record("grant.reviewed", by=current_user, count=len(grants))
         flash_message("已记录本次授权复核。")
         return redirect_to("grants.review")
-    return page(
+    return render_page(
         "accounts/admin/review.html",
         grants=grants,
         differences=all_differences(),

@@ -6,7 +6,7 @@ from xiqiao.accounts.admin.grant_views import bp
 from xiqiao.accounts.grants.permissions import permission_lines
 from xiqiao.core.authority import require
 from xiqiao.core.filters import WordsForm
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.roles import Role
 from xiqiao.core.text.lists import grouped_rows
 
@@ -17,4 +17,4 @@ def permissions() -> Response:
     form = WordsForm.read()
     matches = [line for line in permission_lines() if form.fits(f"{line.action} {line.sentence}")]
     features = grouped_rows((line.feature, line) for line in matches)
-    return page("accounts/admin/permissions.html", form=form, features=features, role_count=len(Role))
+    return render_page("accounts/admin/permissions.html", form=form, features=features, role_count=len(Role))

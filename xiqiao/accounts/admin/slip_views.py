@@ -21,7 +21,7 @@ from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows, ticked_rows
 from xiqiao.members.register.queries import listed_members
 
@@ -49,7 +49,7 @@ def print_slips() -> Response:
     with_slip = [account for account in accounts if account.id in ids_with_slip]
     without_slip = [account for account in accounts if account.id not in ids_with_slip]
     if with_slip and not keep_or_replace:
-        return page("accounts/admin/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
+        return render_page("accounts/admin/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
     # Accounts without a slip come first. If one with a slip is among these, none of the rest lacks a slip.
     if waiting.has_more and not with_slip:
         flash_message(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
@@ -69,7 +69,7 @@ def issue_and_show_slips(accounts: list[Account]) -> Response:
     """Issue slips, which voids the older ones, and show them sorted by unit for handing out."""
     accounts = sorted(accounts, key=lambda account: account.unit_path)
     slips = [(account, issue_slip(account, by=current_user, at=now())) for account in accounts]
-    return page("accounts/admin/slips.html", slips=slips)
+    return render_page("accounts/admin/slips.html", slips=slips)
 
 
 class MembersForm(Form):
@@ -98,7 +98,7 @@ def new_for(member_id: int | None = None) -> Response:
 
     if form.accepts(open_accounts):
         return issue_and_show_slips(form.action_result)
-    return page(
+    return render_page(
         "ui/ask.html",
         form.status,
         form=form,

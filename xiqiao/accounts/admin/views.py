@@ -26,7 +26,7 @@ from xiqiao.core.fields import ParsedField, choices, field_of, label_of, phone_f
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ReasonForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import count_all, first_rows
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import Member
@@ -123,7 +123,7 @@ def index() -> Response:
     accounts = filtered_accounts(current_user, search_text=form.words.data, state=form.state.data)
     listed_accounts = first_rows(accounts, form.number.data)
     total = count_all(accounts, listed_accounts, form.number.data)
-    return page("accounts/admin/index.html", accounts=listed_accounts, form=form, total=total)
+    return render_page("accounts/admin/index.html", accounts=listed_accounts, form=form, total=total)
 
 
 def account_or_404(account_id: int) -> Account:
@@ -139,7 +139,7 @@ def back_to_account(account: Account) -> tuple[str, str]:
 def show(account_id: int) -> Response:
     account = account_or_404(account_id)
     require("read_account", account)
-    return page(
+    return render_page(
         "accounts/admin/show.html",
         account=account,
         standing_text=standing_text(account.member) if account.member else "",

@@ -17,7 +17,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form, ReasonForm
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.members.models import Member
 from xiqiao.members.roster.views import member_for
 from xiqiao.organisation.unit_choice import back_to, unit_or_404
@@ -42,7 +42,7 @@ def card_page(member: Member, card: Card | None, form: Form) -> Response:
     if card and member.id != current_user.member_id:
         record_access("access.card_read", by=current_user, about=member.reference)
     names = shared_names(member.branch) if card and member.branch else set()
-    return page("accounts/cards/card.html", form.status, member=member, card=card, form=form, shared_names=names)
+    return render_page("accounts/cards/card.html", form.status, member=member, card=card, form=form, shared_names=names)
 
 
 @bp.post("/members/<int:member_id>/card/revocation")
@@ -65,7 +65,7 @@ def print_cards(unit_id: int) -> Response:
     unit = unit_or_404(unit_id)
     require("print_cards", unit)
     if request.method != "POST":
-        return page(
+        return render_page(
             "ui/ask.html",
             form=Form(),
             heading="打印个人卡",
@@ -76,7 +76,7 @@ def print_cards(unit_id: int) -> Response:
             cancel_url="",
             htmx_target="",
         )
-    return page(
+    return render_page(
         "accounts/cards/cards.html",
         unit=unit,
         cards=issue_cards_for_printing(unit, by=current_user, at=now()),

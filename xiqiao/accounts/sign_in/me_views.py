@@ -19,7 +19,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.forms import ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.organisation.models import Unit
 
 SIGNED_OUT_ELSEWHERE = "本人在其他设备退出"
@@ -37,7 +37,7 @@ me = Blueprint("me", __name__, url_prefix="/me")
 @me.get("")
 def show() -> Response:
     require("keep_own_account")
-    return page(
+    return render_page(
         "accounts/sign_in/me.html",
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
         future_grants=future_grants(current_user.id),

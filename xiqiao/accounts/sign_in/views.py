@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, plain_digits, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, local_path, page, redirect_to, redirect_to_path
+from xiqiao.core.pages import flash_message, local_path, redirect_to, redirect_to_path, render_page
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.queries import in_force
 
@@ -89,12 +89,12 @@ def sign_in() -> Response:
     at = now()
     form = SignInForm(next=local_path(request.args.get("next")) or "", login=cookie.pop(TYPED, ""))
     if not form.validate_on_submit():
-        return page("accounts/sign_in/sign_in.html", form.status, form=form)
+        return render_page("accounts/sign_in/sign_in.html", form.status, form=form)
     try:
         account = authentication.check_password(form.login.data, form.password.data, at)
     except RuleBroken as error:
         form.refuse(error)
-        return page(
+        return render_page(
             "accounts/sign_in/sign_in.html", 429 if isinstance(error, authentication.Throttled) else 422, form=form
         )
     session = authentication.begin_session(account, remember=form.remember.data, passed_second_factor=False, at=at)
@@ -143,7 +143,7 @@ def second_factor() -> Response:
     form = CodeForm()
     if form.accepts(lambda: authentication.use_one_time_code(session.account, form.code.data, now())):
         return complete_step(session, passed_second_factor=True)
-    return page(
+    return render_page(
         "accounts/sign_in/step.html",
         form.status,
         form=form,
@@ -168,7 +168,7 @@ def enrol_second_factor(account: Account, then: Callable[[], Response]) -> Respo
         cookie.pop(NEW_FACTOR)
         return then()
     address = pyotp.TOTP(secret).provisioning_uri(name=account.login, issuer_name=town_names().intranet)
-    return page("accounts/sign_in/enrol.html", form.status, form=form, secret=secret, address=address)
+    return render_page("accounts/sign_in/enrol.html", form.status, form=form, secret=secret, address=address)
 
 
 # Each step needs an endpoint of its own name (`go_to_next_step`).
@@ -189,7 +189,7 @@ def new_password() -> Response:
             authentication.renew_password(account, form.password.data, at=now())
 
     if not form.accepts(save):
-        return page(
+        return render_page(
             "accounts/sign_in/new_password.html", form.status, form=form, account=account, is_activation=is_activation
         )
     # An expired password is renewed after the second factor. After a slip, the second factor is still to come.
@@ -211,7 +211,7 @@ def activate(code: str = "") -> Response:
     if not form.accepts(lambda: authentication.usable_slip(form.code.data, now())):
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"
         intro += "没有激活条的，请系统管理员或本支部文书打印一张。"
-        return page(
+        return render_page(
             "accounts/sign_in/step.html",
             form.status,
             form=form,
@@ -230,7 +230,7 @@ def activate(code: str = "") -> Response:
 def leave() -> Response:
     """Before signing out, show the drafts that were not sent."""
     require("keep_own_account")
-    return page("accounts/sign_in/leave.html")
+    return render_page("accounts/sign_in/leave.html")
 
 
 @bp.post("/sign-out")

@@ -23,7 +23,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.headers import cached_by_phones
 from xiqiao.core.http.ids import new_nonce
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.rulebook.queries import in_force
 
 #: Request header that asks for a cacheable copy. Its value is the phone's time in milliseconds since 1970.
@@ -45,7 +45,7 @@ def show() -> Response:
         day_line.judge.round.rubric_id: [IndicatorCard(card.indicator, MarkEntry()) for card in day_line.cards]
         for day_line in lines
     }
-    return page(
+    return render_page(
         "appraisal/judging/day.html",
         lines=lines,
         rubrics=rubrics,

@@ -8,7 +8,7 @@ from xiqiao.appraisal.judging.marks_file import import_marks
 from xiqiao.core.authority import public, require
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 
 
 class QueueForm(Form):
@@ -25,7 +25,7 @@ def upload() -> Response:
     form = QueueForm()
     is_imported = form.accepts(lambda: import_marks(form.file.data.read(), by=current_user, at=now()))
     reports = form.action_result if is_imported else []
-    return page("appraisal/judging/import_marks.html", form.status, form=form, reports=reports)
+    return render_page("appraisal/judging/import_marks.html", form.status, form=form, reports=reports)
 
 
 @marks_file.get("/worker.js")

@@ -13,7 +13,7 @@ from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
 from xiqiao.appraisal.sheets.queries import photographs_on
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import digest_of, send
 from xiqiao.files.uploads import Received, inspect_uploads
 from xiqiao.rulebook.queries import in_force
@@ -29,7 +29,7 @@ photographs = Blueprint(
 
 
 def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str], status: int = 200) -> Response:
-    return page(
+    return render_page(
         "appraisal/judging/photographs.html",
         status,
         station=sheet.station,

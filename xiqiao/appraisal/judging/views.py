@@ -37,7 +37,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refusal_of
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.rulebook.queries import in_force
@@ -64,7 +64,7 @@ def index() -> Response:
     judges = db.session.scalars(own_judges(current_user.id)).all()
     scoring_judges = [judge for judge in judges if may_have_open_sheets(judge)]
     ids_with_sheet = ids_with_sheets(judges)
-    return page(
+    return render_page(
         "appraisal/judging/sheets.html",
         open_rounds=[(judge, sheet_lines(judge)) for judge in scoring_judges],
         former_seats=[judge for judge in judges if judge.id in ids_with_sheet and judge not in scoring_judges],
@@ -87,7 +87,7 @@ def show(station_id: int) -> Response:
     if sheet is not None:
         return sheet_page(sheet)
     why_not = why_not_score(station, judge) or why_closed(station)
-    return page("appraisal/judging/begin_sheet.html", station=station, why_not=why_not or "")
+    return render_page("appraisal/judging/begin_sheet.html", station=station, why_not=why_not or "")
 
 
 def sheet_page(
@@ -104,7 +104,7 @@ def sheet_page(
     }
     if refusal_of(refuse_locked, sheet):
         why_not = why_not_score(sheet.station, sheet.judge) if sheet.is_draft else None
-        return page(
+        return render_page(
             "appraisal/judging/locked_sheet.html",
             200,
             why_not=why_not,
@@ -121,7 +121,7 @@ def sheet_page(
     closed_cards = [card for card in cards if card.indicator.id not in opened_ids]
     # After an objection the counter covers only the reopened indicators, while the total covers the whole sheet.
     open_tally = tally(open_cards) | {"reached": points_so_far(cards)}
-    return page(
+    return render_page(
         "appraisal/judging/sheet.html",
         status,
         phrases=in_force(REASON_PHRASES),
@@ -210,7 +210,7 @@ def ask(station_id: int) -> Response:
 def submission_page(sheet: ScoreSheet, refusal: str = "") -> Response:
     cards = cards_of(sheet)
     unmarked, unexplained = missing_on(sheet)
-    return page(
+    return render_page(
         "appraisal/judging/submission.html",
         422 if refusal else 200,
         sheet=sheet,
@@ -262,4 +262,4 @@ def compare(round_id: int) -> Response:
     """Show the sums of the judge's own sheets side by side."""
     judge = judge_or_404(round_id)
     headings, rows = points_by_heading(judge)
-    return page("appraisal/judging/own_sheets.html", judge=judge, headings=headings, rows=rows)
+    return render_page("appraisal/judging/own_sheets.html", judge=judge, headings=headings, rows=rows)

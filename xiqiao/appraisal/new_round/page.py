@@ -21,7 +21,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.organisation.queries import all_units
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place
@@ -110,7 +110,7 @@ class BeginPage:
         )
 
     def response(self, status: int) -> Response:
-        return page(
+        return render_page(
             "appraisal/new_round/short_begin.html",
             status,
             form=self.form,

@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.formats.workbook import SUFFIXES
 
 #: Success message for each stage in which a round can begin.
@@ -60,10 +60,10 @@ def choose() -> Response:
         return redirect_to("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:
-        return page("appraisal/new_round/short_columns.html", form.status, form=form, headings=upload.headings)
+        return render_page("appraisal/new_round/short_columns.html", form.status, form=form, headings=upload.headings)
     rubrics = db.session.scalars(whole_rubrics()).all()
     drafts = db.session.scalars(newest_drafts().limit(MOST_DRAFTS)).all()
-    return page(
+    return render_page(
         "appraisal/new_round/short_choose.html",
         form.status,
         form=form,

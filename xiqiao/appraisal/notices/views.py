@@ -19,7 +19,7 @@ from xiqiao.appraisal.stations.queries import own_stations
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.files.store import send
 
 notices = Blueprint("publication", __name__, url_prefix="/rounds/<int:round_id>/notice")
@@ -41,7 +41,7 @@ def show(round_id: int) -> Response:
     round_ = round_for(round_id, "read_stars")
     notice = publication_or_404(round_, PublicationKind.NOTICE)
     amendments = published_amendments(round_.id)
-    return page(
+    return render_page(
         "appraisal/notices/notice.html",
         round_=round_,
         notice_text=read_stored(notice.file),

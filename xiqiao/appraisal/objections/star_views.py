@@ -29,7 +29,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404, one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to_path
+from xiqiao.core.pages import flash_message, redirect_to_path, render_page
 
 
 class StationObjectionForm(Form):
@@ -72,7 +72,7 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
     last_record = earlier_records(round_, records).get(station.place_id)
     earlier = last_record.station if last_record and may("read_derivation", last_record.station) else None
     objections_at_lines = [objection for line in main_lines for objection in line.objections]
-    return page(
+    return render_page(
         "appraisal/objections/station_star.html",
         form.status if form else 200,
         station=station,

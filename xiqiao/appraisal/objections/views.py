@@ -32,7 +32,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 
 #: Choice for an objection that is not about one indicator.
 WHOLE_RESULT = 0
@@ -109,7 +109,7 @@ def editable_objection(round_id: int, objection_id: int) -> Objection:
 def index(round_id: int) -> Response:
     round_ = round_for(round_id, "read_objections")
     received = db.session.scalars(objections_of(round_)).all()
-    return page("appraisal/objections/objections.html", round_=round_, objections=received, today=today())
+    return render_page("appraisal/objections/objections.html", round_=round_, objections=received, today=today())
 
 
 @objections.route("/objections/new", methods=["GET", "POST"])

@@ -25,7 +25,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
 
@@ -74,18 +74,18 @@ def open_sheets(code: str) -> Response:
     form = Form()
     why_not = why_not_use(slip)
     if slip is None or why_not:
-        return page("appraisal/panel/open_slip.html", 404, form=form, judge=None, why_not=why_not)
+        return render_page("appraisal/panel/open_slip.html", 404, form=form, judge=None, why_not=why_not)
     if form.accepts(lambda: use_slip(slip, at=now())):
         session = open_session(slip.judge.account, remember=True, pending=None, at=now())
         return go_to_next_step(session, url_for("day.show"))
-    return page("appraisal/panel/open_slip.html", form.status, form=form, judge=slip.judge, why_not=None)
+    return render_page("appraisal/panel/open_slip.html", form.status, form=form, judge=slip.judge, why_not=None)
 
 
 @bp.get("/rounds/<int:round_id>/judge-slips")
 def show(round_id: int) -> Response:
     """Show the slips for printing."""
     round_ = round_for(round_id, "keep_slips")
-    return page("appraisal/panel/judge_slips.html", round_=round_, slips=slips_of(round_), code_of=code_of)
+    return render_page("appraisal/panel/judge_slips.html", round_=round_, slips=slips_of(round_), code_of=code_of)
 
 
 @bp.post("/rounds/<int:round_id>/judge-slips")

@@ -26,7 +26,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 
 class TeamsForm(Form):
@@ -69,7 +69,7 @@ def show(round_id: int) -> Response:
         return redirect_to("team.show", round_id=round_id)
     round_ = round_for(round_id)  # reloaded, since a refused action is rolled back
     teams = judges_by_station(round_)
-    return page(
+    return render_page(
         "appraisal/panel/assignment.html",
         posted_form.status,
         round_=round_,

@@ -22,7 +22,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, ask, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.text.lists import grouped_rows
 
 NO_CHAIR = 0
@@ -56,7 +56,7 @@ def show(round_id: int) -> Response:
     may_see_recusals = bool(may("tend_panel", round_))
     stations = judged_stations(round_) if may_see_recusals else []
     seats = seats_of(round_, stations)
-    return page(
+    return render_page(
         "appraisal/panel/panel.html",
         round_=round_,
         may_see_recusals=may_see_recusals,

@@ -25,7 +25,7 @@ from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refusal_of
-from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
+from xiqiao.core.pages import draft_saved, flash_message, redirect_to, render_page
 
 paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/paper-sheets")
 
@@ -39,7 +39,7 @@ def index(round_id: int) -> Response:
         judge_id, station_id = ids
         return redirect_to("paper_entry.show", sheet_code=code_of(judge_id=judge_id, station_id=station_id))
     may_read_progress = bool(may("read_progress", round_))
-    return page(
+    return render_page(
         "appraisal/paper_sheets/paper_sheets.html",
         422 if code else 200,
         round_=round_,
@@ -58,7 +58,7 @@ def print_sheets(round_id: int) -> Response:
     judge_id = request.args.get("judge", type=int)
     station_id = request.args.get("station", type=int)
     sheets = blank_sheets(round_, judge_id=judge_id, station_id=station_id)
-    return page("appraisal/paper_sheets/paper_print.html", round_=round_, sheets=sheets)
+    return render_page("appraisal/paper_sheets/paper_print.html", round_=round_, sheets=sheets)
 
 
 paper_entries = Blueprint("paper_entry", __name__, url_prefix="/paper-sheets/<sheet_code>")
@@ -114,7 +114,7 @@ def typing_page(
         )
         for indicator in indicators
     ]
-    return page(
+    return render_page(
         "appraisal/paper_sheets/paper_entry.html",
         422 if refusals else 200,
         paper=paper,

@@ -36,7 +36,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 
 #: Hints for the kinds of indicators whose entry is not simply the points.
@@ -123,7 +123,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
         incomplete_text = f"已保存。还有 {saved_sample.lacking} 项未填写，写全以后评委才看得到。"
         flash_message("已保存，评委可以试评了。" if saved_sample.is_ready else incomplete_text)
         return redirect_to("practice_sample.edit", sample_id=saved_sample.id)
-    return page(
+    return render_page(
         "appraisal/practice/sample.html", form.status, round_=round_, sample=sample, form=form, indicators=indicators
     )
 

@@ -21,7 +21,7 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import draft_saved, page, redirect_to
+from xiqiao.core.pages import draft_saved, redirect_to, render_page
 from xiqiao.rulebook.queries import in_force
 
 practice = Blueprint("practice", __name__)
@@ -33,7 +33,7 @@ def index(round_id: int) -> Response:
     round_ = round_for(round_id, "read_practice")
     judge = own_judge(round_, person_here().id)
     may_keep = bool(may("keep_samples", round_))
-    return page(
+    return render_page(
         "appraisal/practice/practice.html",
         round_=round_,
         samples=samples_in(round_),
@@ -50,7 +50,7 @@ def readings(round_id: int) -> Response:
     """Show 看法差异: the indicators on which judges disagree, without naming any judge."""
     round_ = round_for(round_id, "read_practice", "read_readings")
     samples = [(sample, disagreements_of(sample)) for sample in samples_in(round_) if sample.is_ready]
-    return page("appraisal/practice/readings.html", round_=round_, samples=samples, least_judges=LEAST_JUDGES)
+    return render_page("appraisal/practice/readings.html", round_=round_, samples=samples, least_judges=LEAST_JUDGES)
 
 
 def _judge_and_sample(sample_id: int) -> tuple[Judge, Sample]:
@@ -85,7 +85,7 @@ def fill(sample_id: int) -> Response:
         )
         for piece in sample.evidence
     ]
-    return page(
+    return render_page(
         "appraisal/practice/practice_sheet.html",
         422 if refusals else 200,
         sample=sample,
@@ -100,6 +100,6 @@ def compare(sample_id: int) -> Response:
     """Show the judge's own marks beside the reference."""
     judge, sample = _judge_and_sample(sample_id)
     sheet = latest_attempts(judge).get(sample_id) or abort(404)
-    return page(
+    return render_page(
         "appraisal/practice/practice_comparison.html", sample=sample, sheet=sheet, lines=compare_marks(sample, sheet)
     )

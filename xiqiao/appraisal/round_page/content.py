@@ -28,7 +28,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import SometimesNeeded, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.rulebook.settings import campaign_doubts
 
 
@@ -62,7 +62,7 @@ def round_page(
     elif shows_results and (results := valid_set(round_)):
         prepare_sign_form(signing, round_)
         details |= review_values(round_, results, sign_form=signing, vote_forms=votes)
-    return page(
+    return render_page(
         "appraisal/round_page/round.html",
         max(form.status for form in (opinion, signing, *votes.values())),
         round_=round_,

@@ -15,7 +15,7 @@ from xiqiao.core.display.formatting import moment
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import ask, reason_form
 from xiqiao.core.lookups import find_or_404, one_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 
@@ -32,7 +32,7 @@ def show(round_id: int) -> Response:
     """List the sheets that can be returned or restored. Missing sheets are on the page of the round."""
     round_ = round_for(round_id, "read_progress")
     form = PageNumber.read()
-    return page(
+    return render_page(
         "appraisal/round_page/progress.html",
         round_=round_,
         sheets=first_rows(handed_in_sheets(round_), form.number.data),
@@ -85,7 +85,9 @@ def versions(round_id: int, sheet_id: int) -> Response:
     """Show what a judge changed from one sheet to the next."""
     round_ = round_for(round_id, "read_results")
     sheet = one_or_404(sheets_of(round_), sheet_id)
-    return page("appraisal/round_page/sheet_versions.html", round_=round_, sheet=sheet, versions=versions_of(sheet))
+    return render_page(
+        "appraisal/round_page/sheet_versions.html", round_=round_, sheet=sheet, versions=versions_of(sheet)
+    )
 
 
 @progress.get("/sheets/<int:sheet_id>/photographs/<int:photograph_id>")

@@ -33,7 +33,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import ask, reason_form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.papers.word import word_of
 from xiqiao.files.store import send
 from xiqiao.imports.exports.downloads import as_download
@@ -49,7 +49,7 @@ def index(round_id: int) -> Response:
     round_ = round_for(round_id, "read_results")
     results = valid_set(round_)
     lines = lines_of(results) if results else []
-    return page(
+    return render_page(
         "appraisal/round_page/results.html",
         round_=round_,
         results=results,
@@ -70,7 +70,7 @@ def show(round_id: int, number: int) -> Response:
     round_ = round_for(round_id, "read_results")
     results = set_or_404(round_, number)
     valid_results = valid_set(round_)
-    return page(
+    return render_page(
         "appraisal/round_page/result_set.html",
         round_=round_,
         results=results,
@@ -152,7 +152,7 @@ def show_diagnostics(round_id: int) -> Response:
     tolerance = in_force(TOLERANCE)
     outcomes = outcomes_of(case)
     totals = {outcome.station.key: outcome.score.totals for outcome in outcomes}
-    return page(
+    return render_page(
         "appraisal/round_page/diagnostics.html",
         round_=round_,
         results=valid_set(round_),

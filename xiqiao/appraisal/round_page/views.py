@@ -26,7 +26,7 @@ from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import ticked_rows
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
@@ -53,7 +53,9 @@ def index() -> Response:
     finished = [round_ for round_ in rounds if round_.is_finished]
     running = [(round_, steps_of(round_)) for round_ in rounds if round_ not in finished]
     label = in_force(APPRAISAL_LABEL)
-    return page("appraisal/round_page/rounds.html", running=running, finished=finished, label=label, today=today())
+    return render_page(
+        "appraisal/round_page/rounds.html", running=running, finished=finished, label=label, today=today()
+    )
 
 
 @bp.get("/<int:round_id>")

@@ -21,7 +21,7 @@ from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.forms import EditForm
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 #: Prefixes of the fields that remain editable after the first mark.
 WORDING_FIELDS = ("title_", "text_", "version")
@@ -61,7 +61,7 @@ def edit(round_id: int) -> Response:
     if form.accepts(save_table, SimpleNamespace(**stored_values)):
         flash_message("指标表已改好。")
         return redirect_to("round.show", round_id=round_id)
-    return page(
+    return render_page(
         "appraisal/rounds/correct_table.html",
         form.status,
         form=form,

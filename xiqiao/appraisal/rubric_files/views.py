@@ -21,7 +21,7 @@ from xiqiao.core.fields import choices, of_enum, text_field
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.formats.workbook import SUFFIXES
 from xiqiao.rulebook.settings import campaign_doubts
 
@@ -50,14 +50,14 @@ def index() -> Response:
     require("list_rounds")
     drafts = db.session.scalars(newest_drafts()).all() if may("keep_rubrics") else []
     rubrics = db.session.scalars(whole_rubrics()).all()
-    return page("appraisal/rubric_files/rubrics.html", rubrics=rubrics, uses=uses_of_rubrics(), drafts=drafts)
+    return render_page("appraisal/rubric_files/rubrics.html", rubrics=rubrics, uses=uses_of_rubrics(), drafts=drafts)
 
 
 @rubric_versions.get("/<int:rubric_id>")
 def show(rubric_id: int) -> Response:
     require("list_rounds")
     rubric = one_or_404(whole_rubrics(), rubric_id)
-    return page(
+    return render_page(
         "appraisal/rubric_files/rubric.html",
         rubric=rubric,
         weight=weight_of(rubric.indicators),
@@ -87,7 +87,7 @@ def compare(rubric_id: int) -> Response:
     new = one_or_404(whole_rubrics(), rubric_id)
     old = one_or_404(whole_rubrics(), _comparison_query(new).other.data)
     added, removed, changed = difference(old=old.indicators, new=new.indicators)
-    return page(
+    return render_page(
         "appraisal/rubric_files/rubric_difference.html", old=old, new=new, added=added, removed=removed, changed=changed
     )
 
@@ -113,9 +113,13 @@ def upload() -> Response:
         flash_message(f"读到 {len(draft.lines)} 项指标。请核对。")
         return redirect_to("rubric_draft.show", draft_id=draft.id)
     if uploaded.headings:
-        return page("appraisal/rubric_files/rubric_columns.html", form.status, form=form, headings=uploaded.headings)
+        return render_page(
+            "appraisal/rubric_files/rubric_columns.html", form.status, form=form, headings=uploaded.headings
+        )
     kinds = "、".join(kind.label for kind in IndicatorKind)
-    return page("appraisal/rubric_files/rubric_upload.html", form.status, form=form, columns=COLUMNS, kinds=kinds)
+    return render_page(
+        "appraisal/rubric_files/rubric_upload.html", form.status, form=form, columns=COLUMNS, kinds=kinds
+    )
 
 
 def draft_or_404(draft_id: int) -> RubricDraft:
@@ -138,7 +142,7 @@ def check(draft_id: int) -> Response:
     if request.form.get("act") != "stay" and form.accepts(save_version, draft):  # 更新预览 stores nothing
         flash_message("指标表已生成，不能再改；要改请导入新的一版。")
         return redirect_to("rubric.show", rubric_id=form.action_result.id)
-    return page(
+    return render_page(
         "appraisal/rubric_files/rubric_draft.html",
         form.status,
         draft=draft,

@@ -31,7 +31,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 NEEDS_SECOND = "统一核查项要有两个人，请写明另一位采集人。"
 
@@ -67,7 +67,7 @@ def index(round_id: int) -> Response:
     """Show all stations of a round with their missing shared marks."""
     round_ = round_for(round_id, "collect_marks")
     station_names = list(dict.fromkeys(figure.station.name for figure in changed_figures(round_, now())))
-    return page(
+    return render_page(
         "appraisal/shared_marks/collecting_stations.html",
         round_=round_,
         lines=shared_lines(round_),
@@ -112,7 +112,7 @@ def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], 
         indicator_id = item.indicator.id
         form = refused_forms.get(indicator_id) or CollectForm(formdata=None, prefix=f"m{indicator_id}-")
         lines.append((item, form, card_of(item, form)))
-    return page(
+    return render_page(
         "appraisal/shared_marks/collecting.html",
         status,
         station=station,

@@ -27,7 +27,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import text_field
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import send
 
 
@@ -74,7 +74,7 @@ def index(round_id: int) -> Response:
     if form.accepts_unchanged(round_, save_amendment):
         flash_message("已准备。请复核人或镇领导确认后发布。")
         return redirect_to("publication_amendment.index", round_id=round_id)
-    return page(
+    return render_page(
         "appraisal/sign_offs/amendments.html",
         form.status,
         round_=round_,
@@ -107,7 +107,7 @@ def confirm(round_id: int, amendment_id: int) -> Response:
 def show(round_id: int, amendment_id: int) -> Response:
     amendment = amendment_or_404(round_for(round_id, "read_stars"), amendment_id)
     page_file = amendment.page or abort(404)
-    return page(
+    return render_page(
         "appraisal/sign_offs/amendment.html",
         amendment=amendment,
         round_=amendment.round,

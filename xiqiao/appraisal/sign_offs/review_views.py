@@ -25,7 +25,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 #: Choice for an adjustment that belongs to no indicator.
 NO_INDICATOR = 0
@@ -159,7 +159,7 @@ def decide(round_id: int, station_id: int) -> Response:
     if form.accepts_unchanged(round_, save_decision):
         flash_message(f"已确定{station.name}的星级。")
         return redirect_to("round.show", round_id=round_id)
-    return page(
+    return render_page(
         "appraisal/sign_offs/decide_star.html",
         form.status,
         form=form,

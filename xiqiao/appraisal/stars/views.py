@@ -21,7 +21,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
@@ -66,7 +66,7 @@ stars = Blueprint("star", __name__, url_prefix="/stars")
 def index() -> Response:
     """Draw the present star of each place. The order is by village, so that the list is no ranking."""
     require("list_rounds")
-    return page("appraisal/stars/stars.html", picture=star_picture(today()))
+    return render_page("appraisal/stars/stars.html", picture=star_picture(today()))
 
 
 @papers_at(stars, "/list", "xlsx")
@@ -93,7 +93,7 @@ def show(station_id: int) -> Response:
     station = station_for(station_id, "read_star_history")
     if may("read_derivation", station):
         return redirect_to("station_star.show", station_id=station_id, _anchor="years")
-    return page(
+    return render_page(
         "appraisal/stars/star_history.html",
         station=station,
         records=star_records(station.place_id),
@@ -164,4 +164,4 @@ def show_history() -> Response:
     if years and form.year.data not in years:
         form.year.data = years[0]
     rows = first_rows(past_stars_in(form.year.data), form.number.data)
-    return page("appraisal/stars/history.html", form=form, past_stars=rows, years=years)
+    return render_page("appraisal/stars/history.html", form=form, past_stars=rows, years=years)

@@ -25,7 +25,7 @@ from xiqiao.appraisal.stations.views import station_or_404
 from xiqiao.core.authority import require
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 
 
@@ -89,7 +89,7 @@ def fill(station_id: int, number: int | None = None) -> Response:
         missing = sum(heading.missing for heading in headings_of(station))
         flash_message(f"已保存。还有 {missing} 项没填。" if missing else "已保存。自评都填好了。")
         return redirect_to("station.show", station_id=station.id)
-    return page("appraisal/stations/self_marks.html", form.status, station=station, headings=headings, form=form)
+    return render_page("appraisal/stations/self_marks.html", form.status, station=station, headings=headings, form=form)
 
 
 @applications.route("/note", methods=["GET", "POST"])

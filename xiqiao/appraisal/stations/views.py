@@ -25,7 +25,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 
 class EnterForm(Form):
@@ -93,7 +93,7 @@ def enter(round_id: int) -> Response:
         if skips_application or len(form.action_result) > 1:
             return redirect_to("round.show", round_id=round_id)
         return redirect_to("station.show", station_id=form.action_result[0].id)
-    return page("appraisal/stations/enter_station.html", form.status, round_=round_, form=form, places=places)
+    return render_page("appraisal/stations/enter_station.html", form.status, round_=round_, form=form, places=places)
 
 
 @stations.get("/stations/<int:station_id>")
@@ -105,7 +105,7 @@ def _station_page(station: Station, form: StationMoveForm) -> Response:
     form.offer_vetoes(station)
     headings = headings_of(station)
     moves = allowed_moves(station)
-    return page(
+    return render_page(
         "appraisal/stations/station.html",
         form.status,
         station=station,

@@ -25,7 +25,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ReasonForm, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 
 #: Default start and end of a day, in minutes after midnight.
 MORNING = 9 * 60
@@ -82,7 +82,7 @@ def back_to(round_id: int) -> tuple[str, str]:
 @bp.get("")
 def index(round_id: int) -> Response:
     round_ = round_for(round_id, "read_panel")
-    return page(
+    return render_page(
         "appraisal/visits/site_visits.html",
         round_=round_,
         days=days_of(round_),

@@ -25,7 +25,7 @@ from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import file_or_404, send
 
 cards = Blueprint("announcement_schedule", __name__, url_prefix="/c/<code>")
@@ -44,7 +44,7 @@ def show(code: str) -> Response:
     changes = moves_and_cancellations(viewer, now())
     agenda = card_lines(viewer, changes)
     events = [line.event for line in agenda if line.event]
-    return page(
+    return render_page(
         "calendar/announcements/card.html",
         owner=card,
         parts=card_parts(agenda, changes),
@@ -66,7 +66,7 @@ def event(code: str, event_id: int) -> Response:
 
 def outward_event_page(event: Event, card: Card | None = None, form: Form | None = None) -> Response:
     """Return the page of an event for the holder of a card, who may reply, or for readers of its poster."""
-    return page(
+    return render_page(
         "calendar/announcements/card_closed.html" if is_closed(event) else "calendar/announcements/card_event.html",
         form.status if form else 200,
         card=card,

@@ -29,7 +29,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.db import db
 from xiqiao.core.http.outward import outward_url
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
@@ -59,7 +59,7 @@ def of_event(event_id: int) -> Response:
     event = published_event(event_id)
     url = poster_url(event) if current_app.config["PUBLIC_URL"] else ""  # the group cannot open the intranet
     changes = [(change, change_text(event, change, url)) for change in changes_of(event.id)[:CHANGES_SHOWN]]
-    return page(
+    return render_page(
         "calendar/announcements/text.html",
         heading="活动通知",
         back=link_to(event),
@@ -81,7 +81,9 @@ def notice(event_id: int) -> Response:
 def poster(event_id: int) -> Response:
     """Show an A4 poster. Its QR code leads to the public page of the event."""
     event = published_event(event_id)
-    return page("calendar/announcements/poster.html", event=event, audience=audience_text(event), url=poster_url(event))
+    return render_page(
+        "calendar/announcements/poster.html", event=event, audience=audience_text(event), url=poster_url(event)
+    )
 
 
 @papers_at(bp, "/events/<int:event_id>/sign-in-sheet", "docx")
@@ -107,7 +109,7 @@ def of_month(year: int, month: int) -> Response:
     facts = local_facts(db.session.scalars(select(Event).where(Event.id.in_(event_ids))).all())
     owner = owner_text(viewer, form.chosen_scope)
     back_link = (url_for("calendar.month", year=year, month=month, **form.link_arguments()), f"{month}月")
-    return page(
+    return render_page(
         "calendar/announcements/text.html",
         heading=f"{month}月活动安排",
         back=back_link,

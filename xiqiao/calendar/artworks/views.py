@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -54,7 +54,7 @@ bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_art
 def index() -> Response:
     require("read_calendar")
     events = first_rows(collecting_events(viewer_of(current_user))).rows  # one page is enough: there are a few a year
-    return page("calendar/artworks/artworks.html", events=events, today=today())
+    return render_page("calendar/artworks/artworks.html", events=events, today=today())
 
 
 def _editable_artwork(event: Event, artwork_id: int) -> Artwork:
@@ -91,7 +91,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
     ):
         flash_message("已收到。选用以前，只有您和举办单位看得到。")
         return redirect_to("event.show", event_id=event_id, _anchor="artworks")
-    return page(
+    return render_page(
         "calendar/artworks/artwork_edit.html",
         form.status,
         form=form,

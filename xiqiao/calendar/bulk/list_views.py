@@ -36,7 +36,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 
 #: Kind of act for each value of the button `act`.
@@ -75,7 +75,7 @@ def index() -> Response:
     # `counts` maps (series id, state) to the number of events on each day. A single event is not in it.
     unit_counts = {event.id: counts.get((event.series_id, event.state), {}).get(event.day, 1) for event in listing.rows}
     total = count_of(events)
-    return page(
+    return render_page(
         "calendar/bulk/bulk.html",
         listing=listing,
         unit_counts=unit_counts,
@@ -107,7 +107,7 @@ def choose() -> Response:
     act = request.form.get("act", "")
     events, arguments = _ticked_events()
     if act == "print":
-        return page("calendar/bulk/bulk_print.html", events=events_to_print(events))
+        return render_page("calendar/bulk/bulk_print.html", events=events_to_print(events))
     kind = ACTS_BY_BUTTON.get(act, ActKind.MOVE)  # a harmless default, since the page of 改期 only asks
     if kind is ActKind.PUBLISH:
         first_day = first_day_of(events)  # read first, since `events` may select only drafts
@@ -154,4 +154,4 @@ def copy() -> Response:
     if form.accepts(copy_into):
         flash_message(f"已沿用 {len(form.action_result)} 项，都是草稿，请逐项核对后发布。")
         return redirect_to("bulk.index")
-    return page("calendar/bulk/copy.html", form.status, form=form, unit=unit)
+    return render_page("calendar/bulk/copy.html", form.status, form=form, unit=unit)

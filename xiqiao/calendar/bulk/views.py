@@ -44,7 +44,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, field_of, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import page, part, redirect_to
+from xiqiao.core.pages import part, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.queries import places
 
@@ -135,7 +135,7 @@ def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
     rows = first_rows(visible_acts(person_here()).order_by(Act.id.desc()), form.number.data)
-    return page("calendar/bulk/acts.html", listing=rows, form=form)
+    return render_page("calendar/bulk/acts.html", listing=rows, form=form)
 
 
 @bp.route("/new/<kind>", methods=["GET", "POST"])
@@ -152,7 +152,7 @@ def new(kind: str) -> Response:
     form = _form(act_kind, selection)
     if selection and form.accepts(lambda: _begin_from_form(act_kind, events, form=form, selection=selection)):
         return redirect_to("act.show", act_id=form.action_result.id)
-    return page(
+    return render_page(
         "calendar/bulk/acts_new.html",
         form.status,
         kind=act_kind,
@@ -223,7 +223,7 @@ def show(act_id: int) -> Response:
     act = _permitted_act(act_id)
     succeeded, failed = units_by_outcome(act)
     lacking = lacking_rows(act)
-    return page(
+    return render_page(
         "calendar/bulk/acts_show.html",
         act=act,
         counts=counts_of(act.id),

@@ -15,7 +15,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.rulebook.definitions import YEARS
 from xiqiao.rulebook.queries import setting_in_force
 
@@ -31,7 +31,7 @@ def show(year: int | None = None) -> Response:
     if year not in YEARS:
         abort(404)
     notice = setting_in_force(HOLIDAYS.of(year))
-    return page(
+    return render_page(
         "calendar/days/holidays.html",
         year=year,
         years=[neighbour for neighbour in (year - 1, year + 1) if neighbour in YEARS],

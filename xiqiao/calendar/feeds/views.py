@@ -32,7 +32,7 @@ from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.town_names import town_wording
 
@@ -111,7 +111,7 @@ def index() -> Response:
         flash_message("地址有了，请按下面的步骤加到手机日历。")
         return redirect_to("feed.index")
     feeds = [(feed, outward_url("feed.read", code=feed.code)) for feed in feeds_of(current_user.id)]
-    return page("calendar/feeds/feeds.html", form.status, feeds=feeds, form=form)
+    return render_page("calendar/feeds/feeds.html", form.status, feeds=feeds, form=form)
 
 
 @bp.post("/calendar/feeds/<int:feed_id>/revocation")

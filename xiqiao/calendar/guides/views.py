@@ -26,7 +26,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import EditForm, ask
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.rulebook.definitions import YEARS
 
 #: Months that are offered for a new guide, as a quarter is often written at once.
@@ -63,7 +63,7 @@ def index() -> Response:
     months = [later(today().replace(day=1), months=number) for number in range(MONTHS_TO_WRITE)]
     months_written = {(guide.year, guide.month) for guide in visible_guides}
     missing = [month for month in months if (month.year, month.month) not in months_written]
-    return page("calendar/guides/guides.html", guides=visible_guides, months=missing)
+    return render_page("calendar/guides/guides.html", guides=visible_guides, months=missing)
 
 
 @bp.get("/<int:year>/<int:month>")
@@ -73,7 +73,7 @@ def show(year: int, month: int) -> Response:
     guide = _guide_at(year, month)
     if guide is None or (guide.published_at is None and not may("keep_guide")):
         abort(404)
-    return page("calendar/guides/guide.html", guide=guide, text=guide_text(guide))
+    return render_page("calendar/guides/guide.html", guide=guide, text=guide_text(guide))
 
 
 def _guide_at(year: int, month: int) -> MonthlyGuide | None:

@@ -20,7 +20,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.times.times_of_day import minutes_of
 from xiqiao.imports.batches.next_steps import NextStep, steps_after
 from xiqiao.imports.batches.preview import rows_in
@@ -62,7 +62,7 @@ def series() -> Response:
     unit = db.session.get_one(Unit, offer["unit_id"])
     form = SeriesForm.drawn(SimpleNamespace(**_form_values(offer, unit)))
     fill_series_choices(form, unit)
-    return page("calendar/series/series_edit.html", form=form, unit=unit, series=None, wording=offer["wording"])
+    return render_page("calendar/series/series_edit.html", form=form, unit=unit, series=None, wording=offer["wording"])
 
 
 def _form_values(offer: dict[str, Any], unit: Unit) -> dict[str, Any]:

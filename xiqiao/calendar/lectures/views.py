@@ -40,7 +40,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField, choices, field_of, not_blank, text_field
 from xiqiao.core.forms import reason_form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.roles import OFFICE
 from xiqiao.organisation.models import Unit
@@ -97,7 +97,7 @@ def index() -> Response:
     require("read_calendar")
     form = EventFilter.read()
     rows = first_rows(lectures_from(form.day.data or today(), viewer_of(current_user)), form.number.data)
-    return page("calendar/lectures/lectures.html", form=form, listing=rows, now=now())
+    return render_page("calendar/lectures/lectures.html", form=form, listing=rows, now=now())
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -118,7 +118,7 @@ def ask(event_id: int | None = None) -> Response:
         store_confirmed_day_off(form.action_result, form)
         flash_message("已记下，待讲师答复。")
         return redirect_to("event.show", event_id=form.action_result.id)
-    return page(
+    return render_page(
         "calendar/lectures/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event)
     )
 

@@ -21,7 +21,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, part, redirect_to, wants_part
+from xiqiao.core.pages import flash_message, part, redirect_to, render_page, wants_part
 from xiqiao.files.store import file_or_404, send
 from xiqiao.files.uploads import inspect_uploads
 
@@ -85,7 +85,7 @@ def edit(event_id: int) -> Response:
         flash_message("已保存。")
         return redirect_to("event.show", event_id=event_id, _anchor="photographs")
     status = max((form.status for _, form in forms), default=200)
-    return page("calendar/photographs/photographs.html", status, event=event, forms=forms)
+    return render_page("calendar/photographs/photographs.html", status, event=event, forms=forms)
 
 
 def _form_of(photograph: EventPhotograph) -> PhotographForm:

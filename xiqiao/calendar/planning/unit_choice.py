@@ -8,7 +8,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import find_units
 from xiqiao.organisation.unit_choice import UnitSearch, unit_or_404
@@ -44,4 +44,4 @@ def unit_choice_page(endpoint: str) -> Response:
         units = [unit for unit in find_units(form.words.data) if may("plan_event_at", unit)]
     else:
         units = units_to_plan_for(viewer_of(current_user))
-    return page("calendar/planning/choose_unit.html", units=units, endpoint=endpoint, form=form)
+    return render_page("calendar/planning/choose_unit.html", units=units, endpoint=endpoint, form=form)

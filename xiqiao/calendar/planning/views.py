@@ -48,7 +48,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
@@ -81,7 +81,7 @@ def answer(event_id: int, act: AnswerAct) -> Response:
 def event_page(event: Event, form: Form) -> Response:
     """Return the page of an event. `form` is the reader's answer, with its error if it was refused."""
     member = db.session.get(Member, current_user.member_id) if current_user.member_id else None
-    return page(
+    return render_page(
         "calendar/planning/show.html",
         form.status,
         event=event,
@@ -123,7 +123,9 @@ def new() -> Response:
         flash_message("已存为草稿。核对后点“发布”，大家才看得到。")
         return redirect_to("event.show", event_id=form.action_result.id)
     picker = picker_of(form, unit=unit)
-    return page("calendar/planning/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker)
+    return render_page(
+        "calendar/planning/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker
+    )
 
 
 @bp.route("/<int:event_id>/edit", methods=["GET", "POST"])
@@ -142,7 +144,7 @@ def edit(event_id: int) -> Response:
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
     picker = picker_of(form, unit=event.unit, event=event)
-    return page("calendar/planning/event_edit.html", form.status, form=form, event=event, picker=picker)
+    return render_page("calendar/planning/event_edit.html", form.status, form=form, event=event, picker=picker)
 
 
 def _save(form: EventForm, event: Event) -> None:
@@ -182,7 +184,7 @@ def move(event_id: int) -> Response:
         flash_message(f"已{verb}。")
         return redirect_to("event.show", event_id=event_id)
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
-    return page(
+    return render_page(
         "calendar/planning/move.html",
         form.status,
         form=form,

@@ -13,7 +13,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 bp = Blueprint("reminder", __name__, url_prefix="/calendar/bell")
 
@@ -24,7 +24,7 @@ def index() -> Response:
     at = now()
     own_notices = notices_for(viewer_of(current_user), current_user.id, at)
     _, kinds_off = reminder_state(current_user.id)
-    return page(
+    return render_page(
         "calendar/reminders/reminders.html",
         notices=own_notices,
         unseen=refresh_unseen_count(own_notices),

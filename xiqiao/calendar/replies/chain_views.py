@@ -16,7 +16,7 @@ from xiqiao.calendar.replies.views import event_with_own_lists
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.members.models import Member
 from xiqiao.members.register.typed_names import names_of
 
@@ -101,7 +101,7 @@ def enter(event_id: int) -> Response:
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since a refusal rolls the action back
     people = own_expected_people(event)
-    return page(
+    return render_page(
         "calendar/replies/chain.html",
         form.status,
         event=event,

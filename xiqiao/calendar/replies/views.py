@@ -34,7 +34,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.members.models import Member
 from xiqiao.members.register.typed_names import members_named
 
@@ -78,7 +78,7 @@ def replies_page(
     event: Event, summary: replies.ReplySummary, form: RepliesForm, phones: dict[int, str] | None = None
 ) -> Response:
     """Return the page of replies. Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`."""
-    return page(
+    return render_page(
         "calendar/replies/replies.html",
         form.status,
         event=event,
@@ -95,7 +95,7 @@ def replies_page(
 def sign_ups_page(event: Event, form: NamesForm) -> Response:
     all_rows = sign_ups.sign_ups_of(event)
     own_members = people_on_own_lists((row.member for row in all_rows), event)
-    return page(
+    return render_page(
         "calendar/replies/sign_ups.html",
         form.status,
         event=event,
@@ -213,7 +213,7 @@ def arrivals_page(event: Event, form: Form) -> Response:
     people = own_listed_people(event)
     arrived_members = [member for member in people_who_came(event) if member in people]
     url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
-    return page(
+    return render_page(
         "calendar/replies/arrivals.html",
         form.status,
         event=event,
@@ -259,7 +259,7 @@ def event_by_door_code(event_id: int, code: str) -> Event:
 def at_the_door(event_id: int, code: str) -> Response:
     """Show the page that the QR code at the door leads to. It only asks, since a GET cannot write."""
     event = event_by_door_code(event_id, code)
-    return page(
+    return render_page(
         "ui/ask.html",
         form=Form(),
         heading=event.title,

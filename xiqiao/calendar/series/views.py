@@ -18,7 +18,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
@@ -37,7 +37,7 @@ def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
     rows = first_rows(series_inside(viewer_of(current_user).kept_paths), form.number.data)
-    return page("calendar/series/series_index.html", listing=rows, form=form, today=today())
+    return render_page("calendar/series/series_index.html", listing=rows, form=form, today=today())
 
 
 def _editable_series(series_id: int) -> Series:
@@ -51,7 +51,7 @@ def _editable_series(series_id: int) -> Series:
 @bp.get("/<int:series_id>")
 def show(series_id: int) -> Response:
     series = _editable_series(series_id)
-    return page(
+    return render_page(
         "calendar/series/series_show.html",
         series=series,
         days=coming_days(series, today()),
@@ -73,7 +73,7 @@ def new() -> Response:
     if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
         return redirect_to("series.show", series_id=form.action_result.id)
-    return page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
+    return render_page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
 
 
 @bp.route("/<int:series_id>/change", methods=["GET", "POST"])
@@ -87,7 +87,7 @@ def change(series_id: int) -> Response:
     if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         flash_message("已调整。以前的活动不变。")
         return redirect_to("series.show", series_id=form.action_result.id)
-    return page("calendar/series/series_edit.html", form.status, form=form, series=series)
+    return render_page("calendar/series/series_edit.html", form.status, form=form, series=series)
 
 
 @bp.route("/<int:series_id>/end", methods=["GET", "POST"])
@@ -103,7 +103,7 @@ def end(series_id: int) -> Response:
     effect = (
         "那天起已发布的取消，草稿删除，改过时间的也一样。半小时内刚发布、没有人回复过的直接撤回。结束以后可以撤回。"
     )
-    return page(
+    return render_page(
         "ui/ask.html",
         form.status,
         form=form,

@@ -13,7 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import enum_field, field_of, not_blank, number_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 
 
 class ThemeForm(EditForm):
@@ -46,7 +46,7 @@ bp = Blueprint("theme", __name__, url_prefix="/calendar/themes")
 @bp.get("")
 def index() -> Response:
     require("keep_themes")
-    return page("calendar/themes/themes.html", themes=themes(), kinds=kinds(with_former=True))
+    return render_page("calendar/themes/themes.html", themes=themes(), kinds=kinds(with_former=True))
 
 
 @bp.route("/new", methods=["GET", "POST"])

@@ -9,7 +9,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, not_blank
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import Conflict, Form
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 
 bp = Blueprint("components", __name__)
 
@@ -50,4 +50,4 @@ def show() -> Response:
         Conflict(label="会议名称", mine="十一月支部党员大会", theirs="十一月份支部党员大会", field_id="title")
     ]
     next_month = later(today(), months=1)  # the day of a sample activity
-    return page("ui/index.html", form=form, filter=SampleFilter.read(), today=today(), next_month=next_month)
+    return render_page("ui/index.html", form=form, filter=SampleFilter.read(), today=today(), next_month=next_month)

@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import DayField, choices, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.home.handovers.actions import confirm_handover, send_handover, withdraw_handover
 from xiqiao.home.handovers.defaults import colleagues_of, keys_proposed_to_stay, offered_parts, post_of_successor
 from xiqiao.home.handovers.handover import Handover
@@ -77,7 +77,9 @@ def new(member_id: int = 0, account_id: int = 0) -> Response:
         return redirect_to("handover.show", handover_id=handover.id)
     leaver = leaver_or_404(member_id=member_id, account_id=account_id)  # a refusal has expired its rows
     days = WITHDRAWN_WITHIN.days
-    return page("home/handovers/handover_new.html", form.status, form=form, leaver=leaver, parts=parts, days=days)
+    return render_page(
+        "home/handovers/handover_new.html", form.status, form=form, leaver=leaver, parts=parts, days=days
+    )
 
 
 def _send(form: HandoverForm, leaver: Leaver, parts: list[HandoverPart]) -> Handover:
@@ -102,7 +104,7 @@ def _readable_handover(handover_id: int) -> Handover:
 @bp.get("/handovers/<int:handover_id>")
 def show(handover_id: int) -> Response:
     handover = _readable_handover(handover_id)
-    return page("home/handovers/handover.html", handover=handover, parts=parts_handed_over(handover))
+    return render_page("home/handovers/handover.html", handover=handover, parts=parts_handed_over(handover))
 
 
 @bp.post("/handovers/<int:handover_id>/confirmation")

@@ -10,7 +10,7 @@ from xiqiao.core.fields import text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, local_path, page, redirect_to
+from xiqiao.core.pages import flash_message, local_path, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.home.suggestions.actions import make_suggestion, visible_suggestions
 
@@ -39,7 +39,7 @@ def index() -> Response:
     require("make_suggestion")
     form = PageNumber.read()
     suggestions = first_rows(visible_suggestions(current_user), form.number.data)
-    return page("home/suggestions/suggestions.html", form=form, suggestions=suggestions)
+    return render_page("home/suggestions/suggestions.html", form=form, suggestions=suggestions)
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -49,7 +49,7 @@ def new() -> Response:
     if form.accepts(lambda: make_suggestion(text=form.text.data, page=form.page.data, by=current_user, at=now())):
         flash_message("已提交，党建办答复后会显示在这里。")
         return redirect_to("suggestions.index")
-    return page(
+    return render_page(
         "home/suggestions/suggestion_new.html",
         form.status,
         form=form,
@@ -74,4 +74,4 @@ def answer(suggestion_id: int) -> Response:
     ):
         flash_message("已答复。")
         return redirect_to("suggestions.show", suggestion_id=suggestion.id)
-    return page("home/suggestions/suggestion.html", form.status, suggestion=suggestion, form=form)
+    return render_page("home/suggestions/suggestion.html", form.status, suggestion=suggestion, form=form)

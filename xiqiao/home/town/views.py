@@ -14,7 +14,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.desk import TodoItem
 from xiqiao.core.http.features import is_on, is_served
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.home.town.lines import (
     answers_in_time,
@@ -66,7 +66,7 @@ def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: 
     )
     stuck, soon = overdue_and_soon((item for item in open_work if is_served(item.url)), day)
     decided = [*star_items(month), *motion_items(month), *(closed_matter_items(month) if is_on("matters") else ())]
-    return page(
+    return render_page(
         "home/town/town.html",
         month=month,
         is_present=is_present,

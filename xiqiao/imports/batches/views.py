@@ -15,7 +15,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, part, redirect_to
+from xiqiao.core.pages import flash_message, part, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
@@ -75,7 +75,7 @@ bp = Blueprint("imports", __name__, url_prefix="/imports")
 def index() -> Response:
     require("open_imports")
     allowed_importers = [importer for importer in offered_importers().values() if may(importer.rule)]
-    return page(
+    return render_page(
         "imports/batches/index.html",
         importers=allowed_importers,
         batches=latest_batches(current_user, are_left_behind=False),
@@ -109,7 +109,7 @@ def upload(kind: str) -> Response:
         del form.day
     if form.accepts(lambda: _receive(form, importer)):
         return redirect_to("imports.show", batch_id=form.action_result.id)
-    return page(
+    return render_page(
         "imports/batches/upload.html",
         form.status,
         form=form,
@@ -179,7 +179,7 @@ def _columns_page(batch: Batch, form: AnswersForm) -> Response:
     """Show the first rows of the list, with a field above each column to choose its meaning."""
     grids = sheet_grids(form, batch.columns_read)
     headers_in_grids = {column.heading.word for grid in grids for column in grid.columns if column.heading}
-    return page(
+    return render_page(
         "imports/batches/columns.html",
         form.status,
         batch=batch,
@@ -207,7 +207,7 @@ def _group_page(batch: Batch, query: PreviewFilter) -> Response:
     rows_page = first_rows(rows_in(batch, key), query.number.data)
     labels, lines = lines_of(rows_page.rows)
     title, _ = GROUPS[key]
-    return page(
+    return render_page(
         "imports/batches/group.html",
         batch=batch,
         title=title,
@@ -229,7 +229,7 @@ def _preview_page(batch: Batch, form: AnswersForm | None = None) -> Response:
     all_findings = sheet_findings(batch)
     if form is None and is_ready and batch.questions:
         form = answers_form(batch)
-    return page(
+    return render_page(
         "imports/batches/show.html",
         form.status if form else 200,
         batch=batch,
@@ -300,7 +300,7 @@ def roll_back_batch(batch_id: int) -> Response:
     importer = importers()[batch.kind]
     traces = traces_of(batch)
     obstacles = roll_back_obstacles(batch, traces)
-    return page(
+    return render_page(
         "imports/batches/roll_back.html",
         form.status,
         form=form,

@@ -6,7 +6,7 @@ from typing import Any
 from flask import Blueprint, Response, request, url_for
 
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
@@ -62,7 +62,7 @@ def papers_page(
     files = [
         (label, url_for(request.endpoint or "", **arguments, form=file_form)) for file_form, label in labels.items()
     ]
-    return page(
+    return render_page(
         "papers/show.html",
         name=name,
         papers=papers,

@@ -9,7 +9,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.forms import Form, display_text
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.matters.deadlines import countdown_today, deadline_of
 from xiqiao.matters.handling.defaults import fresh_step_form, posted_step_form
@@ -80,7 +80,9 @@ def do_act(matter_id: int, act: str) -> Response:
     if form.accepts(lambda: matter_act.do(matter, form), form.stored_record(matter)):
         flash_message(f"{matter_act.label}：已登记。")
         return go_after_change(matter)
-    return page("matters/handling/act.html", form.status, matter=visible_matter(matter_id), form=form, act=matter_act)
+    return render_page(
+        "matters/handling/act.html", form.status, matter=visible_matter(matter_id), form=form, act=matter_act
+    )
 
 
 @bp.get("")
@@ -106,7 +108,7 @@ def matter_page(matter: Matter, step_id: int | None, *, refused_form: Form | Non
     countdown = countdown_today()
     snapshot = project_snapshot(matter, on=today(), today=today()) if matter.track is Track.PROJECT else None
     has_joins = any(event.entry == MatterEvent.JOINED.value for event in matter.steps)
-    return page(
+    return render_page(
         "matters/handling/show.html",
         refused_form.status if refused_form else 200,
         matter=matter,
@@ -195,7 +197,7 @@ def read_reporter(matter_id: int) -> Response:
     matter = visible_matter(matter_id)
     require("read_reporter", matter)
     record("matter.reporter_read", by=current_user, about=matter)
-    return page(
+    return render_page(
         "matters/handling/reporter.html",
         reports=readable_reports(matter),
         opened_matter=matter,

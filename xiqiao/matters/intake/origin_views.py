@@ -9,7 +9,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects.rules import PROJECT_READERS
 from xiqiao.matters.reports.actions import report_matter
@@ -110,7 +110,9 @@ def ask_and_begin_matter(
     if form.accepts(begin):
         return go_to_new_matter(form.action_result, fallback_url or back[0])
     restricted_text = "" if may_copy else source_text
-    return page("matters/intake/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back)
+    return render_page(
+        "matters/intake/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back
+    )
 
 
 def go_to_new_matter(matter: Matter, fallback_url: str) -> Response:

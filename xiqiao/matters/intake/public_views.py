@@ -13,7 +13,7 @@ from xiqiao.core.authority import outward
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
 from xiqiao.core.http.outward import outward_url
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import RatingForm
 from xiqiao.matters.handling.receipts import find_by_receipt, progress_values
@@ -57,7 +57,7 @@ def report(code: str) -> Response:
         photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
         flash_message(f"已收到，谢谢您。{photograph_count_text}")
         return redirect_to("report_receipt.show", code=form.action_result.report.receipt)
-    return page(
+    return render_page(
         "matters/intake/station_report.html",
         form.status,
         station=station,
@@ -111,7 +111,7 @@ def show(code: str) -> Response:
         return redirect_to("report_receipt.show", code=code)
     if form.is_submitted():  # the refused action was rolled back, so the matters are loaded again
         own_matter, matter = report_and_handled_matter(code)
-    return page(
+    return render_page(
         "matters/intake/receipt.html",
         form.status,
         code=code,

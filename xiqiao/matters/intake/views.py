@@ -11,7 +11,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import day_done
 from xiqiao.matters.lists.views import bp
@@ -90,7 +90,7 @@ def new() -> Response:
         if matter.report.account_id is None:  # the receipt belongs to the caller
             return redirect_to("matter.index")
         return redirect_to("report_receipt.show", code=matter.report.receipt)
-    return page(
+    return render_page(
         "matters/intake/report.html",
         form.status,
         form=form,
@@ -139,6 +139,6 @@ def begin(track: str) -> Response:
         next_action = "接着办第一步" if may("handle_matter", matter) else f"第一步由{matter.holder.short_name}办"
         flash_message(f"已登记，{next_action}。")
         return redirect_to("matter_step.show", matter_id=matter.id)
-    return page(
+    return render_page(
         "matters/intake/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin()
     )

@@ -12,7 +12,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import find_or_404, one_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.matters.deadlines import countdown_today
@@ -54,7 +54,7 @@ def decision_list_page(form: str) -> Response:
     require("list_matters")
     if form:
         return as_download(decision_workbook(today()), f"重要事项清单 {today()}.xlsx")
-    return page(
+    return render_page(
         "matters/lists/decisions.html",
         decisions=decision_list(today()),
         bodies=DECIDED_BY,
@@ -73,7 +73,9 @@ def station_codes() -> Response:
         (station, outward_url("station_report.report", code=station_code(station)))
         for station in stations_of(current_user)
     ]
-    return page("matters/lists/station_codes.html", codes=codes, is_on=in_force(PUBLIC_FORM), definition=PUBLIC_FORM)
+    return render_page(
+        "matters/lists/station_codes.html", codes=codes, is_on=in_force(PUBLIC_FORM), definition=PUBLIC_FORM
+    )
 
 
 @bp.get("/<int:matter_id>/notices")

@@ -8,7 +8,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.matters import queries
 from xiqiao.matters.deadlines import countdown_today
@@ -43,7 +43,7 @@ def index() -> Response:
     own_reports = db.session.scalars(queries.reported_by(current_user).limit(MOST_OWN_REPORTS)).all()
     branch = find_branch()
     tracks = tracks_to_begin() if form.track.data else []
-    return page(
+    return render_page(
         "matters/lists/index.html",
         status,
         form=form,

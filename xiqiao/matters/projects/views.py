@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.imports.exports import paper_pages
 from xiqiao.matters.projects.papers import LIST_TITLE, bulletin, bulletin_author, list_paper, list_rows, list_workbook
 from xiqiao.matters.projects.rules import ProjectState, projects_on, urgency
@@ -43,7 +43,7 @@ def of_year(year: int | None = None) -> Response:
     on = report_day_or_404(year)
     projects, candidates = projects_on(current_user, on)
     projects.sort(key=urgency)
-    return page(
+    return render_page(
         "matters/projects/projects.html",
         year=year,
         this_year=today().year,

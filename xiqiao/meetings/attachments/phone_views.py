@@ -9,7 +9,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to
+from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import MOST_FILES, UploadResult, add_attachments
 from xiqiao.meetings.attachments.views import meeting_for_files
@@ -48,7 +48,7 @@ def phone_page(upload: PhoneUpload, meeting: Meeting, result: UploadResult | Non
     context: dict[str, Any] = {"upload": upload, "sent_count": sent_count, "result": result or UploadResult()}
     status = result.status if result else 200
     page_status = 200 if status == 201 else status  # only the script tells new files from duplicates
-    whole_page = page("meetings/attachments/phone.html", page_status, meeting=meeting, **context)
+    whole_page = render_page("meetings/attachments/phone.html", page_status, meeting=meeting, **context)
     if is_target("main"):  # htmx asks for a new page
         return whole_page
     return part("meetings/attachments/_phone_sent.html", whole_page, status=status, **context)

@@ -9,7 +9,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, page, part, redirect_to, wants_part
+from xiqiao.core.pages import flash_message, part, redirect_to, render_page, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -59,7 +59,7 @@ def files_part(meeting: Meeting) -> Response:
 def index(meeting_id: int) -> Response:
     meeting = meeting_for_files(meeting_id)
     refuse_settled(meeting)
-    return page("meetings/attachments/files.html", **files_context(meeting))
+    return render_page("meetings/attachments/files.html", **files_context(meeting))
 
 
 @bp.post("/files")

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.records.display import read_record
@@ -50,7 +50,7 @@ def do(key: str) -> Response:
 
 def _bulk_page(transition: Transition, meetings: list[Meeting], refusals: dict[int, str]) -> Response:
     """Show each record, with its digest and the reason of an earlier refusal."""
-    return page(
+    return render_page(
         "meetings/documents/bulk.html",
         transition=transition,
         records={meeting: read_record(meeting) for meeting in meetings},

@@ -18,7 +18,7 @@ from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import page, part
+from xiqiao.core.pages import part, render_page
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.core.papers.word import word_of
 from xiqiao.core.roles import OFFICE
@@ -107,7 +107,7 @@ def index(meeting_id: int) -> Response:
     """Show the links to the papers of a record, and its text for copying to 上级平台."""
     meeting = visible_meeting(meeting_id)
     record = read_record(meeting)
-    return page(
+    return render_page(
         "meetings/documents/documents.html",
         meeting=meeting,
         record=record,
@@ -235,7 +235,9 @@ def _summary_of_pasted(meeting: Meeting, record: Record, sentences: dict[str, st
     if file_type:
         return as_download(word_of([summary]), f"{record.file_name('会议纪要')}.docx")
     context: dict[str, Any] = {"meeting": meeting, "sentences": sentences, "ticked": ticked, "paper": summary}
-    return part("meetings/documents/_summary.html", page("meetings/documents/summary.html", **context), **context)
+    return part(
+        "meetings/documents/_summary.html", render_page("meetings/documents/summary.html", **context), **context
+    )
 
 
 @papers_at(documents, "/planned/<int:event_id>/<key>", "docx")

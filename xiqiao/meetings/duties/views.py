@@ -14,7 +14,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import ask, reason_form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import slice_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.meetings.duties.actions import remind_unit, take_reminder_back, unwaive_duty, waive_duties
@@ -84,7 +84,7 @@ def show(unit_id: int) -> Response:
     else:
         template = "meetings/duties/duties_below.html"
         values = _values_below(unit, period, query)
-    return page(
+    return render_page(
         template,
         unit=unit,
         period=period,
@@ -145,7 +145,7 @@ def lacking(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("read_duties", unit_id)
     rule, period = rule_and_period_or_404(kind, year, month)
     duties = lacking_duties(unit, rule, period)
-    return page(
+    return render_page(
         "meetings/duties/duties_lacking.html",
         unit=unit,
         rule=rule,
@@ -243,7 +243,7 @@ def missed(unit_id: int) -> Response:
     if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
         flash_message(f"已免计 {form.action_result} 项。")
         return redirect_to("duty.missed", unit_id=unit.id)
-    return page(
+    return render_page(
         "meetings/duties/duties_missed.html",
         form.status,
         unit=unit,

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.core.clock import now
-from xiqiao.core.pages import draft_saved, flash_message, page, redirect_to
+from xiqiao.core.pages import draft_saved, flash_message, redirect_to, render_page
 from xiqiao.meetings.attendance.actions import mark_of
 from xiqiao.meetings.attendance.forms import (
     attendance_answer,
@@ -29,7 +29,7 @@ bp.add_app_template_filter(unmarked)
 
 
 def sheet_page(meeting: Meeting, answer: FormAnswer) -> Response:
-    return page(
+    return render_page(
         "meetings/attendance/attendance.html", answer.form.status, meeting=meeting, form=answer.form, answer=answer
     )
 

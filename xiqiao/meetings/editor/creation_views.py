@@ -26,7 +26,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to, swap_into
+from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page, swap_into
 from xiqiao.core.roles import LOCAL
 from xiqiao.files.settings import DOCX, IMAGES
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -201,7 +201,7 @@ def new() -> Response:
         return show_new_record(form.action_result)
     days = _day_offers(form, event, latest)
     context: dict[str, Any] = {"form": form, "units": units, "event": event, "since": since, "days": days}
-    whole_page = page("meetings/editor/new.html", form.status, **context)
+    whole_page = render_page("meetings/editor/new.html", form.status, **context)
     if is_target("days"):
         return part("meetings/editor/_days.html", whole_page, **context)
     if form.errors and received and not (form.file.errors or form.text.errors):  # the chosen photographs stay

@@ -23,7 +23,7 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, not_blank, 
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.http.idempotency import set_hidden_value
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import draft_saved, flash_message, page, part, redirect_to, swap_into, wants_part
+from xiqiao.core.pages import draft_saved, flash_message, part, redirect_to, render_page, swap_into, wants_part
 from xiqiao.meetings.attendance.forms import attendance_answer, save_marks
 from xiqiao.meetings.attendance.models import AbsenceReason
 from xiqiao.meetings.attendance.short_form import (
@@ -183,7 +183,7 @@ def minutes_page(
             items_with_forms.append((item, refused_item if is_refused else stored_item_answer(item)))
     siblings = sibling_records(meeting)
     forms = [facts.form, absences.form, new_item, *([refused_item.form] if refused_item else [])]
-    return page(
+    return render_page(
         "meetings/editor/minutes.html",
         max(form.status for form in forms),
         meeting=meeting,

@@ -8,7 +8,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.external.upper_platform import finalised_records, set_platform_tick
 from xiqiao.meetings.models import Meeting
@@ -32,7 +32,7 @@ def index() -> Response:
     records = finalised_records(person_here(), is_ticked=form.ticked.data)
     listing = first_rows(records, form.number.data)
     count = count_all(records, listing, form.number.data)
-    return page("meetings/external/platform.html", form=form, listing=listing, count=count)
+    return render_page("meetings/external/platform.html", form=form, listing=listing, count=count)
 
 
 @bp.post("")

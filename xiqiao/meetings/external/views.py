@@ -16,7 +16,7 @@ from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.attendance.rolls import expected_by_roll
 from xiqiao.meetings.external.actions import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
@@ -94,7 +94,7 @@ def new() -> Response:
             flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return redirect_to("meeting.show", meeting_id=meeting.id)
     # A refusal rolls back, so the unit is read again (`Form.accepts`).
-    return page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
+    return render_page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
 
 
 def _choose_unit() -> Response:
@@ -158,4 +158,4 @@ def edit(meeting_id: int) -> Response:
         flash_message("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
         return redirect_to("meeting.show", meeting_id=meeting_id)
     # A refusal rolls back, so the record is read again (`Form.accepts`).
-    return page("meetings/external/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))
+    return render_page("meetings/external/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))

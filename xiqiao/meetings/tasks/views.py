@@ -21,7 +21,7 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, is_target, page, part, redirect_to, swap_into
+from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.duties.export import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
@@ -137,7 +137,7 @@ def index() -> Response:
     listing = first_rows(form.tasks(), form.number.data)
     calendar = known_days()
     days_late_by_task = {task.id: working_days_late(task, today(), calendar) for task in listing.rows}
-    return page(
+    return render_page(
         "meetings/tasks/tasks.html",
         form=form,
         listing=listing,
@@ -169,7 +169,7 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
     if target_form is None and may("keep_task", task) and is_on("matters"):
         target_form = TargetForm.for_task(task)
     status = max(form.status, target_form.status if target_form else 200)
-    return page(
+    return render_page(
         "meetings/tasks/task.html",
         status,
         task=task,
@@ -291,7 +291,7 @@ def give(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)  # a refusal rolls back, so it is read again
     if is_target("tasks"):
         return _back_to_record(meeting, form)
-    return page(
+    return render_page(
         "meetings/tasks/give_task.html",
         form.status,
         meeting=meeting,
@@ -353,7 +353,7 @@ def correct(task_id: int) -> Response:
         warn_of_unknown_names(task)
         return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
     task = fully_readable_task(task_id, "correct_task")  # a refusal rolls back, so it is read again
-    return page("meetings/tasks/give_task.html", form.status, meeting=task.meeting, task=task, form=form)
+    return render_page("meetings/tasks/give_task.html", form.status, meeting=task.meeting, task=task, form=form)
 
 
 @bp.post("/tasks/<int:task_id>/withdrawal")

@@ -15,7 +15,7 @@ from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import LARGEST
@@ -63,7 +63,7 @@ def index() -> Response:
     """Show which template is in use for each kind of meeting and document."""
     require("keep_templates")
     all_kinds = kinds(with_former=True)
-    return page(
+    return render_page(
         "meetings/templates/templates.html",
         kinds=all_kinds,
         documents=list(DocumentKind),
@@ -75,7 +75,9 @@ def index() -> Response:
 def fields() -> Response:
     """List the fields that a template may use."""
     require("keep_templates")
-    return page("meetings/templates/template_fields.html", fields=field_descriptions(), documents=list(DocumentKind))
+    return render_page(
+        "meetings/templates/template_fields.html", fields=field_descriptions(), documents=list(DocumentKind)
+    )
 
 
 @bp.get("/starters/<document>.docx")
@@ -109,7 +111,7 @@ def show(kind_id: int, document: str) -> Response:
             )
             return redirect_to("template.show", kind_id=kind_id, document=document)
     uses = uses_of(kind_id, document_kind)
-    return page(
+    return render_page(
         "meetings/templates/template.html",
         form.status,
         kind=kind,

@@ -9,7 +9,7 @@ from wtforms import BooleanField, HiddenField, SelectField
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Conflict, Form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.votes.assessments import (
@@ -89,7 +89,7 @@ def save(meeting_id: int) -> Response:
         flash_message("已登记民主测评。")
         return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="assessments")
     meeting = kept_meeting(meeting_id)  # a refusal has rolled back
-    return page(
+    return render_page(
         "meetings/votes/assessments.html",
         form.status,
         form=form,

@@ -11,7 +11,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals.answers import take_former_defaults
@@ -78,7 +78,7 @@ def check(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     if not (meeting.is_open and meeting.is_kept_here):
         return redirect_to("meeting.show", meeting_id=meeting_id)
-    return page("meetings/workflow/check.html", meeting=meeting, workflow=Workflow(meeting))
+    return render_page("meetings/workflow/check.html", meeting=meeting, workflow=Workflow(meeting))
 
 
 @bp.route("/confirmation", methods=["GET", "POST"])
@@ -123,7 +123,7 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
         return redirect_to("meeting.show", meeting_id=meeting.id)
     meeting = visible_meeting(meeting.id)  # a refusal rolls back, so it is read again
     form.seen.data = digest_now(meeting)
-    return page(
+    return render_page(
         "meetings/workflow/confirm.html",
         form.status,
         meeting=meeting,
@@ -221,7 +221,7 @@ def versions(meeting_id: int) -> Response:
     draft_changes = []
     if meeting.is_open and contents:
         draft_changes = differences(contents[-1], readable_content(content_of(meeting), meeting))
-    return page(
+    return render_page(
         "meetings/workflow/versions.html",
         meeting=meeting,
         is_unchanged=is_unchanged,
@@ -237,7 +237,7 @@ def version(meeting_id: int, number: int) -> Response:
     content = content_in(frozen)
     record = Record(readable_content(content, meeting))
     shows_files = record.files and (may("read_criticism", meeting) or not has_restricted_files(content))
-    return page(
+    return render_page(
         "meetings/workflow/version.html",
         meeting=meeting,
         version=frozen,

@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import reading_aside
 from xiqiao.core.fields import choices
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import slice_of
 from xiqiao.core.papers.word import word_of
 from xiqiao.files.store import send
@@ -77,7 +77,7 @@ def show(unit_id: int) -> Response:
     counts = count_records_of_year(unit, year)
     is_branch = last_day_as_branch(unit, year) is not None
     figures = YearFigures(unit, year, today())
-    return page(
+    return render_page(
         "meetings/yearbook/yearbook.html",
         unit=unit,
         form=query,
@@ -162,7 +162,7 @@ def missing(unit_id: int) -> Response:
     query = YearQuery.read()
     year = query.year.data
     yearbooks = missing_yearbooks(unit, year)
-    return page(
+    return render_page(
         "meetings/yearbook/yearbooks_missing.html",
         unit=unit,
         form=query,

@@ -15,7 +15,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to, redirect_to_path
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import (
@@ -105,7 +105,7 @@ def leave(post_id: int) -> Response:
             handover_url([post.member_id], post.unit) or url_for("network.show", unit_id=post.unit_id)
         )
     post = editable_post(post_id)  # a refusal rolls back the session, which expires the loaded post
-    return page("members/posts/leave_post.html", form.status, form=form, post=post, today=today())
+    return render_page("members/posts/leave_post.html", form.status, form=form, post=post, today=today())
 
 
 @posts.post("/posts/<int:post_id>/end/withdrawal")

@@ -11,7 +11,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, PartialDateField, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import ReasonForm, ask
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.members.facts import DECIDED, ENDED, ONCE, FactKind, LeftOutClass, LeftOutScope, first_day
 from xiqiao.members.forms import DecisionQuery, FormAboutPeople
 from xiqiao.members.models import Fact, Member
@@ -66,7 +66,7 @@ def choose(member_id: int) -> Response:
     hidden_kinds = kinds_not_offered(member)
     frequent = [kind for kind in FREQUENT_KINDS if kind not in hidden_kinds]
     rare = [kind for kind in REGISTERED_KINDS if kind not in (*FREQUENT_KINDS, *hidden_kinds)]
-    return page("members/roster/choose_fact.html", member=member, frequent=frequent, rare=rare)
+    return render_page("members/roster/choose_fact.html", member=member, frequent=frequent, rare=rare)
 
 
 @bp.route("/facts/new/<kind>", methods=["GET", "POST"])

@@ -13,7 +13,7 @@ from xiqiao.core.db import db, reading_aside
 from xiqiao.core.fields import DayField, choices, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.members.models import Member
@@ -78,7 +78,7 @@ lists = Blueprint("lists", __name__, url_prefix="/lists")
 @lists.get("")
 def index() -> Response:
     require("list_members")
-    return page("members/roster/lists.html", unit_id=ListFilter.read().unit.data or None)
+    return render_page("members/roster/lists.html", unit_id=ListFilter.read().unit.data or None)
 
 
 def apply_unit_filter(form: ListFilter) -> Select[Member]:
@@ -101,7 +101,7 @@ def probation() -> Response:
     form = ListFilter.read()
     all_probations = probations_ending(on_probation(apply_unit_filter(form)), today())
     probations = slice_of(all_probations, form.number.data, LONG_PAGE)
-    return page(
+    return render_page(
         "members/roster/probation.html", form=form, listing=probations, today=today(), days=in_force(PROBATION_NOTICE)
     )
 
@@ -113,7 +113,7 @@ def fifty() -> Response:
     year = form.year.data = form.year.data or today().year
     candidates = medal_candidates(apply_unit_filter(form), year, with_earlier=bool(form.with_earlier.data))
     members = first_rows(candidates, form.number.data, LONG_PAGE)
-    return page(
+    return render_page(
         "members/roster/fifty_years.html",
         form=form,
         year=year,
@@ -131,7 +131,9 @@ def birthdays() -> Response:
     form = BirthdayFilter.read()
     month = form.month.data = form.month.data or today().month
     members = first_rows(party_birthdays(apply_unit_filter(form), month), form.number.data, LONG_PAGE)
-    return page("members/roster/party_birthdays.html", form=form, month=month, year=today().year, listing=members)
+    return render_page(
+        "members/roster/party_birthdays.html", form=form, month=month, year=today().year, listing=members
+    )
 
 
 rolls = Blueprint("list_roll", __name__, url_prefix="/units/<int:unit_id>")
@@ -145,7 +147,7 @@ def show(unit_id: int) -> Response:
     on = form.on.data or today()
     lines = roll(unit, on, at_meeting=True)  # the same figures as a meeting of that day has
     counts = counts_below(unit, on, lines) if unit.form in ABOVE_BRANCHES else []
-    return page(
+    return render_page(
         "members/roster/roll.html",
         unit=unit,
         on=on,
@@ -170,7 +172,7 @@ def export_roster(unit_id: int) -> Response:
     form = RosterForm()
     if not form.validate_on_submit():
         intro = f"{unit.name}的在册党员。名册含个人信息：请写明用途，每次导出都会留痕。"
-        return page(
+        return render_page(
             "ui/ask.html",
             form.status,
             form=form,
@@ -189,7 +191,7 @@ def export_roster(unit_id: int) -> Response:
         people = list(db.session.scalars(members))
         with_phone = form.with_phone.data
         if form.way.data == "print":
-            response = page(
+            response = render_page(
                 "members/roster/roster_print.html", unit=unit, people=people, footer=footer, with_phone=with_phone
             )
         else:

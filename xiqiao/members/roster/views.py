@@ -20,7 +20,7 @@ from xiqiao.core.fields import DayField, choices, enum_field, field_of, not_blan
 from xiqiao.core.filters import page_number
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.roles import BRANCH
 from xiqiao.core.text.names import plain_name
@@ -112,7 +112,7 @@ def index() -> Response:
     enrols_at = unit  # for the button 登记党员
     if unit is None and len(own_unit_ids) == 1:
         enrols_at = db.session.get(Unit, own_unit_ids[0])
-    return page(
+    return render_page(
         "members/roster/index.html",
         form=form,
         members=first_rows(matches, form.number.data),
@@ -132,7 +132,7 @@ def member_for(rule: str, member_id: int) -> Member:
 def show(member_id: int) -> Response:
     member = member_for("read_member", member_id)
     facts = facts_of(member.id)
-    return page(
+    return render_page(
         "members/roster/show.html",
         member=member,
         valid_facts=valid_facts(facts),
@@ -151,7 +151,7 @@ def read_phone(member_id: int) -> Response:
     """Show the whole phone number and log the access. This is a POST so that browsers do not prefetch it."""
     member = member_for("read_phone", member_id)
     record("member.phone_read", by=current_user, about=member)
-    return page("members/roster/phone.html", member=member)
+    return render_page("members/roster/phone.html", member=member)
 
 
 @members.route("/<int:member_id>/edit", methods=["GET", "POST"])

@@ -14,7 +14,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
 from xiqiao.members.forms import FormAboutPeople
 from xiqiao.members.models import Member, Visit
@@ -109,7 +109,7 @@ def elders() -> Response:
         flash_message(f"已安排走访 {plan_form.action_result} 人。")
         return redirect_to("visit.index")
     elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
-    return page(
+    return render_page(
         "members/visits/to_visit.html",
         plan_form.status,
         form=elder_filter,
@@ -144,7 +144,7 @@ def index() -> Response:
     ):
         flash_message(f"已登记走访 {form.action_result} 人。")
         return redirect_to("visit.index")
-    return page(
+    return render_page(
         "members/visits/visits.html",
         form.status,
         visit_filter=visit_filter,
@@ -207,7 +207,7 @@ def show(visit_id: int) -> Response:
     if form.accepts(save, visit):
         flash_message("已登记走访情况。")
         return redirect_to("visit.index")
-    return page("members/visits/visit.html", form.status, form=form, visit=visit_or_404(visit_id))
+    return render_page("members/visits/visit.html", form.status, form=form, visit=visit_or_404(visit_id))
 
 
 @bp.post("/visits/<int:visit_id>/not-made")

@@ -13,7 +13,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.models import File
 from xiqiao.files.store import send
@@ -55,7 +55,9 @@ def brands() -> Response:
     require("read_network")
     form = DisplayFilter.read()
     units = first_rows(brand_cards(only_id=form.card.data), form.number.data)
-    return page("network/cards/brands.html", form=form, units=units, without_brand=units_without_brand(current_user))
+    return render_page(
+        "network/cards/brands.html", form=form, units=units, without_brand=units_without_brand(current_user)
+    )
 
 
 @bp.route("/units/<int:unit_id>/brand", methods=["GET", "POST"])
@@ -99,7 +101,7 @@ def pledges() -> Response:
     require("read_network")
     form = DisplayFilter.read()
     members = first_rows(pledge_cards(only_id=form.card.data, unit_words=form.unit.data), form.number.data)
-    return page("network/cards/pledges.html", form=form, members=members, posts=posts_of(members.rows, today()))
+    return render_page("network/cards/pledges.html", form=form, members=members, posts=posts_of(members.rows, today()))
 
 
 @bp.route("/pledges/own", methods=["GET", "POST"])

@@ -12,7 +12,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, LinesField, TicksField, choices, field_of, label_of, phone_field
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
@@ -90,7 +90,7 @@ def index() -> Response:
         state=form.state.data,
         unit_id=form.village.data,
     )
-    return page(
+    return render_page(
         "resources/lecturers/lecturers.html",
         form=form,
         lecturers_page=first_rows(query, form.number.data),
@@ -107,7 +107,7 @@ def editable_lecturer(lecturer_id: int) -> Lecturer:
 def show(lecturer_id: int) -> Response:
     require("read_resources")
     lecturer = one_or_404(all_lecturers(), lecturer_id)
-    return page("resources/lecturers/lecturer.html", lecturer=lecturer, today=today())
+    return render_page("resources/lecturers/lecturer.html", lecturer=lecturer, today=today())
 
 
 @bp.route("/new", methods=["GET", "POST"])

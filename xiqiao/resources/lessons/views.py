@@ -10,7 +10,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, page, redirect_to
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
@@ -39,7 +39,7 @@ bp = Blueprint("lesson", __name__, url_prefix="/lessons")
 def index() -> Response:
     require("read_resources")
     form = LessonFilter.read()
-    return page(
+    return render_page(
         "resources/lessons/lessons.html",
         form=form,
         lessons_page=first_rows(all_lessons(form.words.data), form.number.data),
@@ -74,7 +74,7 @@ def edit(lesson_id: int | None = None) -> Response:
     ):
         flash_message("已保存。")
         return redirect_to("lesson.index")
-    return page("resources/lessons/lesson_edit.html", form.status, form=form, lesson=lesson)
+    return render_page("resources/lessons/lesson_edit.html", form.status, form=form, lesson=lesson)
 
 
 @bp.post("/<int:lesson_id>/removal")

@@ -11,7 +11,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum, phone_field
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import page
+from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.organisation.models import Unit
@@ -79,7 +79,7 @@ def index() -> Response:
     query = filter_resources(
         all_places(form.kind.data), Place, words=form.words.data, state=form.state.data, unit_id=form.village.data
     )
-    return page(
+    return render_page(
         "resources/places/places.html", form=form, places_page=first_rows(query, form.number.data), today=today()
     )
 
@@ -99,7 +99,9 @@ def editable_place(place_id: int) -> Place:
 @bp.get("/<int:place_id>")
 def show(place_id: int) -> Response:
     place = readable_place(place_id)
-    return page("resources/places/place.html", place=place, routes=routes_through(place.id, today()), today=today())
+    return render_page(
+        "resources/places/place.html", place=place, routes=routes_through(place.id, today()), today=today()
+    )
 
 
 @bp.route("/new", methods=["GET", "POST"])

@@ -15,7 +15,7 @@ from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.http.ids import code_for, id_in, is_proved
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import page, redirect_to
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
@@ -102,7 +102,7 @@ def index() -> Response:
     require("read_resources")
     form = RouteFilter.read()
     query = filter_resources(all_routes(form.theme.data), Route, words=form.words.data, state=form.state.data)
-    return page(
+    return render_page(
         "resources/routes/routes.html", form=form, routes_page=first_rows(query, form.number.data), today=today()
     )
 
@@ -117,7 +117,7 @@ def show(route_id: int) -> Response:
     require("read_resources")
     route = one_or_404(all_routes(), route_id)
     public_url = outward_url("route.show_outside", code=code_for(CODE_PURPOSE, key=route.id, nonce=NO_NONCE))
-    return page("resources/routes/route.html", route=route, today=today(), public_url=public_url)
+    return render_page("resources/routes/route.html", route=route, today=today(), public_url=public_url)
 
 
 @bp.get("/r/<code>")
@@ -127,7 +127,7 @@ def show_outside(code: str) -> Response:
     route_id = id_in(code)
     if route_id is None or not is_proved(code, CODE_PURPOSE, key=route_id, nonce=NO_NONCE):
         abort(404)
-    return page("resources/routes/public_route.html", route=one_or_404(routes(), route_id))
+    return render_page("resources/routes/public_route.html", route=one_or_404(routes(), route_id))
 
 
 @bp.route("/routes/new", methods=["GET", "POST"])
@@ -163,7 +163,7 @@ def back_to_stops(route_id: int, position: int) -> tuple[str, str]:
 
 @bp.get("/routes/<int:route_id>/stops")
 def order_stops(route_id: int) -> Response:
-    return page("resources/routes/stops.html", route=editable_route(route_id))
+    return render_page("resources/routes/stops.html", route=editable_route(route_id))
 
 
 @bp.route("/routes/<int:route_id>/stops/new", methods=["GET", "POST"])
