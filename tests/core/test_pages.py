@@ -33,7 +33,7 @@ def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
     with app.test_request_context(headers={**HTMX, header: "true", "HX-Target": "list"}):
         assert not pages.is_target("list")
         assert not htmx_headers(pages.swap_into(pages.render_page(TEMPLATE), "#a"))
-        assert pages.part(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
+        assert pages.render_partial(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
 
 
 def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app):
@@ -41,7 +41,7 @@ def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app)
         pages.flash_message("请核对。", "warning")
         pages.offer_undo("撤销", "/undo")
         pages.draft_saved("")
-        part = pages.part(TEMPLATE, pages.redirect_to_path("/a#b"), 422)
+        part = pages.render_partial(TEMPLATE, pages.redirect_to_path("/a#b"), 422)
         assert (part.status_code, pages.destination_of(part), "请核对。" in part.data.decode()) == (422, "/a", True)
         assert get_flashed_messages(with_categories=True) == [("warning", "请核对。"), ("undo", "撤销 /undo")]
 

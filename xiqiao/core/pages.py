@@ -59,7 +59,7 @@ def render_page(template: str, status: int = 200, **context: Any) -> Response:
     return response
 
 
-def part(template: str, fallback: Response, status: int = 200, **context: Any) -> Response:
+def render_partial(template: str, fallback: Response, status: int = 200, **context: Any) -> Response:
     """Return a part of a page, with the messages of `flash_message`; without HTMX, return the redirect `fallback`.
 
     The target of `fallback` is kept in `g.part_of`, so that a repeated form is sent there (`destination_of`).

@@ -15,7 +15,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.pages import flash_message, part, redirect_to, wants_part
+from xiqiao.core.pages import flash_message, redirect_to, render_partial, wants_part
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, file_or_404, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -69,7 +69,7 @@ class AttachmentViews:
         if wants_part():  # the script uploads one file per request
             context = {"thing": owner, "feature": request.blueprint, "where": url_arguments, "warnings": warnings}
             status = 201 if added else 200  # tells the script whether it was a duplicate
-            return part(self.template, redirect_to(self.endpoint, **url_arguments), status=status, **context)
+            return render_partial(self.template, redirect_to(self.endpoint, **url_arguments), status=status, **context)
         if added:
             flash_message(f"已添加{self.noun}：{'、'.join(upload.name for upload in added)}。")
         if duplicate_names := [upload.name for upload in received if upload not in added]:

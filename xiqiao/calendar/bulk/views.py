@@ -44,7 +44,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, field_of, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import part, redirect_to, render_page
+from xiqiao.core.pages import redirect_to, render_page, render_partial
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.queries import places
 
@@ -241,7 +241,7 @@ def progress(act_id: int) -> Response:
     act = _permitted_act(act_id)
     if act.state not in (ActState.RUNNING, ActState.UNDOING):
         return redirect_to("act.show", act_id=act.id)
-    return part(
+    return render_partial(
         "calendar/bulk/acts_progress.html", redirect_to("act.show", act_id=act.id), act=act, counts=counts_of(act.id)
     )
 

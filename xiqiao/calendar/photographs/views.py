@@ -21,7 +21,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
-from xiqiao.core.pages import flash_message, part, redirect_to, render_page, wants_part
+from xiqiao.core.pages import flash_message, redirect_to, render_page, render_partial, wants_part
 from xiqiao.files.store import file_or_404, send
 from xiqiao.files.uploads import inspect_uploads
 
@@ -59,7 +59,7 @@ def add(event_id: int) -> Response:
     redirect = redirect_to("event.show", event_id=event_id, _anchor="photographs")
     status = 201 if len(photographs) > old_count else 200  # 200: the event had these photographs already
     context = {"event_id": event_id, "photographs": photographs, "warnings": warnings}
-    return part("calendar/photographs/_photographs_sent.html", redirect, status=status, **context)
+    return render_partial("calendar/photographs/_photographs_sent.html", redirect, status=status, **context)
 
 
 @bp.get("/<file_code>")

@@ -15,7 +15,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, part, redirect_to, render_page
+from xiqiao.core.pages import flash_message, redirect_to, render_page, render_partial
 from xiqiao.core.paging import first_rows
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
@@ -198,7 +198,9 @@ def progress(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     if batch.state is not BatchState.READING:
         return redirect_to("imports.show", batch_id=batch.id)
-    return part("imports/batches/_progress.html", fallback=redirect_to("imports.show", batch_id=batch.id), batch=batch)
+    return render_partial(
+        "imports/batches/_progress.html", fallback=redirect_to("imports.show", batch_id=batch.id), batch=batch
+    )
 
 
 def _group_page(batch: Batch, query: PreviewFilter) -> Response:

@@ -9,7 +9,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
-from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page
+from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import MOST_FILES, UploadResult, add_attachments
 from xiqiao.meetings.attachments.views import meeting_for_files
@@ -51,7 +51,7 @@ def phone_page(upload: PhoneUpload, meeting: Meeting, result: UploadResult | Non
     whole_page = render_page("meetings/attachments/phone.html", page_status, meeting=meeting, **context)
     if is_target("main"):  # htmx asks for a new page
         return whole_page
-    return part("meetings/attachments/_phone_sent.html", whole_page, status=status, **context)
+    return render_partial("meetings/attachments/_phone_sent.html", whole_page, status=status, **context)
 
 
 @bp.get("/u/<code>")

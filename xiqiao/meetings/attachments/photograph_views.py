@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, part, redirect_to, swap_into, wants_part
+from xiqiao.core.pages import flash_message, redirect_to, render_partial, swap_into, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -56,7 +56,7 @@ def save_words(meeting_id: int) -> Response:
     if "put-back" in request.form:
         put_file_back(meeting, by=current_user)
         return photographs_part(meeting_for_files(meeting_id))  # loaded anew, since the undo expires the rows
-    return part("meetings/attachments/_photographs_saved.html", _back_to_photographs(meeting), saved_at=now())
+    return render_partial("meetings/attachments/_photographs_saved.html", _back_to_photographs(meeting), saved_at=now())
 
 
 def _back_to_photographs(meeting: Meeting) -> Response:
@@ -73,7 +73,7 @@ def photographs_part(
     if not wants_part():
         for fault in faults:
             flash_message(fault, "warning")
-    response = part(
+    response = render_partial(
         "meetings/attachments/_photographs_sent.html",
         _back_to_photographs(meeting),
         status=status,

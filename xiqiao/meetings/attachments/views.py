@@ -9,7 +9,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import flash_message, part, redirect_to, render_page, wants_part
+from xiqiao.core.pages import flash_message, redirect_to, render_page, render_partial, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachments.actions import (
@@ -52,7 +52,7 @@ def meeting_for_files(meeting_id: int) -> Meeting:
 def files_part(meeting: Meeting) -> Response:
     """Update the list of files and 已核对; without htmx return to their page."""
     files_page = redirect_to("attachment.index", meeting_id=meeting.id)
-    return part("meetings/attachments/_files.html", files_page, is_fresh=True, **files_context(meeting))
+    return render_partial("meetings/attachments/_files.html", files_page, is_fresh=True, **files_context(meeting))
 
 
 @bp.get("/files")
@@ -73,7 +73,7 @@ def add_file(meeting_id: int) -> Response:
     result = add_attachments(meeting, received, by=current_user, at=now())
     files_page = redirect_to("attachment.index", meeting_id=meeting_id)
     if wants_part():  # the upload script sends one file at a time
-        return part(
+        return render_partial(
             "meetings/attachments/_files_sent.html",
             files_page,
             status=result.status,
@@ -93,7 +93,7 @@ def changes(meeting_id: int) -> Response:
     unchanged = Response(status=204)
     if request.args.get("seen") == context["stamp"]:
         return unchanged
-    return part("meetings/attachments/_files.html", unchanged, **context)
+    return render_partial("meetings/attachments/_files.html", unchanged, **context)
 
 
 @bp.get("/files/<int:file_id>")

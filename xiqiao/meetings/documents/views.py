@@ -18,7 +18,7 @@ from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import part, render_page
+from xiqiao.core.pages import render_page, render_partial
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.core.papers.word import word_of
 from xiqiao.core.roles import OFFICE
@@ -235,7 +235,7 @@ def _summary_of_pasted(meeting: Meeting, record: Record, sentences: dict[str, st
     if file_type:
         return as_download(word_of([summary]), f"{record.file_name('会议纪要')}.docx")
     context: dict[str, Any] = {"meeting": meeting, "sentences": sentences, "ticked": ticked, "paper": summary}
-    return part(
+    return render_partial(
         "meetings/documents/_summary.html", render_page("meetings/documents/summary.html", **context), **context
     )
 

@@ -26,7 +26,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page, swap_into
+from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial, swap_into
 from xiqiao.core.roles import LOCAL
 from xiqiao.files.settings import DOCX, IMAGES
 from xiqiao.files.uploads import Received, inspect_uploads
@@ -203,9 +203,9 @@ def new() -> Response:
     context: dict[str, Any] = {"form": form, "units": units, "event": event, "since": since, "days": days}
     whole_page = render_page("meetings/editor/new.html", form.status, **context)
     if is_target("days"):
-        return part("meetings/editor/_days.html", whole_page, **context)
+        return render_partial("meetings/editor/_days.html", whole_page, **context)
     if form.errors and received and not (form.file.errors or form.text.errors):  # the chosen photographs stay
-        return swap_into(part("meetings/editor/_begin.html", whole_page, form.status, **context), "#begin")
+        return swap_into(render_partial("meetings/editor/_begin.html", whole_page, form.status, **context), "#begin")
     return whole_page
 
 

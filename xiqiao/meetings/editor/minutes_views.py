@@ -23,7 +23,15 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, not_blank, 
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.http.idempotency import set_hidden_value
 from xiqiao.core.http.ids import ticked_ids
-from xiqiao.core.pages import draft_saved, flash_message, part, redirect_to, render_page, swap_into, wants_part
+from xiqiao.core.pages import (
+    draft_saved,
+    flash_message,
+    redirect_to,
+    render_page,
+    render_partial,
+    swap_into,
+    wants_part,
+)
 from xiqiao.meetings.attendance.forms import attendance_answer, save_marks
 from xiqiao.meetings.attendance.models import AbsenceReason
 from xiqiao.meetings.attendance.short_form import (
@@ -226,7 +234,7 @@ def mark_absent(meeting_id: int) -> Response:
         answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=ticked_marks(meeting, form), saved_at=now())
         return save_response(answer, lambda: redirect, saved_meeting=meeting)
     answer = absences_answer(meeting, saved_at=now())
-    attendance_part = part("meetings/editor/_absences.html", redirect, meeting=meeting, absences=answer)
+    attendance_part = render_partial("meetings/editor/_absences.html", redirect, meeting=meeting, absences=answer)
     return swap_into(with_updated_parts(attendance_part, meeting), "#attendance")
 
 
@@ -316,7 +324,7 @@ def item_response(meeting: Meeting, item: AgendaItem, template: str, *, target: 
     """Show the stored form of one item. `target` and `swap` tell htmx where to put it."""
     answer = stored_item_answer(item)
     redirect = redirect_to("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
-    response = part(
+    response = render_partial(
         template, redirect, meeting=meeting, item=item, answer=answer, new_item_form=NewItemForm(formdata=None)
     )
     return swap_into(response, target, swap)
@@ -401,7 +409,7 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
         return redirect_to("transition.check", meeting_id=meeting_id)
     redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="proposals")
     meeting = load_meeting(meeting.id)  # with the vote or task that was just entered
-    response = part(
+    response = render_partial(
         "meetings/editor/_proposal_answered.html",
         redirect,
         meeting=meeting,

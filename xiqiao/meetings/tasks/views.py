@@ -21,7 +21,7 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import flash_message, is_target, part, redirect_to, render_page, swap_into
+from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.duties.export import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
@@ -309,7 +309,7 @@ def _back_to_record(meeting: Meeting, form: TaskForm, *, is_given: bool = False)
     record_page = redirect_to("minutes.edit", meeting_id=meeting.id, _anchor="tasks")
     if not is_target("tasks"):
         return record_page
-    tasks_part = part(
+    tasks_part = render_partial(
         "meetings/tasks/_tasks.html",
         record_page,
         status=form.status,
