@@ -22,7 +22,7 @@ from xiqiao.core.fields import (
     of_enum,
     text_field,
 )
-from xiqiao.core.forms import EditForm, Form, ask, reason_form
+from xiqiao.core.forms import EditForm, Form, form_view, reason_form
 from xiqiao.resources.models import PlaceAccess
 from xiqiao.rulebook.views import RuleForm
 
@@ -138,7 +138,8 @@ def test_a_page_with_one_form_says_what_was_done_and_leads_on_or_back(app):
     for then, location in ((str, "/made"), ("", "/back")):
         with app.test_request_context(method="POST", data={"reason": "因故", "draft_key": "draft"}):
             assert (
-                ask(reason_form(), lambda: "/made", "已办{}".format, ("/back", "返回"), then=then).location == location
+                form_view(reason_form(), lambda: "/made", "已办{}".format, ("/back", "返回"), then=then).location
+                == location
             )
             assert get_flashed_messages() == ["draft", "已办/made"]
 

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, abort, url_for
 
 from xiqiao.audit.undo import description_of, name_of, own_act, undo_own_act
 from xiqiao.core.authority import person_here, require
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 
 bp = Blueprint("undo", __name__)
 
@@ -18,7 +18,7 @@ def undo(act_id: int) -> Response:
         abort(404)
     require("undo_own_act", act)
     name = name_of(act)
-    return ask(
+    return form_view(
         Form(),
         lambda: undo_own_act(act, by=person),
         f"已撤回：{name}。",

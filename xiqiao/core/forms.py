@@ -1,4 +1,4 @@
-"""Posted forms: their base classes, the form for a reason, and `ask`, which answers a page with one form.
+"""Posted forms: their base classes, the form for a reason, and `form_view`, which answers a page with one form.
 
 The base classes clean text, give Chinese messages, and show both texts after a stale save.
 Forms check shape and completeness. The action checks everything that depends on stored data.
@@ -206,7 +206,7 @@ class EditForm(Form):
         self.version.raw_data = None
 
 
-def ask(
+def form_view(
     form: Form,
     action: Callable[[], Any],
     done: str | Callable[[Any], str],

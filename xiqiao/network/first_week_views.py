@@ -8,7 +8,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.fields import DayField, label_of, not_blank, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.batches.queries import visible_batches
@@ -60,7 +60,7 @@ def town_name() -> Response:
         if batch:
             read_again(batch, {}, at=now())
 
-    return ask(
+    return form_view(
         form,
         save,
         lambda _: f"已保存：{unit.name}。",

@@ -22,7 +22,7 @@ from xiqiao.core.fields import (
     phone_field,
     text_field,
 )
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.organisation.actions import create_unit, edit_unit, move_unit, refuse_ended
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
@@ -102,7 +102,7 @@ def found(unit_id: int) -> Response:
     kinds = kinds_to_found(current_user, parent)
     form.kind.choices = of_enum(kinds)
     form.offer_forms(kinds)
-    return ask(
+    return form_view(
         form,
         lambda: create_unit(
             kind=form.kind.data,
@@ -131,7 +131,7 @@ def edit(unit_id: int) -> Response:
     form.offer_forms([unit.kind])
     if unit.kind is UnitKind.TOWN:
         form.form.choices = choices((possible.value, town_wording(possible.label)) for possible in FORMS[unit.kind])
-    return ask(
+    return form_view(
         form,
         lambda: edit_unit(
             unit,
@@ -163,7 +163,7 @@ def edit_phone(unit_id: int) -> Response:
     require("keep_unit_phone", unit)
     refuse_ended(unit)
     form = PhoneForm.drawn(unit)
-    return ask(
+    return form_view(
         form,
         lambda: edit_unit(
             unit, phone=form.phone.data, since=None, basis="", drawn_from=form.version.data, by=current_user
@@ -186,7 +186,7 @@ def move(unit_id: int) -> Response:
         parent = unit_or_404(form.parent_id.data)
         move_unit(unit, to=parent, since=form.since.data, basis=form.basis.data, by=current_user)
 
-    return ask(
+    return form_view(
         form,
         lambda: undoable("移动", move_to_parent, by=current_user, about=unit.reference),
         f"已移动：{unit.short_name}。以前的记录留在原来的单位名下。",
@@ -203,7 +203,7 @@ def end(unit_id: int) -> Response:
     unit = editable_unit(unit_id)
     form = EndingForm()
     offer_units(form.successor_id, lambda to: why_not_merge(unit, to) is None, "不并入，直接撤销")
-    return ask(
+    return form_view(
         form,
         lambda: end_unit_with_undo(
             unit,

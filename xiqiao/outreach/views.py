@@ -17,7 +17,7 @@ from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
 from xiqiao.core.filters import PageNumber
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import LONG_PAGE, first_rows
@@ -184,7 +184,7 @@ def plan_team(unit_id: int) -> Response:
             today=today(),
         )
 
-    return ask(
+    return form_view(
         form,
         save,
         "已排进日程，团队成员都看得到。",
@@ -228,7 +228,7 @@ def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
             by=current_user,
         )
 
-    return ask(
+    return form_view(
         form,
         save,
         "已记下。要村里办的，按“转为微实事”。",
@@ -279,7 +279,7 @@ def plan_theme() -> Response:
     town_unit = town() or abort(404)
     require("plan_event_at", town_unit)
     form = CampaignForm()
-    return ask(
+    return form_view(
         form,
         lambda: begin_campaign(
             town_unit,

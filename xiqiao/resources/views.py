@@ -13,7 +13,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.filters import PageNumber, QueryForm
-from xiqiao.core.forms import EditForm, ReasonForm, ask
+from xiqiao.core.forms import EditForm, ReasonForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
@@ -94,7 +94,7 @@ def edit_page(
     kind = model.__tablename__  # also the name of its blueprint
     back_link = (url_of(resource), resource.name) if resource else (url_for(f"{kind}.index"), KIND_LABELS[kind])
     verb = "修改" if resource else "登记"
-    return ask(
+    return form_view(
         form,
         lambda: _save(form, resource, model),
         "已保存。" if resource else f"已登记：{form['name'].data}。",
@@ -122,7 +122,7 @@ def _close(resource: Resource) -> Response:
     form = ClosingForm.drawn(resource, data={"on": today()})
     since = (form.on.data or today()) + timedelta(days=1)
     has_movable_plans = isinstance(resource, Place) and bool(plans_with(resource.reference, since))
-    return ask(
+    return form_view(
         form,
         lambda: close(
             resource,

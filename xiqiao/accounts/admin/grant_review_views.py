@@ -13,7 +13,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
@@ -66,7 +66,7 @@ def accept() -> Response:
         for key in form.keys.data:
             accept_difference(questions[key], reason=form.reason.data, by=current_user)
 
-    return ask(
+    return form_view(
         form,
         accept_ticked,
         "已记录。任职或授权再有变动时会重新提醒。",

@@ -15,7 +15,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.fields import DayField, choices, enum_field, not_blank, text_field
-from xiqiao.core.forms import Form, ReasonForm, ask
+from xiqiao.core.forms import Form, ReasonForm, form_view
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import local_path
@@ -72,7 +72,7 @@ def give(account_id: int | None = None) -> Response:
                 at=now(),
             )
 
-    return ask(
+    return form_view(
         form,
         give_each,
         lambda _: f"已授权：{names}，{form.role.data.label}。",
@@ -92,7 +92,7 @@ def end(grant_id: int) -> Response:
     grant = one_or_404(GRANTS_WITH_UNIT_AND_ACCOUNT, grant_id)
     intro = f"终止 {grant.account.display_name} 的“{grant.title}”。对方下一次操作时即失效，由此委托出去的权限一并终止。"
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: end_grant(grant, reason=form.reason.data, by=current_user, at=now()),
         lambda count: "已终止授权。" if count == 1 else f"已终止授权，连同 {count - 1} 项委托。",
@@ -111,7 +111,7 @@ def lend(grant_id: int) -> Response:
     grant = find_or_404(person_here().effective, grant_id)
     require("delegate_grant", grant)
     form = DelegationForm(since=today())
-    return ask(
+    return form_view(
         form,
         lambda: delegate(
             grant,
@@ -135,7 +135,7 @@ def end_delegation(grant_id: int) -> Response:
     require("keep_own_account")
     grant = find_or_404(grants_lent_by(current_user.id), grant_id)
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: end_grant(grant, reason=form.reason.data, by=current_user, at=now()),
         "已收回委托。",

@@ -24,7 +24,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.fields import ParsedField, choices, field_of, label_of, phone_field
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, ReasonForm, ask
+from xiqiao.core.forms import EditForm, ReasonForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import count_all, first_rows
@@ -166,7 +166,7 @@ def new() -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         save,
         lambda account: f"已开通账号：{account.name}。请制发激活条；角色由安全管理员授予。",
@@ -183,7 +183,7 @@ def edit(account_id: int) -> Response:
     require("edit_account", account)
     form = EditAccountForm.drawn(account)
     form.offer_members(account)
-    return ask(
+    return form_view(
         form,
         lambda: edit_account(
             account,
@@ -225,7 +225,7 @@ def change_state(account_id: int) -> Response:
         else:
             enable_account(account, form.reason.data, drawn_from=form.version.data, by=current_user)
 
-    return ask(
+    return form_view(
         form,
         switch_state,
         message,

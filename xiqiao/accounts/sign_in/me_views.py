@@ -17,7 +17,7 @@ from xiqiao.accounts.sign_in.views import PASSWORD_VALIDATORS, NewPasswordForm, 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.forms import ask
+from xiqiao.core.forms import form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.organisation.models import Unit
@@ -69,7 +69,7 @@ def end_others() -> Response:
 def change_password() -> Response:
     require("keep_own_account")
     form = ChangePasswordForm()
-    return ask(
+    return form_view(
         form,
         lambda: authentication.change_password(
             current_user, old_password=form.current.data, new_password=form.password.data, at=now()

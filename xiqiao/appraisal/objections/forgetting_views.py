@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.appraisal.objections.forgetting import forget_objectors
 from xiqiao.appraisal.objections.station_star import objection_address
 from xiqiao.appraisal.objections.views import editable_objection
-from xiqiao.core.forms import FinalRemovalForm, ask
+from xiqiao.core.forms import FinalRemovalForm, form_view
 
 bp = Blueprint("objector_removal", __name__)
 
@@ -15,7 +15,7 @@ bp = Blueprint("objector_removal", __name__)
 def remove(round_id: int, objection_id: int) -> Response:
     objection = editable_objection(round_id, objection_id)
     for_station = "这件异议是站点自己提的，删除以后站点不再看到它和答复。" if objection.objector_id else ""
-    return ask(
+    return form_view(
         FinalRemovalForm(),
         lambda: forget_objectors([objection], why="本人要求", by=current_user),
         "已删除异议人信息。",

@@ -30,7 +30,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 
@@ -120,7 +120,7 @@ def receive(round_id: int) -> Response:
     form.drop("version", "reason")
     form.received_on.description = "例如 2026-7-1。公示期内收到、还没有登记的，定级以前可以补登，填实际收到的日期"
     form.set_choices(round_)
-    return ask(
+    return form_view(
         form,
         lambda: receive_objection(round_, form.facts(), by=current_user, at=now()),
         "已登记异议。",
@@ -211,7 +211,7 @@ def edit_answer(round_id: int, objection_id: int) -> Response:
 
 
 def _ask_for_correction(objection: Objection, form: EditForm, action: Callable[[], None], *, heading: str) -> Response:
-    return ask(
+    return form_view(
         form,
         action,
         "已更正。",

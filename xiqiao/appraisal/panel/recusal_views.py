@@ -23,7 +23,7 @@ from xiqiao.appraisal.queries import judged_stations, own_judge, recusals_of, ro
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, TicksField, choices, not_blank, of_enum, text_field
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to
 
@@ -120,7 +120,7 @@ def _ask_for_stations(round_: Round, form: NotScoringForm, *, declared_by: Judge
                 at=now(),
             )
 
-    return ask(
+    return form_view(
         form,
         save_stations,
         "已登记。不评的站点由其余评委平均，不是 0 分。",
@@ -152,7 +152,7 @@ def settle(round_id: int, recusal_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         save_decision,
         lambda settled: f"{settled.judge.name}在{settled.station.name}：{settled.state.label}。",

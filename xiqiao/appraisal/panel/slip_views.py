@@ -23,7 +23,7 @@ from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
-from xiqiao.core.forms import Form, ask, reason_form
+from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.organisation.models import Unit
@@ -56,7 +56,7 @@ def add(round_id: int) -> Response:
         issue_slip(judge, by=current_user, at=now())
         return judge
 
-    return ask(
+    return form_view(
         form,
         appoint,
         lambda judge: f"已聘请 {judge.name}。请打印评委条交给本人。",
@@ -106,7 +106,7 @@ def void(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "keep_slips")
     judge = find_or_404(round_.judges, judge_id)
     form = reason_form(longest=100)
-    return ask(
+    return form_view(
         form,
         lambda: void_slip(judge, form.reason.data, by=current_user, at=now()),
         f"{judge.name}的评委条已作废。",

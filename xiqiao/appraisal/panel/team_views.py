@@ -24,7 +24,7 @@ from xiqiao.appraisal.queries import judged_stations, round_for
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, not_blank, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
@@ -96,7 +96,7 @@ def add(round_id: int) -> Response:
     judges = round_.active_judges
     stations = judged_stations(round_)
     offer_choices(form, judge_id=judges, station_id=stations)
-    return ask(
+    return form_view(
         form,
         lambda: add_to_team(
             find_or_404(judges, form.judge_id.data),

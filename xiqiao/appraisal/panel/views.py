@@ -20,7 +20,7 @@ from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
-from xiqiao.core.forms import Form, ReasonForm, ask, reason_form
+from xiqiao.core.forms import Form, ReasonForm, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.core.text.lists import grouped_rows
@@ -99,7 +99,7 @@ def appoint(round_id: int) -> Response:
             for account_id in dict.fromkeys(account_ids)
         ]
 
-    return ask(
+    return form_view(
         form,
         appoint_all,
         lambda judges: f"已聘请 {'、'.join(judge.name for judge in judges)}。",
@@ -118,7 +118,7 @@ def dismiss(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     judge = find_or_404(round_.judges, judge_id)
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: dismiss_judge(judge, form.reason.data, by=current_user, at=now()),
         f"{judge.name}不再担任评委。",
@@ -135,7 +135,7 @@ def reinstate(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     judge = find_or_404(round_.judges, judge_id)
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: reinstate_judge(judge, form.reason.data, by=current_user, at=now()),
         f"已恢复 {judge.name}。",
@@ -153,7 +153,7 @@ def chair(round_id: int, judge_id: int) -> Response:
     judge = find_or_404(round_.judges, judge_id)
     form = reason_form(if_empty="")
     require_or_drop_reason(form, round_)
-    return ask(
+    return form_view(
         form,
         lambda: name_chair(judge, form.data.get("reason", ""), by=current_user),
         f"组长现在是 {judge.name}。",

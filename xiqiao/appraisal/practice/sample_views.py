@@ -34,7 +34,7 @@ from xiqiao.appraisal.sheets.cards import choices_of
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import choices, text_field
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
@@ -156,7 +156,7 @@ serve_files(samples, "/samples/<int:sample_id>/files", photographs)
 def remove(sample_id: int) -> Response:
     sample = editable_sample(sample_id)
     form = Form()
-    return ask(
+    return form_view(
         form,
         lambda: remove_sample(sample, by=current_user),
         f"已删除样例 {sample.name}。",

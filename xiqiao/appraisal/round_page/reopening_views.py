@@ -13,7 +13,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import moment
 from xiqiao.core.filters import PageNumber
-from xiqiao.core.forms import ask, reason_form
+from xiqiao.core.forms import form_view, reason_form
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
@@ -48,7 +48,7 @@ def reopen(round_id: int, sheet_id: int) -> Response:
     judge_at_station = f"{sheet.judge.name}在{sheet.station.name}"
     handed_in = f"，{moment(sheet.submitted_at)}提交" if sheet.submitted_at else ""
     form = reason_form("退回的原因", "请写明为什么退回。", rows=3)
-    return ask(
+    return form_view(
         form,
         lambda: reopen_sheet(sheet, reason=form.reason.data, by=current_user, at=now()),
         f"已退回{judge_at_station}的评分表。",
@@ -67,7 +67,7 @@ def withdraw(round_id: int, sheet_id: int) -> Response:
     judge_at_station = f"{sheet.judge.name}在{sheet.station.name}"
     label = "撤销退回" if sheet.is_returned else "恢复提交"
     form = reason_form(f"{label}的原因", f"请写明为什么{label}。", rows=3)
-    return ask(
+    return form_view(
         form,
         lambda: withdraw_reopening(sheet, reason=form.reason.data, by=current_user, at=now()),
         f"已{label}。{judge_at_station}原来提交的评分表有效。",

@@ -31,7 +31,7 @@ from xiqiao.config import ROOT
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.forms import ask, reason_form
+from xiqiao.core.forms import form_view, reason_form
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.papers.word import word_of
@@ -84,7 +84,7 @@ def show(round_id: int, number: int) -> Response:
 def recalculate(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     form = reason_form("重新计算的原因", hint="例如：异议成立，已改正东一服务站的评分表")
-    return ask(
+    return form_view(
         form,
         lambda: recompute(round_, form.reason.data, by=current_user, at=now()),
         "已重新计算，新结果已经生效。",

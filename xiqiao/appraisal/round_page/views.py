@@ -25,7 +25,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import ticked_rows
 from xiqiao.rulebook.queries import in_force
@@ -85,7 +85,7 @@ def edit(round_id: int) -> Response:
             form.write_into(round_)
             choose_rubric(round_, rubric)
 
-    return ask(
+    return form_view(
         form,
         save_rules,
         "已保存。",
@@ -159,7 +159,7 @@ def stop(round_id: int) -> Response:
     def save_stop() -> None:
         stop_round(round_, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=now())
 
-    return ask(
+    return form_view(
         form,
         lambda: undoable("终止", save_stop, by=current_user, about=round_.reference),
         "这一轮已终止，资料保留。",

@@ -29,7 +29,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text, not_blank, text_field
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
@@ -188,7 +188,7 @@ def correct(station_id: int, indicator_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         store_correction,
         lambda new_mark: f"已更正，{effect}{survey_doubt(item.indicator, new_mark.entry)}",

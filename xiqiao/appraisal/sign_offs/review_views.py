@@ -23,7 +23,7 @@ from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.forms import SealedForm
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, choices, text_field
-from xiqiao.core.forms import Form, ask, reason_form
+from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
@@ -103,7 +103,7 @@ def adjust(round_id: int) -> Response:
                 at=at,
             )
 
-    return ask(
+    return form_view(
         form,
         save_adjustment,
         "已登记。",
@@ -126,7 +126,7 @@ def withdraw(round_id: int, adjustment_id: int) -> Response:
         with recomputing(round_, reason, by=current_user, at=at):
             withdraw_adjustment(adjustment, reason, by=current_user, at=at)
 
-    return ask(
+    return form_view(
         form,
         save_withdrawal,
         "已撤销。",

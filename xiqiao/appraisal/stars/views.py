@@ -20,7 +20,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.papers.blocks import Paper
@@ -130,7 +130,7 @@ def change(station_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         save_change,
         lambda new_change: "已登记。请复核人或镇领导确认后生效。" if new_change.is_waiting else "已登记。",

@@ -24,7 +24,7 @@ from xiqiao.appraisal.stations.self_scores import (
 from xiqiao.appraisal.stations.views import station_or_404
 from xiqiao.core.authority import require
 from xiqiao.core.fields import text_field
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 
@@ -96,7 +96,7 @@ def fill(station_id: int, number: int | None = None) -> Response:
 def note(station_id: int) -> Response:
     station = editable_station(station_id)
     form = ApplicationNoteForm(obj=station)
-    return ask(
+    return form_view(
         form,
         lambda: write_note(station, note=form.note.data, drawn_from=form.version.data, by=current_user),
         "已保存。",

@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
@@ -154,7 +154,7 @@ def inapplicable(station_id: int) -> Response:
     if not station.round.switches.corrects:  # a declaration needs a meeting only after scoring has closed
         form.drop("minute")
     offer_choices(form, indicator_id=indicators.values())
-    return ask(
+    return form_view(
         form,
         lambda: declare_inapplicable(
             station,

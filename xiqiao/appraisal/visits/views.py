@@ -23,7 +23,7 @@ from xiqiao.calendar.days.texts import near_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
-from xiqiao.core.forms import EditForm, Form, ReasonForm, ask
+from xiqiao.core.forms import EditForm, Form, ReasonForm, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 
@@ -113,7 +113,7 @@ def plan(round_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         save_day,
         "已排好，评委在工作台和“我的评分表”里看得到。",
@@ -141,7 +141,7 @@ def postpone(round_id: int, day_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
+    return form_view(
         form,
         save_postponement,
         "已改期，评委在工作台和“我的评分表”里看得到。",
@@ -157,7 +157,7 @@ def postpone(round_id: int, day_id: int) -> Response:
 def cancel(round_id: int, day_id: int) -> Response:
     visit_day = find_or_404(days_of(round_for(round_id, "read_panel", "keep_rounds")), day_id)
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: cancel_day(visit_day, reason=form.reason.data, by=current_user, at=now()),
         "已取消这一天，站点可以另排。",

@@ -25,7 +25,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.rulebook.definitions import YEARS
 
@@ -95,7 +95,7 @@ def edit(year: int, month: int) -> Response:
         page_values = {"intro": f"规定动作、议程和依据照{previous.month}月的填好了，可以改。"}
     else:
         form = GuideForm.drawn(guide, version=0)
-    return ask(
+    return form_view(
         form,
         lambda: save_guide(year, month, texts=form.texts(), drawn_from=form.version.data, by=current_user),
         "已保存。",

@@ -46,7 +46,7 @@ from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
@@ -214,7 +214,7 @@ def cancel(event_id: int) -> Response:
         refuse_unseen_change(event, form)
         actions.cancel_event(event, form.reason.data, by=current_user, at=now())
 
-    return ask(
+    return form_view(
         form,
         act,
         "已取消。日历里仍看得到，写着原因。",
@@ -237,7 +237,7 @@ def restore(event_id: int) -> Response:
         actions.restore_event(event, form.reason.data, place_words=form.place_words.data, by=current_user, at=now())
 
     intro = f"{event.title}，{near_day_text(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
-    return ask(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
+    return form_view(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
 
 
 @bp.post("/<int:event_id>/removal")

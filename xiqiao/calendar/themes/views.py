@@ -11,7 +11,7 @@ from xiqiao.calendar.themes.queries import kinds, themes
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.fields import enum_field, field_of, not_blank, number_field
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 
@@ -72,7 +72,7 @@ def edit(theme_id: int | None = None) -> Response:
         )
 
     heading = "修改主题" if theme_id else "增加主题"
-    return ask(
+    return form_view(
         form, save, "已保存。", _back_link(), record=theme, heading=heading, template="calendar/themes/theme_edit.html"
     )
 
@@ -95,7 +95,7 @@ def edit_kind(kind_id: int | None = None) -> Response:
             by=current_user,
         )
 
-    return ask(form, save, "已保存。", _back_link(), record=kind, heading="修改类别" if kind_id else "增加类别")
+    return form_view(form, save, "已保存。", _back_link(), record=kind, heading="修改类别" if kind_id else "增加类别")
 
 
 def _back_link() -> tuple[str, str]:

@@ -5,7 +5,7 @@ from flask_login import current_user
 from wtforms import BooleanField
 
 from xiqiao.core.authority import require
-from xiqiao.core.forms import FinalRemovalForm, ask
+from xiqiao.core.forms import FinalRemovalForm, form_view
 from xiqiao.matters.queries import visible_matter
 from xiqiao.matters.reports.forgetting import forget_reporters, reports_with_reporter
 
@@ -26,7 +26,7 @@ def remove(matter_id: int) -> Response:
     if len(reports) < 2 or matter not in reports:
         form.drop("is_only_own")
     codes = "、".join(report.code for report in reports)
-    return ask(
+    return form_view(
         form,
         lambda: forget_reporters(
             [matter] if form.data.get("is_only_own") else reports, why="本人要求", by=current_user

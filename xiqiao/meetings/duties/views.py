@@ -13,7 +13,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.filters import PageNumber
-from xiqiao.core.forms import ask, reason_form
+from xiqiao.core.forms import form_view, reason_form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import slice_of
 from xiqiao.imports.exports.downloads import as_download
@@ -190,7 +190,7 @@ def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
     duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
     form = reason_form("免计原因", hint="例如：本月全部党员参加防汛，经镇党委同意延期")
     duty_text = f"{duty.period.label}的{kind_names()[kind]}"
-    return ask(
+    return form_view(
         form,
         lambda: waive_duties([duty], reason=form.reason.data, by=current_user, at=now()),
         done=f"已免计：{duty_text}。",

@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.calendar.events.fields import unit_choices
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.corrections import move_to_unit, units_to_move_to
@@ -24,7 +24,7 @@ def change_unit(meeting_id: int) -> Response:
     units = units_to_move_to(meeting, current_user)
     form.unit_id.choices = unit_choices(units)
 
-    return ask(
+    return form_view(
         form,
         lambda: move_to_unit(meeting, find_or_404(units, form.unit_id.data), by=current_user, at=now()),
         done=lambda changes: (

@@ -17,7 +17,7 @@ from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, ReadBy, choices, text_field
 from xiqiao.core.filters import LoggedFilter, page_number
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
@@ -246,7 +246,7 @@ def hand_on(task_id: int) -> Response:
         warning = f"名册上没有对上“{'、'.join(unmatched)}”，不会出现在本人的工作台。" if unmatched else ""
         return f"已改由{name}办理。会议记录上的名字不变。{warning}{_owners_elsewhere_text(task)}"
 
-    return ask(
+    return form_view(
         form,
         action,
         done=str,  # the action returns the sentence

@@ -10,7 +10,7 @@ from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, not_blank, text_field
-from xiqiao.core.forms import Form, ask, reason_form
+from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
@@ -54,7 +54,7 @@ bp.add_app_template_filter(has_criticism)
 bp.add_app_template_filter(retention_of)
 
 
-@bp.post("/confirmation/request", endpoint="ask")  # the name `ask` is taken by the imported helper
+@bp.post("/confirmation/request", endpoint="ask")
 def submit(meeting_id: int) -> Response:
     """Submit the record to its chair for confirmation (提交), or lead to the check if it differs from its text."""
     meeting = kept_meeting(meeting_id)
@@ -150,7 +150,7 @@ def give_back(meeting_id: int) -> Response:
     """Give the record back for changes (退回修改)."""
     meeting = meeting_for(meeting_id, "confirm_meeting")
     form = GiveBackForm()
-    return ask(
+    return form_view(
         form,
         lambda: transitions.give_back(meeting, form.note.data, by=current_user, at=now()),
         done="已退回修改。记录人在工作台和这份记录上看得到您写的话。",
@@ -178,7 +178,7 @@ def reopen(meeting_id: int) -> Response:
     """Reopen the record and go to the page on which it is written."""
     meeting = meeting_for(meeting_id, "reopen_meeting")
     form = reason_form(hint="例如：漏记一名请假人员")
-    return ask(
+    return form_view(
         form,
         lambda: transitions.reopen(meeting, form.reason.data, by=current_user, at=now()),
         done="已重新打开。改好后要再确认一次。",
@@ -194,7 +194,7 @@ def reopen(meeting_id: int) -> Response:
 def void(meeting_id: int) -> Response:
     meeting = meeting_for(meeting_id, "reopen_meeting")
     form = reason_form(hint="例如：和另一份记录重复")
-    return ask(
+    return form_view(
         form,
         lambda: transitions.void(meeting, form.reason.data, by=current_user, at=now()),
         done="已作废。记录仍看得到，写着原因。",

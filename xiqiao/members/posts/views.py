@@ -13,7 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_blank, of_enum, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
@@ -68,7 +68,7 @@ def take(unit_id: int) -> Response:
     form.kind.choices = of_enum(post_kinds_for(unit))
     people, needs_search = people_to_offer(unit, search.words.data, chosen_id=form.member_id.data, limit=MOST_CHOICES)
     form.member_id.choices = choices({member.id: member.display_name for member in people}.items())
-    return ask(
+    return form_view(
         form,
         lambda: take_post(
             db.session.get_one(Member, form.member_id.data),
@@ -154,7 +154,7 @@ def begin(unit_id: int) -> Response:
     decision = DecisionQuery.read()
     committee = proposed_committee(unit, decision.name.data)
     form = TermForm(data={"began_on": decision.on.data, "basis": decision.basis.data, **committee})
-    return ask(
+    return form_view(
         form,
         lambda: enter_term(
             unit,
@@ -182,7 +182,7 @@ def withdraw_latest(unit_id: int) -> Response:
     latest = next(iter(terms_of(unit.id)), None)
     term_text = f"{day(latest.began_on)}起的一届（{latest.basis}）。" if latest else ""
     form = WithdrawalForm(data={"seen": latest.began_on if latest else ""})
-    return ask(
+    return form_view(
         form,
         lambda: withdraw_term(unit, first_day=form.seen.data, by=current_user),
         lambda url: f"已撤销这次换届{HAND_BACK if url else '，可以重新登记'}。",

@@ -9,7 +9,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import ChosenField, DayField, PartialDateField, choices, enum_field, not_blank, text_field
-from xiqiao.core.forms import ReasonForm, ask
+from xiqiao.core.forms import ReasonForm, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.members.facts import DECIDED, ENDED, ONCE, FactKind, LeftOutClass, LeftOutScope, first_day
@@ -80,7 +80,7 @@ def add(member_id: int, kind: str) -> Response:
     _prepare_fields(form, fact_kind, member)
     member_url, name = back_to_member(member)
     branch_name = member.branch.short_name if member.branch else "无支部"
-    return ask(
+    return form_view(
         form,
         lambda: add_fact(member, _checked_fact(form, member, fact_kind, corrected=None), by=current_user, at=now()),
         f"已登记：{name}，{fact_kind.label}。",
@@ -107,7 +107,7 @@ def correct(member_id: int, fact_id: int) -> Response:
     if "unit_id" in form and fact.unit:  # offer the stored unit too, even if it ended or left the branch
         other_choices = (choice for choice in form.unit_id.choices if choice.value != fact.unit_id)
         form.unit_id.choices = [*choices([(fact.unit_id, fact.unit.short_name)]), *other_choices]
-    return ask(
+    return form_view(
         form,
         lambda: correct_fact(
             member,
@@ -136,7 +136,7 @@ def withdraw(member_id: int, fact_id: int) -> Response:
     else:
         advice = "登记错了才撤回；事情结束了的，请用“更正”填上最后一天。"
     form = ReasonForm()
-    return ask(
+    return form_view(
         form,
         lambda: withdraw_fact(member, fact, reason=form.reason.data, by=current_user, at=now()),
         "已撤回，记录仍可在本人的“经历”里查到。",

@@ -9,7 +9,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, SometimesNeeded, TicksField, choices, not_blank, text_field
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.members.forms import MOST_CHOICES, FormAboutPeople
 from xiqiao.members.models import Standing
 from xiqiao.members.register.affiliations import assign_group, transfer_member
@@ -45,7 +45,7 @@ def transfer(member_id: int) -> Response:
         offered_ids = {OUT_OF_TOWN, form.to_id.data, *matching_ids}
         form.to_id.choices = [choice for choice in all_choices if choice.value in offered_ids]
     branch_name = member.branch.name if member.branch and member.standing is not Standing.MOVED_OUT else "不在本镇"
-    return ask(
+    return form_view(
         form,
         lambda: undoable(
             "转接",
@@ -102,7 +102,7 @@ def assign(unit_id: int) -> Response:
         (member.id, f"{member.display_name}，{member.group.short_name}" if member.group else member.display_name)
         for member in candidates
     )
-    return ask(
+    return form_view(
         form,
         lambda: undoable(
             "编组",

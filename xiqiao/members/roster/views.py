@@ -18,7 +18,7 @@ from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, choices, enum_field, field_of, not_blank, phone_field, text_field
 from xiqiao.core.filters import page_number
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import first_rows
@@ -158,7 +158,7 @@ def read_phone(member_id: int) -> Response:
 def edit(member_id: int) -> Response:
     member = member_for("keep_member", member_id)
     form = PersonForm.drawn(member)
-    return ask(
+    return form_view(
         form,
         lambda: edit_member(
             member,
@@ -211,7 +211,7 @@ def enrol(unit_id: int) -> Response:
     unit = unit_or_404(unit_id)
     require("enrol_member", unit)
     form = _enrol_form(unit)
-    return ask(
+    return form_view(
         form,
         lambda: enrol_member(
             name=form.name.data,

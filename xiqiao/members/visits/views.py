@@ -11,7 +11,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, field_of, text_field
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -159,7 +159,7 @@ def index() -> Response:
 def plan(member_id: int) -> Response:
     member = member_for("keep_visit", member_id)
     form = VisitPlanForm()
-    return ask(
+    return form_view(
         form,
         lambda: plan_visit(member, purpose=form.purpose.data, planned_for=form.planned_for.data, by=current_user),
         f"已安排走访：{member.name}。",

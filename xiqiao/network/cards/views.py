@@ -11,7 +11,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import first_rows
@@ -68,7 +68,7 @@ def edit_brand(unit_id: int) -> Response:
     form = BrandForm.drawn(unit)
     if unit.brand_photo_id is None:
         form.drop("removes_photo")
-    return ask(
+    return form_view(
         form,
         lambda: save_brand(
             unit,
@@ -109,7 +109,7 @@ def own_pledge() -> Response:
     require("give_pledge")
     member = one_or_404(visible_members(current_user), current_user.member_id)
     form = PledgeForm(data={"pledge": member.pledge})
-    return ask(
+    return form_view(
         form,
         lambda: save_pledge(member, pledge=form.pledge.data, by=current_user),
         "已写好，可以打印。什么时候不想展示了，按“撤下”。",

@@ -8,7 +8,7 @@ from xiqiao.appraisal.queries import is_any_round_scoring
 from xiqiao.core.authority import may, outward, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import choices, none_if_empty, not_blank
-from xiqiao.core.forms import Form, ask
+from xiqiao.core.forms import Form, form_view
 from xiqiao.core.pages import redirect_to
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.operations.privacy.forgetting import decide, expired, is_undecided
@@ -58,7 +58,7 @@ def propose_forgetting() -> Response:
         return redirect_to("rules.show", key=FORGETTING.key)
     reports, objections = expired(today())
     form = ForgettingForm()
-    return ask(
+    return form_view(
         form,
         lambda: decide(is_on=form.answer.data == "on", by=current_user, at=now()),
         "已保存。以后可以在“规则”里修改。",

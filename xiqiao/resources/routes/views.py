@@ -11,7 +11,7 @@ from xiqiao.core.authority import outward, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, ReadBy, choices, field_of, label_of
-from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.http.ids import code_for, id_in, is_proved
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import one_or_404
@@ -172,7 +172,7 @@ def new_stop(route_id: int) -> Response:
     form = NewStopForm()
     form.prepare(current_place=None)
     form.offer_positions(route)
-    return ask(
+    return form_view(
         form,
         lambda: add_stop(route, Stop(**form.attributes()), after=form.after.data, by=current_user),
         "已加上这一站。",
@@ -189,7 +189,7 @@ def change_stop(stop_id: int) -> Response:
     stop = editable_stop(stop_id)
     form = RouteStopForm.drawn(stop)
     form.prepare(stop.place)
-    return ask(
+    return form_view(
         form,
         lambda: edit_stop(stop, form.attributes(), drawn_from=form.version.data, by=current_user),
         "已保存。",
@@ -213,7 +213,7 @@ def shift_stop(stop_id: int) -> Response:
 def drop_stop(stop_id: int) -> Response:
     stop = editable_stop(stop_id)
     form = EditForm.drawn(stop)
-    return ask(
+    return form_view(
         form,
         lambda: remove_stop(stop, drawn_from=form.version.data, by=current_user),
         f"已删除：{stop.title}。",
