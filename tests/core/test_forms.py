@@ -98,7 +98,7 @@ def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_besid
 
     with app.test_request_context(method="POST", data={"title": "新"}):
         form = Edited()
-        assert not form.accepts(act)
+        assert not form.validate_and_run(act)
         assert (form.title.errors, form.form_errors, form.status) == (["请写。", "太短。"], ["不行。"], 422)
         assert account("feng").name == "冯月好"
     assert required_text(" 新 ", "请写。") == "新"
@@ -130,7 +130,7 @@ def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
 def test_a_form_without_a_version_says_that_its_action_came_too_late(app):
     with app.test_request_context(method="POST", data={"reason": "因故"}):
         form = reason_form()
-        assert not form.accepts(lambda: account("feng").check_version(0))
+        assert not form.validate_and_run(lambda: account("feng").check_version(0))
         assert form.form_errors == [Outdated().sentence]
 
 

@@ -125,7 +125,7 @@ class Form(FlaskForm):
             self.refuse(error)
         return is_valid and not missing
 
-    def accepts(self, action: Callable[[], Any], record: Any = None) -> bool:
+    def validate_and_run(self, action: Callable[[], Any], record: Any = None) -> bool:
         """Validate the posted form and run the action. Return whether both succeeded; else the form shows the errors.
 
         The return value of the action is stored in `action_result`. After a refusal the action is rolled back, and
@@ -147,6 +147,8 @@ class Form(FlaskForm):
             set_hidden_value(self.version.name, record.version)  # for the page's next save, if this answer is lost
         draft_saved(request.form.get("draft_key", ""))
         return True
+
+    accepts = validate_and_run  # its name in earlier releases
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Show the error; `EditForm` shows both versions too."""
@@ -220,10 +222,10 @@ def form_view(
     """Answer a page with one form: show it, or run the action, say `done` and redirect to `then`, else `back`.
 
     `back` has URL and label of the previous page. `done` and `then` may be functions of the action's result.
-    `record` is passed to `Form.accepts`. The values of `context` are computed before the action, so they must not
-    depend on it.
+    `record` is passed to `Form.validate_and_run`. The values of `context` are computed before the action, so they must
+    not depend on it.
     """
-    if form.accepts(action, record):
+    if form.validate_and_run(action, record):
         flash_message(done(form.action_result) if callable(done) else done)
         return redirect_to_path((then(form.action_result) if callable(then) else then) or back[0])
     return render_page(template, form.status, form=form, back=back, **context)

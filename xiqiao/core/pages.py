@@ -108,7 +108,7 @@ def offer_undo(label: str, url: str) -> None:
 
 
 def draft_saved(key: str) -> None:
-    """Let the browser delete the draft of a form that was saved. `Form.accepts` does so by itself."""
+    """Let the browser delete the draft of a form that was saved. `Form.validate_and_run` does so by itself."""
     if key:
         flash(key, "draft-done")
 

@@ -86,7 +86,7 @@ def enable() -> Response:
     require("import_units")
     form = EnableForm(data={"enabled_on": proposed_first_day()})
     units = units_to_enable()
-    if form.accepts(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
+    if form.validate_and_run(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
         flash_message(f"已填写 {len(units)} 个单位的启用日期。")
         return redirect_to("network.first_week")
     back = url_for("network.first_week"), "建档进度"

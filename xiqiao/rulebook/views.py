@@ -130,7 +130,7 @@ def edit(key: str) -> Response:
     require("change_rule", definition)
     initial_values = {} if request.method == "POST" else _proposed_change(definition)
     form = RuleForm(definition, **initial_values)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: change_rule(
             definition,
             form.parsed,

@@ -96,7 +96,7 @@ def new_for(member_id: int | None = None) -> Response:
     def open_accounts() -> list[Account]:
         return [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]
 
-    if form.accepts(open_accounts):
+    if form.validate_and_run(open_accounts):
         return issue_and_show_slips(form.action_result)
     return render_page(
         "ui/ask.html",

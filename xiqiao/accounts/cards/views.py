@@ -52,7 +52,7 @@ def revoke(member_id: int) -> Response:
     card = valid_cards([member.id]).get(member.id)
     if card is None:
         raise RuleBroken("现在没有有效的个人卡。")
-    if form.accepts(lambda: revoke_card(card, reason=form.reason.data, by=current_user, at=now())):
+    if form.validate_and_run(lambda: revoke_card(card, reason=form.reason.data, by=current_user, at=now())):
         flash_message("个人卡已作废。")
         return redirect_to("card.show", member_id=member.id)
     return card_page(member, card, form)

@@ -141,7 +141,7 @@ def complete_step(session: Session, *, passed_second_factor: bool) -> Response:
 def second_factor() -> Response:
     session = pending_session(SECOND_FACTOR)
     form = CodeForm()
-    if form.accepts(lambda: authentication.use_one_time_code(session.account, form.code.data, now())):
+    if form.validate_and_run(lambda: authentication.use_one_time_code(session.account, form.code.data, now())):
         return complete_step(session, passed_second_factor=True)
     return render_page(
         "accounts/sign_in/step.html",
@@ -164,7 +164,9 @@ def enrol_second_factor(account: Account, then: Callable[[], Response]) -> Respo
     """Show a new secret and ask for its first code. Once the code is right, return the response of `then`."""
     secret = cookie.setdefault(NEW_FACTOR, pyotp.random_base32())
     form = CodeForm()
-    if form.accepts(lambda: authentication.add_second_factor(account, secret=secret, code=form.code.data, at=now())):
+    if form.validate_and_run(
+        lambda: authentication.add_second_factor(account, secret=secret, code=form.code.data, at=now())
+    ):
         cookie.pop(NEW_FACTOR)
         return then()
     address = pyotp.TOTP(secret).provisioning_uri(name=account.login, issuer_name=town_names().intranet)
@@ -188,7 +190,7 @@ def new_password() -> Response:
         else:
             authentication.renew_password(account, form.password.data, at=now())
 
-    if not form.accepts(save):
+    if not form.validate_and_run(save):
         return render_page(
             "accounts/sign_in/new_password.html", form.status, form=form, account=account, is_activation=is_activation
         )
@@ -208,7 +210,7 @@ def activate(code: str = "") -> Response:
     The QR code on a slip holds the address with `code`, which only fills the field.
     """
     form = SlipForm(code=code[:LONGEST_SLIP_CODE])
-    if not form.accepts(lambda: authentication.usable_slip(form.code.data, now())):
+    if not form.validate_and_run(lambda: authentication.usable_slip(form.code.data, now())):
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"
         intro += "没有激活条的，请系统管理员或本支部文书打印一张。"
         return render_page(

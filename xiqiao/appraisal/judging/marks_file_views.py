@@ -23,7 +23,7 @@ def upload() -> Response:
     """Import a file of marks. Each mark is saved or refused separately."""
     require("list_rounds")
     form = QueueForm()
-    is_imported = form.accepts(lambda: import_marks(form.file.data.read(), by=current_user, at=now()))
+    is_imported = form.validate_and_run(lambda: import_marks(form.file.data.read(), by=current_user, at=now()))
     reports = form.action_result if is_imported else []
     return render_page("appraisal/judging/import_marks.html", form.status, form=form, reports=reports)
 

@@ -99,7 +99,7 @@ def _begin(table: RubricDraft, url: str) -> Response:
     act = request.form.get("act")
     if act and act != "prepare":  # the main button sends no act; 先筹备 stores the round too
         return begin_page.apply_button(act)
-    if form.accepts(begin_page.save_round):
+    if form.validate_and_run(begin_page.save_round):
         teams_hint = "评委已分组，打分以前可以在“评委分组”里调整。" if form.action_result.judges_each else ""
         flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint)
         return redirect_to("round.show", round_id=form.action_result.id)

@@ -114,7 +114,7 @@ def object_to(station_id: int, indicator_id: int) -> Response:
     require("object_for_station", station)
     indicator = find_or_404(judged_indicators(station.round), indicator_id) if indicator_id else None
     form = StationObjectionForm()
-    if form.accepts(lambda: object_for_station(station, indicator, form.text.data, by=current_user, at=now())):
+    if form.validate_and_run(lambda: object_for_station(station, indicator, form.text.data, by=current_user, at=now())):
         objection = form.action_result
         flash_message(f"已提交。党建办在{objection.due_on.month}月{objection.due_on.day}日前答复，答复写在这里。")
         return redirect_to_path(objection_address(objection))

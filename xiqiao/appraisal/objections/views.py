@@ -158,7 +158,7 @@ def answer(round_id: int, objection_id: int) -> Response:
             at=now(),
         )
 
-    if not form.accepts(save_answer, objection):
+    if not form.validate_and_run(save_answer, objection):
         return star_page(station_for(objection.station_id, "read_derivation"), open_at=f"o{objection_id}", form=form)
     if remaining := sheets_to_return(objection):
         flash_message(f"已答复。还有 {len(remaining)} 张评分表没有退回，等评委交回以后，或者由另一个人退回。")

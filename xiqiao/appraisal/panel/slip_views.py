@@ -75,7 +75,7 @@ def open_sheets(code: str) -> Response:
     why_not = why_not_use(slip)
     if slip is None or why_not:
         return render_page("appraisal/panel/open_slip.html", 404, form=form, judge=None, why_not=why_not)
-    if form.accepts(lambda: use_slip(slip, at=now())):
+    if form.validate_and_run(lambda: use_slip(slip, at=now())):
         session = open_session(slip.judge.account, remember=True, pending=None, at=now())
         return go_to_next_step(session, url_for("day.show"))
     return render_page("appraisal/panel/open_slip.html", form.status, form=form, judge=slip.judge, why_not=None)

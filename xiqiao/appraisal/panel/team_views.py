@@ -64,7 +64,7 @@ def show(round_id: int) -> Response:
             assign_teams(round_, stations, judges_each=form.each.data, by=current_user, at=now())
 
     posted_form = choice.form if is_choosing else form
-    if posted_form.accepts(store_teams):
+    if posted_form.validate_and_run(store_teams):
         flash_message("已分组。")
         return redirect_to("team.show", round_id=round_id)
     round_ = round_for(round_id)  # reloaded, since a refused action is rolled back

@@ -118,7 +118,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
         edit_sample(sample, texts, drawn_from=form.version.data, by=current_user, at=now())
         return sample
 
-    if form.accepts(save, stored_values):
+    if form.validate_and_run(save, stored_values):
         saved_sample = form.action_result
         incomplete_text = f"已保存。还有 {saved_sample.lacking} 项未填写，写全以后评委才看得到。"
         flash_message("已保存，评委可以试评了。" if saved_sample.is_ready else incomplete_text)

@@ -86,7 +86,7 @@ def vote(round_id: int) -> Response:
         record_votes(round_, votes, minute=form["minute"].data, by=current_user, at=now())
         recompute(round_, "评审会表决", by=current_user, at=now())
 
-    if form.accepts(save_votes):
+    if form.validate_and_run(save_votes):
         flash_message("已登记表决，重新算过。")
         return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), votes={group.station_ids: form})

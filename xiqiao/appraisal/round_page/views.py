@@ -137,7 +137,7 @@ def move_stations(round_id: int) -> Response:
         move = move_many(stations, is_pass=is_pass, opinion=form.opinion.data, by=current_user, at=now())
         return f"{len(stations)} 个站点已{move.label}。"
 
-    if form.accepts(move_ticked):
+    if form.validate_and_run(move_ticked):
         flash_message(form.action_result)
         return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), opinion=form)

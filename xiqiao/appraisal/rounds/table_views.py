@@ -58,7 +58,7 @@ def edit(round_id: int) -> Response:
     # If a colleague has saved meanwhile, the page shows these values beside the typed ones.
     stored_values = {field.name: field.data for field in table_form(EditForm, lines, may_remove=False, formdata=None)}
     stored_values["version"] = round_.version
-    if form.accepts(save_table, SimpleNamespace(**stored_values)):
+    if form.validate_and_run(save_table, SimpleNamespace(**stored_values)):
         flash_message("指标表已改好。")
         return redirect_to("round.show", round_id=round_id)
     return render_page(

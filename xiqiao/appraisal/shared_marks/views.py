@@ -145,7 +145,7 @@ def save(station_id: int, indicator_id: int) -> Response:
             at=now(),
         )
 
-    if form.accepts(store_mark):
+    if form.validate_and_run(store_mark):
         warning = survey_doubt(indicator, form.action_result.entry)
         flash_message(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
         return redirect_to("shared_mark.show", station_id=station_id)

@@ -21,14 +21,14 @@ class SealedForm(Form):
     seal = StringField(widget=HiddenInput())
 
     def accepts_unchanged(self, round_: Round, action: Callable[[], Any]) -> bool:
-        """Like `accepts`, but refuse a stale seal first. The page then shows the current state, with its seal."""
+        """Like `validate_and_run`, but refuse a stale seal first. The page then shows the current state and seal."""
 
         def act_if_unchanged() -> Any:
             if self.seal.data != form_seal(round_):
                 raise RuleBroken("这一页打开以后，结果、星级或者会签又有变动。请核对现在的内容，再登记。")
             return action()
 
-        is_done = self.accepts(act_if_unchanged)
+        is_done = self.validate_and_run(act_if_unchanged)
         self.seal.data = form_seal(round_)
         return is_done
 

@@ -83,7 +83,7 @@ def fill(station_id: int, number: int | None = None) -> Response:
     scores = {
         indicator: (form[f"points_{indicator.id}"].data, form[f"note_{indicator.id}"].data) for indicator in indicators
     }
-    if form.accepts(
+    if form.validate_and_run(
         lambda: save_self_marks(station, scores, drawn_from=form.version.data, by=current_user), stored_values
     ):
         missing = sum(heading.missing for heading in headings_of(station))

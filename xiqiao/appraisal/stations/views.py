@@ -87,7 +87,7 @@ def enter(round_id: int) -> Response:
             return admit_places(round_, chosen_places, by=current_user, at=now())
         return [enter_station(round_, place, by=current_user, at=now()) for place in chosen_places]
 
-    if form.accepts(enter_places):
+    if form.validate_and_run(enter_places):
         names = first_five(station.name for station in form.action_result)
         flash_message(f"{names}已列入参评。" if skips_application else f"已建立{names}的申报，请填写自评。")
         if skips_application or len(form.action_result) > 1:
@@ -138,7 +138,7 @@ def move(station_id: int) -> Response:
     def store_move() -> None:
         move_station(station, station_move.to, opinion=form.opinion.data, vetoes=vetoes, by=current_user, at=now())
 
-    if form.accepts(store_move):
+    if form.validate_and_run(store_move):
         flash_message(f"{station.name}：{station_move.to.label}。")
         return redirect_to("station.show", station_id=station.id)
     return _station_page(station_or_404(station_id), form)

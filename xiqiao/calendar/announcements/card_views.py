@@ -90,7 +90,9 @@ def answer(code: str, event_id: int, act: AnswerAct) -> Response:
     event = event_of_member(card.member_id, event_id)
     form = answer_form(act)
     by_name = card_signature(card.member)
-    if form.accepts(lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)):
+    if form.validate_and_run(
+        lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)
+    ):
         flash_message(form.action_result)
         return redirect_to("announcement_schedule.event", code=code, event_id=event_id)
     card = card_or_404(code)  # read again, since the refusal rolled the transaction back

@@ -76,7 +76,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
     form.has_stored_file = bool(file_name)
     if not may("keep_event", event):
         del form.author
-    if form.accepts(
+    if form.validate_and_run(
         lambda: send_artwork(
             event,
             artwork,

@@ -151,7 +151,7 @@ def copy() -> Response:
         first_day = date(form.year.data, form.month.data, 1)
         return copy_month(unit, old_month=later(first_day, months=-1), new_month=first_day, by=current_user, at=now())
 
-    if form.accepts(copy_into):
+    if form.validate_and_run(copy_into):
         flash_message(f"已沿用 {len(form.action_result)} 项，都是草稿，请逐项核对后发布。")
         return redirect_to("bulk.index")
     return render_page("calendar/bulk/copy.html", form.status, form=form, unit=unit)

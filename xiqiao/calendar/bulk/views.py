@@ -150,7 +150,7 @@ def new(kind: str) -> Response:
     # line, not from 管理活动, the page shows the line's tabs and leads back to the calendar.
     is_from_calendar = choice.scope.data and choice.day.data
     form = _form(act_kind, selection)
-    if selection and form.accepts(lambda: _begin_from_form(act_kind, events, form=form, selection=selection)):
+    if selection and form.validate_and_run(lambda: _begin_from_form(act_kind, events, form=form, selection=selection)):
         return redirect_to("act.show", act_id=form.action_result.id)
     return render_page(
         "calendar/bulk/acts_new.html",

@@ -107,7 +107,7 @@ def index() -> Response:
         unit = units_at(paths)[0] if paths else None
         return make_feed(kind, by=current_user, at=now(), unit=unit, theme=theme)
 
-    if form.accepts(make):
+    if form.validate_and_run(make):
         flash_message("地址有了，请按下面的步骤加到手机日历。")
         return redirect_to("feed.index")
     feeds = [(feed, outward_url("feed.read", code=feed.code)) for feed in feeds_of(current_user.id)]

@@ -111,7 +111,7 @@ def ask(event_id: int | None = None) -> Response:
     values = SimpleNamespace(**(_values_of(event) if event else _initial_values(units)))
     form = LectureForm.drawn(values)
     form.fill_choices(lecturers, units, is_for_guests=event is None and holds_any(current_user, OFFICE))
-    if not is_month_turned() and form.accepts(
+    if not is_month_turned() and form.validate_and_run(
         lambda: ask_lecturer(_plan(form, units, event), event, drawn_from=form.version.data, by=current_user, at=now()),
         values,
     ):
@@ -193,7 +193,7 @@ def accept(event_id: int) -> Response:
 def decline(event_id: int) -> Response:
     event = _asked_event(event_id)
     form = reason_form(longest=100)
-    if form.accepts(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
+    if form.validate_and_run(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
         flash_message("已告诉请课的单位。")
         return redirect_to("lecture.index")
     return event_page(visible_event(event_id), form)

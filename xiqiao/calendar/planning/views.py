@@ -72,7 +72,7 @@ def answer(event_id: int, act: AnswerAct) -> Response:
     """Store the person's own reply, sign-up or withdrawal."""
     event = read_event(event_id)
     form = answer_form(act)
-    if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
+    if form.validate_and_run(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
         flash_message(form.action_result)
         return redirect_to("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)
@@ -116,7 +116,7 @@ def new() -> Response:
         return unit_choice_page("event.new")
     form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **_route_values(), day=today() + timedelta(days=7)))
     fill_event_choices(form, unit)
-    if not is_month_turned() and form.accepts(
+    if not is_month_turned() and form.validate_and_run(
         lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
     ):
         store_confirmed_day_off(form.action_result, form)
@@ -138,7 +138,7 @@ def edit(event_id: int) -> Response:
         form.fix_open_day(event)
     elif event.day_part and form.starts.data is not None:
         form.is_whole_day.data = False
-    if not is_month_turned() and form.accepts(lambda: _save(form, event), values):
+    if not is_month_turned() and form.validate_and_run(lambda: _save(form, event), values):
         flash_message("已保存。")
         return redirect_to("event.show", event_id=event.id)
     if form.is_submitted():
@@ -180,7 +180,7 @@ def move(event_id: int) -> Response:
     state_text = f"{near_day_text(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_day_text(event)}"
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
-    if not is_month_turned() and form.accepts(lambda: _move(form, event)):
+    if not is_month_turned() and form.validate_and_run(lambda: _move(form, event)):
         flash_message(f"已{verb}。")
         return redirect_to("event.show", event_id=event_id)
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes

@@ -96,7 +96,7 @@ def enter(event_id: int) -> Response:
             return 0
         return undoable("接龙登记", lambda: _enter(event, rows, present), by=current_user, about=event.reference)
 
-    if form.accepts(read_and_enter) and form.action_result:
+    if form.validate_and_run(read_and_enter) and form.action_result:
         flash_message(f"已登记 {form.action_result} 人的回复。")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since a refusal rolls the action back

@@ -122,7 +122,7 @@ def enter_others(event_id: int) -> Response:
             (member, sign_ups.sign_up(event, member, by=current_user, at=now(), is_on_behalf=True)) for member in people
         ]
 
-    if not form.accepts(enter_all):
+    if not form.validate_and_run(enter_all):
         return sign_ups_page(event_with_own_lists(event_id), form)
     for member, row in form.action_result:
         flash_message(f"{member.name}：{sign_up_confirmation(row)}")
@@ -186,7 +186,7 @@ def answer_for(event_id: int) -> Response:
             )
         return len(people)
 
-    if form.accepts(enter_all):
+    if form.validate_and_run(enter_all):
         flash_message(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
@@ -242,7 +242,7 @@ def tick_arrivals(event_id: int) -> Response:
                 arrive(event, member, by=current_user, at=now())
         return abs(len(people_who_came(event)) - count_before)
 
-    if form.accepts(tick_all):
+    if form.validate_and_run(tick_all):
         flash_message(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
         return redirect_to("reply.arrivals", event_id=event_id)
     return arrivals_page(event_with_own_lists(event_id), form)

@@ -70,7 +70,7 @@ def new() -> Response:
         return unit_choice_page("series.new")
     form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
     fill_series_choices(form, unit)
-    if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
+    if form.validate_and_run(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
         return redirect_to("series.show", series_id=form.action_result.id)
     return render_page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
@@ -84,7 +84,7 @@ def change(series_id: int) -> Response:
     form = SeriesForm.drawn(values, since=max(series.since, today() + ONE_DAY))
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
-    if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
+    if form.validate_and_run(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         flash_message("已调整。以前的活动不变。")
         return redirect_to("series.show", series_id=form.action_result.id)
     return render_page("calendar/series/series_edit.html", form.status, form=form, series=series)
@@ -94,7 +94,7 @@ def change(series_id: int) -> Response:
 def end(series_id: int) -> Response:
     series = _editable_series(series_id)
     form = EndForm(since=today() + ONE_DAY)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: end_series(
             series, since=form.since.data, reason=form.reason.data, by=current_user, at=now(), today=today()
         )

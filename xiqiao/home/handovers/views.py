@@ -69,7 +69,7 @@ def new(member_id: int = 0, account_id: int = 0) -> Response:
         return redirect_to("handover.show", handover_id=open_handover.id)
     parts = offered_parts(leaver)
     form = _handover_form(leaver, parts)
-    if form.accepts(lambda: _send(form, leaver, parts)):
+    if form.validate_and_run(lambda: _send(form, leaver, parts)):
         handover: Handover = form.action_result
         flash_message(
             "交接已办好。" if handover.done_at else "已送出。涉及授权的等安全管理员确认，以后的日期到那天自动生效。"

@@ -46,7 +46,9 @@ def index() -> Response:
 def new() -> Response:
     require("make_suggestion")
     form = SuggestionForm(page=local_path(request.args.get("page")) or "/")
-    if form.accepts(lambda: make_suggestion(text=form.text.data, page=form.page.data, by=current_user, at=now())):
+    if form.validate_and_run(
+        lambda: make_suggestion(text=form.text.data, page=form.page.data, by=current_user, at=now())
+    ):
         flash_message("已提交，党建办答复后会显示在这里。")
         return redirect_to("suggestions.index")
     return render_page(
@@ -68,7 +70,7 @@ def answer(suggestion_id: int) -> Response:
     suggestion = one_or_404(visible_suggestions(person_here()), suggestion_id)
     require("answer_suggestion" if request.method == "POST" else "read_suggestion", suggestion)
     form = SuggestionAnswerForm.drawn(suggestion)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: suggestion.give_answer(form.answer.data, drawn_from=form.version.data, by=current_user, at=now()),
         suggestion,
     ):

@@ -107,7 +107,7 @@ def upload(kind: str) -> Response:
             form.day.data = date(year or today().year, 1, 1)
     else:
         del form.day
-    if form.accepts(lambda: _receive(form, importer)):
+    if form.validate_and_run(lambda: _receive(form, importer)):
         return redirect_to("imports.show", batch_id=form.action_result.id)
     return render_page(
         "imports/batches/upload.html",
@@ -157,7 +157,9 @@ def answers(batch_id: int) -> Response:
     refuse_stale_preview(batch, request.form.get("drawn_from"))
     keys_by_header = column_answers(form, batch.columns_read)
     other_answers = form.question_answers(batch)
-    if form.accepts(lambda: read_with_answers(batch, columns=keys_by_header, other_answers=other_answers, at=now())):
+    if form.validate_and_run(
+        lambda: read_with_answers(batch, columns=keys_by_header, other_answers=other_answers, at=now())
+    ):
         return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
     is_from_columns_page = "column_0" in request.form
@@ -296,7 +298,7 @@ def discard_batch(batch_id: int) -> Response:
 def roll_back_batch(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     form = Form()
-    if form.accepts(lambda: roll_back(batch, by=current_user, at=now())):
+    if form.validate_and_run(lambda: roll_back(batch, by=current_user, at=now())):
         return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
     importer = importers()[batch.kind]

@@ -77,7 +77,7 @@ def do_act(matter_id: int, act: str) -> Response:
     if not matter_act.is_possible(matter):
         raise RuleBroken(f"现在不能{matter_act.label}。")
     form = matter_act.form.for_matter(matter)
-    if form.accepts(lambda: matter_act.do(matter, form), form.stored_record(matter)):
+    if form.validate_and_run(lambda: matter_act.do(matter, form), form.stored_record(matter)):
         flash_message(f"{matter_act.label}：已登记。")
         return go_after_change(matter)
     return render_page(
@@ -165,7 +165,7 @@ def do_step(matter_id: int, step_id: int) -> Response:
     step = find_or_404(matter.steps, step_id)
     require_handling(matter)
     form = posted_step_form(matter, step)
-    if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
+    if form.validate_and_run(lambda: form.enter(matter, step), form.stored_record(matter)):
         has_moved_on = step.done_on or step.since  # a posted notice has `since`; a failed vote has neither
         flash_message(form.action_result or f"“{step.name}”已登记。", "done" if has_moved_on else "warning")
         return go_after_change(matter)
@@ -181,7 +181,7 @@ def start_record(matter_id: int, step_id: int) -> Response:
     require("record_meeting_at", matter.unit)
     asks = "asked" in request.form  # the form of earlier releases takes the usual place and the 书记
     place = "" if asks else usual_place(matter.unit)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: begin_record(matter, step, on=form.on.data, place=place, asks=asks, by=current_user, at=now())
     ):
         if form.action_result.is_settled:  # a final record cannot be edited, so there is nothing to do on its page

@@ -107,7 +107,7 @@ def ask_and_begin_matter(
     if isinstance(form, SmallMatterForm):
         village = village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
-    if form.accepts(begin):
+    if form.validate_and_run(begin):
         return go_to_new_matter(form.action_result, fallback_url or back[0])
     restricted_text = "" if may_copy else source_text
     return render_page(

@@ -53,7 +53,7 @@ def report(code: str) -> Response:
         matter = form.save(station.unit, MatterOrigin.STATION, by=None, origin_id=station.id)
         return add_photographs(matter, photographs)
 
-    if form.accepts(save):
+    if form.validate_and_run(save):
         photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
         flash_message(f"已收到，谢谢您。{photograph_count_text}")
         return redirect_to("report_receipt.show", code=form.action_result.report.receipt)
@@ -105,7 +105,7 @@ def show(code: str) -> Response:
             object_to_dropping(own_matter, matter, objection=form.objection.data, edit=edit)
 
     # An edit conflict compares the version alone, since the text of the matter may be another reporter's.
-    if form.accepts(save, SimpleNamespace(version=matter.version)):
+    if form.validate_and_run(save, SimpleNamespace(version=matter.version)):
         is_satisfied = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
         flash_message("谢谢，已经记下。" if is_satisfied else "已经记下，会接着办。")
         return redirect_to("report_receipt.show", code=code)

@@ -82,7 +82,7 @@ def new() -> Response:
             join_public_report(matter, same_as_id, by=current_user, at=now())
         return add_photographs(matter, photographs)
 
-    if form.accepts(save):
+    if form.validate_and_run(save):
         flash_message("已收到。办到哪一步，在这里看得到。")
         matter = form.action_result
         if may("read_matter", matter) and may("handle_matters"):
@@ -122,7 +122,7 @@ def begin(track: str) -> Response:
     form = BeginForm(listed_as=request.args.get("listed_as"))
     decisions = {decision.code: decision for decision in decision_list(today()) if decision.decided_by == track}
     form.offer(units.values(), decisions.values())
-    if form.accepts(
+    if form.validate_and_run(
         lambda: begin_matter(
             chosen_track,
             units[form.unit_id.data],

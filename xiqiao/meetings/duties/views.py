@@ -240,7 +240,7 @@ def missed(unit_id: int) -> Response:
     if form.is_submitted():
         require("waive_duty", unit)
     chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]
-    if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
+    if form.validate_and_run(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
         flash_message(f"已免计 {form.action_result} 项。")
         return redirect_to("duty.missed", unit_id=unit.id)
     return render_page(

@@ -223,7 +223,7 @@ def _is_begun(form: StartForm, received: Sequence[Received], event: Event | None
         form.take_day(request.form["begin"])
     else:
         guesses = form.fill_in_as_before(latest)
-    return form.accepts(lambda: _begin(form, photographs, event, guesses))
+    return form.validate_and_run(lambda: _begin(form, photographs, event, guesses))
 
 
 def _begin(form: StartForm, photographs: Sequence[Received], event: Event | None, guesses: Sequence[str]) -> Meeting:

@@ -274,7 +274,7 @@ def save_facts(meeting_id: int) -> Response:
         unsaved_text = restore_day_and_kinds(form, meeting.sitting)
     elif form.title.data == default_title(meeting.sitting.kinds) and form.kinds.data:
         form.title.data = default_title(kinds_by_ids(form.kinds.data))  # the old title was made from the kinds
-    if not form.accepts(
+    if not form.validate_and_run(
         lambda: change_facts(
             meeting, form.outline(meeting), by=current_user, at=now(), drawn_from=version_to_replace(form)
         ),
@@ -315,7 +315,7 @@ def add(meeting_id: int) -> Response:
     form = NewItemForm()
     if not may_add_items(meeting):
         require("read_criticism", meeting)  # aborts with the reason
-    if not form.accepts(lambda: add_item(meeting, title=form.title.data, by=current_user, at=now())):
+    if not form.validate_and_run(lambda: add_item(meeting, title=form.title.data, by=current_user, at=now())):
         return minutes_page(kept_meeting(meeting_id), new_item=form)
     return item_response(meeting, form.action_result, "meetings/editor/_added.html", target="#items", swap="beforeend")
 
@@ -348,7 +348,7 @@ def save(meeting_id: int, item_id: int) -> Response:
     # The hints are kept only during a run of autosaves in which the facts in the text stay the same.
     old_readings = text_readings(meeting) if has_just_saved(item, form) else None
     was_criticism_answered = meeting.has_answered(CRITICISM)
-    if not form.accepts(
+    if not form.validate_and_run(
         lambda: write_item(
             meeting, item, form.column_values(item), by=current_user, at=now(), drawn_from=version_to_replace(form)
         ),

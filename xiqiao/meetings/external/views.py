@@ -82,7 +82,7 @@ def new() -> Response:
     require("record_meeting_at", unit)
     form = BriefForm(data={"kinds": [kind.id for kind in kinds() if kind.key == request.args.get("kind")]})
     offer_groups(form, [unit])
-    if form.accepts(
+    if form.validate_and_run(
         lambda: record_brief(
             form.outline(holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
         )
@@ -93,7 +93,7 @@ def new() -> Response:
         if roll_count and roll_count != meeting.expected:
             flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return redirect_to("meeting.show", meeting_id=meeting.id)
-    # A refusal rolls back, so the unit is read again (`Form.accepts`).
+    # A refusal rolls back, so the unit is read again (`Form.validate_and_run`).
     return render_page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
 
 
@@ -144,7 +144,7 @@ def edit(meeting_id: int) -> Response:
     form.drop("group")
     if meeting.source is Source.BRIEF:
         form.needs(expected="请填写应到人数。", present="请填写实到人数。", kept_at="请写明纸质记录在哪里。")
-    if form.accepts(
+    if form.validate_and_run(
         lambda: correct_external_record(
             meeting,
             form.outline([meeting.unit]),
@@ -157,5 +157,5 @@ def edit(meeting_id: int) -> Response:
     ):
         flash_message("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
         return redirect_to("meeting.show", meeting_id=meeting_id)
-    # A refusal rolls back, so the record is read again (`Form.accepts`).
+    # A refusal rolls back, so the record is read again (`Form.validate_and_run`).
     return render_page("meetings/external/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))

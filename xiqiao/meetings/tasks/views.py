@@ -224,7 +224,7 @@ def reopen(task_id: int) -> Response:
 
 def _submit_note(task_id: int, form: TaskNoteForm, action: Callable[[], None], done_text: str) -> Response:
     """Run the action and return to the page of the button, or show the task with the errors."""
-    if not form.accepts(action):
+    if not form.validate_and_run(action):
         return task_page(visible_task(task_id), form)
     flash_message(done_text)
     if "meeting" in request.form:  # the button was on the page of this record
@@ -262,7 +262,7 @@ def choose_target(task_id: int) -> Response:
     task = visible_task(task_id, "keep_task")
     form = TargetForm.for_task(task)
     target = form.references.get(form.target.data)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: set_task_target(task, target, drawn_from=form.version.data, by=current_user), stored_target(task)
     ):
         flash_message("已登记。")
@@ -284,7 +284,7 @@ def give(meeting_id: int) -> Response:
         refuse_settled(meeting)
     item = requested_item(meeting)
     form = TaskForm.with_hints(meeting, item)
-    if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
+    if form.validate_and_run(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
         flash_message("任务已交办。")
         warn_of_unknown_names(form.action_result)
         return _back_to_record(meeting, TaskForm.with_hints(meeting, only_item(meeting), formdata=None), is_given=True)
@@ -348,7 +348,9 @@ def correct(task_id: int) -> Response:
     task = fully_readable_task(task_id, "correct_task")
     form = TaskForm.with_hints(task.meeting, task.item, obj=task)
     meeting_id = task.meeting_id
-    if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
+    if form.validate_and_run(
+        lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task
+    ):
         flash_message("任务已更正。")
         warn_of_unknown_names(task)
         return redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="tasks")

@@ -83,7 +83,7 @@ def save(meeting_id: int) -> Response:
     if request.method != "POST":
         refuse_settled(meeting)
     form = AssessmentForm.for_meeting(meeting)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: save_assessment(meeting, form.assessments(meeting), seen=form.seen.data, by=current_user), meeting
     ):
         flash_message("已登记民主测评。")

@@ -116,7 +116,7 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
             meeting, confirmation, why_chair_cannot=why_chair_cannot, signed_on=signed_on, by=current_user, at=now()
         )
 
-    if form.accepts(action):
+    if form.validate_and_run(action):
         flash_message(f"{confirmation_text(confirmation, why_chair_cannot)}，《{meeting.sitting.title}》定稿。")
         if confirmation is not Confirmation.PAPER and (waiting_records := records_to_confirm(current_user)):
             return redirect_to("transition.confirm", meeting_id=waiting_records[0].id)

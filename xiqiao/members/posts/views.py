@@ -99,7 +99,7 @@ def editable_post(post_id: int) -> Post:
 def leave(post_id: int) -> Response:
     post = editable_post(post_id)
     form = LeaveForm(data={"until": post.until, "basis": post.left_basis})
-    if form.accepts(lambda: leave_post(post, until=form.until.data, basis=form.basis.data, by=current_user)):
+    if form.validate_and_run(lambda: leave_post(post, until=form.until.data, basis=form.basis.data, by=current_user)):
         flash_message(f"已登记免职，{day(form.until.data)}是最后一天。")
         return redirect_to_path(
             handover_url([post.member_id], post.unit) or url_for("network.show", unit_id=post.unit_id)

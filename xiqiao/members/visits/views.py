@@ -98,7 +98,7 @@ def elders() -> Response:
     day = today()
     members = members_to_visit(apply_unit_filter(elder_filter), day, selection=elder_filter.which.data)
 
-    if plan_form.accepts(
+    if plan_form.validate_and_run(
         lambda: plan_visits(
             ticked_rows(members, Member.id, MOST_AT_ONCE),
             purpose=plan_form.purpose.data,
@@ -134,7 +134,7 @@ def index() -> Response:
     form = VisitsMadeForm(data={"made_on": today(), "made_by": current_user.name})
     visits = open_visits(current_user) if visit_filter.open_only.data else visible_visits(current_user)
 
-    if form.accepts(
+    if form.validate_and_run(
         lambda: make_visits(
             ticked_rows(open_visits(current_user), Visit.id, MOST_AT_ONCE),
             made_on=form.made_on.data,
@@ -204,7 +204,7 @@ def show(visit_id: int) -> Response:
         else:
             add_to_note(visit, form.note.data, drawn_from=form.version.data, by=current_user)
 
-    if form.accepts(save, visit):
+    if form.validate_and_run(save, visit):
         flash_message("已登记走访情况。")
         return redirect_to("visit.index")
     return render_page("members/visits/visit.html", form.status, form=form, visit=visit_or_404(visit_id))

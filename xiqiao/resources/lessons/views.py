@@ -59,7 +59,7 @@ def edit(lesson_id: int | None = None) -> Response:
     received = inspect_upload()
     lesson = Lesson(version=0) if lesson_id is None else one_or_404(all_lessons(), lesson_id)
     form = LessonForm.drawn(lesson)
-    if form.accepts(
+    if form.validate_and_run(
         lambda: save_lesson(
             lesson,
             title=form.title.data,
