@@ -11,7 +11,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from xiqiao.audit.queries import first_fault, head
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
 from xiqiao.core.storage.engine import sqlite_driver
 
@@ -160,10 +160,10 @@ def test_an_empty_log_has_no_fault(context, engine):
 
 def test_an_entry_vanishes_with_its_transaction(context):
     former_head = head()
-    record("backup.made", by=None, name="x", octets=1)
+    audit_log("backup.made", by=None, name="x", octets=1)
     assert head().seq == former_head.seq + 1
     db.session.rollback()
     assert head() == former_head
-    record("backup.made", by=None, name="y", octets=1)
+    audit_log("backup.made", by=None, name="y", octets=1)
     db.session.commit()
     assert first_fault() is None

@@ -5,7 +5,7 @@ import pytest
 from tests.cast import one
 from xiqiao.audit.catalogue import describe
 from xiqiao.audit.models import Entry
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ def test_an_entry_reads_as_a_sentence(act, title, facts, printed):
 
 
 def test_changed_phones_are_masked_whatever_their_label(context):
-    record("lecturer.edited", by=None, changes={"电话": ("86881234", "打 13800138000"), "人数": ("无", "1200")})
+    audit_log("lecturer.edited", by=None, changes={"电话": ("86881234", "打 13800138000"), "人数": ("无", "1200")})
     assert one(Entry, act="lecturer.edited").facts["changes"] == {
         "电话": ["****", "打 138****8000"],
         "人数": ["无", "1200"],

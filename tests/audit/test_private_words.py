@@ -46,8 +46,8 @@ def test_older_entries_keep_their_words_and_no_page_shows_them(visitor, in_db, m
 def test_why_a_judge_stands_aside_is_not_shown(visitor, in_db):
     with in_db:
         facts = {"by": None, "station": "东一站", "reason": "正在住院"}
-        recording.record("recusal.settled", kind="近亲属", state="回避", **facts)
-        recording.record("judge.absent", **facts)
+        recording.audit_log("recusal.settled", kind="近亲属", state="回避", **facts)
+        recording.audit_log("judge.absent", **facts)
     page = visitor("ashen").open("/log")
     assert ("对东一站回避（近亲属）" in page, "未到东一站" in page, secrets_in(page.html)) == (True, True, [])
 
@@ -59,6 +59,6 @@ def test_private_words_of_other_features_are_on_no_page(visitor, in_db):
             facts |= dict.fromkeys((*NOT_STORED.get(act, ()), *NOT_SHOWN.get(act, ())), "正在住院")
             if "changes" in facts:
                 facts["changes"] = dict.fromkeys(CHANGES_NOT_SHOWN[act], ("无", "正在住院"))
-            recording.record(act, by=None, **facts)
+            recording.audit_log(act, by=None, **facts)
     page = visitor("ashen").open("/log")
     assert ("公开的话" in page, "异议内容：已修改" in page, secrets_in(page.html)) == (True, True, [])

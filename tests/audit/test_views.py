@@ -3,7 +3,7 @@
 import re
 
 from xiqiao.audit.queries import head
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.db import Reference
 
 
@@ -33,14 +33,14 @@ def test_each_condition_of_the_filter_holds(visitor, in_db):
 
 
 def test_a_thing_is_found_as_the_log_names_it_and_every_page_that_is_read_is_recorded(visitor, in_db):
-    in_db(lambda: record("suggestion.made", by=None, about=Reference("score_sheet", 7, "评分表")))
+    in_db(lambda: audit_log("suggestion.made", by=None, about=Reference("score_sheet", 7, "评分表")))
     auditor = visitor("ashen")
     assert "（score_sheet 7）" in auditor.open("/log?thing=score_sheet+7&before=999999")
     assert "=score_sheet 7）" in auditor.open("/log?act=access.log_read")
 
 
 def test_latin_letters_are_also_looked_for_in_titles(visitor, in_db):
-    in_db(lambda: record("suggestion.made", by=None, about=Reference("file", 7, "通知.pdf")))
+    in_db(lambda: audit_log("suggestion.made", by=None, about=Reference("file", 7, "通知.pdf")))
     assert "通知.pdf（file 7）" in visitor("ashen").open("/log?thing=pdf")
 
 

@@ -16,7 +16,7 @@ from tests.forked import until
 from tests.jobs.conftest import worker_lock
 from tests.log import log_entries
 from xiqiao.audit.queries import head
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import now
 from xiqiao.core.db import db, first_then_rollback
 from xiqiao.jobs import lock, worker
@@ -30,7 +30,7 @@ KIND = "test.note"
 
 
 def write_entry(**facts):
-    record("backup.made", by=None, **{"name": "x", "octets": 1} | facts)
+    audit_log("backup.made", by=None, **{"name": "x", "octets": 1} | facts)
 
 
 @pytest.fixture(autouse=True)

@@ -33,7 +33,7 @@ def actor_name(by: Person | None) -> str:
     return str(by.name) if by else SYSTEM
 
 
-def record(act: str, *, by: Person | None, about: Any = None, unit_path: str = NOTHING, **facts: Any) -> None:
+def audit_log(act: str, *, by: Person | None, about: Any = None, unit_path: str = NOTHING, **facts: Any) -> None:
     """Append an entry to the log in the current transaction.
 
     The subject `about` is a Reference, or a row that has `reference` and either `unit_path` or `unit`. Only a Reference
@@ -50,7 +50,7 @@ def record_each(
     about: Any = None,
     unit_path: str = NOTHING,
 ) -> None:
-    """Append one entry for each set of facts, in a single statement. The other arguments are those of `record`."""
+    """Append one entry for each set of facts, in a single statement. The other arguments are those of `audit_log`."""
     _append(db.session(), act, facts_by_entry, shared_columns=_shared_columns(by, about, unit_path))
 
 

@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from flask import url_for
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference, db
@@ -68,4 +68,4 @@ def undo_own_act(act: RememberedAct, *, by: Person) -> None:
     description = description_of(act)
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")
-    record("act.taken_back", by=by, about=_subject_of(act), what=description)
+    audit_log("act.taken_back", by=by, about=_subject_of(act), what=description)

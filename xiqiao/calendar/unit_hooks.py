@@ -5,7 +5,7 @@ from datetime import date
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, update
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.events.actions import drop_events, tell_change
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import Feed
@@ -58,7 +58,7 @@ class EventsOnUnits(UnitHooks):
                 sentence = f"承办、参加单位：{unit.short_name} → {successor.short_name}。原因：{reason}"
                 tell_change(event, Change.EDITED, sentence, by=by, at=at)
         if events:
-            record(
+            audit_log(
                 "calendar.handed_on",
                 by=by,
                 about=unit.reference,

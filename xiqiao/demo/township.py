@@ -10,7 +10,7 @@ from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.sign_in.passwords import hash_password
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
@@ -93,7 +93,7 @@ def let_sign_in(account: Account, at: datetime) -> None:
     """Set the password as `set_password` does, but with one hash for all accounts: it is public anyway."""
     account.password_hash = _shared_hash()
     account.password_changed_at = at
-    record("account.activated", by=account, about=account.reference)
+    audit_log("account.activated", by=account, about=account.reference)
 
 
 @cache

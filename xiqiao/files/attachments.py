@@ -11,7 +11,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.audit.models import NOTHING
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import now
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
@@ -110,7 +110,7 @@ class AttachmentViews:
 
     def _record(self, act: str, owner: AttachmentOwner, name: str) -> None:
         unit_path = getattr(owner, "unit_path", NOTHING)
-        record(act, by=current_user, about=owner.reference, unit_path=unit_path, file=name)
+        audit_log(act, by=current_user, about=owner.reference, unit_path=unit_path, file=name)
 
 
 def serve_files(bp: Blueprint, path: str, views: AttachmentViews) -> None:

@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 from flask import Response, abort, current_app, make_response
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.http.headers import FILE_POLICY
@@ -26,7 +26,7 @@ def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> 
     The content is written before the row. If a crash prevents the row, `xiqiao doctor` lists the file.
     """
     file = store_unlogged(inspected, name, by=by, at=at)
-    record("file.stored", by=by, about=file.reference, digest=file.digest, octets=file.octets)
+    audit_log("file.stored", by=by, about=file.reference, digest=file.digest, octets=file.octets)
     return file
 
 

@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy import or_, select, update
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
@@ -81,7 +81,7 @@ def _hand_on_facts(
         if any(fact.kind is FactKind.AFFILIATION for fact in stays):
             leave_branch(member, successor, since=on, reason=reason, also_ending=(), by=by, at=at)
     member.bump()
-    record(
+    audit_log(
         "member.moved",
         by=by,
         about=member.reference,

@@ -13,7 +13,7 @@ from sqlalchemy import CheckConstraint, select
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.audit.models import Entry
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import Base, db
@@ -33,7 +33,7 @@ class Installation(Base):
 def add_installation(*, demo: bool, at: datetime) -> None:
     """Store the first row of a new database. The caller commits."""
     db.session.add(Installation(id=1, demo=demo, created_at=at))
-    record("installation.made", by=None, kind="演示" if demo else "正式")
+    audit_log("installation.made", by=None, kind="演示" if demo else "正式")
 
 
 def is_demo() -> bool:
@@ -86,5 +86,5 @@ def note_key() -> None:
     """Log the digest of the present key and commit, unless it was logged last."""
     entries = _key_entries()
     if not entries or entries[-1].facts["digest"] != _key_digest():
-        record("installation.key_noted", by=None, digest=_key_digest())
+        audit_log("installation.key_noted", by=None, digest=_key_digest())
         db.session.commit()

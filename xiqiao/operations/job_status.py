@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -56,5 +56,5 @@ def dismiss_failure(job_id: int, *, by: Person) -> None:
     job = db.session.get(Job, job_id)
     if job is None or job.state is not JobState.FAILED:
         raise RuleBroken("这个任务没有失败，或者已经处理过了。")
-    record("job.dismissed", by=by, kind=JOB_NAMES.get(job.kind, job.kind), fault=job.fault or "")
+    audit_log("job.dismissed", by=by, kind=JOB_NAMES.get(job.kind, job.kind), fault=job.fault or "")
     db.session.delete(job)

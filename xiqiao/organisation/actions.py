@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import aliased
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -101,7 +101,7 @@ def create_unit(
     unit.path = f"{parent.path if parent else '/'}{unit.id}/"
     _store_state(unit, UnitState(unit_id=unit.id, since=founded_on or BEGINNING, basis="设立"))
     _follow_earlier_moves(unit)
-    record("unit.founded", by=by, about=unit, kind=kind.label, form=form.label)
+    audit_log("unit.founded", by=by, about=unit, kind=kind.label, form=form.label)
     return unit
 
 
@@ -189,7 +189,7 @@ def edit_unit(
     first_state.since = min(first_state.since, unit.founded_on or BEGINNING)
     _follow_earlier_moves(unit)
     unit.bump()
-    record(
+    audit_log(
         "unit.edited",
         by=by,
         about=unit,
@@ -205,7 +205,7 @@ def name_town(town: Unit, short_name: str, *, name: str = "", by: Person) -> Non
         raise RuleBroken("请写到“镇”“乡”或“街道”为止，例如：白沙街道。", "short_name")
     _set_town_names(town, short_name, name)
     town.bump()  # even if nothing changed: the first version is only a proposal
-    record("unit.town_named", by=by, about=town)
+    audit_log("unit.town_named", by=by, about=town)
 
 
 def propose_town_name(town: Unit) -> None:
@@ -309,4 +309,4 @@ def set_parent(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> 
         if moved_unit.ended_on is None:
             _update_states(moved_unit, since, basis)
         moved_unit.bump()
-    record("unit.moved", by=by, about=unit, since=day(since), basis=basis, old=old_parent.name, new=to.name)
+    audit_log("unit.moved", by=by, about=unit, since=day(since), basis=basis, old=old_parent.name, new=to.name)

@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -61,7 +61,7 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
     for hooks in HOOKS.values():
         hooks.end(unit, on, reason=f"{unit.name}{how}：{basis}")
     unit.bump()
-    record(
+    audit_log(
         "unit.ended",
         by=by,
         about=unit,
@@ -131,4 +131,4 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
     # The log's sentence lists in `stayed` the changes that were not undone: none, since the undo is all or nothing.
-    record("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")
+    audit_log("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

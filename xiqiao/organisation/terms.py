@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from sqlalchemy import Select, delete, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
@@ -33,7 +33,7 @@ def begin_term(unit: Unit, *, began_on: date, due_on: date | None, basis: str, b
         previous.ended_on = began_on - timedelta(days=1)
     term = Term(unit_id=unit.id, began_on=began_on, due_on=due_on, basis=basis)
     db.session.add(term)
-    record("unit.term_began", by=by, about=unit, since=day(began_on), until=day(due_on), basis=basis)
+    audit_log("unit.term_began", by=by, about=unit, since=day(began_on), until=day(due_on), basis=basis)
     return term
 
 

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import Any
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.actions import plan_event, publish_event
@@ -171,5 +171,5 @@ def withdraw_note(visit: Visit, *, by: Person) -> None:
         raise RuleBroken("别人写过的记录不能删除。")
     if matters_of([visit]):
         raise RuleBroken("已经转为事项的记录不能删除。")
-    record("visit.withdrawn", by=by, about=visit)
+    audit_log("visit.withdrawn", by=by, about=visit)
     db.session.delete(visit)

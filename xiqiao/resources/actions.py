@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 from sqlalchemy import select
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
@@ -31,11 +31,11 @@ def add_resource(resource: T, *, by: Person | None) -> T:
     db.session.add(resource)
     db.session.flush()
     if isinstance(resource, Place):
-        record("place.added", by=by, about=resource, kind=resource.kind.label, unit=resource.unit.name)
+        audit_log("place.added", by=by, about=resource, kind=resource.kind.label, unit=resource.unit.name)
     elif isinstance(resource, Lecturer):
-        record("lecturer.added", by=by, about=resource, unit=resource.unit.name)
+        audit_log("lecturer.added", by=by, about=resource, unit=resource.unit.name)
     else:
-        record("route.added", by=by, about=resource.reference, theme=resource.theme)
+        audit_log("route.added", by=by, about=resource.reference, theme=resource.theme)
     return resource
 
 
@@ -57,7 +57,7 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
             for route in db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))):
                 renew_key(route)
         resource.bump()
-        record(
+        audit_log(
             {"place": "place.edited", "route": "route.edited", "lecturer": "lecturer.edited"}[resource.reference.kind],
             by=by,
             about=resource,
@@ -106,7 +106,7 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
     resource.closed_on = on
     resource.closing_reason = reason
     resource.bump()
-    record(
+    audit_log(
         "resource.closed", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind], on=day(on), reason=reason
     )
 
@@ -121,4 +121,4 @@ def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> 
     resource.closed_on = None
     resource.closing_reason = None
     resource.bump()
-    record("resource.reopened", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind])
+    audit_log("resource.reopened", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind])

@@ -5,7 +5,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
@@ -33,7 +33,7 @@ class ResourcesOnUnits(UnitHooks):
             for resource in _resources_of(model, unit, since=on):
                 resource.unit = successor
                 resource.bump()
-                record(
+                audit_log(
                     "resource.handed_on",
                     by=by,
                     about=resource.reference,

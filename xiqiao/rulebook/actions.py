@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import Any
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
 from xiqiao.core.display.formatting import day
@@ -48,7 +48,7 @@ def change_rule(
     forget_read_rows()
     if definition.follow_up:
         definition.follow_up(at)
-    record(
+    audit_log(
         "rule.changed",
         by=by,
         about=Reference("rule", row.id, definition.label),

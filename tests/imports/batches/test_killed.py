@@ -51,7 +51,7 @@ def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(tmp_
         never_ends(tmp_path / "stuck")
 
     with monkeypatch.context() as patch:
-        patch.setattr(batches, "record", before_it_commits)
+        patch.setattr(batches, "audit_log", before_it_commits)
         killed_while(lambda: confirmed(one(Batch)), tmp_path / "stuck")
     assert (count_of(Member), count_of(Fact)) == (members, facts)
     confirmed(one(Batch))

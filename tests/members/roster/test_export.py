@@ -52,7 +52,7 @@ def test_a_roster_whose_trace_cannot_be_kept_does_not_leave(visitor, monkeypatch
     def no_room(*_, **__):
         raise Busy
 
-    monkeypatch.setattr(roster_views, "record", no_room)
+    monkeypatch.setattr(roster_views, "audit_log", no_room)
     assert exported(visitor, status=503).response.mimetype == "text/html"
 
 

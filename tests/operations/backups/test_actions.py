@@ -21,7 +21,7 @@ from sqlalchemy import text
 
 from tests import engines
 from xiqiao.audit.queries import head
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
@@ -205,7 +205,7 @@ def test_a_backup_while_four_write_describes_one_moment(app, in_db, attachment):
     def write() -> None:
         while not stop.wait(0.02):
             with app.app_context(), suppress(Busy):
-                record("backup.made", by=None, name="x", octets=1)
+                audit_log("backup.made", by=None, name="x", octets=1)
                 db.session.commit()
 
     former_number = in_db(lambda: head().seq)

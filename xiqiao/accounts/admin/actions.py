@@ -16,7 +16,7 @@ from xiqiao.accounts.queries import account_by_identifier, account_of_member
 from xiqiao.accounts.settings import SLIP_DAYS
 from xiqiao.accounts.sign_in.sessions import end_sessions
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
@@ -66,7 +66,7 @@ def open_account(
     )
     db.session.add(account)
     db.session.flush()
-    record("account.opened", by=by, about=account, login=account.login, phone=account.phone or "")
+    audit_log("account.opened", by=by, about=account, login=account.login, phone=account.phone or "")
     return account
 
 
@@ -114,7 +114,7 @@ def issue_slip(
     slip.issued_by_id = by.id if by else None
     db.session.add(slip)
     if command_reason:
-        record(
+        audit_log(
             "account.slip_issued_on_server",
             by=by,
             about=account.reference,
@@ -122,7 +122,7 @@ def issue_slip(
             reason=command_reason,
         )
     else:
-        record("account.slip_issued", by=by, about=account.reference, until=day(expires_at))
+        audit_log("account.slip_issued", by=by, about=account.reference, until=day(expires_at))
     return "-".join(wrap(code, SLIP_GROUP_LENGTH)), expires_at
 
 
@@ -150,7 +150,7 @@ def edit_account(
     values = {"name": name, "phone": phone, "birth_month": birth_month, "unit": unit, "member": member}
     if changes := apply_changes(account, {"login": login, **values}, {"login": "账号名"}):
         account.bump()
-        record("account.edited", by=by, about=account.reference, changes=changes)
+        audit_log("account.edited", by=by, about=account.reference, changes=changes)
 
 
 def disable_account(account: Account, reason: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
@@ -163,7 +163,7 @@ def disable_account(account: Account, reason: str, *, drawn_from: int | None, by
         account.disabled_at = at
         account.disabled_reason = reason
     account.bump()
-    record("account.disabled", by=by, about=account.reference, reason=reason)
+    audit_log("account.disabled", by=by, about=account.reference, reason=reason)
     end_sessions(account.id, at)
     for grant in grants_lent_by(account.id):
         grant.end("委托人的账号已停用", by=by, at=at)
@@ -174,7 +174,7 @@ def enable_account(account: Account, reason: str, *, drawn_from: int | None, by:
     account.disabled_at = None
     account.disabled_reason = None
     account.bump()
-    record("account.enabled", by=by, about=account.reference, reason=reason)
+    audit_log("account.enabled", by=by, about=account.reference, reason=reason)
 
 
 def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
@@ -183,4 +183,4 @@ def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
         raise RuleBroken("这个账号没有启用动态口令。")
     account.totp_secret = None
     end_sessions(account.id, at)
-    record("account.second_factor_reset", by=by, about=account.reference)
+    audit_log("account.second_factor_reset", by=by, about=account.reference)

@@ -9,7 +9,7 @@ from xiqiao.accounts.grants.role_differences import all_differences, heads_witho
 from xiqiao.accounts.grants.role_review import accept_difference, grant_missing_roles, open_questions
 from xiqiao.accounts.settings import MOST_UNFOLDED
 from xiqiao.audit.queries import head
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
@@ -24,7 +24,7 @@ def review() -> Response:
     require("give_grant")
     grants = open_grants()
     if request.method == "POST":
-        record("grant.reviewed", by=current_user, count=len(grants))
+        audit_log("grant.reviewed", by=current_user, count=len(grants))
         flash_message("已记录本次授权复核。")
         return redirect_to("grants.review")
     return render_page(

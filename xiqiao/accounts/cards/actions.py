@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, select
 from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import Model, db
 from xiqiao.core.display.formatting import shortened
@@ -81,14 +81,14 @@ def issue_card(member: Member, *, by: Person, at: datetime) -> Card:
     card = Card(member=member, nonce=new_nonce(), issued_at=at, issued_by_name=by.name)
     db.session.add(card)
     db.session.flush()
-    record("card.issued", by=by, about=member)
+    audit_log("card.issued", by=by, about=member)
     return card
 
 
 def revoke_card(card: Card, reason: str, *, by: Person, at: datetime) -> None:
     card.revoked_at = at
     card.revoked_reason = shortened(reason, LONGEST_REASON)
-    record("card.revoked", by=by, about=card.member.reference, reason=reason)
+    audit_log("card.revoked", by=by, about=card.member.reference, reason=reason)
 
 
 def card_holders(unit: Unit) -> list[Member]:
@@ -111,5 +111,5 @@ def issue_cards_for_printing(unit: Unit, *, by: Person, at: datetime) -> list[Ca
     members = [member for member in card_holders(unit) if verdict("keep_card", by, member)]
     old_cards = valid_cards([member.id for member in members])
     cards = [old_cards.get(member.id) or issue_card(member, by=by, at=at) for member in members]
-    record("card.printed", by=by, about=unit, count=len(cards))
+    audit_log("card.printed", by=by, about=unit, count=len(cards))
     return cards

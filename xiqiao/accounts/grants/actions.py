@@ -8,7 +8,7 @@ from xiqiao.accounts.grants.essential_roles import is_shut_out, keeping_essentia
 from xiqiao.accounts.grants.queries import open_grants, present_and_future_roles
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -74,7 +74,7 @@ def give_grant(
         delegated_from_id=lent_from.id if lent_from else None,
     )
     db.session.add(grant)
-    record(
+    audit_log(
         "grant.delegated" if lent_from else "grant.given",
         by=by,
         about=grant,

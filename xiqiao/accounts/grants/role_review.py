@@ -7,7 +7,7 @@ from typing import NamedTuple
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.accounts.grants.role_differences import differences, heads_needing_account
 from xiqiao.accounts.models import Grant
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.exceptions import RuleBroken
@@ -70,7 +70,7 @@ def accept_difference(question: ReviewQuestion, *, reason: str, by: Person) -> N
     else:
         role = subject.kind.label
     subject.accepted = reason
-    record(
+    audit_log(
         "grant.accepted",
         by=by,
         about=subject,

@@ -17,7 +17,7 @@ from xiqiao.accounts.settings import DENGBAO_MODE, GUESS_MINUTES, PASSWORD_DAYS
 from xiqiao.accounts.sign_in.passwords import hash_password, is_right_password, why_not_password
 from xiqiao.accounts.sign_in.sessions import current_session, end_sessions, open_session
 from xiqiao.accounts.sign_in.throttling import is_locked, is_throttled, record_failure
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -85,7 +85,9 @@ def begin_session(account: Account, *, remember: bool, passed_second_factor: boo
     step = next_step(account, passed_second_factor=passed_second_factor, at=at)
     session = open_session(account, remember=remember, pending=step, at=at)
     if step is None:
-        record("account.signed_in", by=account, about=account.reference, device=session.device, address=session.address)
+        audit_log(
+            "account.signed_in", by=account, about=account.reference, device=session.device, address=session.address
+        )
     return session
 
 
@@ -142,7 +144,7 @@ def add_second_factor(account: Account, secret: str, code: str, at: datetime) ->
         raise RuleBroken("动态口令不对，请等下一组数字再试。", "code")
     account.totp_secret = secret
     account.totp_last_step = interval
-    record("account.second_factor_added", by=account, about=account.reference)
+    audit_log("account.second_factor_added", by=account, about=account.reference)
 
 
 def set_password(account: Account, password: str, *, act: str, at: datetime) -> None:
@@ -157,7 +159,7 @@ def set_password(account: Account, password: str, *, act: str, at: datetime) -> 
     account.password_changed_at = at
     account.locked_until = None
     end_sessions(account.id, at)
-    record(act, by=account, about=account.reference)
+    audit_log(act, by=account, about=account.reference)
 
 
 def renew_password(account: Account, password: str, at: datetime) -> None:

@@ -24,7 +24,7 @@ from xiqiao.accounts.settings import (
     REMEMBER_DAYS,
 )
 from xiqiao.accounts.sign_in.devices import client_ip, device_label
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.app import write_afterwards
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, now, today
@@ -181,7 +181,7 @@ def sign_out_sessions(
 ) -> int:
     """End the sessions of an account on request, and log it. Return how many were open."""
     count = end_sessions(account.id, at, except_session=except_session)
-    record("account.sessions_ended", by=by, about=account.reference, count=count, reason=reason)
+    audit_log("account.sessions_ended", by=by, about=account.reference, count=count, reason=reason)
     return count
 
 
@@ -189,4 +189,4 @@ def sign_out_session(session: Session, *, reason: str, by: Account, at: datetime
     """End one of the person's own sessions, and log it."""
     if session.ended_at is None:
         session.ended_at = at
-        record("account.sessions_ended", by=by, about=by.reference, count=1, reason=reason)
+        audit_log("account.sessions_ended", by=by, about=by.reference, count=1, reason=reason)

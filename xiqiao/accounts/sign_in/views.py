@@ -17,7 +17,7 @@ from xiqiao.accounts.sign_in import authentication
 from xiqiao.accounts.sign_in.authentication import ACTIVATION, ENROL, NEW_PASSWORD, SECOND_FACTOR
 from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE, device_label, remember_device
 from xiqiao.accounts.sign_in.sessions import current_session, end_current_session, open_session
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import public, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -238,6 +238,6 @@ def leave() -> Response:
 @bp.post("/sign-out")
 def sign_out() -> Response:
     require("keep_own_account")
-    record("account.signed_out", by=current_user, about=current_user.reference, device=device_label())
+    audit_log("account.signed_out", by=current_user, about=current_user.reference, device=device_label())
     end_current_session(now())
     return redirect_to("sign_in.sign_in")

@@ -8,7 +8,7 @@ from xiqiao.appraisal.settings import MOST_PHOTOGRAPHS
 from xiqiao.appraisal.sheets.marks import log_digest, refuse_unmarkable
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
 from xiqiao.appraisal.sheets.queries import photographs_on
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -41,14 +41,18 @@ def add_photograph(
     photograph = Photograph(sheet_id=sheet.id, indicator_id=indicator.id, key=key, file=file)
     db.session.add(photograph)
     db.session.flush()
-    record("photograph.added", by=by, about=sheet, indicator=indicator.name, digest=_log_digest_of(sheet, photograph))
+    audit_log(
+        "photograph.added", by=by, about=sheet, indicator=indicator.name, digest=_log_digest_of(sheet, photograph)
+    )
     return photograph
 
 
 def remove_photograph(sheet: ScoreSheet, indicator: Indicator, photograph: Photograph, *, by: Person) -> None:
     """Remove a photograph from this sheet. The file stays, since an earlier sheet may have it too."""
     refuse_unmarkable(sheet, indicator)
-    record("photograph.removed", by=by, about=sheet, indicator=indicator.name, digest=_log_digest_of(sheet, photograph))
+    audit_log(
+        "photograph.removed", by=by, about=sheet, indicator=indicator.name, digest=_log_digest_of(sheet, photograph)
+    )
     db.session.delete(photograph)
 
 

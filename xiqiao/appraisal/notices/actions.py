@@ -25,7 +25,7 @@ from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -118,7 +118,7 @@ def publish(round_: Round, *, by: Person, at: datetime) -> None:
     notice = publications[0]  # `notice_documents` promises the page first
     notice.until = end_of_notice(round_, day).day if round_.stage is Stage.NOTICE else None
     notice.last_decision_id = max((decision.id for decision in decisions_of(round_.id).values()), default=None)
-    record(
+    audit_log(
         "results.published",
         by=by,
         about=round_.reference,

@@ -17,7 +17,7 @@ from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import REPLY_DAYS
 from xiqiao.audit.changes import changed_values
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import month_day
 from xiqiao.calendar.days.working_days import add_working_days
@@ -76,7 +76,7 @@ def receive_objection(round_: Round, facts: ObjectionFacts, *, by: Person, at: d
     _store_facts(objection, facts, today=clock.local(at).date())
     db.session.add(objection)
     db.session.flush()
-    record("objection.received", by=by, about=objection, due=objection.due_on.isoformat())
+    audit_log("objection.received", by=by, about=objection, due=objection.due_on.isoformat())
     return objection
 
 
@@ -134,9 +134,9 @@ def answer_objection(
     objection.replied_by_name = by.name
     _store_answer(objection, state, reply, changes_results=changes_results, by=by, at=at)
     if is_withdrawn:
-        record("objection.withdrawn", by=by, about=objection, note=objection.reply)
+        audit_log("objection.withdrawn", by=by, about=objection, note=objection.reply)
     else:
-        record("objection.answered", by=by, about=objection, outcome=objection.state.label)
+        audit_log("objection.answered", by=by, about=objection, outcome=objection.state.label)
 
 
 def withdraw_own_objection(objection: Objection, *, by: Person, at: datetime) -> None:
@@ -168,7 +168,7 @@ def correct_objection(
     _store_facts(objection, facts, today=clock.local(at).date())
     objection.bump()
     changes = changed_values(old_facts, _facts_for_log(objection))
-    record("objection.corrected", by=by, about=objection, reason=reason, changes=changes)
+    audit_log("objection.corrected", by=by, about=objection, reason=reason, changes=changes)
 
 
 def _facts_for_log(objection: Objection) -> dict[str, str]:
@@ -207,7 +207,7 @@ def correct_answer(
     if changes := changed_values(old_answer, _answer_for_log(objection)):
         objection.corrected_on = clock.local(at).date()
         objection.read_at = None  # the objector has only read the former answer
-    record("objection.answer_corrected", by=by, about=objection, reason=reason, changes=changes)
+    audit_log("objection.answer_corrected", by=by, about=objection, reason=reason, changes=changes)
 
 
 def _store_answer(

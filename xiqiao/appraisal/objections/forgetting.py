@@ -10,7 +10,7 @@ from sqlalchemy import Select
 
 from xiqiao.appraisal.objections.queries import whole_objections
 from xiqiao.appraisal.results.models import Objection
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 
 
@@ -32,4 +32,4 @@ def forget_objectors(objections: Iterable[Objection], *, why: str, by: Person | 
         objection.objector_phone = ""
         objection.objector_id = None
         objection.bump()  # a form that is still open would bring name and phone back
-        record("objection.objector_forgotten", by=by, about=objection, why=why)
+        audit_log("objection.objector_forgotten", by=by, about=objection, why=why)

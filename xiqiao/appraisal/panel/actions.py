@@ -15,7 +15,7 @@ from xiqiao.appraisal.panel.recusals import propose_recusals
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.sheets.seats import has_typed, refuse_typist
 from xiqiao.appraisal.visits.actions import invite_panel_anew
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -46,7 +46,7 @@ def appoint_judge(
     if round_.stage is Stage.SCORING:
         draw_letters(round_.judges)
     db.session.flush()
-    record("judge.appointed", by=by, about=judge.reference, round=round_.title, background=background, reason=reason)
+    audit_log("judge.appointed", by=by, about=judge.reference, round=round_.title, background=background, reason=reason)
     propose_recusals(round_, by=by, at=at)
     invite_panel_anew(round_, by=by, at=at)
     return judge
@@ -68,7 +68,7 @@ def dismiss_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> Non
     refuse_typist(judge, by)
     judge.left_at = at
     judge.left_reason = reason
-    record("judge.left", by=by, about=judge.reference, round=judge.round.title, reason=reason)
+    audit_log("judge.left", by=by, about=judge.reference, round=judge.round.title, reason=reason)
     invite_panel_anew(judge.round, by=by, at=at)
 
 
@@ -85,7 +85,7 @@ def reinstate_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> N
     judge.left_reason = None
     if round_.stage is Stage.SCORING:
         draw_letters(round_.judges)
-    record("judge.reinstated", by=by, about=judge.reference, round=round_.title, reason=reason)
+    audit_log("judge.reinstated", by=by, about=judge.reference, round=round_.title, reason=reason)
     propose_recusals(round_, by=by, at=at)
     invite_panel_anew(round_, by=by, at=at)
 
@@ -97,7 +97,7 @@ def name_chair(judge: Judge, reason: str = "", *, by: Person) -> None:
     refuse_after_scoring(judge.round)
     for panel_judge in judge.round.judges:
         panel_judge.is_chair = panel_judge is judge
-    record("judge.chairs", by=by, about=judge.reference, round=judge.round.title, reason=reason)
+    audit_log("judge.chairs", by=by, about=judge.reference, round=judge.round.title, reason=reason)
 
 
 def refuse_after_scoring(round_: Round) -> None:

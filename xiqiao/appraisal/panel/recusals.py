@@ -15,7 +15,7 @@ from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.seats import refuse_typist
 from xiqiao.appraisal.sheets.submissions import missing_on
 from xiqiao.appraisal.texts import with_minute
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -91,7 +91,7 @@ def settle_recusal(
     recusal.minute = minute
     recusal.by_name = actor_name(by)
     recusal.at = at
-    record(
+    audit_log(
         "recusal.settled",
         by=by,
         about=judge.reference,
@@ -172,7 +172,7 @@ def note_absence(judge: Judge, station: Station, reason: str, *, by: Person, at:
         raise RuleBroken(f"{judge.name}提交过{station.name}的评分表。交错了站点的，请组长退回以后，再登记未到站。")
     refuse_typist(judge, by)
     db.session.add(Absence(judge_id=judge.id, station_id=station.id, reason=reason, by_name=by.name, at=at))
-    record(
+    audit_log(
         "judge.absent", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name, reason=reason
     )
 
@@ -186,4 +186,4 @@ def take_back_absence(judge: Judge, station: Station, *, by: Person) -> None:
         raise RuleBroken(f"{judge.name}在{station.name}没有登记未到站。")
     refuse_typist(judge, by)
     db.session.delete(absence)
-    record("judge.present", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name)
+    audit_log("judge.present", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name)

@@ -20,7 +20,7 @@ from xiqiao.appraisal.panel.actions import appoint_judge
 from xiqiao.appraisal.panel.models import JudgeSlip
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -60,7 +60,7 @@ def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
     _void_slips(judge, "换发新的", at=at)
     db.session.add(JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name))
     db.session.flush()
-    record("judge.slip_issued", by=by, about=judge.reference, round=judge.round.title)
+    audit_log("judge.slip_issued", by=by, about=judge.reference, round=judge.round.title)
 
 
 def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
@@ -68,7 +68,7 @@ def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
     if not _valid_slips(judge):
         raise RuleBroken(f"{judge.name}现在没有有效的评委条。")
     _void_slips(judge, reason, at=at)
-    record("judge.slip_voided", by=by, about=judge.reference, round=judge.round.title, reason=reason)
+    audit_log("judge.slip_voided", by=by, about=judge.reference, round=judge.round.title, reason=reason)
 
 
 def _valid_slips(judge: Judge) -> Sequence[JudgeSlip]:
@@ -125,4 +125,6 @@ def use_slip(slip: JudgeSlip, *, at: datetime) -> None:
     """Record that a slip was used. The caller has checked it with `why_not_use`."""
     judge = slip.judge
     slip.used_at = slip.used_at or at
-    record("judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label())
+    audit_log(
+        "judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label()
+    )

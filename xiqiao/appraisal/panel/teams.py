@@ -19,7 +19,7 @@ from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.rules import Basis
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.appraisal.visits.actions import invite_panel_anew
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -125,7 +125,7 @@ def choose_teams(round_: Round, stations: Sequence[Station], plan: TeamPlan, *, 
     round_.judges_each = max(smallest_panel, min((len(teams[station.id]) for station in stations), default=0))
     round_.bump()
     db.session.flush()
-    record("round.teams_assigned", by=by, about=round_.reference, each=round_.judges_each)
+    audit_log("round.teams_assigned", by=by, about=round_.reference, each=round_.judges_each)
     invite_panel_anew(round_, by=by, at=at)
 
 
@@ -145,7 +145,7 @@ def dissolve_teams(round_: Round, *, by: Person, at: datetime) -> None:
     _clear_teams(round_)
     round_.judges_each = None
     round_.bump()
-    record("round.teams_dissolved", by=by, about=round_.reference)
+    audit_log("round.teams_dissolved", by=by, about=round_.reference)
     invite_panel_anew(round_, by=by, at=at)
 
 
@@ -159,7 +159,7 @@ def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: 
         raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[exclusion]}，不能加派。", "judge_id")
     db.session.add(Assignment(judge_id=judge.id, station_id=station.id))
     db.session.flush()
-    record(
+    audit_log(
         "judge.assigned", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name, reason=reason
     )
     invite_panel_anew(judge.round, by=by, at=at)

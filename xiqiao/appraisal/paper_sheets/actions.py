@@ -28,7 +28,7 @@ from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, PaperEntry, PaperMa
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark, last_marks
 from xiqiao.appraisal.sheets.seats import stations_with_panel, why_not_score
 from xiqiao.appraisal.sheets.submissions import submit_sheet
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -239,7 +239,7 @@ def _store_copy(
     )
     db.session.add(copy)
     mark_texts = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in marks)
-    record(
+    audit_log(
         "paper_sheet.entered",
         by=by,
         about=paper.station,

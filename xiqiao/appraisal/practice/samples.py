@@ -15,7 +15,7 @@ from xiqiao.appraisal.rubrics.entries import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import points_for
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -74,7 +74,7 @@ def prepare_sample(round_: Round, texts: SampleTexts, *, by: Person, at: datetim
     _write_texts(sample, texts, at)
     db.session.add(sample)
     db.session.flush()
-    record("sample.prepared", by=by, about=sample.reference, round=round_.title)
+    audit_log("sample.prepared", by=by, about=sample.reference, round=round_.title)
     return sample
 
 
@@ -86,7 +86,7 @@ def edit_sample(sample: Sample, texts: SampleTexts, *, drawn_from: int | None, b
         return
     _write_texts(sample, texts, at)
     sample.bump()
-    record("sample.edited", by=by, about=sample.reference)
+    audit_log("sample.edited", by=by, about=sample.reference)
 
 
 def texts_of(sample: Sample) -> dict[str, str]:
@@ -138,5 +138,5 @@ def copy_sample(sample_id: int, round_: Round, *, by: Person, at: datetime) -> S
 def remove_sample(sample: Sample, *, by: Person) -> None:
     """Delete a sample with all attempts. Its files are kept, since a copy of the sample may share them."""
     refuse_outside_practice(sample.round)
-    record("sample.removed", by=by, about=sample.reference)
+    audit_log("sample.removed", by=by, about=sample.reference)
     db.session.execute(delete(Sample).where(Sample.id == sample.id))

@@ -11,7 +11,7 @@ from xiqiao.appraisal.results.review import refuse_unreviewable
 from xiqiao.appraisal.rubrics.entries import refuse_off_step
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -52,7 +52,7 @@ def make_adjustment(
     )
     db.session.add(adjustment)
     db.session.flush()
-    record(
+    audit_log(
         "veto.made" if kind is AdjustmentKind.VETO else "adjustment.made",
         by=by,
         about=station,
@@ -87,7 +87,7 @@ def withdraw_adjustment(adjustment: Adjustment, reason: str, *, by: Person, at: 
         raise RuleBroken("这一项已经撤销。")
     adjustment.withdrawn_reason = reason
     adjustment.withdrawn_at = at
-    record(
+    audit_log(
         "veto.withdrawn" if adjustment.kind is AdjustmentKind.VETO else "adjustment.withdrawn",
         by=by,
         about=adjustment.station,

@@ -18,7 +18,7 @@ from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.results.queries import results_of, sets_of, valid_set, why_outdated
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -63,7 +63,7 @@ def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> 
     )
     db.session.add(result_set)
     db.session.flush()
-    record(
+    audit_log(
         "results.computed",
         by=by,
         about=round_.reference,
@@ -101,7 +101,7 @@ def apply_results(results: ResultSet, *, by: Person, at: datetime) -> None:
     results.state = SetState.VALID
     results.settled_at = at
     results.settled_by_name = by.name
-    record("results.applied", by=by, about=results.round.reference, number=results.number, digest=results.digest)
+    audit_log("results.applied", by=by, about=results.round.reference, number=results.number, digest=results.digest)
 
 
 def recompute(round_: Round, reason: str, *, by: Person, at: datetime) -> None:

@@ -13,7 +13,7 @@ from xiqiao.appraisal.results.models import Decision, Result
 from xiqiao.appraisal.results.queries import refuse_outdated, results_of, valid_set
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -84,7 +84,7 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
     if round_.is_signed and previous and previous.decided_star != star:
         round_.signed_number = None  # see `signed_lists.has_outdated_signature`
     decision = _add_decision(station, result, star, reason=reason, minute=minute, by=by, at=at)
-    record(
+    audit_log(
         "star.decided",
         by=by,
         about=station,
@@ -108,7 +108,7 @@ def decide_as_computed(round_: Round, stations: Sequence[Station], *, minute: st
         if result.is_undecided:
             raise RuleBroken(f"{station.name}在名额边缘并列，要先由评审会表决，或者逐个确定。")
         _add_decision(station, result, result.computed_star, minute=minute, by=by, at=at)
-    record(
+    audit_log(
         "star.decided_as_computed",
         by=by,
         about=round_.reference,

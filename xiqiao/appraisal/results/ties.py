@@ -8,7 +8,7 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import TieBallot, TieVote
 from xiqiao.appraisal.results.queries import ballots_of, refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import refuse_unreviewable, results_by_station
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -72,4 +72,4 @@ def record_votes(round_: Round, votes: Mapping[int, int], minute: str, *, by: Pe
     db.session.add(ballot)
     db.session.flush()
     votes_text = "，".join(f"{station.name} {votes[station.id]} 票" for station in group.stations)
-    record("tie.voted", by=by, about=round_.reference, votes=votes_text, minute=minute)
+    audit_log("tie.voted", by=by, about=round_.reference, votes=votes_text, minute=minute)

@@ -16,7 +16,7 @@ from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.planning import free_title, refuse_used_title
 from xiqiao.appraisal.rounds.stages import FINISHED, Stage
 from xiqiao.appraisal.shared_marks.system_figures import draw_figures
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -40,7 +40,7 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
     round_.stage_since = at
     round_.bump()
     db.session.flush()
-    record("round.advanced", by=by, about=round_.reference, old=old_stage.label, new=next_stage.label)
+    audit_log("round.advanced", by=by, about=round_.reference, old=old_stage.label, new=next_stage.label)
     if next_stage is Stage.SCORING:
         propose_recusals(round_, by=by, at=at)  # posts and visits may be new since the judges were appointed
         draw_letters(round_.judges)
@@ -67,7 +67,7 @@ def go_back(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) 
     round_.stage = previous_stage
     round_.stage_since = at
     round_.bump()
-    record("round.moved_back", by=by, about=round_.reference, old=old_stage.label, new=previous_stage.label)
+    audit_log("round.moved_back", by=by, about=round_.reference, old=old_stage.label, new=previous_stage.label)
     return previous_stage
 
 
@@ -80,7 +80,7 @@ def stop_round(round_: Round, reason: str, *, drawn_from: int | None, by: Person
     round_.stage = Stage.STOPPED
     round_.stage_since = at
     round_.bump()
-    record("round.stopped", by=by, about=round_.reference, reason=reason)
+    audit_log("round.stopped", by=by, about=round_.reference, reason=reason)
 
 
 def resume_round(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) -> Stage:
@@ -96,5 +96,5 @@ def resume_round(round_: Round, *, drawn_from: int | None, by: Person, at: datet
     round_.stopped_in = None
     round_.stage_since = scoring_closed_at or at
     round_.bump()
-    record("round.resumed", by=by, about=round_.reference, stage=round_.stage.label)
+    audit_log("round.resumed", by=by, about=round_.reference, stage=round_.stage.label)
     return round_.stage

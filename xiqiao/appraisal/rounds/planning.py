@@ -22,7 +22,7 @@ from xiqiao.appraisal.settings import (
     TRIM_FROM,
     VETOES,
 )
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
@@ -79,7 +79,7 @@ def plan_round(round_: Round, *, by: Person, at: datetime) -> Round:
     round_.salt = secrets.token_hex(16)
     db.session.add(round_)
     db.session.flush()
-    record("round.planned", by=by, about=round_.reference, category=round_.category.label, year=round_.year)
+    audit_log("round.planned", by=by, about=round_.reference, category=round_.category.label, year=round_.year)
     return round_
 
 
@@ -93,7 +93,7 @@ def editing_round(round_: Round, *, drawn_from: int | None, by: Person) -> Itera
         yield
         _refuse_faulty(round_)
     if db.session.is_modified(round_):
-        record("round.edited", by=by, about=round_.reference)
+        audit_log("round.edited", by=by, about=round_.reference)
     round_.bump()
 
 

@@ -18,7 +18,7 @@ from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
 from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet, SharedMark
 from xiqiao.appraisal.sheets.queries import apply_wording, is_marked
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -94,7 +94,7 @@ def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, draw
     if changes:
         round_.wording = {**round_.wording, **wording}
         round_.bump()
-        record("round.table_reworded", by=by, about=round_.reference, what="；".join(changes))
+        audit_log("round.table_reworded", by=by, about=round_.reference, what="；".join(changes))
 
 
 def correct_table(
@@ -113,7 +113,7 @@ def correct_table(
         round_.wording = {}  # the lines include it
         round_.bump()
         names = "、".join(f"{line.number} {line.title}" for line, old_line in pairs if line != old_line)
-        record("round.table_mended", by=by, about=round_.reference, what=names)
+        audit_log("round.table_mended", by=by, about=round_.reference, what=names)
 
 
 def _figures_of(line: DraftLine) -> DraftLine:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine, line_as_plain, line_from
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
 from xiqiao.appraisal.rubrics.versions import make_rubric
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Model, Reference, Versioned, db
 
@@ -64,7 +64,7 @@ def store_draft(
     draft.version = 1
     db.session.add(draft)
     db.session.flush()
-    record("rubric.received", by=by, about=draft.reference, category=category.label, count=len(draft.lines))
+    audit_log("rubric.received", by=by, about=draft.reference, category=category.label, count=len(draft.lines))
     return draft
 
 
@@ -82,7 +82,7 @@ def finish_draft(
 
 
 def discard_draft(draft: RubricDraft, *, by: Person) -> None:
-    record("rubric.discarded", by=by, about=draft.reference)
+    audit_log("rubric.discarded", by=by, about=draft.reference)
     db.session.delete(draft)
 
 

@@ -20,7 +20,7 @@ from xiqiao.appraisal.rubrics.models import (
     structure_digest,
     whole_rubrics,
 )
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
@@ -53,7 +53,7 @@ def make_rubric(
     )
     db.session.add(rubric)
     db.session.flush()
-    record("rubric.made", by=by, about=rubric.reference, category=category.label, count=len(lines), source=source)
+    audit_log("rubric.made", by=by, about=rubric.reference, category=category.label, count=len(lines), source=source)
     return rubric
 
 

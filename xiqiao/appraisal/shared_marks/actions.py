@@ -22,7 +22,7 @@ from xiqiao.appraisal.sheets.marks import points_for, why_closed
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import inapplicable_ids, judged_indicators, shared_marks
 from xiqiao.appraisal.texts import with_minute
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -161,7 +161,7 @@ def collect_mark(
         at=at,
     )
     store_version(mark, station, indicator, replaced=None)
-    record(
+    audit_log(
         "shared_mark.collected", by=by, about=station, indicator=indicator.name, second=second_name, number=mark.number
     )
     return mark
@@ -206,7 +206,7 @@ def correct_mark(
         at=at,
     )
     store_version(mark, station, indicator, replaced=current)
-    record(
+    audit_log(
         "shared_mark.corrected",
         by=by,
         about=station,

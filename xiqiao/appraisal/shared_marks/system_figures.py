@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.shared_marks.actions import store_version
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import judged_indicators
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -58,7 +58,7 @@ def _store_figures(round_: Round, figures: Sequence[SystemFigure], by: Person) -
         store_version(figure.new_mark, figure.station, figure.indicator, replaced=figure.stored_mark)
     if figures:
         count = sum(figure.new_mark.points is not None for figure in figures)
-        record("round.figures_drawn", by=by, about=round_.reference, count=count)
+        audit_log("round.figures_drawn", by=by, about=round_.reference, count=count)
 
 
 def _compute_figures(round_: Round, at: datetime) -> Iterator[SystemFigure]:

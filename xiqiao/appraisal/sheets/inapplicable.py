@@ -16,7 +16,7 @@ from xiqiao.appraisal.sheets.queries import (
     shared_marks,
 )
 from xiqiao.appraisal.texts import with_minute
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -49,7 +49,9 @@ def declare_inapplicable(
         indicator_id=indicator.id, reason=reason, minute=minute, by_name=by.name, at=at
     )
     station.bump()
-    record("station.inapplicable", by=by, about=station, indicator=indicator.name, reason=with_minute(reason, minute))
+    audit_log(
+        "station.inapplicable", by=by, about=station, indicator=indicator.name, reason=with_minute(reason, minute)
+    )
 
 
 def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person, at: datetime) -> None:
@@ -61,7 +63,7 @@ def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person,
     del station.inapplicable[indicator.id]
     station.recount_since = at
     station.bump()
-    record("station.applicable", by=by, about=station, indicator=indicator.name)
+    audit_log("station.applicable", by=by, about=station, indicator=indicator.name)
 
 
 def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:

@@ -17,7 +17,7 @@ from xiqiao.appraisal.sheets.marks import is_reason_missing, refuse_locked, why_
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SecondLook, SheetState
 from xiqiao.appraisal.sheets.queries import current_marks, indicators_to_mark, last_marks, photographs_on, whole_sheets
 from xiqiao.appraisal.sheets.seats import refuse_typist, why_not_score
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -75,7 +75,7 @@ def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: d
     sheet.state = SheetState.SUBMITTED
     sheet.submitted_at = at
     sheet.bump()
-    record("sheet.submitted", by=by, about=sheet, number=sheet.number)
+    audit_log("sheet.submitted", by=by, about=sheet, number=sheet.number)
 
 
 def why_not_take_back(sheet: ScoreSheet, at: datetime) -> str | None:
@@ -95,7 +95,7 @@ def take_back(sheet: ScoreSheet, *, by: Person, at: datetime) -> ScoreSheet:
     refuse(why_not_take_back(sheet, at))
     replacement = _replace(sheet, "评委本人撤回", by=by, at=at)
     replacement.is_taken_back = True
-    record("sheet.taken_back", by=by, about=replacement, number=sheet.number)
+    audit_log("sheet.taken_back", by=by, about=replacement, number=sheet.number)
     return replacement
 
 
@@ -112,7 +112,7 @@ def reopen_sheet(
     replacement = _replace(sheet, reason, by=by, at=at)
     if only:
         db.session.add(SecondLook(sheet_id=replacement.id, indicator_id=only.id, at=at))
-    record("sheet.reopened", by=by, about=replacement, judge=sheet.judge.name, reason=replacement.why_again)
+    audit_log("sheet.reopened", by=by, about=replacement, judge=sheet.judge.name, reason=replacement.why_again)
     return replacement
 
 
@@ -141,7 +141,7 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
     former_sheet.is_effective = True
     former_sheet.bump()
     db.session.flush()
-    record("sheet.reopening_withdrawn", by=by, about=sheet, judge=sheet.judge.name, reason=reason)
+    audit_log("sheet.reopening_withdrawn", by=by, about=sheet, judge=sheet.judge.name, reason=reason)
     return former_sheet
 
 

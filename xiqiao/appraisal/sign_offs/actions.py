@@ -18,7 +18,7 @@ from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.blockers import Blocker, decision_blockers, notice_blockers
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -101,7 +101,7 @@ def prepare_sign_off(round_: Round, minute: str, met_on: date, *, by: Person, at
         raise RuleBroken(f"这一轮在“{round_.stage.label}”阶段，不用会签。")
     refuse("".join(step_blockers(round_, clock.local(at).date())))
     sign_off = sign_first(round_, step, minute=minute, met_on=met_on, by=by, at=at)
-    record("sign_off.prepared", by=by, about=round_.reference, step=step.label, minute=sign_off.minute)
+    audit_log("sign_off.prepared", by=by, about=round_.reference, step=step.label, minute=sign_off.minute)
     return sign_off
 
 
@@ -137,7 +137,7 @@ def confirm_sign_off(round_: Round, sign_off_id: int | None, *, by: Person, at: 
     if last is None or last.id != sign_off_id:
         raise RuleBroken("会签内容有变动，请重新打开页面。")
     sign_second(round_, last, step_blockers(round_, clock.local(at).date()), by=by, at=at)
-    record("sign_off.confirmed", by=by, about=round_.reference, step=last.step.label, minute=last.minute)
+    audit_log("sign_off.confirmed", by=by, about=round_.reference, step=last.step.label, minute=last.minute)
 
 
 def sign_second(round_: Round, sign_off: SignOff, blockers: Sequence[str], *, by: Person, at: datetime) -> None:

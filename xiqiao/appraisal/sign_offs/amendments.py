@@ -24,7 +24,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.appraisal.sign_offs.actions import sign_first, sign_second
 from xiqiao.appraisal.sign_offs.blockers import Blocker, notice_blockers
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -74,7 +74,7 @@ def prepare_amendment(
     amendment = Amendment(round=round_, notice_id=notice.id, sign_off=sign_off, stars=stars)
     db.session.add(amendment)
     db.session.flush()
-    record(
+    audit_log(
         "amendment.prepared", by=by, about=amendment.reference, minute=sign_off.minute, names=amendment.station_names
     )
     return amendment
@@ -99,7 +99,7 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
     amendment.copy = files[PublicationKind.OFFICE_COPY]
     amendment.published_at = at
     store_documents(round_, results, result_documents(round_, results), by=by, at=at)
-    record(
+    audit_log(
         "amendment.published", by=by, about=amendment.reference, names=amendment.station_names, digest=results.digest
     )
 

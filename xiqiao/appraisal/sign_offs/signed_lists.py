@@ -10,7 +10,7 @@ from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.appraisal.sign_offs.blockers import star_blockers
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.display.formatting import day
@@ -47,7 +47,7 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
     round_.signed_by_name = by.name
     round_.signed_number = results.number
     round_.bump()
-    record("round.signed", by=by, about=round_.reference, day=day(signed_on), count=len(lines_of(results)))
+    audit_log("round.signed", by=by, about=round_.reference, day=day(signed_on), count=len(lines_of(results)))
 
 
 def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
@@ -64,4 +64,4 @@ def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> N
     round_.signed_by_name = None
     round_.signed_number = None
     round_.bump()
-    record("round.signing_withdrawn", by=by, about=round_.reference)
+    audit_log("round.signing_withdrawn", by=by, about=round_.reference)

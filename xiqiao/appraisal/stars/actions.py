@@ -7,7 +7,7 @@ from xiqiao.appraisal.models import ChangeKind, StarChange, Station
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.appraisal.stars.record import LEVEL_CHANGES, StarRecord
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -107,7 +107,7 @@ def present_record(station: Station) -> StarRecord:
 
 
 def _log_change(station: Station, change: StarChange, by: Person) -> None:
-    record(
+    audit_log(
         "star.change_prepared" if change.is_waiting else "star.changed",
         by=by,
         about=station,

@@ -10,7 +10,7 @@ from xiqiao.appraisal.models import Inapplicable, SelfMark, Station
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.stations.transitions import OPEN
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, may
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -95,7 +95,7 @@ def save_self_marks(
     if changed_scores:
         station.bump()
         headings = "、".join(dict.fromkeys(indicator.heading for indicator in changed_scores))
-        record("station.self_marked", by=by, about=station, heading=headings)
+        audit_log("station.self_marked", by=by, about=station, heading=headings)
 
 
 def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
@@ -106,7 +106,7 @@ def write_note(station: Station, note: str, *, drawn_from: int | None, by: Perso
         return
     station.note = note
     station.bump()
-    record("station.note_written", by=by, about=station)
+    audit_log("station.note_written", by=by, about=station)
 
 
 def may_fill_in(station: Station) -> bool:

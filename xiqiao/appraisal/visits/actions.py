@@ -11,7 +11,7 @@ from xiqiao.appraisal.panel.models import SiteVisit, VisitDay
 from xiqiao.appraisal.queries import judged_stations, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.seats import is_to_score
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.actions import (
     cancel_event,
@@ -86,7 +86,7 @@ def plan_visit_day(
     )
     event = plan_event(plan, by=by, at=at)
     visit_day = _store_visit_day(round_, event, stations)
-    record("tour.planned", by=by, about=round_.reference, day=f"{day:%Y-%m-%d}", count=len(stations))
+    audit_log("tour.planned", by=by, about=round_.reference, day=f"{day:%Y-%m-%d}", count=len(stations))
     if not list(publication_errors(event)):  # an incomplete event stays a draft
         publish_event(event, by=by, at=at)
     return visit_day
@@ -131,13 +131,13 @@ def postpone_days(
         move_event(event, starts_at=event.starts_at + delay, ends_at=event.ends_at + delay, reason=reason, by=by, at=at)
         if event.state is EventState.DRAFT:  # drafts send no messages; judges read the reason on their pages
             event.reason = reason
-    record("tour.put_off", by=by, about=round_.reference, count=len(days_to_move), days=by_days, reason=reason)
+    audit_log("tour.put_off", by=by, about=round_.reference, count=len(days_to_move), days=by_days, reason=reason)
 
 
 def cancel_day(visit_day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
     """Cancel the day; its stations can be planned for another."""
     event = visit_day.event
-    record("tour.taken_out", by=by, about=visit_day.round.reference, day=f"{event.day:%Y-%m-%d}", reason=reason)
+    audit_log("tour.taken_out", by=by, about=visit_day.round.reference, day=f"{event.day:%Y-%m-%d}", reason=reason)
     db.session.delete(visit_day)
     db.session.flush()
     if event.published_at is None:

@@ -9,7 +9,7 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, Text, or_, select, true
 from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, person_here
@@ -114,7 +114,7 @@ def remove_artwork(event: Event, artwork: Artwork, *, by: Person) -> None:
 
 
 def _record_change(event: Event, artwork: Artwork, *, change: str, by: Person) -> None:
-    record("event.artwork_changed", by=by, about=event, how=change, artwork=artwork.title, author=artwork.author)
+    audit_log("event.artwork_changed", by=by, about=event, how=change, artwork=artwork.title, author=artwork.author)
 
 
 def choose_artwork(event: Event, artwork: Artwork, *, is_chosen: bool, by: Person) -> None:

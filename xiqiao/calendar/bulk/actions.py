@@ -14,7 +14,7 @@ from flask import current_app
 from sqlalchemy import Select, insert, select, update
 
 from xiqiao.accounts.models import Account
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.bulk.event_changes import apply_act, put_back
 from xiqiao.calendar.bulk.models import OWN_HALL, Act, ActEvent, ActEventState, ActKind, ActState
 from xiqiao.calendar.bulk.selection import selection_of
@@ -73,7 +73,7 @@ def store_act(
     )
     db.session.add(act)
     db.session.flush()
-    record("event_act.begun", by=by, about=act.reference, count=len(id_pairs))
+    audit_log("event_act.begun", by=by, about=act.reference, count=len(id_pairs))
     if id_pairs:
         db.session.execute(
             insert(ActEvent),
@@ -165,7 +165,7 @@ def undo_act(act: Act, *, by: Person, at: datetime) -> None:
     act.undone_by_name = by.name
     waiting_events = update(ActEvent).where(ActEvent.act_id == act.id, ActEvent.state == ActEventState.WAITING)
     db.session.execute(waiting_events.values(state=ActEventState.LEFT, why="停下时还没有办", was_stopped=True))
-    record("event_act.taken_back", by=by, about=act.reference)
+    audit_log("event_act.taken_back", by=by, about=act.reference)
     if act.kind is ActKind.END:
         _continue_series(act)
     _process_portion(act, by=by, at=at)

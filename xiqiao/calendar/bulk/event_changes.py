@@ -11,7 +11,7 @@ from typing import Any
 
 from sqlalchemy import exists, inspect
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.bulk.models import OWN_HALL, Act, ActEvent, ActKind
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.actions import (
@@ -188,7 +188,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
         refuse_all(publication_errors(event))  # its place may have closed since
         change, sentence = _notice_of_undo(act.kind, event)
         tell_change(event, change, sentence, by=by, at=at, old_day=old_day if old_day != event.day else None)
-    record("event.put_back", by=by, about=event, when=event_time_text(event), acts=act.title)
+    audit_log("event.put_back", by=by, about=event, when=event_time_text(event), acts=act.title)
     promote(event, at)
     return _later_change_text(event) if changed_since else ""
 

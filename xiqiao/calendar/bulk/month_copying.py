@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.days.working_days import Shift, shifted_in_month
@@ -37,7 +37,7 @@ def copy_month(unit: Unit, old_month: date, new_month: date, *, by: Person, at: 
         refuse_plan(plan)
     events = [new_event(plan, by=by, at=at) for plan in plans]
     db.session.add_all(events)
-    record(
+    audit_log(
         "month.copied",
         by=by,
         about=unit,

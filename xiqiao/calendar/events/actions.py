@@ -10,7 +10,7 @@ from datetime import date, datetime
 from sqlalchemy import delete, select, union_all
 from sqlalchemy.orm import lazyload
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.digest import queue_urgent_message
@@ -57,7 +57,7 @@ def plan_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
     event = new_event(plan, by=by, at=at)
     db.session.add(event)
     db.session.flush()
-    record("event.planned", by=by, about=event, when=event_time_text(event))
+    audit_log("event.planned", by=by, about=event, when=event_time_text(event))
     return event
 
 
@@ -73,7 +73,7 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.asked_at = None
     event.bump()  # `changed_at` stays, since the plan is the same
     tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{event.place_text}。", by=by, at=at)
-    record("event.published", by=by, about=event, when=event_time_text(event))
+    audit_log("event.published", by=by, about=event, when=event_time_text(event))
 
 
 def publication_errors(event: Event) -> Iterator[RuleBroken]:
@@ -108,7 +108,7 @@ def edit_event(
     refuse_settled(event)
     refuse_outside(event, plan.starts_at)
     if changes := apply_plan(event, plan, reason=reason, by=by, at=at, is_by_hand=True):
-        record("event.edited", by=by, about=event, changes=changes)
+        audit_log("event.edited", by=by, about=event, changes=changes)
 
 
 def apply_plan(
@@ -201,7 +201,7 @@ def invite_anew(event: Event, members: Sequence[Member], *, by: Person | None, a
     _touch(event, at)
     if event.state is not EventState.DRAFT:
         tell_change(event, Change.EDITED, f"参加范围：{old_audience} → {new_audience}。", by=by, at=at)
-    record("event.edited", by=by, about=event, changes={"参加范围": (old_audience, new_audience)})
+    audit_log("event.edited", by=by, about=event, changes={"参加范围": (old_audience, new_audience)})
 
 
 def _mark_moved(event: Event, old_hours: Hours, reason: str) -> Change:
@@ -275,7 +275,7 @@ def move_event(
             sentence = f"时间：{old_time} → {event_time_text(event)}{ending}"
         tell_change(event, change, sentence, by=by, at=at, old_day=old_hours.day)
     promote(event, at)
-    record("event.moved", by=by, about=event, old=old_time, new=event_time_text(event), reason=reason or "—")
+    audit_log("event.moved", by=by, about=event, old=old_time, new=event_time_text(event), reason=reason or "—")
 
 
 def move_by_hand(
@@ -302,7 +302,7 @@ def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) 
     event.is_provisional = event.has_open_day  # holidays no longer move it, but an open day stays open
     _touch(event, at)
     tell_change(event, Change.CANCELLED, f"{event_time_text(event)}的活动取消。原因：{reason}", by=by, at=at)
-    record("event.cancelled", by=by, about=event, reason=reason)
+    audit_log("event.cancelled", by=by, about=event, reason=reason)
 
 
 def restore_event(event: Event, reason: str, place_words: str = "", *, by: Person | None, at: datetime) -> None:
@@ -317,7 +317,7 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
     _touch(event, at)
     sentence = f"活动照常举行：{event_time_text(event)}，{event.place_text}。{reason}"
     tell_change(event, Change.RESTORED, sentence, by=by, at=at)
-    record("event.restored", by=by, about=event, reason=reason)
+    audit_log("event.restored", by=by, about=event, reason=reason)
     promote(event, at)  # people may have withdrawn while it was cancelled
 
 
@@ -328,7 +328,7 @@ def mark_held(event: Event, *, by: Person | None, at: datetime) -> None:
     if event.state is not EventState.HELD:
         event.state = EventState.HELD
         _touch(event, at)
-        record("event.held", by=by, about=event)
+        audit_log("event.held", by=by, about=event)
 
 
 def mark_unrecorded(event: Event, *, by: Person | None, at: datetime) -> None:
@@ -336,14 +336,14 @@ def mark_unrecorded(event: Event, *, by: Person | None, at: datetime) -> None:
     if event.state is EventState.HELD:
         event.state = EventState.PUBLISHED
         _touch(event, at)
-        record("event.unrecorded", by=by, about=event)
+        audit_log("event.unrecorded", by=by, about=event)
 
 
 def discard_draft(event: Event, *, by: Person | None) -> None:
     """Delete a draft."""
     if event.state is not EventState.DRAFT:
         raise RuleBroken("已经发布过的活动不能删除，只能取消。")
-    record("event.discarded", by=by, about=event)
+    audit_log("event.discarded", by=by, about=event)
     db.session.delete(event)
 
 
@@ -372,7 +372,7 @@ def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.told_ends_at = None
     event.bump()
     db.session.execute(delete(EventChange).where(EventChange.event_id == event.id))
-    record("event.taken_back", by=by, about=event)
+    audit_log("event.taken_back", by=by, about=event)
 
 
 def drop_events(events: Iterable[Event], reason: str, *, by: Person | None, at: datetime) -> None:

@@ -6,7 +6,7 @@ from sqlalchemy import CheckConstraint, Index, Select, String, Text, bindparam, 
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.events.actions import refuse_settled
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.settings import GUIDE_AHEAD
@@ -100,7 +100,7 @@ def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int 
     guide.changed_by_name = by.name
     guide.bump()
     db.session.flush()
-    record("guide.saved", by=by, about=guide.reference, changes=changes)
+    audit_log("guide.saved", by=by, about=guide.reference, changes=changes)
     return guide
 
 
@@ -109,7 +109,7 @@ def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
         raise RuleBroken("这个月的指引已经发布。")
     guide.published_at = at
     guide.bump()
-    record("guide.published", by=by, about=guide.reference)
+    audit_log("guide.published", by=by, about=guide.reference)
 
 
 def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
@@ -118,7 +118,7 @@ def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
         raise RuleBroken("这个月的指引还没有发布。")
     guide.published_at = None
     guide.bump()
-    record("guide.withdrawn", by=by, about=guide.reference)
+    audit_log("guide.withdrawn", by=by, about=guide.reference)
 
 
 def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: datetime) -> None:
@@ -136,7 +136,7 @@ def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: date
     event.guide_id = guide.id
     event.changed_at = at
     event.bump()
-    record("guide.taken", by=by, about=event, guide=guide.reference.title)
+    audit_log("guide.taken", by=by, about=event, guide=guide.reference.title)
 
 
 def guide_text(guide: MonthlyGuide) -> str:

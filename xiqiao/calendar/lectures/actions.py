@@ -11,7 +11,7 @@ from sqlalchemy import Select, or_
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.models import HERE
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import clock_text, event_time_text
 from xiqiao.calendar.events.actions import edit_event, plan_event, publish_event
 from xiqiao.calendar.events.bookings import bookings
@@ -73,7 +73,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     event.reason = ""
     db.session.flush()
     _refuse_unavailable_time(event, by, at)
-    record(
+    audit_log(
         "event.lecturer_asked",
         by=by,
         about=event,
@@ -111,7 +111,7 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
     event.lecturer_id = None
     event.reason = f"{name}不能来：{reason}"
     event.bump()
-    record("event.lecturer_declined", by=by, about=event, lecturer=name)
+    audit_log("event.lecturer_declined", by=by, about=event, lecturer=name)
 
 
 def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:

@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, ForeignKey, Index, Select, String, func, s
 from sqlalchemy.orm import Mapped, contains_eager, joinedload, mapped_column, relationship
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
@@ -105,7 +105,7 @@ def add_photographs(event: Event, received: Sequence[Received], *, by: Person, a
         digests.add(digest)
         file = store_unlogged(upload.inspected, upload.name, by=by, at=at)
         db.session.add(EventPhotograph(event_id=event.id, file=file))
-        record("event.photograph_added", by=by, about=event, digest=file.code)
+        audit_log("event.photograph_added", by=by, about=event, digest=file.code)
         if upload.inspected.warning:
             warnings.add(upload.inspected.warning)
     return warnings
@@ -116,10 +116,10 @@ def describe_photograph(
 ) -> None:
     """Change the caption, and whether people outside may see the photograph."""
     if changes := apply_changes(photograph, {"caption": caption, "may_go_out": may_go_out}):
-        record("event.photograph_described", by=by, about=event, digest=photograph.file.code, changes=changes)
+        audit_log("event.photograph_described", by=by, about=event, digest=photograph.file.code, changes=changes)
 
 
 def remove_photograph(event: Event, photograph: EventPhotograph, *, by: Person) -> None:
     """Remove a photograph from the event. Its file is kept, since other records may refer to the same content."""
-    record("event.photograph_removed", by=by, about=event, digest=photograph.file.code)
+    audit_log("event.photograph_removed", by=by, about=event, digest=photograph.file.code)
     db.session.delete(photograph)

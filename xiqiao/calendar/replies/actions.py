@@ -7,7 +7,7 @@ from datetime import datetime
 from sqlalchemy import Select, and_, exists, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, Reply
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import Person
@@ -60,7 +60,7 @@ def reply(
     row.ends_at = event.ends_at
     db.session.add(row)
     # The log leaves out the reason of a leave, which is between the person and the branch.
-    record("event.replied", by=by, about=event, member=member.name, answer=answer.label, by_name=row.by_name)
+    audit_log("event.replied", by=by, about=event, member=member.name, answer=answer.label, by_name=row.by_name)
     return row
 
 

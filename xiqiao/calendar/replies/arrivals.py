@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.models import PUBLISHED_STATES, Arrival, Event, EventState
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -27,7 +27,7 @@ def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> 
     if row is None:
         row = Arrival(event_id=event.id, member_id=member.id, at=at, by_name=actor_name(by))
         db.session.add(row)
-        record("event.arrived", by=by, about=event, member=member.name, by_name=row.by_name)
+        audit_log("event.arrived", by=by, about=event, member=member.name, by_name=row.by_name)
     return row
 
 
@@ -42,7 +42,7 @@ def undo_arrival(event: Event, member: Member, *, by: Person) -> None:
     row = db.session.get(Arrival, (event.id, member.id))
     if row is not None:
         db.session.delete(row)
-        record("event.arrival_undone", by=by, about=event, member=member.name)
+        audit_log("event.arrival_undone", by=by, about=event, member=member.name)
 
 
 def door_code(event: Event) -> str:

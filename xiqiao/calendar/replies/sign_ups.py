@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Select, and_, bindparam, func, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.models import Audience, Event, SignUp, SignUpState
 from xiqiao.calendar.replies.actions import may_answer, refuse_late
 from xiqiao.core.authority import Person
@@ -44,7 +44,7 @@ def sign_up(
     row.starts_at = event.starts_at
     row.ends_at = event.ends_at
     db.session.add(row)
-    record("event.signed_up", by=by, about=event, member=member.name, how=row.state.label, by_name=row.by_name)
+    audit_log("event.signed_up", by=by, about=event, member=member.name, how=row.state.label, by_name=row.by_name)
     return row
 
 
@@ -66,7 +66,7 @@ def withdraw(event: Event, member: Member, *, by: Person | None, by_name: str = 
         return
     refuse_withdrawal(event, at)
     row.state = SignUpState.WITHDRAWN
-    record("event.withdrew", by=by, about=event, member=member.name, by_name=by_name or actor_name(by))
+    audit_log("event.withdrew", by=by, about=event, member=member.name, by_name=by_name or actor_name(by))
     promote(event, at)
 
 
@@ -86,7 +86,7 @@ def promote(event: Event, at: datetime) -> Sequence[SignUp]:
     for row in promoted:
         row.state = SignUpState.CONFIRMED
         row.promoted_at = at
-        record("event.promoted", by=None, about=event, number=row.number)
+        audit_log("event.promoted", by=None, about=event, number=row.number)
     return promoted
 
 

@@ -6,7 +6,7 @@ from functools import partial
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.links import link_to
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp
@@ -155,7 +155,7 @@ def read_phones(event_id: int) -> Response:
     event = event_with_own_lists(event_id)
     summary = own_summary(event)
     phones = {member.id: member.phone for member in summary.silent if member.phone and may("read_phone", member)}
-    record("event.phones_read", by=current_user, about=event, count=len(phones))
+    audit_log("event.phones_read", by=current_user, about=event, count=len(phones))
     return replies_page(event, summary, RepliesForm(), phones=phones)
 
 

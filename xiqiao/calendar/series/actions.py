@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 from sqlalchemy import func, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.bulk.actions import store_act
 from xiqiao.calendar.bulk.models import Act, ActKind
 from xiqiao.calendar.days.texts import short_day
@@ -28,7 +28,7 @@ def plan_series(series: Series, *, by: Person | None, at: datetime, today: date,
     add_series(series, by=by, at=at, today=today)
     rewriting = Rewriting(series=series, since=series.since, by=by, at=at, today=today)
     rewriting.rewrite_units([unit.id for unit in series.units], at_once=at_once)
-    record(
+    audit_log(
         "series.planned",
         by=by,
         about=series,
@@ -66,7 +66,9 @@ def change_following(
     )
     _close(series, since)
     rewriting.rewrite_units(list(dict.fromkeys(unit.id for unit in (*replacement.units, *series.units))))
-    record("series.changed", by=by, about=series, since=day(since), rhythm=replacement.rhythm.as_text(), reason=reason)
+    audit_log(
+        "series.changed", by=by, about=series, since=day(since), rhythm=replacement.rhythm.as_text(), reason=reason
+    )
     return replacement
 
 
@@ -81,7 +83,7 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
     events = [event for event in db.session.scalars(from_then) if is_to_come(event, today)]
     old_values = {"until": to_json_value(series.until), "planned_until": to_json_value(series.planned_until)}
     _close(series, since)
-    record("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
+    audit_log("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
     title = f"{reason}，{short_day(since)}起结束“{series.title}”，{len(events)} 次"
     return store_act(
         ActKind.END,

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import Kind, Palette, Theme, Whose
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -40,7 +40,7 @@ def save_theme(
         "explanation": explanation,
     }
     if changes := _store(theme, values, drawn_from):
-        record("theme.saved", by=by, about=theme.reference, changes=changes)
+        audit_log("theme.saved", by=by, about=theme.reference, changes=changes)
 
 
 def save_kind(
@@ -49,7 +49,7 @@ def save_kind(
     """Store a new or changed kind."""
     values = {"name": name, "whose": whose, "position": position, "is_active": is_active}
     if changes := _store(kind, values, drawn_from):
-        record("event_kind.saved", by=by, about=kind.reference, changes=changes)
+        audit_log("event_kind.saved", by=by, about=kind.reference, changes=changes)
 
 
 def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) -> dict[str, tuple[str, str]]:

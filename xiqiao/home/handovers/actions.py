@@ -11,7 +11,7 @@ from xiqiao.accounts.grants.actions import may_hold, why_no_role
 from xiqiao.accounts.grants.essential_roles import keeping_essential_roles
 from xiqiao.accounts.grants.queries import open_grants
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day
 from xiqiao.core.db import db
@@ -54,7 +54,7 @@ def send_handover(
     )
     db.session.add(handover)
     db.session.flush()
-    record(
+    audit_log(
         "handover.sent",
         by=by,
         about=handover,
@@ -87,7 +87,7 @@ def confirm_handover(handover: Handover, *, by: Person, at: datetime) -> None:
         raise RuleBroken("不能确认自己的交接，请另一位安全管理员确认。没有另一位的，请先授权一位。")
     handover.confirmed_at = at
     handover.confirmed_by_id = by.id
-    record("handover.confirmed", by=by, about=handover, since=day(handover.since))
+    audit_log("handover.confirmed", by=by, about=handover, since=day(handover.since))
     if handover.since <= local(at).date():
         carry_out(handover, by=by, at=at)
 
@@ -123,7 +123,7 @@ def carry_out(handover: Handover, *, by: Person, at: datetime) -> None:
     handover.taken = done_parts
     handover.trouble = ""
     handed_on = "、".join(label for count, label in done_parts if count)
-    record("handover.done", by=by, about=handover, parts=handed_on or "没有移交的")
+    audit_log("handover.done", by=by, about=handover, parts=handed_on or "没有移交的")
 
 
 def _act_key(handover: Handover) -> str:
@@ -137,7 +137,7 @@ def withdraw_handover(handover: Handover, *, by: Person, at: datetime) -> None:
     if handover.done_at is not None:
         _restore(handover, at)
     handover.withdrawn_at = at
-    record("handover.withdrawn", by=by, about=handover)
+    audit_log("handover.withdrawn", by=by, about=handover)
 
 
 def _restore(handover: Handover, at: datetime) -> None:

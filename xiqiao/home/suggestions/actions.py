@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Select, String, Text, func, select
 from sqlalchemy.orm import Mapped, mapped_column
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import Model, Reference, Versioned, db
 from xiqiao.core.pages import local_path
@@ -42,7 +42,7 @@ class Suggestion(Model, Versioned):
         self.answered_by_name = by.name
         self.answered_at = at
         self.bump()
-        record("suggestion.answered", by=by, about=self.reference)
+        audit_log("suggestion.answered", by=by, about=self.reference)
 
 
 def visible_suggestions(person: Person) -> Select[Suggestion]:
@@ -65,4 +65,4 @@ def make_suggestion(text: str, page: str, *, by: Person, at: datetime) -> None:
     suggestion = Suggestion(text=text, page=page, author_id=by.id, author_name=by.name, made_at=at)
     db.session.add(suggestion)
     db.session.flush()
-    record("suggestion.made", by=by, about=suggestion.reference)
+    audit_log("suggestion.made", by=by, about=suggestion.reference)

@@ -11,7 +11,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import delete, select, type_coerce, update
 from sqlalchemy.types import NullType
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, reading_aside
@@ -55,7 +55,7 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
     folder().mkdir(exist_ok=True)
     upload_path(batch.id).write_bytes(content)  # before the commit, so that the job always finds the file
     queue_job(READ_JOB, at, batch_id=batch.id)
-    record("import.received", by=by, about=batch.reference, kind=importer.title, digest=batch.digest)
+    audit_log("import.received", by=by, about=batch.reference, kind=importer.title, digest=batch.digest)
     return batch
 
 
@@ -84,7 +84,7 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     batch.state = BatchState.CONFIRMED
     batch.confirmed_at = at
     counts = {action: sum(outcome.action is action for outcome in outcomes) for action in WRITTEN}
-    record(
+    audit_log(
         "import.confirmed",
         by=by,
         about=batch.reference,
@@ -101,7 +101,7 @@ def discard(batch: Batch, *, by: Person | None) -> None:
     batch.state = BatchState.DISCARDED
     db.session.execute(delete(StagedRow).where(StagedRow.batch_id == batch.id))
     delete_files(batch.id)
-    record("import.discarded", by=by, about=batch.reference)
+    audit_log("import.discarded", by=by, about=batch.reference)
 
 
 def discard_old(at: datetime) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import select, update
 from sqlalchemy.exc import IntegrityError
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -41,7 +41,7 @@ def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
     batch.state = BatchState.ROLLED_BACK
     batch.rolled_back_at = at
     _renew_earlier_traces(batch, traces)
-    record("import.rolled_back", by=by, about=batch.reference, kind=importer.title)
+    audit_log("import.rolled_back", by=by, about=batch.reference, kind=importer.title)
 
 
 def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> None:

@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
@@ -196,7 +196,7 @@ def read_reporter(matter_id: int) -> Response:
     """Show the reporters' names and phones, with the state of the report. The access is logged."""
     matter = visible_matter(matter_id)
     require("read_reporter", matter)
-    record("matter.reporter_read", by=current_user, about=matter)
+    audit_log("matter.reporter_read", by=current_user, about=matter)
     return render_page(
         "matters/handling/reporter.html",
         reports=readable_reports(matter),

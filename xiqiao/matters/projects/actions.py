@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from xiqiao.audit.changes import log_text
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -62,7 +62,7 @@ def propose(report: Matter, text: str, *, title: str = "", edit: Edit) -> Matter
         # The author acts for the holder of the report, also in the history of the project.
         event.by_unit = author_unit_name(edit.by, report.holder)
         store_change(matter)
-    record("matter.proposed", by=edit.by, about=report, project=project.code)
+    audit_log("matter.proposed", by=edit.by, about=report, project=project.code)
     return project
 
 
@@ -125,7 +125,7 @@ def plan_project(
         add_event(project, MatterEvent.PLANNED, text=reason, edit=edit, sentence=changes, facts=new_facts)
         update_state(project, on, edit.at)
         store_change(project)
-    record(
+    audit_log(
         "matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(ends_on), reason=reason or "定责"
     )
 
@@ -193,4 +193,4 @@ def report_progress(
     _, changes = _changed_facts(sheet_on(project, on), facts)
     add_event(project, MatterEvent.PROGRESS, text=text, edit=edit, on=on, sentence=changes, facts=facts)
     store_change(project)
-    record("matter.noted", by=edit.by, about=project)
+    audit_log("matter.noted", by=edit.by, about=project)

@@ -8,7 +8,7 @@ from datetime import date
 
 from sqlalchemy import Select, or_, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.files.models import MADE_BY_PROGRAM
@@ -45,7 +45,7 @@ def forget_reporters(matters: Iterable[Matter], *, why: str, by: Person | None) 
         report.phone = ""
         report.account_id = None
         db.session.flush()  # the next `read_whole` would discard the changes
-        record("matter.reporter_forgotten", by=by, about=matter, why=why)
+        audit_log("matter.reporter_forgotten", by=by, about=matter, why=why)
 
 
 def _unsign_steps(matter: Matter, names: set[str]) -> None:

@@ -6,7 +6,7 @@ A direct report (直接交镇) is only joined to other direct reports. Otherwise
 from dataclasses import replace
 from datetime import datetime
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, require
 from xiqiao.core.clock import local
 from xiqiao.core.exceptions import RuleBroken
@@ -34,7 +34,7 @@ def join(matter: Matter, into: Matter, edit: Edit) -> None:
     matter.state = MatterState.JOINED
     matter.due_on = NO_LIMIT
     matter.bump()
-    record("matter.joined", by=edit.by, about=matter, to=into.code)
+    audit_log("matter.joined", by=edit.by, about=matter, to=into.code)
 
 
 def separate(matter: Matter, edit: Edit) -> None:
@@ -48,7 +48,7 @@ def separate(matter: Matter, edit: Edit) -> None:
     joined_on = max(step.done_on for step in matter.steps if step.entry == MatterEvent.JOINED.value and step.done_on)
     update_state(matter, start_after_pause(matter, joined_on, local(edit.at).date()), edit.at)
     matter.bump()
-    record("matter.parted", by=edit.by, about=matter)
+    audit_log("matter.parted", by=edit.by, about=matter)
 
 
 def join_keeping_accepted(matter: Matter, other_id: int, edit: Edit) -> None:

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.holders import holder_at
@@ -57,7 +57,7 @@ def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> No
         raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
     finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
     matter.holder = to
-    record("matter.handed", by=edit.by, about=matter, to=to.short_name)
+    audit_log("matter.handed", by=edit.by, about=matter, to=to.short_name)
 
 
 def is_handover(step: Step) -> bool:
@@ -82,7 +82,7 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
     matter.holder = holder_at(handover, matter)
     store_change(matter)
     db.session.flush()
-    record("matter.sent_back", by=edit.by, about=matter, reason=text)
+    audit_log("matter.sent_back", by=edit.by, about=matter, reason=text)
 
 
 def reword(
@@ -109,4 +109,4 @@ def reword(
     set_title(matter, title)
     matter.text = text
     store_change(matter)
-    record("matter.reworded" if matter.report else "matter.renamed", by=edit.by, about=matter)
+    audit_log("matter.reworded" if matter.report else "matter.renamed", by=edit.by, about=matter)

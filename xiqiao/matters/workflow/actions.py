@@ -12,7 +12,7 @@ from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import func, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -131,7 +131,7 @@ def begin_matter(
     matter.since = local(at).date()  # the first deadline counts from today, even if the proposal was earlier
     update_deadline(matter)
     index_matter(matter)
-    record("matter.begun", by=by, about=matter, origin=origin.label)
+    audit_log("matter.begun", by=by, about=matter, origin=origin.label)
     return matter
 
 
@@ -224,7 +224,7 @@ def finish_step(
     write_step(matter, step, text=text, on=on, edit=edit, **result)
     update_state(matter, since, edit.at)
     store_change(matter)
-    record("matter.step_done", by=edit.by, about=matter, step=step.name, on=day(on))
+    audit_log("matter.step_done", by=edit.by, about=matter, step=step.name, on=day(on))
 
 
 def _skip_steps_before(matter: Matter, step: Step, on: date, at: datetime) -> None:

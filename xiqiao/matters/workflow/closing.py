@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days, working_days_between
 from xiqiao.core.clock import local
@@ -31,7 +31,7 @@ def drop(matter: Matter, text: str, edit: Edit) -> None:
     matter.ended_on = local(edit.at).date()
     matter.due_on = NO_LIMIT
     store_change(matter)
-    record("matter.dropped", by=edit.by, about=matter, reason=text)
+    audit_log("matter.dropped", by=edit.by, about=matter, reason=text)
 
 
 def reopen(matter: Matter, text: str, edit: Edit) -> None:
@@ -50,7 +50,7 @@ def reopen(matter: Matter, text: str, edit: Edit) -> None:
     facts = {"ended_on": matter.ended_on} if matter.state is MatterState.DONE else {}
     add_event(matter, MatterEvent.REOPENED, text=text, edit=edit, facts=facts)
     _continue_matter(matter, edit.at)
-    record("matter.reopened", by=edit.by, about=matter, reason=text)
+    audit_log("matter.reopened", by=edit.by, about=matter, reason=text)
 
 
 def _continue_matter(matter: Matter, at: datetime) -> None:
@@ -86,7 +86,7 @@ def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit:
     if rating_step(matter.steps):  # the matter was already answered, so the objection rejects that answer
         repeat_round(matter)
     _continue_matter(matter, edit.at)
-    record("matter.reopened", by=edit.by, about=matter, reason="反映人不同意不办")
+    audit_log("matter.reopened", by=edit.by, about=matter, reason="反映人不同意不办")
 
 
 def start_after_pause(matter: Matter, stopped_on: date, today: date) -> date:
@@ -167,7 +167,7 @@ def rate(
         finish_step(matter, step, text=text, on=on, satisfaction=satisfaction, edit=edit)
     else:
         _rate_out_of_turn(matter, own_matter, step, satisfaction, text, edit)
-    record("matter.rated", by=edit.by, about=own_matter, satisfaction=satisfaction.label)
+    audit_log("matter.rated", by=edit.by, about=own_matter, satisfaction=satisfaction.label)
 
 
 def _rate_out_of_turn(

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 from datetime import date, timedelta
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.core.clock import local
@@ -44,7 +44,7 @@ def post_notice(matter: Matter, step: Step, *, text: str, place: str, on: date, 
     step.unit_id = matter.holder.id
     update_state(matter, on, edit.at)
     store_change(matter)
-    record("matter.notice_posted", by=edit.by, about=matter, step=step.name, until=day(until))
+    audit_log("matter.notice_posted", by=edit.by, about=matter, step=step.name, until=day(until))
 
 
 def end_notice(matter: Matter, step: Step, remark: str, *, reason: str = "", edit: Edit) -> None:

@@ -1,6 +1,6 @@
 """Correct the text of a note in the history of a matter (改写过的话)."""
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.display.formatting import brief_day
@@ -32,4 +32,4 @@ def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
         raise RuleBroken("只能改自己单位写的话。", "step")
     step.text = f"{text}（{brief_day(local(edit.at).date())}改过）"
     store_change(matter)
-    record("matter.rewritten", by=edit.by, about=matter, step=step.name)
+    audit_log("matter.rewritten", by=edit.by, about=matter, step=step.name)

@@ -1,6 +1,6 @@
 """Acts beside the next step of a matter: add a note, skip the step, or extend its deadline."""
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
@@ -25,7 +25,7 @@ def add_note(matter: Matter, text: str, edit: Edit) -> None:
         refuse_closed(matter)
     add_event(matter, MatterEvent.NOTE, text=text, edit=edit)
     index_matter(matter)  # the version stays, since a note conflicts with nobody's open form
-    record("matter.noted", by=edit.by, about=matter)
+    audit_log("matter.noted", by=edit.by, about=matter)
 
 
 def skip_step(matter: Matter, text: str, edit: Edit) -> None:
@@ -52,4 +52,4 @@ def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
     update_deadline(matter)
     add_event(matter, MatterEvent.EXTENSION, text=text, edit=edit, sentence=f"延到{day(matter.due_on)}")
     store_change(matter)
-    record("matter.extended", by=edit.by, about=matter, until=day(matter.due_on), reason=text)
+    audit_log("matter.extended", by=edit.by, about=matter, until=day(matter.due_on), reason=text)

@@ -12,7 +12,7 @@ from datetime import date, datetime
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import working_days_before
 from xiqiao.core.authority import Person, holds_any
@@ -139,7 +139,7 @@ def take_back(matter: Matter, reason: str, step_id: int | None = None, *, edit: 
         _reopen_step(matter, step, edit.at)
     add_event(matter, MatterEvent.NOTE, text=reason, edit=edit, name="撤回")
     store_change(matter)
-    record("matter.reopened", by=edit.by, about=matter, reason=f"撤回“{name}”，{reason}")
+    audit_log("matter.reopened", by=edit.by, about=matter, reason=f"撤回“{name}”，{reason}")
 
 
 def _cross_out(step: Step, matter: Matter, at: datetime) -> None:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY
@@ -44,7 +44,7 @@ def move_file(meeting: Meeting, record_file: RecordFile, *, step: int) -> None:
 def remove_file(meeting: Meeting, record_file: RecordFile, *, by: Person, at: datetime) -> None:
     """Remove a file from the record and clear 已核对. The stored file stays, since a version may refer to it."""
     refuse_settled(meeting)
-    record("meeting.file_removed", by=by, about=meeting, file=record_file.file.name)
+    audit_log("meeting.file_removed", by=by, about=meeting, file=record_file.file.name)
     with remembered(f"{_removal_prefix(meeting)}{record_file.file_id}", at):
         meeting.files.remove(record_file)
         clear_check(meeting)
@@ -85,7 +85,7 @@ def put_file_back(meeting: Meeting, *, by: Person) -> None:
     """
     refuse_settled(meeting)
     if removal := last_removal(meeting):
-        record("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
+        audit_log("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
         # A check made after the removal did not cover this file. The undo restores a check made before it.
         clear_check(meeting)
         if not take_back(removal.act):
@@ -138,7 +138,7 @@ def add_files(
                 )
             )
             device = "手机" if phone_upload else "电脑"
-            record("meeting.file_added", by=by, about=meeting, file=sent_file.name, how=device)
+            audit_log("meeting.file_added", by=by, about=meeting, file=sent_file.name, how=device)
             result.added += 1
             if sent_file.inspected.warning:
                 result.warnings.append(sent_file.inspected.warning)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import NamedTuple
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.display.formatting import day
@@ -159,7 +159,7 @@ def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Pe
             line.made_up_how = mark.made_up_how
     if changed_count:
         meeting.bump()
-        record("meeting.attendance_marked", by=by, about=meeting, count=changed_count)
+        audit_log("meeting.attendance_marked", by=by, about=meeting, count=changed_count)
 
 
 def refuse_mark(mark: AttendanceMark, *, name: str, meeting_day: date, today: date) -> None:

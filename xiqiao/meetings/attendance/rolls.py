@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import Answer, Arrival, Event, Kind, Reply, Whose
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -144,7 +144,9 @@ def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
         row.restore_marks(marks.pop(row.member_id, {}))
     meeting.marks_before = list(marks.items()) or None  # the marks of those who are not on the new roll
     meeting.bump()
-    record("meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无")
+    audit_log(
+        "meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无"
+    )
     return changes.phrases + mark_from_event(meeting)
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import delete, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -31,7 +31,7 @@ def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime)
             for unit_id in unit_ids
         )
         kind = kind_names()[kind_key]
-        record("duty.reminded", by=by, about=unit, period=period.label, kind=kind, count=len(unit_ids))
+        audit_log("duty.reminded", by=by, about=unit, period=period.label, kind=kind, count=len(unit_ids))
     return len({duty.debtor.unit_id for duty in duties})
 
 
@@ -39,7 +39,7 @@ def take_reminder_back(unit: Unit, duties: Sequence[Duty], *, by: Person) -> Non
     """Undo `remind_unit`."""
     for (kind_key, period), unit_ids in _units_by_duty(duties).items():
         _delete_reminders(kind_key, period, unit_ids)
-        record("duty.reminder_withdrawn", by=by, about=unit, period=period.label, kind=kind_names()[kind_key])
+        audit_log("duty.reminder_withdrawn", by=by, about=unit, period=period.label, kind=kind_names()[kind_key])
 
 
 def _units_by_duty(duties: Sequence[Duty]) -> dict[tuple[str, Period], list[int]]:
@@ -65,7 +65,9 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
             Waiver(unit_id=unit_id, kind_key=kind_key, period_since=since, reason=reason, at=at, by_name=by.name)
         )
         unit = db.session.get_one(Unit, unit_id)
-        record("duty.waived", by=by, about=unit, period=duty.period.label, kind=kind_names()[kind_key], reason=reason)
+        audit_log(
+            "duty.waived", by=by, about=unit, period=duty.period.label, kind=kind_names()[kind_key], reason=reason
+        )
     return len(duties)
 
 
@@ -77,5 +79,5 @@ def unwaive_duty(duty: Duty, *, by: Person) -> None:
         raise RuleBroken("这一项没有免计。")
     unit = db.session.get_one(Unit, unit_id)
     kind = kind_names()[kind_key]
-    record("duty.unwaived", by=by, about=unit, period=duty.period.label, kind=kind, reason=waiver.reason)
+    audit_log("duty.unwaived", by=by, about=unit, period=duty.period.label, kind=kind, reason=waiver.reason)
     db.session.delete(waiver)

@@ -13,7 +13,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, bindparam, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, Kind
 from xiqiao.core.authority import Person, may, person_here
@@ -100,7 +100,7 @@ def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> N
     if event.starts_at > at:
         raise RuleBroken("这次活动还没有开始。")
     meeting.sitting.event_id = event.id
-    record("meeting.event_named", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
+    audit_log("meeting.event_named", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
     if meeting.is_settled:
         mark_event_held(meeting, by=by, at=at)
 
@@ -112,7 +112,7 @@ def unlink_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) ->
     meeting.sitting.event_id = None
     db.session.flush()
     mark_event_unrecorded(event.id, by=by, at=at)
-    record("meeting.event_unnamed", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
+    audit_log("meeting.event_unnamed", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
 
 
 def records_to_choose(event: Event) -> list[Meeting] | None:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
@@ -52,7 +52,7 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
     db.session.add(meeting)
     db.session.flush()
     freeze_external(load_meeting(meeting.id), at=at, by_name=by.name)
-    record(
+    audit_log(
         "meeting.briefed",
         by=by,
         about=meeting.reference,

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import Select, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.meetings.models import SETTLED, Meeting, Source
@@ -34,5 +34,5 @@ def set_platform_tick(meetings: Iterable[Meeting], *, by: Person, ticked_at: dat
     for meeting in changed_meetings:
         meeting.on_platform_at = ticked_at
         meeting.on_platform_by_name = by.name if should_tick else ""
-        record("meeting.on_platform" if should_tick else "meeting.off_platform", by=by, about=meeting)
+        audit_log("meeting.on_platform" if should_tick else "meeting.off_platform", by=by, about=meeting)
     return len(changed_meetings)

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import at_minute
 from xiqiao.core.exceptions import RuleBroken
@@ -47,7 +47,7 @@ def answer_year(meeting: Meeting, year: int, *, by: Person | None) -> None:
     sitting = meeting.sitting
     if year not in years_to_choose(sitting.kinds, sitting.day):
         raise RuleBroken("只有第一季度的组织生活会、民主评议党员可以计入上一年度。")
-    record("meeting.facts_changed", by=by, about=meeting, changes={"年度": (str(sitting.year or ""), str(year))})
+    audit_log("meeting.facts_changed", by=by, about=meeting, changes={"年度": (str(sitting.year or ""), str(year))})
     sitting.year = year
 
 
@@ -92,7 +92,7 @@ def answer_criticism(meeting: Meeting, *, is_criticism: bool, stamp: str, by: Pe
             item.is_criticism = is_criticism
             item.bump()  # otherwise a form that is already open would undo the answer
     note_criticism_answered(meeting)
-    record("meeting.criticism_answered", by=by, about=meeting, answer="有" if is_criticism else "没有")
+    audit_log("meeting.criticism_answered", by=by, about=meeting, answer="有" if is_criticism else "没有")
 
 
 def note_criticism_answered(meeting: Meeting) -> None:
@@ -110,7 +110,7 @@ def accept_difference(meeting: Meeting, key: str, *, by: Person) -> None:
         if difference.key == key:
             proposals.refuse(key)
             meeting.note_answers(key)
-            record("meeting.difference_accepted", by=by, about=meeting, question=difference.label)
+            audit_log("meeting.difference_accepted", by=by, about=meeting, question=difference.label)
 
 
 def take_former_defaults(meeting: Meeting) -> None:

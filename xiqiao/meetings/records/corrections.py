@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.events.queries import units_to_join
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
@@ -108,7 +108,7 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> Non
     }
     if changes:
         sitting.bump()
-        record("meeting.facts_changed", by=by, about=meeting, changes=changes)
+        audit_log("meeting.facts_changed", by=by, about=meeting, changes=changes)
 
 
 def _refresh_rolls(meeting: Meeting, *, by: Person | None, at: datetime) -> list[str]:
@@ -153,7 +153,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
         meeting.chair_id = None
         meeting.chair_name = ""
     meeting.recorder_id = member_id_on_roll(meeting, meeting.recorder_name)
-    record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
+    audit_log("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
     return roll_changes
 
 

@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.models import Event, EventState, Kind, Whose
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
@@ -119,7 +119,7 @@ def start_record(
     db.session.add_all(meetings)
     db.session.flush()
     for meeting in meetings:
-        record("meeting.started", by=by, about=meeting, on=day(meeting.day))
+        audit_log("meeting.started", by=by, about=meeting, on=day(meeting.day))
     return meetings
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import exists, select
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import Person, may, require, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -57,7 +57,7 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
     item = new_item(position=position, title=title, kinds=meeting.sitting.kinds, followed=[], by=by, at=at)
     items.append(item)
     db.session.flush()
-    record("meeting.item_added", by=by, about=meeting, item=title)
+    audit_log("meeting.item_added", by=by, about=meeting, item=title)
     return item
 
 
@@ -105,7 +105,7 @@ def write_item(
     item.changed_by_name = by_name
     item.bump()
     if is_new_session:
-        record("meeting.item_written", by=by, about=meeting, number=item.position)
+        audit_log("meeting.item_written", by=by, about=meeting, number=item.position)
 
 
 def move_item(meeting: Meeting, item: AgendaItem, step: int) -> None:
@@ -121,7 +121,7 @@ def remove_item(meeting: Meeting, item: AgendaItem, *, by: Person | None) -> Non
         raise RuleBroken("这项议题已有内容。确实不要的，请先清空内容再删除。")
     if db.session.scalar(select(exists().where(Task.item_id == item.id) | exists().where(Vote.item_id == item.id))):
         raise RuleBroken("这项议题下有任务或表决，不能删除。")
-    record("meeting.item_removed", by=by, about=meeting, item=item.title)
+    audit_log("meeting.item_removed", by=by, about=meeting, item=item.title)
     meeting.sitting.items.remove(item)
     clear_check(meeting)
 

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Meeting, refuse_settled
@@ -15,7 +15,7 @@ def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime
         raise RuleBroken("这份记录没有标明已核对。")
     meeting.checked_at = at if is_checked else None
     meeting.checked_by_name = by.name if is_checked else None
-    record("meeting.checked" if is_checked else "meeting.unchecked", by=by, about=meeting)
+    audit_log("meeting.checked" if is_checked else "meeting.unchecked", by=by, about=meeting)
 
 
 def clear_check(meeting: Meeting) -> None:

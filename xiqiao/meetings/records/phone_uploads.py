@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.accounts.grants.queries import with_grants
 from xiqiao.accounts.models import Account
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -64,7 +64,7 @@ def open_upload(meeting: Meeting, *, by: Person, at: datetime) -> PhoneUpload:
     )
     db.session.add(upload)
     db.session.flush()
-    record("meeting.phone_opened", by=by, about=meeting, until=moment(expires_at))
+    audit_log("meeting.phone_opened", by=by, about=meeting, until=moment(expires_at))
     return upload
 
 
@@ -73,4 +73,4 @@ def close_uploads(meeting: Meeting, reason: str, *, by: Person | None, at: datet
     for upload in _unclosed_uploads(meeting):
         upload.closed_at = at
         upload.closed_because = reason
-        record("meeting.phone_closed", by=by, about=meeting, reason=reason)
+        audit_log("meeting.phone_closed", by=by, about=meeting, reason=reason)

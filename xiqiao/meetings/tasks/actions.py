@@ -11,7 +11,7 @@ from typing import NamedTuple
 from sqlalchemy import select, update
 
 from xiqiao.audit.changes import changed_values
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import Reference, db
@@ -57,7 +57,7 @@ def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | N
     task.target_id = target_id
     task.target_title = shortened(target.title, 100) if target else ""
     task.bump()
-    record("task.pointed", by=by, about=_logged_task(task), target=task.target_title or "无")
+    audit_log("task.pointed", by=by, about=_logged_task(task), target=task.target_title or "无")
 
 
 def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Person | None, at: datetime) -> Task:
@@ -72,7 +72,7 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
     task.notes = []
     db.session.add(task)
     db.session.flush()
-    record("task.given", by=by, about=_logged_task(task), owner=task.owner_name, due=due_text(task))
+    audit_log("task.given", by=by, about=_logged_task(task), owner=task.owner_name, due=due_text(task))
     return task
 
 
@@ -98,7 +98,7 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     task.bump()
     if is_from_criticism(task):  # the log shows that these texts changed, but not their words
         changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
-    record("task.corrected", by=by, about=_logged_task(task), changes=changes)
+    audit_log("task.corrected", by=by, about=_logged_task(task), changes=changes)
 
 
 def _logged_values(task: Task) -> dict[str, object]:
@@ -133,7 +133,7 @@ def hand_on_task(
     task.owners = _owner_rows(member_ids, task.owners)
     _add_note(task, f"{day(since)}起由{owner_name}办理，原来是{old_name}。原因：{reason}", by=by, at=at)
     task.bump()
-    record(
+    audit_log(
         "task.handed_on",
         by=by,
         about=_logged_task(task),
@@ -150,7 +150,7 @@ def withdraw_task(task: Task, *, by: Person) -> None:
     refuse_settled(task.meeting)
     if db.session.scalar(select(AgendaItem.id).where(AgendaItem.followed.contains(task)).limit(1)):
         raise RuleBroken("后来的会议已经跟进了这项任务，不能撤销。不再办理的，请写明情况办结。")
-    record("task.withdrawn", by=by, about=_logged_task(task))
+    audit_log("task.withdrawn", by=by, about=_logged_task(task))
     db.session.delete(task)
 
 
@@ -201,7 +201,7 @@ def _add_note(task: Task, text: str, *, by: Person | None, at: datetime) -> None
 def note_progress(task: Task, text: str, *, by: Person, at: datetime) -> None:
     _refuse_closed(task)
     _add_note(task, text, by=by, at=at)
-    record("task.noted", by=by, about=_logged_task(task))
+    audit_log("task.noted", by=by, about=_logged_task(task))
 
 
 def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person, at: datetime) -> None:
@@ -219,7 +219,7 @@ def close_task_unchecked(
     task.closed_on = done_on or local(at).date()
     task.closing_note = note
     task.bump()
-    record("task.closed", by=by, about=_logged_task(task), note=_logged_text(task, note))
+    audit_log("task.closed", by=by, about=_logged_task(task), note=_logged_text(task, note))
 
 
 def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -232,7 +232,7 @@ def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> 
     task.closed_on = None
     task.closing_note = ""
     task.bump()
-    record("task.reopened", by=by, about=_logged_task(task), reason=_logged_text(task, reason))
+    audit_log("task.reopened", by=by, about=_logged_task(task), reason=_logged_text(task, reason))
 
 
 def put_off_task(task: Task, due_on: date, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -244,7 +244,7 @@ def put_off_task(task: Task, due_on: date, reason: str, *, by: Person | None, at
     new_text = due_text(task)
     _add_note(task, f"期限从{old_text}改为{new_text}：{reason}", by=by, at=at)
     task.bump()
-    record("task.corrected", by=by, about=_logged_task(task), changes={"期限": (old_text, new_text)})
+    audit_log("task.corrected", by=by, about=_logged_task(task), changes={"期限": (old_text, new_text)})
 
 
 def due_text(task: Task) -> str:

@@ -2,7 +2,7 @@
 
 from sqlalchemy import func, select
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -31,7 +31,7 @@ def take_vote(meeting: Meeting, entered_vote: Vote, *, is_early: bool = False, b
     entered_vote.position = (last_position or 0) + 1
     db.session.add(entered_vote)
     db.session.flush()
-    record("vote.taken", by=by, about=meeting, subject=entered_vote.subject, sentence=entered_vote.sentence)
+    audit_log("vote.taken", by=by, about=meeting, subject=entered_vote.subject, sentence=entered_vote.sentence)
     return entered_vote
 
 
@@ -58,13 +58,13 @@ def correct_vote(
     vote.candidates = entered_vote.candidates
     vote.bump()
     db.session.flush()
-    record("vote.corrected", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence, old=old_sentence)
+    audit_log("vote.corrected", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence, old=old_sentence)
 
 
 def withdraw_vote(meeting: Meeting, vote: Vote, *, drawn_from: int | None, by: Person | None) -> None:
     """Delete a vote that was recorded in error; the log keeps its result. Raises Outdated, RuleBroken."""
     refuse_settled(meeting)
     vote.check_version(drawn_from)
-    record("vote.withdrawn", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence)
+    audit_log("vote.withdrawn", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence)
     db.session.delete(vote)
     db.session.flush()

@@ -7,7 +7,7 @@ import hashlib
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
@@ -124,4 +124,4 @@ def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, see
     db.session.flush()  # delete the old rows first, because each member may have only one
     meeting.assessments = rows
     db.session.flush()
-    record("assessment.saved", by=by, about=meeting, count=len(rows))
+    audit_log("assessment.saved", by=by, about=meeting, count=len(rows))

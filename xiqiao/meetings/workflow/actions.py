@@ -11,7 +11,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.audit.models import canonical
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.events.actions import mark_held, mark_unrecorded
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.authority import Person
@@ -54,7 +54,7 @@ def ask_confirmation(meeting: Meeting, *, by: Person | None, at: datetime) -> No
     meeting.state = MeetingState.AWAITING
     meeting.returned_at = meeting.returned_by_name = meeting.return_note = None
     meeting.bump()
-    record("meeting.awaiting", by=by, about=meeting, chair=meeting.chair_name)
+    audit_log("meeting.awaiting", by=by, about=meeting, chair=meeting.chair_name)
 
 
 def give_back(meeting: Meeting, note: str, *, by: Person, at: datetime) -> None:
@@ -66,7 +66,7 @@ def give_back(meeting: Meeting, note: str, *, by: Person, at: datetime) -> None:
     meeting.returned_by_name = by.name
     meeting.return_note = note
     meeting.bump()
-    record("meeting.given_back", by=by, about=meeting, note=note)
+    audit_log("meeting.given_back", by=by, about=meeting, note=note)
 
 
 def _make_draft(meeting: Meeting) -> None:
@@ -153,7 +153,7 @@ def _finalise(
         how_confirmed=how_confirmed,
     )
     mark_event_held(meeting, by=by, at=at)
-    record(
+    audit_log(
         "meeting.finalised",
         by=by,
         about=meeting,
@@ -209,7 +209,7 @@ def archive(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，已定稿的才能归档。")
     meeting.state = MeetingState.ARCHIVED
     meeting.bump()
-    record("meeting.archived", by=by, about=meeting)
+    audit_log("meeting.archived", by=by, about=meeting)
 
 
 def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -229,7 +229,7 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
         with suppress(RuleBroken):  # the unit has no members any more
             refresh_roll(meeting, by=by)
     meeting.bump()
-    record("meeting.reopened", by=by, about=meeting, reason=reason, version=len(meeting.versions))
+    audit_log("meeting.reopened", by=by, about=meeting, reason=reason, version=len(meeting.versions))
 
 
 def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -248,7 +248,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
             task.is_void = True
     # Its tasks leave the agendas of later meetings, and `restore` does not put them back.
     db.session.execute(delete(item_to_task).where(item_to_task.c.task_id.in_([task.id for task in meeting.tasks])))
-    record("meeting.voided", by=by, about=meeting, reason=reason)
+    audit_log("meeting.voided", by=by, about=meeting, reason=reason)
 
 
 def restore(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
@@ -273,7 +273,7 @@ def restore(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
         task.is_void = False
     if meeting.is_settled:
         mark_event_held(meeting, by=by, at=at)
-    record("meeting.restored", by=by, about=meeting)
+    audit_log("meeting.restored", by=by, about=meeting)
 
 
 def _refuse_kept_elsewhere(meeting: Meeting) -> None:

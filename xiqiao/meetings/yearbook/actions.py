@@ -8,7 +8,7 @@ from typing import NamedTuple
 from sqlalchemy import ColumnElement, ForeignKey, Index, Select, String, case, exists, false, func, or_, select
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import Kind
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Model, db
@@ -86,7 +86,7 @@ def submit_yearbook(unit: Unit, year: int, content: bytes, *, by: Person, at: da
     file = store_unlogged(document, f"{yearbook_name(unit, year)}.docx", by=by, at=at)
     submission = YearbookSubmission(unit_id=unit.id, year=year, file=file, submitted_at=at, submitted_by_name=by.name)
     db.session.add(submission)
-    record("book.submitted", by=by, about=unit, year=year, digest=file.digest)
+    audit_log("book.submitted", by=by, about=unit, year=year, digest=file.digest)
     return submission
 
 

@@ -5,7 +5,7 @@ from datetime import date
 
 from sqlalchemy import or_
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
@@ -51,7 +51,7 @@ def take_post(member: Member, unit: Unit, kind: PostKind, *, since: date, basis:
             raise RuleBroken(f"{other_post.member.name}在这段时间任{kind.label}，请先登记或更正免职。", "kind")
     post = Post(unit=unit, member=member, kind=kind, since=since, basis=basis)
     db.session.add(post)
-    record("post.taken", by=by, about=post, post=post.title, since=day(since), basis=basis)
+    audit_log("post.taken", by=by, about=post, post=post.title, since=day(since), basis=basis)
     return post
 
 
@@ -75,7 +75,7 @@ def leave_post(post: Post, *, until: date, basis: str, by: Person | None) -> Non
     refuse(why_too_far(until) or _why_taken(post, until), "until")
     post.until = until
     post.left_basis = basis
-    record("post.left", by=by, about=post, post=post.title, until=day(until), basis=basis)
+    audit_log("post.left", by=by, about=post, post=post.title, until=day(until), basis=basis)
 
 
 def _why_taken(post: Post, until: date | None) -> str | None:
@@ -95,7 +95,7 @@ def return_to_post(post: Post, *, by: Person) -> None:
         raise RuleBroken(f"{post.member.name}没有登记免职，或者已经撤回。")
     refuse_ended(post.unit)
     refuse(_why_taken(post, until=None))
-    record("post.returned", by=by, about=post, post=post.title, until=day(post.until), basis=post.left_basis)
+    audit_log("post.returned", by=by, about=post, post=post.title, until=day(post.until), basis=post.left_basis)
     post.until = None
     post.left_basis = ""
 
@@ -105,7 +105,7 @@ def withdraw_post(post: Post, *, by: Person) -> str:
 
     If work was handed over already, return the address of the page for handing it back; else "".
     """
-    record("post.withdrawn", by=by, about=post, post=post.title, since=day(post.since), basis=post.basis)
+    audit_log("post.withdrawn", by=by, about=post, post=post.title, since=day(post.since), basis=post.basis)
     db.session.delete(post)
     return withdraw_handovers(post, by)
 
@@ -175,5 +175,5 @@ def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
     if len(terms) > 1:
         terms[1].ended_on = None
     db.session.delete(latest)
-    record("unit.term_withdrawn", by=by, about=unit, since=day(latest.began_on), basis=latest.basis)
+    audit_log("unit.term_withdrawn", by=by, about=unit, since=day(latest.began_on), basis=latest.basis)
     return next(filter(None, handover_urls), "")

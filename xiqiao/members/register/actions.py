@@ -7,7 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate
@@ -64,7 +64,7 @@ def enrol_member(
         for fact in facts:
             refuse_fact(fact, entered_on)
         db.session.add_all(facts)
-    record("member.enrolled", by=by, about=member.reference, unit_path=branch.path, unit=branch.name, basis=basis)
+    audit_log("member.enrolled", by=by, about=member.reference, unit_path=branch.path, unit=branch.name, basis=basis)
     return member
 
 
@@ -110,4 +110,4 @@ def edit_member(
         changes = apply_changes(member, {"name": name, "sex": sex, "birth": birth, "phone": phone, "note": note})
     if changes:
         member.bump()
-        record("member.edited", by=by, about=member, changes=changes)
+        audit_log("member.edited", by=by, about=member, changes=changes)

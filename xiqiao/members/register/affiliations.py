@@ -6,7 +6,7 @@ from datetime import date, datetime
 from sqlalchemy import select
 from sqlalchemy.orm import aliased
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.dates import eve
@@ -75,7 +75,7 @@ def transfer_member(
             db.session.add(fact)
             member.branch = to  # else the loaded relation would keep the old one
     member.bump()
-    record(
+    audit_log(
         "member.moved",
         by=by,
         about=member.reference,

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from datetime import date, datetime
 from typing import Any
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -173,7 +173,7 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
         fact.entered_at = at  # `_reopen` finds the facts that ended with this one by this timestamp
         db.session.add(fact)
     member.bump()
-    record(
+    audit_log(
         "member.fact_added",
         by=by,
         about=member.reference,
@@ -259,7 +259,7 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
             kinds = ENDED_WITH_AFFILIATION if is_affiliation else (fact.kind,)
             _reopen(correction or fact, ended_at, kinds=kinds, reason=reason, by=by, at=at)
     member.bump()
-    record(
+    audit_log(
         "member.fact_corrected",
         by=by,
         about=member.reference,

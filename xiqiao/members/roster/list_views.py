@@ -6,7 +6,7 @@ from sqlalchemy import Select
 from wtforms import BooleanField, RadioField, SelectField
 from wtforms.validators import Optional
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, reading_aside
@@ -197,5 +197,5 @@ def export_roster(unit_id: int) -> Response:
         else:
             workbook = roster_workbook(unit=unit, people=people, footer=footer, with_phone=with_phone)
             response = as_download(workbook, f"党员名册 {unit.short_name} {today()}.xlsx")
-    record("member.roster_exported", by=current_user, about=unit, count=len(people), reason=form.reason.data)
+    audit_log("member.roster_exported", by=current_user, about=unit, count=len(people), reason=form.reason.data)
     return response

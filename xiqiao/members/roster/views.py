@@ -10,7 +10,7 @@ from flask_login import current_user
 from wtforms import BooleanField, IntegerField, RadioField, SelectField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
@@ -150,7 +150,7 @@ def show(member_id: int) -> Response:
 def read_phone(member_id: int) -> Response:
     """Show the whole phone number and log the access. This is a POST so that browsers do not prefetch it."""
     member = member_for("read_phone", member_id)
-    record("member.phone_read", by=current_user, about=member)
+    audit_log("member.phone_read", by=current_user, about=member)
     return render_page("members/roster/phone.html", member=member)
 
 

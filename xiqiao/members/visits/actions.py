@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from xiqiao.audit.changes import NONE
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -25,7 +25,7 @@ def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -
     visit = Visit(member=member, purpose=purpose, planned_for=planned_for, planned_by_name=by.name)
     db.session.add(visit)
     db.session.flush()
-    record("visit.planned", by=by, about=member, on=day(planned_for))
+    audit_log("visit.planned", by=by, about=member, on=day(planned_for))
     return visit
 
 
@@ -55,7 +55,7 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
     visit.made_by = made_by
     visit.note = note
     visit.bump()
-    record("visit.made", by=by, about=visit, on=day(made_on))
+    audit_log("visit.made", by=by, about=visit, on=day(made_on))
 
 
 def make_visits(visits: Iterable[Visit], *, made_on: date, made_by: str, by: Person) -> int:
@@ -72,7 +72,7 @@ def withdraw_visit(visit: Visit, *, by: Person) -> None:
     """Delete a planned visit. Raises RuleBroken once it was made."""
     if visit.made_on:
         raise RuleBroken("已经登记走访，不能撤回安排。")
-    record("member.edited", by=by, about=visit.member, changes={"走访安排": (day(visit.planned_for), NONE)})
+    audit_log("member.edited", by=by, about=visit.member, changes={"走访安排": (day(visit.planned_for), NONE)})
     db.session.delete(visit)
 
 
@@ -86,7 +86,7 @@ def unmake_visit(visit: Visit, *, by: Person) -> None:
     _refuse_after_addition(visit)
     if not is_writer(visit, by):
         raise RuleBroken(f"这是{visit.made_by}登记的，请登记的人撤回。")
-    record("member.edited", by=by, about=visit.member, changes={"走访": (day(visit.made_on), NONE)})
+    audit_log("member.edited", by=by, about=visit.member, changes={"走访": (day(visit.made_on), NONE)})
     visit.made_on = None
     visit.made_by = None
     visit.bump()
@@ -117,4 +117,4 @@ def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) 
     visit.note = f"{visit.note}\n{day(today())}，{by.name}补充：{note}".strip()
     visit.has_addition = True
     visit.bump()
-    record("visit.made", by=by, about=visit, on=day(visit.made_on or today()))
+    audit_log("visit.made", by=by, about=visit, on=day(visit.made_on or today()))

@@ -1,7 +1,7 @@
 """Save display cards (展示卡): a unit's brand (一村一品) and a member's pledge (三亮)."""
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.models import File
@@ -30,7 +30,7 @@ def save_brand(
     if photo or removes_photo or not brand:
         unit.brand_photo_id = photo.id if photo else None
     unit.bump()
-    record("unit.brand_saved", by=by, about=unit, changes=changes)
+    audit_log("unit.brand_saved", by=by, about=unit, changes=changes)
 
 
 def save_pledge(member: Member, pledge: str, *, by: Person) -> None:
@@ -39,4 +39,4 @@ def save_pledge(member: Member, pledge: str, *, by: Person) -> None:
         raise RuleBroken(f"登记为{member.standing.label}，不能写三亮卡。")
     member.pledge = pledge
     member.bump()
-    record("member.pledge_given" if pledge else "member.pledge_withdrawn", by=by, about=member)
+    audit_log("member.pledge_given" if pledge else "member.pledge_withdrawn", by=by, about=member)

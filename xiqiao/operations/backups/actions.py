@@ -17,7 +17,7 @@ from itertools import chain, count
 from pathlib import Path
 from typing import Any
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
 from xiqiao.core.times.clock_errors import is_ahead
@@ -109,7 +109,7 @@ def create_backup() -> Backup:
         note_other_disk()
     try:
         if why_not_served() is None:  # before an upgrade the log may have another schema
-            record("backup.made", by=None, name=backup.name, octets=backup.octets)
+            audit_log("backup.made", by=None, name=backup.name, octets=backup.octets)
             db.session.commit()
     except FAULTS as error:
         db.session.rollback()

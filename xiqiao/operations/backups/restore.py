@@ -8,7 +8,7 @@ from pathlib import Path
 from flask import current_app
 from sqlalchemy import Engine
 
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
 from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
 from xiqiao.files.store import is_intact, path_of
@@ -49,7 +49,7 @@ def drill(backup: Backup) -> dict[str, int]:
 
 def record_drill(backup: Backup) -> None:
     """Log a drill that has passed, and commit."""
-    _record_outcome(lambda: record("backup.drilled", by=None, name=backup.name))
+    _record_outcome(lambda: audit_log("backup.drilled", by=None, name=backup.name))
 
 
 def _record_outcome(write_entry: Callable[[], None]) -> None:
@@ -99,7 +99,7 @@ def restore(backup: Backup) -> str | None:
         refuse_without_room(settings().instance, octets_of([*database_files, *lost_files]), "恢复")
         restore_files(lost_files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
-    _record_outcome(lambda: record("backup.restored", by=None, name=backup.name))
+    _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name))
     return former_database
 
 

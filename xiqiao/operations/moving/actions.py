@@ -17,7 +17,7 @@ from sqlalchemy.engine import URL, make_url
 from sqlalchemy.exc import ArgumentError, OperationalError
 
 from xiqiao.audit.models import Entry
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.config import POSTGRESQL_SCHEMES, Settings
 from xiqiao.core.db import db
 from xiqiao.files.disk import PART, delete_path, gone_afterwards, sync_file, sync_folder
@@ -165,7 +165,7 @@ def fill(source: Engine) -> int:
     migrate()
     with source.begin() as old, db.engine.begin() as new:  # as a writer, so that nobody changes the source meanwhile
         count = copy_all_rows(old, new)
-    record("installation.moved", by=None, engine="SQLite" if settings().is_sqlite else "PostgreSQL", rows=count)
+    audit_log("installation.moved", by=None, engine="SQLite" if settings().is_sqlite else "PostgreSQL", rows=count)
     db.session.commit()
     return count
 

@@ -3,7 +3,7 @@
 import re
 
 from xiqiao.audit.changes import apply_changes
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -44,11 +44,11 @@ def save_lesson(
         lesson.bump()
         db.session.add(lesson)
         db.session.flush()
-        record("lesson.saved", by=by, about=lesson.reference, changes=changes)
+        audit_log("lesson.saved", by=by, about=lesson.reference, changes=changes)
     return lesson
 
 
 def remove_lesson(lesson: Lesson, *, by: Person) -> None:
     """Delete a lesson. Its file is kept, since other records may use the same content."""
-    record("lesson.removed", by=by, about=lesson.reference, speaker=lesson.speaker, address=lesson.address)
+    audit_log("lesson.removed", by=by, about=lesson.reference, speaker=lesson.speaker, address=lesson.address)
     db.session.delete(lesson)

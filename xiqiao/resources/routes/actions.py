@@ -5,7 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from xiqiao.audit.changes import NONE, apply_changes, log_text
-from xiqiao.audit.record import record
+from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -26,7 +26,7 @@ def add_stop(route: Route, stop: Stop, *, after: int | None = None, by: Person |
     _refuse_nameless(stop.name, stop.place)
     route.stops.insert(len(route.stops) if after is None else after, stop)
     _renumber(route)
-    record("route.stop_added", by=by, about=route.reference, stop=stop.title, position=stop.position)
+    audit_log("route.stop_added", by=by, about=route.reference, stop=stop.title, position=stop.position)
     return stop
 
 
@@ -37,7 +37,7 @@ def edit_stop(stop: Stop, values: Mapping[str, Any], *, drawn_from: int | None, 
     if changes := apply_changes(stop, values):
         renew_key(stop.route)
         stop.bump()
-        record("route.stop_edited", by=by, about=stop.route.reference, stop=stop.title, changes=changes)
+        audit_log("route.stop_edited", by=by, about=stop.route.reference, stop=stop.title, changes=changes)
 
 
 def _refuse_nameless(name: str, place: Place | None) -> None:
@@ -52,7 +52,9 @@ def move_stop(stop: Stop, *, up: bool, by: Person | None) -> None:
     if stop.position == old_position:
         raise RuleBroken("已经是第一站了。" if up else "已经是最后一站了。")
     renew_key(stop.route)
-    record("route.stop_moved", by=by, about=stop.route.reference, stop=stop.title, old=old_position, new=stop.position)
+    audit_log(
+        "route.stop_moved", by=by, about=stop.route.reference, stop=stop.title, old=old_position, new=stop.position
+    )
 
 
 def remove_stop(stop: Stop, *, drawn_from: int | None, by: Person | None) -> None:
@@ -64,7 +66,7 @@ def remove_stop(stop: Stop, *, drawn_from: int | None, by: Person | None) -> Non
     route.stops.remove(stop)
     db.session.delete(stop)
     _renumber(route)
-    record(
+    audit_log(
         "route.stop_removed",
         by=by,
         about=route.reference,
