@@ -22,7 +22,7 @@ class Description:
     is_past: bool = False
 
 
-def described(label: str, *arguments: Any, **options: Any) -> MappedColumn[Any]:
+def labelled_column(label: str, *arguments: Any, **options: Any) -> MappedColumn[Any]:
     """Make a column with a `Description`. `options` go to the description, or else to `mapped_column`."""
     own_options = {name: options.pop(name) for name in Description.__dataclass_fields__.keys() & options.keys()}
     return mapped_column(*arguments, info={"description": Description(label, **own_options)}, **options)

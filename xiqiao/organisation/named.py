@@ -3,7 +3,7 @@
 from sqlalchemy import String
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column, validates
 
-from xiqiao.core.descriptions import described
+from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.text.name_keys import pinyin_key, strokes_key
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import NAME_ORDER
@@ -12,7 +12,7 @@ from xiqiao.rulebook.settings import NAME_ORDER
 class Named:
     """Base of members, accounts and lecturers: a name, with the keys by which lists are sorted."""
 
-    name: Mapped[str] = described("姓名", String(40), if_empty="请填写姓名。")
+    name: Mapped[str] = labelled_column("姓名", String(40), if_empty="请填写姓名。")
     name_pinyin: Mapped[str] = mapped_column(String(120))
     name_strokes: Mapped[str] = mapped_column(String(120))
 

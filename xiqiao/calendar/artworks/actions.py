@@ -14,7 +14,7 @@ from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, person_here
 from xiqiao.core.db import NO_ID_REUSE, Model, db
-from xiqiao.core.descriptions import described
+from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.models import File
@@ -31,9 +31,9 @@ class Artwork(Model):
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id", ondelete="CASCADE"))
     account_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
-    author: Mapped[str] = described("作者", String(40), if_empty="请填写作者。")
-    title: Mapped[str] = described("题目", String(60), if_empty="请填写题目。")
-    text: Mapped[str] = described("作品", Text, hint="诗联、文章直接写在这里", most=10_000, default="")
+    author: Mapped[str] = labelled_column("作者", String(40), if_empty="请填写作者。")
+    title: Mapped[str] = labelled_column("题目", String(60), if_empty="请填写题目。")
+    text: Mapped[str] = labelled_column("作品", Text, hint="诗联、文章直接写在这里", most=10_000, default="")
     file_id: Mapped[int | None] = mapped_column(ForeignKey("file.id"))
     sent_at: Mapped[datetime]
     is_chosen: Mapped[bool] = mapped_column(default=False)

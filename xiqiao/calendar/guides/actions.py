@@ -13,7 +13,7 @@ from xiqiao.calendar.settings import GUIDE_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import eve
 from xiqiao.core.db import Model, Reference, Versioned, db
-from xiqiao.core.descriptions import described
+from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.storage.statements import built_once
 
@@ -28,11 +28,13 @@ class MonthlyGuide(Model, Versioned):
 
     year: Mapped[int]
     month: Mapped[int]
-    topic: Mapped[str] = described("本月主题", String(60), if_empty="请填写主题。")
-    acts: Mapped[str] = described("规定动作", Text, hint="每行一项，例如：重温入党誓词", most=2000, default="")
-    readings: Mapped[str] = described("学习内容", Text, hint="每行一项", most=2000, default="")
-    headings: Mapped[str] = described("议程标题", Text, hint="每行一项，支部记录会议时直接用", most=2000, default="")
-    source: Mapped[str] = described("依据", String(200), hint="文件名和文号", default="")
+    topic: Mapped[str] = labelled_column("本月主题", String(60), if_empty="请填写主题。")
+    acts: Mapped[str] = labelled_column("规定动作", Text, hint="每行一项，例如：重温入党誓词", most=2000, default="")
+    readings: Mapped[str] = labelled_column("学习内容", Text, hint="每行一项", most=2000, default="")
+    headings: Mapped[str] = labelled_column(
+        "议程标题", Text, hint="每行一项，支部记录会议时直接用", most=2000, default=""
+    )
+    source: Mapped[str] = labelled_column("依据", String(200), hint="文件名和文号", default="")
     published_at: Mapped[datetime | None]
     changed_by_name: Mapped[str] = mapped_column(String(64))
 

@@ -13,7 +13,7 @@ from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, person_here
 from xiqiao.core.db import NO_ID_REUSE, Model, db
-from xiqiao.core.descriptions import described
+from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.storage.statements import built_once
 from xiqiao.files.models import File
@@ -36,9 +36,9 @@ class EventPhotograph(Model):
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id", ondelete="CASCADE"))
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
-    caption: Mapped[str] = described("说明", String(60), default="")
+    caption: Mapped[str] = labelled_column("说明", String(60), default="")
     #: 可以对外（看不出是谁）: cards and posters may show it.
-    may_go_out: Mapped[bool] = described("可以对外", default=False)
+    may_go_out: Mapped[bool] = labelled_column("可以对外", default=False)
 
     event: Mapped[Event] = relationship(lazy="raise_on_sql")
     file: Mapped[File] = relationship(lazy="raise_on_sql")

@@ -1,4 +1,4 @@
-"""Build list columns from model attributes that are `described` (core/descriptions.py), and convert their values."""
+"""Build list columns from the labelled columns of models (core/descriptions.py), and convert their values."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -16,7 +16,7 @@ from xiqiao.imports.cells.columns import Column
 
 
 def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **options: Any) -> Column:
-    """Return the list column for a `described` attribute. Further keyword arguments are passed to `Column`.
+    """Return the list column for a `labelled_column` attribute. Further keyword arguments are passed to `Column`.
 
     Without `read`, the reader follows from the type of the attribute and is `lenient`: a faulty cell is left out,
     and its row is read.
