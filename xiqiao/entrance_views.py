@@ -16,7 +16,7 @@ from sqlalchemy import func, select
 from xiqiao.accounts.cards.actions import valid_cards
 from xiqiao.appraisal.judging.day_lines import day_lines
 from xiqiao.appraisal.models import Round
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import render_bare
 from xiqiao.core.pages import redirect_to, redirect_to_path
@@ -36,7 +36,7 @@ def _open_sheet_url() -> str:
 
 def _latest_record_url() -> str:
     """Return the address of the clerk's latest draft, else of the list of records."""
-    drafts = visible_meetings(person_here()).where(Meeting.state == MeetingState.DRAFT, Meeting.source == Source.HERE)
+    drafts = visible_meetings(require_user()).where(Meeting.state == MeetingState.DRAFT, Meeting.source == Source.HERE)
     draft = db.session.scalars(drafts.order_by(None).order_by(Meeting.day.desc()).limit(1)).first()
     return url_for("minutes.edit", meeting_id=draft.id) if draft else url_for("meeting.index")
 

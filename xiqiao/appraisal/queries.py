@@ -15,7 +15,7 @@ from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.rounds.stages import MARKS_SECRET
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
 from xiqiao.appraisal.sheets.queries import is_handed_in
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import Role
@@ -34,7 +34,7 @@ def round_for(round_id: int, *rules: str) -> Round:
 
 def station_for(station_id: int, rule: str) -> Station:
     """Return the station, after checking the authorisation `rule` for it."""
-    person_here()  # ask for a sign-in before a 404 can reveal which ids exist
+    require_user()  # ask for a sign-in before a 404 can reveal which ids exist
     station = one_or_404(select(Station).options(joinedload(Station.unit), joinedload(Station.round)), station_id)
     require(rule, station)
     return station

@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, abort, url_for
 
 from xiqiao.audit.undo import description_of, name_of, own_act, undo_own_act
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.forms import Form, form_view
 
 bp = Blueprint("undo", __name__)
@@ -12,7 +12,7 @@ bp = Blueprint("undo", __name__)
 @bp.route("/undo/<int:act_id>", methods=["GET", "POST"])
 def undo(act_id: int) -> Response:
     require("keep_own_account")
-    person = person_here()
+    person = require_user()
     act = own_act(act_id, person)
     if act is None:
         abort(404)

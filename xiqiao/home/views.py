@@ -6,7 +6,7 @@ from xiqiao.accounts.sign_in.views import TYPED
 from xiqiao.calendar.reminders.queries import notices_for
 from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import outward, person_here, require
+from xiqiao.core.authority import outward, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.pages import local_path, redirect_to_path, render_page
 from xiqiao.home.appearance import appearance, store_appearance
@@ -30,7 +30,7 @@ bp = Blueprint("home", __name__)
 def desk() -> Response:
     """Show the person's desk; for a leader of the town that is 全镇概览."""
     require("open_desk")
-    account = person_here()
+    account = require_user()
     at = now()
     viewer = viewer_of(account)
     news = notices_for(viewer, account.id, at)

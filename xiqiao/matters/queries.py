@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, 
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from xiqiao.accounts.grants.queries import units_looked_after
-from xiqiao.core.authority import Person, holds_any, person_here, require
+from xiqiao.core.authority import Person, holds_any, require, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
@@ -181,6 +181,6 @@ def read_whole(matter: Matter) -> Matter:
 
 def visible_matter(matter_id: int) -> Matter:
     """Load one of the signed-in person's `visible_matters` with all that its page needs, or abort the request."""
-    matter = one_or_404(visible_matters(person_here()).options(*WHOLE), matter_id)
+    matter = one_or_404(visible_matters(require_user()).options(*WHOLE), matter_id)
     require("read_matter", matter)
     return matter

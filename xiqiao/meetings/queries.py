@@ -12,7 +12,7 @@ from xiqiao.accounts.queries import can_sign_in
 from xiqiao.calendar.guides.local_facts import local_place_label
 from xiqiao.calendar.models import Event, Kind
 from xiqiao.calendar.queries import visible_event
-from xiqiao.core.authority import Person, holds_any, person_here, require
+from xiqiao.core.authority import Person, holds_any, require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.lookups import bound_or_404, with_key
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
@@ -146,7 +146,7 @@ def _sibling_statement() -> Select[Meeting]:
 
 def visible_meeting(meeting_id: int) -> Meeting:
     """Return a record with all that its page shows. Abort unless the current person may read it."""
-    meeting = bound_or_404(_visible_record(person_here()), meeting_id)
+    meeting = bound_or_404(_visible_record(require_user()), meeting_id)
     load_relations(meeting)
     require("read_meeting", meeting)
     return meeting
@@ -195,7 +195,7 @@ def _rows_of(owner: type[Meeting | Sitting], name: str, options: Sequence[Any]) 
 
 def meeting_for_autosave(meeting_id: int, *relations: str) -> Meeting:
     """Like `kept_meeting`, but load only the agenda and the named relations."""
-    meeting = bound_or_404(_visible_record(person_here()), meeting_id)
+    meeting = bound_or_404(_visible_record(require_user()), meeting_id)
     load_relations(meeting, "items", *relations)
     require("keep_meeting", meeting)
     return meeting

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from flask import Response
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.meetings.unit_queries import units_of_roles
 from xiqiao.organisation.models import Unit
@@ -39,7 +39,7 @@ def unit_for(rule: str, unit_id: int) -> Unit:
 
 def own_units_page(heading: str, endpoint: str) -> Response:
     """Let the person choose one of their units, or redirect to it if they have only one."""
-    units = units_of_roles(person_here())
+    units = units_of_roles(require_user())
     if len(units) == 1:
         return redirect_to(endpoint, unit_id=units[0].id)
     return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")

@@ -2,7 +2,7 @@
 
 from flask import Response, url_for
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.matters.intake.origin_views import ask_and_begin_matter, chosen_form, go_to_new_matter, origins
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.own_units import home_unit
@@ -15,7 +15,7 @@ from xiqiao.outreach.queries import find_visible_note, matters_of
 @origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
 def from_visit(visit_id: int) -> Response:
     """Turn the note of a home visit or a team into a matter. If it already has one, go to that matter."""
-    team_visit = find_visible_note(visit_id, person_here())
+    team_visit = find_visible_note(visit_id, require_user())
     visit = team_visit or visit_or_404(visit_id)
     unit = visit.visited_unit or home_unit()
     require("keep_outreach" if team_visit else "begin_matter_at", unit)

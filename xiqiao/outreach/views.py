@@ -11,7 +11,7 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import LARGEST_ID, db
@@ -203,7 +203,7 @@ def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
 
     Its writer can correct an existing note; other people can only add to it.
     """
-    visit = one_or_404(visible_notes(person_here()), visit_id) if visit_id else None
+    visit = one_or_404(visible_notes(require_user()), visit_id) if visit_id else None
     unit = visit.unit if visit and visit.unit else one_or_404(villages(), unit_id or abort(404))
     require("keep_outreach", unit)
     made_on = visit.made_on if visit and visit.made_on else today()
@@ -243,7 +243,7 @@ def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
 
 @bp.post("/visits/<int:visit_id>/withdrawal")
 def withdraw(visit_id: int) -> Response:
-    visit = one_or_404(visible_notes(person_here()), visit_id)
+    visit = one_or_404(visible_notes(require_user()), visit_id)
     unit_id = visit.unit_id
     require("keep_outreach", visit.unit)
     withdraw_note(visit, by=current_user)

@@ -98,7 +98,7 @@ def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_
     neighbours = pictured("东二", date(2030, 3, 8))
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
     pictured("西一", date(2030, 3, 10), audience=["东一"], title="第10项")
-    monkeypatch.setattr("xiqiao.calendar.photographs.actions.person_here", lambda: person("hebo"))
+    monkeypatch.setattr("xiqiao.calendar.photographs.actions.require_user", lambda: person("hebo"))
     assert [photographs_below(unit(short_name)) for short_name in ("东一", "樵东村")] == [
         own[:4],
         [neighbours, *own[:3]],

@@ -10,7 +10,7 @@ from xiqiao.accounts.grants.actions import default_unit, delegate, end_grant, gi
 from xiqiao.accounts.grants.queries import GRANTS_WITH_UNIT_AND_ACCOUNT, grants_lent_by
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.sign_in.me_views import me
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
@@ -108,7 +108,7 @@ def end(grant_id: int) -> Response:
 # People lend their own roles from 我的账号, so these two pages belong to the blueprint `me`.
 @me.route("/grants/<int:grant_id>/delegation", methods=["GET", "POST"])
 def lend(grant_id: int) -> Response:
-    grant = find_or_404(person_here().effective, grant_id)
+    grant = find_or_404(require_user().effective, grant_id)
     require("delegate_grant", grant)
     form = DelegationForm(since=today())
     return form_view(

@@ -18,7 +18,7 @@ from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.accounts.models import Account, normal_login
 from xiqiao.accounts.queries import STATES, filtered_accounts, member_of_account, namesakes, visible_accounts
 from xiqiao.accounts.sign_in.sessions import sign_out_sessions
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
@@ -127,7 +127,7 @@ def index() -> Response:
 
 
 def account_or_404(account_id: int) -> Account:
-    return one_or_404(visible_accounts(person_here()), account_id)
+    return one_or_404(visible_accounts(require_user()), account_id)
 
 
 def back_to_account(account: Account) -> tuple[str, str]:

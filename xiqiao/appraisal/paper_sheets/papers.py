@@ -8,7 +8,7 @@ from xiqiao.appraisal.paper_sheets.actions import PaperSheet
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import items_to_mark, judged_indicators
 from xiqiao.appraisal.sheets.seats import stations_to_score
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text.lists import grouped_rows
@@ -28,7 +28,7 @@ def judges_to_print(round_: Round) -> list[Judge]:
     judges = round_.active_judges
     if may("read_progress", round_):
         return judges
-    return [judge for judge in judges if judge.account_id == person_here().id]
+    return [judge for judge in judges if judge.account_id == require_user().id]
 
 
 def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None) -> list[BlankSheet]:

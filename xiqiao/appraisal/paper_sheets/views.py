@@ -22,7 +22,7 @@ from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.entries import read_entries, with_current_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.appraisal.sheets.queries import indicators_to_mark
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.pages import draft_saved, flash_message, redirect_to, render_page
@@ -65,7 +65,7 @@ paper_entries = Blueprint("paper_entry", __name__, url_prefix="/paper-sheets/<sh
 
 
 def paper_or_404(sheet_code: str) -> PaperSheet:
-    person_here()  # signing in comes before a 404
+    require_user()  # signing in comes before a 404
     judge_id, station_id = read_code(sheet_code) or abort(404)
     return paper_sheet(judge_id=judge_id, station_id=station_id)
 

@@ -31,7 +31,7 @@ from xiqiao.appraisal.rubrics.entries import points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import choices_of
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, Form, form_view
@@ -81,7 +81,7 @@ samples = Blueprint("practice_sample", __name__)
 
 def sample_for(rule: str, sample_id: int) -> Sample:
     """Return the sample if `rule` allows this person to act on its round."""
-    person_here()  # ask for a sign-in before a 404 can reveal which ids exist
+    require_user()  # ask for a sign-in before a 404 can reveal which ids exist
     sample: Sample = one_or_404(whole_samples(), sample_id)
     require(rule, sample.round)
     return sample

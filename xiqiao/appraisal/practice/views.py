@@ -18,7 +18,7 @@ from xiqiao.appraisal.settings import LEAST_JUDGES, REASON_PHRASES
 from xiqiao.appraisal.sheets.cards import IndicatorCard, tally
 from xiqiao.appraisal.sheets.entries import read_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import draft_saved, redirect_to, render_page
@@ -31,7 +31,7 @@ practice = Blueprint("practice", __name__)
 def index(round_id: int) -> Response:
     """List the samples of a round, with the judge's own attempts, or for the office the samples that it can copy."""
     round_ = round_for(round_id, "read_practice")
-    judge = own_judge(round_, person_here().id)
+    judge = own_judge(round_, require_user().id)
     may_keep = bool(may("keep_samples", round_))
     return render_page(
         "appraisal/practice/practice.html",
@@ -55,7 +55,7 @@ def readings(round_id: int) -> Response:
 
 def _judge_and_sample(sample_id: int) -> tuple[Judge, Sample]:
     """Return the signed-in judge and a complete sample of their round, or answer 404."""
-    person = person_here()  # ask for a sign-in before a 404 can reveal which ids exist
+    person = require_user()  # ask for a sign-in before a 404 can reveal which ids exist
     sample = one_or_404(ready_samples(), sample_id)
     judge = own_judge(sample.round, person.id) or abort(404)
     require("score_as", judge)

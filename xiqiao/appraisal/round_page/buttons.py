@@ -11,7 +11,7 @@ from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
 from xiqiao.appraisal.rounds.table_corrections import why_not_reword
 from xiqiao.appraisal.shared_marks.actions import shared_indicators
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 
 
 class RoundAct(NamedTuple):
@@ -55,7 +55,7 @@ def _panel_acts(round_: Round) -> Iterator[RoundAct]:
     can_change_panel = round_.stage in UNTIL_CLOSE
     if may("read_panel", round_):
         yield act_on(round_, "评审组和回避", endpoint="panel.show")
-    if can_change_panel and own_judge(round_, person_here().id):
+    if can_change_panel and own_judge(round_, require_user().id):
         yield act_on(round_, "申报本人回避", endpoint="recusal.own")
     if can_change_panel and may("keep_rounds"):
         yield act_on(round_, "评委分组", endpoint="team.show")

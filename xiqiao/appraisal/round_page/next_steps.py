@@ -19,7 +19,7 @@ from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import first_five
 
@@ -131,7 +131,7 @@ def _reviewing_step(round_: Round) -> DueStep:
 def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -> DueStep:
     """Return the next step after the first signature, with the button for the person who may confirm it."""
     text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或镇领导核对"
-    if not may("confirm_results", round_) or sign_off.prepared_by_id == person_here().id:
+    if not may("confirm_results", round_) or sign_off.prepared_by_id == require_user().id:
         return DueStep(text)
     label = f"核对无误，进入“{stage_to_sign.label}”"
     button = act_on(round_, label, endpoint="signed_list.confirm", sign_off=sign_off.id, version=round_.version)
@@ -161,7 +161,7 @@ def _general_acts(round_: Round) -> Iterator[RoundAct]:
         yield act_on(round_, "恢复评定", endpoint="round.resume", version=round_.version)
     if round_.switches.applies and may("enter_stations"):
         yield act_on(round_, "申报站点", endpoint="station.enter")
-    if round_.switches.scores and own_judge(round_, person_here().id):
+    if round_.switches.scores and own_judge(round_, require_user().id):
         yield RoundAct("进入评分", url_for("day.show"))
     if may("read_stars", round_):
         yield act_on(round_, "查看公示", endpoint="publication.show")

@@ -25,7 +25,7 @@ from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.marks import MarkEntry, indicator_of
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.seats import stations_with_panel
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text, not_blank, text_field
@@ -80,7 +80,7 @@ def draw(round_id: int) -> Response:
     """Draw (提取) the system data again, as they are today."""
     round_ = round_for(round_id, "collect_marks")
     require("keep_rounds")
-    changed_count = draw_anew(round_, by=person_here(), at=now())
+    changed_count = draw_anew(round_, by=require_user(), at=now())
     flash_message(
         f"已重新提取，{changed_count} 项有变化，所有评委的评分表上都是新的数。"
         if changed_count
@@ -90,7 +90,7 @@ def draw(round_id: int) -> Response:
 
 
 def station_to_collect(station_id: int) -> Station:
-    person_here()  # signing in comes before a 404
+    require_user()  # signing in comes before a 404
     station = one_or_404(stations_with_panel(), station_id)
     require("collect_marks", station.round)
     return station
@@ -117,7 +117,7 @@ def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], 
         status,
         station=station,
         is_open=station.round.switches.scores,
-        collectors=other_collectors(station, person_here(), today()),
+        collectors=other_collectors(station, require_user(), today()),
         lines=lines,
     )
 
@@ -199,5 +199,5 @@ def correct(station_id: int, indicator_id: int) -> Response:
         item=item,
         is_open=is_open,
         card=card_of(item, form),
-        collectors=other_collectors(station, person_here(), today()),
+        collectors=other_collectors(station, require_user(), today()),
     )

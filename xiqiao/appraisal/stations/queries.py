@@ -7,7 +7,7 @@ from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from xiqiao.appraisal.models import Inapplicable, Judge, Round, Station, StationState
 from xiqiao.appraisal.stations.transitions import NEXT_IF_APPROVED
-from xiqiao.core.authority import Person, holds_any, may, person_here
+from xiqiao.core.authority import Person, holds_any, may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
 from xiqiao.organisation.models import Unit
@@ -41,7 +41,7 @@ def visible_stations(person: Person) -> Select[Station]:
 
 def visible_stations_in(round_: Round) -> Select[Station]:
     """Select the stations of the round that the signed-in person may see."""
-    return visible_stations(person_here()).where(Station.round_id == round_.id)
+    return visible_stations(require_user()).where(Station.round_id == round_.id)
 
 
 def stations_under_review(round_: Round) -> Select[Station]:
@@ -54,7 +54,7 @@ def own_stations(round_: Round) -> list[Station]:
 
     The list is empty for people who may read all results.
     """
-    if may("read_results", round_) or not person_here().reach(*LOCAL):
+    if may("read_results", round_) or not require_user().reach(*LOCAL):
         return []
     stations = db.session.scalars(visible_stations_in(round_)).unique()
     return [station for station in stations if station.is_qualified and may("read_derivation", station)]

@@ -18,7 +18,7 @@ from xiqiao.appraisal.stations.actions import LONGEST_OPINION, admit_places, ent
 from xiqiao.appraisal.stations.queries import places_to_enter, whole_stations
 from xiqiao.appraisal.stations.self_scores import headings_of, may_fill_in
 from xiqiao.appraisal.stations.transitions import allowed_moves, moves_from
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
@@ -49,7 +49,7 @@ class InapplicableForm(Form):
 
 def station_or_404(station_id: int) -> Station:
     """Return a station that this person may read, with all relations that its page shows."""
-    station = one_or_404(whole_stations(person_here()), station_id)
+    station = one_or_404(whole_stations(require_user()), station_id)
     require("read_station", station)
     return station
 

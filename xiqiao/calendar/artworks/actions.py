@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
-from xiqiao.core.authority import Person, may, person_here
+from xiqiao.core.authority import Person, may, require_user
 from xiqiao.core.db import NO_ID_REUSE, Model, db
 from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.display.formatting import day
@@ -48,7 +48,7 @@ def artworks_of(event: Event) -> Sequence[Artwork]:
     """
     if event.artworks_until is None:
         return ()
-    chosen_or_own = or_(Artwork.is_chosen, Artwork.account_id == person_here().id)
+    chosen_or_own = or_(Artwork.is_chosen, Artwork.account_id == require_user().id)
     is_shown = true() if may("keep_event", event) else chosen_or_own
     artworks = select(Artwork).where(Artwork.event_id == event.id, is_shown).options(joinedload(Artwork.file))
     return db.session.scalars(artworks.order_by(Artwork.is_chosen.desc(), Artwork.id)).all()

@@ -20,7 +20,7 @@ from xiqiao.calendar.bulk.models import ActKind
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import person_here
+from xiqiao.core.authority import require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import parse_day
 from xiqiao.core.db import db
@@ -58,7 +58,7 @@ class EventChoice(EventFilter):
 
 def plannable_events() -> Select[Event]:
     """Select the events that this person may plan."""
-    viewer = viewer_of(person_here())
+    viewer = viewer_of(require_user())
     return select(Event).where(viewer.may_see(), viewer.may_edit()).order_by(Event.day, Event.starts_at, Event.id)
 
 
@@ -134,7 +134,7 @@ def chosen_events(form: EventChoice) -> Select[Event]:
         line = CalendarQuery.read()
         day = form.day.data
         group = events_of_line(
-            line.criteria(viewer_of(person_here()), day, day),
+            line.criteria(viewer_of(require_user()), day, day),
             series_id=form.series.data,
             like=line.like.data,
             circle=line.circle.data,

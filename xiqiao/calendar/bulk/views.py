@@ -36,7 +36,7 @@ from xiqiao.calendar.planning.day_picker import Picker
 from xiqiao.calendar.planning.free_days import DaySearch, days_to_choose
 from xiqiao.calendar.settings import BULK_MOVE_CHOICE_LENGTH
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
@@ -134,7 +134,7 @@ def last_act() -> ActSummary | None:
 def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
-    rows = first_rows(visible_acts(person_here()).order_by(Act.id.desc()), form.number.data)
+    rows = first_rows(visible_acts(require_user()).order_by(Act.id.desc()), form.number.data)
     return render_page("calendar/bulk/acts.html", listing=rows, form=form)
 
 
@@ -171,7 +171,7 @@ def _day_picker(selection: Selection) -> Picker:
     search = DaySearch()
     return Picker(
         first=first,
-        days=days_to_choose(search, viewer_of(person_here()), first, first + BULK_MOVE_CHOICE_LENGTH),
+        days=days_to_choose(search, viewer_of(require_user()), first, first + BULK_MOVE_CHOICE_LENGTH),
         url="",  # this picker is never redrawn
         search=search,
     )

@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import OPEN_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer, viewer_of
-from xiqiao.core.authority import person_here
+from xiqiao.core.authority import require_user
 from xiqiao.core.clock import today
 from xiqiao.core.db import Reference, db
 from xiqiao.core.text.lists import grouped_rows
@@ -36,7 +36,7 @@ def clashes(event: Event, viewer: Viewer) -> list[tuple[Event, bool]]:
 def bookings_of(resource: Place | Lecturer) -> list[tuple[Event, bool]]:
     """Return events that use a place or lecturer from today on, and whether the signed-in person may read each."""
     return bookings(
-        viewer_of(person_here()),
+        viewer_of(require_user()),
         Event.last_day >= today(),
         place_id=resource.id if isinstance(resource, Place) else None,
         lecturer_id=resource.id if isinstance(resource, Lecturer) else None,

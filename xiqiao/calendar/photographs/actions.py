@@ -11,7 +11,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import Person, person_here
+from xiqiao.core.authority import Person, require_user
 from xiqiao.core.db import NO_ID_REUSE, Model, db
 from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.exceptions import RuleBroken
@@ -74,7 +74,7 @@ def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
     """
     is_below = EventUnit.unit_id.in_(ids_inside([unit.path]))
     is_held = Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below))
-    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(MOST_ON_UNIT_PAGE)).all()
+    return db.session.scalars(_latest(viewer_of(require_user()).may_see(), is_held).limit(MOST_ON_UNIT_PAGE)).all()
 
 
 def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:

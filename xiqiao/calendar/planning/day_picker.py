@@ -13,7 +13,7 @@ from xiqiao.calendar.models import Audience, Event, Part
 from xiqiao.calendar.planning.free_days import DayChoice, DaySearch, days_to_choose
 from xiqiao.calendar.settings import FREE_DAY_SEARCH_LENGTH, USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
@@ -55,7 +55,7 @@ class Picker:
     def next_free(self, day: date) -> date | None:
         """Return the first working day after this one without a clash; None if there is none soon."""
         choices = days_to_choose(
-            self.search, viewer_of(person_here()), since=day + ONE_DAY, until=day + FREE_DAY_SEARCH_LENGTH
+            self.search, viewer_of(require_user()), since=day + ONE_DAY, until=day + FREE_DAY_SEARCH_LENGTH
         )
         return next((choice.day for choice in choices if choice.is_free), None)
 
@@ -77,7 +77,7 @@ def picker_of(form: Any, *, unit: Unit | None = None, event: Event | None = None
     has_past_day = form.day.data is not None and form.day.data < monday
     since = first if has_past_day else max(first, monday)  # past weeks are only offered for a past day
     until = max(last_day_of(first.year, first.month), since + FREE_DAY_SEARCH_LENGTH)
-    days = days_to_choose(search, viewer_of(person_here()), since=since, until=until)
+    days = days_to_choose(search, viewer_of(require_user()), since=since, until=until)
     url = url_for("date.pick", event=event.id if event else None, unit=unit.id if unit else None)
     return Picker(first=first, days=days, url=url, search=search)
 

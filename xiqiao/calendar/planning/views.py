@@ -42,7 +42,7 @@ from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, st
 from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.replies.views import own_member
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
@@ -92,7 +92,7 @@ def event_page(event: Event, form: Form) -> Response:
         changes=changes_of(event.id),
         photographs=photographs_of(event),
         is_revocable=event.id in actions.revocable_ids([event], now()),
-        clashes=clashes(event, viewer_of(person_here())) if may("keep_event", event) else [],
+        clashes=clashes(event, viewer_of(require_user())) if may("keep_event", event) else [],
         guide=published_guide(event.day),
         planner=planner_of(event),
         now=now(),

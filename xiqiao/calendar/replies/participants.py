@@ -15,7 +15,7 @@ from xiqiao.calendar.models import Arrival, Audience, Event, Part, SignUpState, 
 from xiqiao.calendar.policy import concerned_paths
 from xiqiao.calendar.replies.papers import sign_in_paper
 from xiqiao.calendar.replies.sign_ups import sign_ups_of
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.members.facts import ENDED, ON_ROLL
@@ -61,7 +61,7 @@ def people_who_came(event: Event) -> list[Member]:
 def _units_on_own_lists(event: Event) -> Sequence[Unit]:
     if may("keep_event", event):
         return [event.unit]
-    return db.session.scalars(all_units().where(Unit.path.in_(concerned_paths(person_here(), event)))).all()
+    return db.session.scalars(all_units().where(Unit.path.in_(concerned_paths(require_user(), event)))).all()
 
 
 def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:

@@ -27,7 +27,7 @@ from xiqiao.calendar.replies.participants import (
     people_on_own_lists,
     people_who_came,
 )
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -59,7 +59,7 @@ class NamesForm(Form):
 
 def own_member() -> Member:
     """Return the member of this account. Raises RuleBroken if it has none."""
-    member_id = person_here().member_id
+    member_id = require_user().member_id
     if member_id is None:
         raise RuleBroken("您的账号没有和党员对上，请联系系统管理员。")
     return db.session.get_one(Member, member_id)

@@ -7,7 +7,7 @@ from itertools import pairwise
 from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
-from xiqiao.core.authority import person_here
+from xiqiao.core.authority import require_user
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
@@ -32,7 +32,7 @@ def _task_lines(handover: Handover) -> Iterator[tuple[str, str]]:
 
 def _tasks_handed_on(handover: Handover) -> list[Task]:
     """Return the tasks that go or went to the successor, as far as the signed-in person may read them."""
-    tasks = visible_tasks(person_here()).options(*TASK_ORIGIN)
+    tasks = visible_tasks(require_user()).options(*TASK_ORIGIN)
     if handover.done_at:
         candidates = tasks.where(Task.owners_before.is_not(None), Task.created_at <= handover.done_at)
         return [task for task in db.session.scalars(candidates).unique() if _has_gone_to_successor(task, handover)]

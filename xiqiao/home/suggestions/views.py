@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import HiddenField
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.fields import text_field
 from xiqiao.core.filters import PageNumber
@@ -67,7 +67,7 @@ def new() -> Response:
 @bp.post("/<int:suggestion_id>/answer")
 def answer(suggestion_id: int) -> Response:
     """Show a suggestion (GET), or take the office's answer (POST). A refused answer comes back on the same page."""
-    suggestion = one_or_404(visible_suggestions(person_here()), suggestion_id)
+    suggestion = one_or_404(visible_suggestions(require_user()), suggestion_id)
     require("answer_suggestion" if request.method == "POST" else "read_suggestion", suggestion)
     form = SuggestionAnswerForm.drawn(suggestion)
     if form.validate_and_run(

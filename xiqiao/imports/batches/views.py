@@ -8,7 +8,7 @@ from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 from wtforms import SelectField
 
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, YearField, choices, not_blank
 from xiqiao.core.filters import QueryForm, page_number
@@ -127,7 +127,7 @@ def _receive(form: UploadForm, importer: Importer) -> Batch:
 
 
 def batch_or_404(batch_id: int) -> Batch:
-    batch = one_or_404(visible_batches(person_here()), batch_id)
+    batch = one_or_404(visible_batches(require_user()), batch_id)
     require("open_imports")
     return batch
 

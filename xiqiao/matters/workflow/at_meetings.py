@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from sqlalchemy import bindparam
 from sqlalchemy.orm import selectinload
 
-from xiqiao.core.authority import Person, person_here
+from xiqiao.core.authority import Person, require_user
 from xiqiao.core.db import db
 from xiqiao.core.http.features import is_on
 from xiqiao.core.storage.statements import Rows, built_once
@@ -34,7 +34,7 @@ def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
     """Return the matters that a meeting votes on, limited to those that the signed-in person may read."""
     if not is_on("matters"):
         return []
-    steps = db.session.execute(_steps_at_meeting(person_here()), {"meeting": meeting.id})
+    steps = db.session.execute(_steps_at_meeting(require_user()), {"meeting": meeting.id})
     recorded_subjects = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
     matters = []
     for matter, step in steps:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_partial, swap_into, wants_part
@@ -87,7 +87,7 @@ def photographs_part(
 @bp.get("/photographs/<digest>")
 def read_photograph(digest: str) -> Response:
     """Send a photograph of a record to people who may read its files."""
-    meetings = records_with_file(person_here(), digest) or abort(404)
+    meetings = records_with_file(require_user(), digest) or abort(404)
     # Several records may have the same picture. One readable record is enough; else the first gives the refusal.
     meeting = next((meeting for meeting in meetings if may("read_meeting_files", meeting)), meetings[0])
     require("read_meeting_files", meeting)

@@ -16,7 +16,7 @@ from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, Kind
-from xiqiao.core.authority import Person, may, person_here
+from xiqiao.core.authority import Person, may, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -143,5 +143,5 @@ def doubtful_record(event: Event) -> Meeting | None:
 
 def readable_record(event: Event) -> Meeting | None:
     """Return the record of this event, if the person may read one."""
-    records = without_void(visible_meetings(person_here())).join(Sitting, Meeting.sitting_id == Sitting.id)
+    records = without_void(visible_meetings(require_user())).join(Sitting, Meeting.sitting_id == Sitting.id)
     return db.session.scalar(records.where(Sitting.event_id == event.id).limit(1))

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 from wtforms import BooleanField
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import QueryForm, page_number
@@ -29,7 +29,7 @@ bp = Blueprint("external_platform", __name__, url_prefix="/duties/platform")
 def index() -> Response:
     require("record_meetings")
     form = ListQuery.read()
-    records = finalised_records(person_here(), is_ticked=form.ticked.data)
+    records = finalised_records(require_user(), is_ticked=form.ticked.data)
     listing = first_rows(records, form.number.data)
     count = count_all(records, listing, form.number.data)
     return render_page("meetings/external/platform.html", form=form, listing=listing, count=count)
@@ -41,7 +41,7 @@ def tick() -> Response:
     require("record_meetings")
     is_undo = request.form.get("act") == "undo"
     # `ticked_rows` means the boxes chosen in the form, `is_ticked` the stored 已录上级平台.
-    records = ticked_rows(finalised_records(person_here(), is_ticked=is_undo), Meeting.id, MOST_ON_PLATFORM)
+    records = ticked_rows(finalised_records(require_user(), is_ticked=is_undo), Meeting.id, MOST_ON_PLATFORM)
     if not records:
         raise RuleBroken("没有勾选会议记录。")
     for meeting in records:

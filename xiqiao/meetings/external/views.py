@@ -11,7 +11,7 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.calendar.planning.unit_choice import unit_from_query
 from xiqiao.calendar.themes.queries import default_title, kinds
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
@@ -101,7 +101,7 @@ def _choose_unit() -> Response:
     """Let the person choose a unit, or redirect to their only one. A form that is sent without a unit is refused."""
     if request.method == "POST":
         raise RuleBroken("请先选择单位。")
-    units = units_to_record_for(person_here())
+    units = units_to_record_for(require_user())
     if len(units) == 1:
         return redirect_to("external_brief.new", unit=units[0].id)
     uses_history = True  # the link goes back in the browser where it can

@@ -6,7 +6,7 @@ from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.calendar.days.working_days import Days, working_days_between
-from xiqiao.core.authority import Person, holds_any, may, person_here
+from xiqiao.core.authority import Person, holds_any, may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
@@ -86,5 +86,5 @@ def outcome_text(task: Task, meeting: Meeting) -> str:
 
 def is_withheld(task: Task) -> bool:
     """Return whether the task came from criticism that this person may not read. Owners may read their own tasks."""
-    may_read = task.is_owned_by(person_here().member_id) or may("read_criticism", task.meeting)
+    may_read = task.is_owned_by(require_user().member_id) or may("read_criticism", task.meeting)
     return is_from_criticism(task) and not may_read

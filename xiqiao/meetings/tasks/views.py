@@ -11,7 +11,7 @@ from wtforms.validators import Optional
 
 from xiqiao.audit.record import record_access
 from xiqiao.calendar.days.holidays import known_days
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
@@ -125,7 +125,7 @@ bp.add_app_template_filter(is_withheld)
 
 def visible_task(task_id: int, rule: str = "read_task") -> Task:
     """Return the task if the current person sees it and passes this authority rule; else abort."""
-    task = one_or_404(visible_tasks(person_here()).options(*WHOLE_TASK), task_id)
+    task = one_or_404(visible_tasks(require_user()).options(*WHOLE_TASK), task_id)
     require(rule, task)
     return task
 

@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may, require_user
 from xiqiao.meetings.attendance.models import unmarked
 from xiqiao.meetings.attendance.rolls import pending_roll_changes
 from xiqiao.meetings.models import Meeting
@@ -24,7 +24,7 @@ class Workflow:
         may_keep = bool(may("keep_meeting", meeting))
         may_confirm = bool(may("confirm_meeting", meeting))
         self.late_entry_text = late_entry_text(meeting)
-        self.is_chair = is_chair_of(person_here(), meeting)
+        self.is_chair = is_chair_of(require_user(), meeting)
         self.shows_checks = meeting.is_open and (may_keep or may_confirm)
         #: Changes that 重新核对名册 would make, such as 加入何大；去掉李二.
         self.roll_changes = ""

@@ -11,7 +11,7 @@ from wtforms import BooleanField, IntegerField, RadioField, SelectField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.audit.record import audit_log
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import LARGEST_ID, db
@@ -123,7 +123,7 @@ def index() -> Response:
 
 def member_for(rule: str, member_id: int) -> Member:
     """Return a member. Abort with 404 if the user may not see the member, and with 403 if the rule refuses."""
-    member = one_or_404(visible_members(person_here()), member_id)
+    member = one_or_404(visible_members(require_user()), member_id)
     require(rule, member)
     return member
 

@@ -7,7 +7,7 @@ from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from wtforms import BooleanField, SelectField
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, field_of, text_field
 from xiqiao.core.filters import QueryForm, page_number
@@ -175,7 +175,7 @@ def plan(member_id: int) -> Response:
 
 
 def visit_or_404(visit_id: int) -> Visit:
-    visit = one_or_404(visible_visits(person_here()), visit_id)
+    visit = one_or_404(visible_visits(require_user()), visit_id)
     require("keep_visit", visit.member)
     return visit
 
