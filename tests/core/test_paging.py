@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.paging import count_all, first_rows, slice_of, ticked_rows
+from xiqiao.core.paging import count_all, paginate, slice_of, ticked_rows
 
 FOUR = select(Account.id).where(Account.id <= 4).order_by(Account.id)
 
@@ -17,7 +17,7 @@ def test_a_full_last_page_has_none_after_it(context):
         (2, 2, [3, 4], False, 4),
         (1, 4, [1, 2, 3, 4], False, None),
     ]:
-        page = first_rows(FOUR, number, size)
+        page = paginate(FOUR, number, size)
         assert page == slice_of([1, 2, 3, 4], number, size)
         assert (page.rows, page.has_more, count_all(FOUR, page, number)) == (rows, has_more, total)
 

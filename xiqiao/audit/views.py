@@ -14,7 +14,7 @@ from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 
 
 class LogFilter(QueryForm):
@@ -44,5 +44,5 @@ def index() -> Response:
     conditions = filter_conditions(
         actor=form.actor.data, act=form.act.data, subject=form.thing.data, since=form.since.data, until=form.until.data
     )
-    entries = first_rows(newest_entries(*conditions, before_number=form.before.data))
+    entries = paginate(newest_entries(*conditions, before_number=form.before.data))
     return render_page("audit/index.html", form=form, entries=entries, head=head(), redaction_text=redaction_text())

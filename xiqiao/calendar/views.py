@@ -26,7 +26,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.pages import redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.rulebook.definitions import YEARS
 
 DAYS_IN_LIST = 60
@@ -173,5 +173,5 @@ def gathered(year: int, month: int, day: int) -> Response:
     group = events_of_line(
         form.criteria(viewer, on, on), series_id=form.series.data, like=form.like.data, circle=form.circle.data
     )
-    events = first_rows(group, form.number.data)
+    events = paginate(group, form.number.data)
     return render_page("calendar/gathered.html", on=on, listing=events, **_common_context(form, viewer, on))

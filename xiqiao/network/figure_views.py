@@ -10,7 +10,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import LONG_PAGE, first_rows
+from xiqiao.core.paging import LONG_PAGE, paginate
 from xiqiao.meetings.unit_choice import unit_for
 from xiqiao.members.models import Sex, Standing
 from xiqiao.members.party_age import party_age
@@ -83,7 +83,7 @@ def people(unit_id: int) -> Response:
     form = FigureQuery.read()
     on = form.on.data or today()
     state = state_on(unit, on) or abort(404)
-    members = first_rows(Census(state, on).select_members(form.values), form.number.data, LONG_PAGE)
+    members = paginate(Census(state, on).select_members(form.values), form.number.data, LONG_PAGE)
     return render_page(
         "network/figure_people.html",
         unit=unit,

@@ -20,7 +20,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import LONG_PAGE, first_rows
+from xiqiao.core.paging import LONG_PAGE, paginate
 from xiqiao.matters.own_units import find_home
 from xiqiao.members.models import Visit
 from xiqiao.members.register.typed_names import members_named, names_of
@@ -145,7 +145,7 @@ def show(unit_id: int) -> Response:
     require("read_network")
     unit = one_or_404(villages(), unit_id)
     form = PageNumber.read()
-    visits = first_rows(visible_notes_at(unit, current_user), form.number.data)
+    visits = paginate(visible_notes_at(unit, current_user), form.number.data)
     all_series = arrangements(unit)  # a team that is replaced tomorrow may still visit today
     return render_page(
         "outreach/show.html",
@@ -261,7 +261,7 @@ def theme() -> Response:
     form = CampaignQuery.read()
     events = db.session.scalars(published_campaigns()).all()
     campaign = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
-    visits = first_rows(notes_of_campaign(campaign), form.number.data, LONG_PAGE)
+    visits = paginate(notes_of_campaign(campaign), form.number.data, LONG_PAGE)
     return render_page(
         "outreach/theme.html",
         campaign=campaign,

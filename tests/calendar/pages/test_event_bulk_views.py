@@ -83,7 +83,7 @@ def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor,
 
 def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corrected(visitor, monkeypatch):
     """A typhoon, and 12.24晚 for the day: not all that is to come may be called off."""
-    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 2))
+    monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 2))
     feng, path = visitor("feng"), "/calendar/manage?until=12.24晚"
     page = feng.open(path)
     assert "until=12.24%E6%99%9A" in page, "also on the next page"
@@ -136,7 +136,7 @@ def test_events_of_others_cannot_be_ticked(visitor):
 
 def test_all_pages_of_a_list_are_moved_at_once(visitor, repeat, monkeypatch):
     """A typhoon: every branch's party day of one day, and no other day's. What is cancelled keeps none from moving."""
-    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 1))
+    monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 1))
     to, rhythm = SOON + 4 * ONE_DAY, RepeatRule(Repeat.MONTHLY_DAY, day=SOON.day)
     cancelled = events_of(
         repeat("樵东村", units=["东一"], title="取消项", window_days=3, since=SOON, rhythm=rhythm, shift=Shift.KEEP)

@@ -21,7 +21,7 @@ def test_an_empty_or_endless_note_is_refused(visitor):
 def test_only_the_author_and_the_office_see_it(visitor, monkeypatch):
     for login, authors in (("zhou", ["何炳坤", "冯月好"]), ("hebo", ["何炳坤"]), ("feng", ["冯月好"])):
         assert re.findall(r"(\w+)，\d+年", visitor(login).open("/suggestions").words) == authors
-    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 1))
+    monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 1))
     assert "冯月好" in visitor("zhou").open("/suggestions?number=2")
     assert "字再大一点就好了" not in visitor("ashen").open("/log"), "the log repeats what was said in confidence"
 

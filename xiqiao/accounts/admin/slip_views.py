@@ -22,7 +22,7 @@ from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows, ticked_rows
+from xiqiao.core.paging import paginate, ticked_rows
 from xiqiao.members.register.queries import listed_members
 
 #: Most slips that are printed at once.
@@ -38,7 +38,7 @@ def print_slips() -> Response:
     require("list_accounts")
     if request.form.get("act") == "grant":  # the list of accounts has one form for both of its buttons
         return redirect_to("grants.give", accounts=[account.id for account in ticked_accounts()])
-    waiting = first_rows(waiting_accounts(current_user, ticked_ids("unit")), size=MOST_SLIPS)
+    waiting = paginate(waiting_accounts(current_user, ticked_ids("unit")), size=MOST_SLIPS)
     accounts = ticked_accounts() or waiting.rows
     if not accounts:
         raise RuleBroken("没有勾选账号，请先勾选要打印激活条的账号。")

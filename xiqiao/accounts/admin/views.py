@@ -27,7 +27,7 @@ from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ReasonForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import count_all, first_rows
+from xiqiao.core.paging import count_all, paginate
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import Member
 from xiqiao.members.register.fact_queries import standing_text
@@ -121,7 +121,7 @@ def index() -> Response:
     require("list_accounts")
     form = AccountFilter.read()
     accounts = filtered_accounts(current_user, search_text=form.words.data, state=form.state.data)
-    listed_accounts = first_rows(accounts, form.number.data)
+    listed_accounts = paginate(accounts, form.number.data)
     total = count_all(accounts, listed_accounts, form.number.data)
     return render_page("accounts/admin/index.html", accounts=listed_accounts, form=form, total=total)
 

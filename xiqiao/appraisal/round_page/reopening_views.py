@@ -16,7 +16,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import form_view, reason_form
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.store import send
 
 # The endpoints keep the name of the address /progress.
@@ -35,7 +35,7 @@ def show(round_id: int) -> Response:
     return render_page(
         "appraisal/round_page/progress.html",
         round_=round_,
-        sheets=first_rows(handed_in_sheets(round_), form.number.data),
+        sheets=paginate(handed_in_sheets(round_), form.number.data),
         form=form,
         may_lead=may("lead_panel", round_) and (round_.switches.scores or round_.switches.corrects),
         may_read_marks=may("read_results", round_),

@@ -22,7 +22,7 @@ from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_f
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.imports.exports.workbooks import Sheet, write_workbook
@@ -163,5 +163,5 @@ def show_history() -> Response:
     form = YearFilter.read()
     if years and form.year.data not in years:
         form.year.data = years[0]
-    rows = first_rows(past_stars_in(form.year.data), form.number.data)
+    rows = paginate(past_stars_in(form.year.data), form.number.data)
     return render_page("appraisal/stars/history.html", form=form, past_stars=rows, years=years)

@@ -24,7 +24,7 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
 
@@ -53,7 +53,7 @@ bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_art
 @bp.get("/artworks")
 def index() -> Response:
     require("read_calendar")
-    events = first_rows(collecting_events(viewer_of(current_user))).rows  # one page is enough: there are a few a year
+    events = paginate(collecting_events(viewer_of(current_user))).rows  # one page is enough: there are a few a year
     return render_page("calendar/artworks/artworks.html", events=events, today=today())
 
 

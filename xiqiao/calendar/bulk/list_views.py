@@ -37,7 +37,7 @@ from xiqiao.core.fields import not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 
 #: Kind of act for each value of the button `act`.
 ACTS_BY_BUTTON = {
@@ -70,7 +70,7 @@ def index() -> Response:
     has_row_per_day = bool(form.until.data or form.series.data)
     has_row_per_unit = bool(form.until.data and form.series.data)
     rows = events if has_row_per_unit else first_of_series(events, each_day=has_row_per_day)
-    listing = first_rows(rows.options(*WHOLE_EVENTS), form.number.data)
+    listing = paginate(rows.options(*WHOLE_EVENTS), form.number.data)
     counts = {} if has_row_per_unit else counts_by_day(events, listing.rows)
     # `counts` maps (series id, state) to the number of events on each day. A single event is not in it.
     unit_counts = {event.id: counts.get((event.series_id, event.state), {}).get(event.day, 1) for event in listing.rows}

@@ -45,7 +45,7 @@ from xiqiao.core.fields import ChosenField, choices, field_of, not_blank, text_f
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import redirect_to, render_page, render_partial
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.resources.queries import places
 
 #: Usual reasons; the first is chosen.
@@ -134,7 +134,7 @@ def last_act() -> ActSummary | None:
 def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
-    rows = first_rows(visible_acts(require_user()).order_by(Act.id.desc()), form.number.data)
+    rows = paginate(visible_acts(require_user()).order_by(Act.id.desc()), form.number.data)
     return render_page("calendar/bulk/acts.html", listing=rows, form=form)
 
 

@@ -41,7 +41,7 @@ from xiqiao.core.fields import ClockField, choices, field_of, not_blank, text_fi
 from xiqiao.core.forms import reason_form
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.core.roles import OFFICE
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Lecturer
@@ -96,7 +96,7 @@ def index() -> Response:
     """List events that have a lecturer or look for one, from a day on."""
     require("read_calendar")
     form = EventFilter.read()
-    rows = first_rows(lectures_from(form.day.data or today(), viewer_of(current_user)), form.number.data)
+    rows = paginate(lectures_from(form.day.data or today(), viewer_of(current_user)), form.number.data)
     return render_page("calendar/lectures/lectures.html", form=form, listing=rows, now=now())
 
 

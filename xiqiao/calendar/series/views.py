@@ -19,7 +19,7 @@ from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
 
@@ -36,7 +36,7 @@ bp = Blueprint("series", __name__, url_prefix="/calendar/series")
 def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
-    rows = first_rows(series_inside(viewer_of(current_user).kept_paths), form.number.data)
+    rows = paginate(series_inside(viewer_of(current_user).kept_paths), form.number.data)
     return render_page("calendar/series/series_index.html", listing=rows, form=form, today=today())
 
 

@@ -11,7 +11,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, local_path, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.home.suggestions.actions import make_suggestion, visible_suggestions
 
 
@@ -38,7 +38,7 @@ bp = Blueprint("suggestions", __name__, url_prefix="/suggestions")
 def index() -> Response:
     require("make_suggestion")
     form = PageNumber.read()
-    suggestions = first_rows(visible_suggestions(current_user), form.number.data)
+    suggestions = paginate(visible_suggestions(current_user), form.number.data)
     return render_page("home/suggestions/suggestions.html", form=form, suggestions=suggestions)
 
 

@@ -60,10 +60,10 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
     header_row = max((heading.row for heading, _ in fields.values()), default=0)
     rows_to_header = sum(number <= header_row for number, _, _ in sheet.rows)
     row_count = rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN
-    first_rows = sheet.rows[:row_count]
-    width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in first_rows))
+    paginate = sheet.rows[:row_count]
+    width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in paginate))
     rows = []
-    for number, _, cells in first_rows:
+    for number, _, cells in paginate:
         texts = [shown_text(cell)[:CHARACTERS_SHOWN] for cell in cells[:width]]
         texts += [""] * (width - len(texts))
         rows.append(SheetRow(number, is_header=number == header_row, cells=texts))

@@ -16,7 +16,7 @@ from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page, render_partial
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
 from xiqiao.imports.batches.next_steps import first_steps, next_steps
@@ -208,7 +208,7 @@ def progress(batch_id: int) -> Response:
 def _group_page(batch: Batch, query: PreviewFilter) -> Response:
     """Show all rows of one group."""
     key = query.action.data
-    rows_page = first_rows(rows_in(batch, key), query.number.data)
+    rows_page = paginate(rows_in(batch, key), query.number.data)
     labels, lines = lines_of(rows_page.rows)
     title, _ = GROUPS[key]
     return render_page(

@@ -9,7 +9,7 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.matters import queries
 from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.handling.receipts import reports_with_news
@@ -36,7 +36,7 @@ def index() -> Response:
     this_month = today().replace(day=1)
     if may_read:
         try:
-            matters = first_rows(filtered_matters(form, current_user).options(*queries.ROW), form.number.data)
+            matters = paginate(filtered_matters(form, current_user).options(*queries.ROW), form.number.data)
         except RuleBroken as error:  # too many words to search for
             form.words.errors = [error.sentence]
             status = 422
@@ -51,7 +51,7 @@ def index() -> Response:
         ids_with_complaint=queries.ids_with_complaint(matters.rows) if matters else (),
         own_reports=own_reports,
         reports_with_news=reports_with_news(current_user) if own_reports else [],
-        decisions=first_rows(queries.public_decisions(branch)).rows,
+        decisions=paginate(queries.public_decisions(branch)).rows,
         projects=[] if may_read else public_projects(branch),
         staff_unit=staff_units[0] if staff_units else None,
         months=[this_month, eve(this_month)] if staff_units else [],  # a day of this month and of the last

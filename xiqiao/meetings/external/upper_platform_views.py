@@ -9,7 +9,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import count_all, first_rows, ticked_rows
+from xiqiao.core.paging import count_all, paginate, ticked_rows
 from xiqiao.meetings.external.upper_platform import finalised_records, set_platform_tick
 from xiqiao.meetings.models import Meeting
 
@@ -30,7 +30,7 @@ def index() -> Response:
     require("record_meetings")
     form = ListQuery.read()
     records = finalised_records(require_user(), is_ticked=form.ticked.data)
-    listing = first_rows(records, form.number.data)
+    listing = paginate(records, form.number.data)
     count = count_all(records, listing, form.number.data)
     return render_page("meetings/external/platform.html", form=form, listing=listing, count=count)
 

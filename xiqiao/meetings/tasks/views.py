@@ -22,7 +22,7 @@ from xiqiao.core.http.features import is_on
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial, swap_into
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.meetings.duties.export import MOST_ROWS, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.policy import is_from_criticism
@@ -134,7 +134,7 @@ def visible_task(task_id: int, rule: str = "read_task") -> Task:
 def index() -> Response:
     require("list_tasks")
     form = TaskFilter.read()
-    listing = first_rows(form.tasks(), form.number.data)
+    listing = paginate(form.tasks(), form.number.data)
     calendar = known_days()
     days_late_by_task = {task.id: working_days_late(task, today(), calendar) for task in listing.rows}
     return render_page(

@@ -10,7 +10,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.members.facts import FactKind, decided_on, is_in_force, is_pending, valid_facts
 from xiqiao.members.models import COMMITTEE, Fact, Member, Post, PostKind
@@ -58,10 +58,10 @@ def people_to_offer(unit: Unit, typed_name: str, *, chosen_id: int | None, limit
     If there are more than `limit`, only the chosen member and those who match `typed_name` are returned.
     """
     eligible = eligible_members(unit)
-    first_page = first_rows(eligible, size=limit)
+    first_page = paginate(eligible, size=limit)
     if not first_page.has_more:
         return first_page.rows, False
-    matches = first_rows(eligible.where(matches_name(typed_name)), size=limit).rows if typed_name else []
+    matches = paginate(eligible.where(matches_name(typed_name)), size=limit).rows if typed_name else []
     chosen = db.session.scalars(eligible.where(Member.id == min(chosen_id or 0, LARGEST_ID)))
     return [*chosen, *matches], True
 

@@ -14,7 +14,7 @@ from xiqiao.core.fields import DayField, choices, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
+from xiqiao.core.paging import LONG_PAGE, paginate, slice_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.members.models import Member
 from xiqiao.members.party_age import fifty_years_in, how_counted, joining_warnings, period_of
@@ -112,7 +112,7 @@ def fifty() -> Response:
     form = FiftyFilter.read()
     year = form.year.data = form.year.data or today().year
     candidates = medal_candidates(apply_unit_filter(form), year, with_earlier=bool(form.with_earlier.data))
-    members = first_rows(candidates, form.number.data, LONG_PAGE)
+    members = paginate(candidates, form.number.data, LONG_PAGE)
     return render_page(
         "members/roster/fifty_years.html",
         form=form,
@@ -130,7 +130,7 @@ def birthdays() -> Response:
     require("list_members")
     form = BirthdayFilter.read()
     month = form.month.data = form.month.data or today().month
-    members = first_rows(party_birthdays(apply_unit_filter(form), month), form.number.data, LONG_PAGE)
+    members = paginate(party_birthdays(apply_unit_filter(form), month), form.number.data, LONG_PAGE)
     return render_page(
         "members/roster/party_birthdays.html", form=form, month=month, year=today().year, listing=members
     )

@@ -21,7 +21,7 @@ from xiqiao.core.filters import page_number
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.core.roles import BRANCH
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.facts import FactKind, valid_facts
@@ -115,7 +115,7 @@ def index() -> Response:
     return render_page(
         "members/roster/index.html",
         form=form,
-        members=first_rows(matches, form.number.data),
+        members=paginate(matches, form.number.data),
         unit=unit,
         enrols_at=enrols_at,
     )

@@ -15,7 +15,7 @@ from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
+from xiqiao.core.paging import LONG_PAGE, paginate, ticked_rows
 from xiqiao.members.forms import FormAboutPeople
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.party_age import party_age
@@ -108,7 +108,7 @@ def elders() -> Response:
     ):
         flash_message(f"已安排走访 {plan_form.action_result} 人。")
         return redirect_to("visit.index")
-    elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
+    elderly = paginate(members, elder_filter.number.data, LONG_PAGE)
     return render_page(
         "members/visits/to_visit.html",
         plan_form.status,
@@ -150,7 +150,7 @@ def index() -> Response:
         visit_filter=visit_filter,
         form=form,
         ticked=ticked_ids(),
-        visits=first_rows(visits, visit_filter.number.data),
+        visits=paginate(visits, visit_filter.number.data),
         today=today(),
     )
 

@@ -14,7 +14,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.models import File
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload
@@ -54,7 +54,7 @@ bp = Blueprint("display", __name__)
 def brands() -> Response:
     require("read_network")
     form = DisplayFilter.read()
-    units = first_rows(brand_cards(only_id=form.card.data), form.number.data)
+    units = paginate(brand_cards(only_id=form.card.data), form.number.data)
     return render_page(
         "network/cards/brands.html", form=form, units=units, without_brand=units_without_brand(current_user)
     )
@@ -100,7 +100,7 @@ def brand_photograph(unit_id: int) -> Response:
 def pledges() -> Response:
     require("read_network")
     form = DisplayFilter.read()
-    members = first_rows(pledge_cards(only_id=form.card.data, unit_words=form.unit.data), form.number.data)
+    members = paginate(pledge_cards(only_id=form.card.data, unit_words=form.unit.data), form.number.data)
     return render_page("network/cards/pledges.html", form=form, members=members, posts=posts_of(members.rows, today()))
 
 

@@ -13,7 +13,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, LinesField, TicksField, choices, field_of, label_of, phone_field
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_choice import offer_units
@@ -93,7 +93,7 @@ def index() -> Response:
     return render_page(
         "resources/lecturers/lecturers.html",
         form=form,
-        lecturers_page=first_rows(query, form.number.data),
+        lecturers_page=paginate(query, form.number.data),
         today=today(),
     )
 

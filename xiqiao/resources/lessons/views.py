@@ -11,7 +11,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
 from xiqiao.resources.lessons.actions import remove_lesson, save_lesson, web_address
@@ -42,7 +42,7 @@ def index() -> Response:
     return render_page(
         "resources/lessons/lessons.html",
         form=form,
-        lessons_page=first_rows(all_lessons(form.words.data), form.number.data),
+        lessons_page=paginate(all_lessons(form.words.data), form.number.data),
     )
 
 

@@ -12,7 +12,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum, phone_field
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_choice import offer_units
@@ -80,7 +80,7 @@ def index() -> Response:
         all_places(form.kind.data), Place, words=form.words.data, state=form.state.data, unit_id=form.village.data
     )
     return render_page(
-        "resources/places/places.html", form=form, places_page=first_rows(query, form.number.data), today=today()
+        "resources/places/places.html", form=form, places_page=paginate(query, form.number.data), today=today()
     )
 
 

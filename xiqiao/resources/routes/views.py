@@ -16,7 +16,7 @@ from xiqiao.core.http.ids import code_for, id_in, is_proved
 from xiqiao.core.http.outward import outward_url
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import redirect_to, render_page
-from xiqiao.core.paging import first_rows
+from xiqiao.core.paging import paginate
 from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.routes.actions import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop, rounded_metres
@@ -103,7 +103,7 @@ def index() -> Response:
     form = RouteFilter.read()
     query = filter_resources(all_routes(form.theme.data), Route, words=form.words.data, state=form.state.data)
     return render_page(
-        "resources/routes/routes.html", form=form, routes_page=first_rows(query, form.number.data), today=today()
+        "resources/routes/routes.html", form=form, routes_page=paginate(query, form.number.data), today=today()
     )
 
 
