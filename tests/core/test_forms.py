@@ -13,7 +13,7 @@ from tests.cast import account
 from tests.conventions.sources import subclasses_of
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken, refusals, refuse, refuse_all, required_text
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
     ClockField,
     TicksField,
@@ -115,9 +115,9 @@ def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
     record = SimpleNamespace(title="同", count=None, at=870, is_open=True, ways=[*PlaceAccess][:2], version=4)
     with app.test_request_context(method="POST", data={"title": "同", "count": "2", "at": "9点", "version": "3"}):
         form = Edited()
-        form.show_conflict(Outdated(), None)
-        assert (form.form_errors, form.status, form.version.data) == ([Outdated().sentence], 422, 3)
-        form.show_conflict(Outdated(), record)
+        form.show_conflict(VersionConflict(), None)
+        assert (form.form_errors, form.status, form.version.data) == ([VersionConflict().sentence], 422, 3)
+        form.show_conflict(VersionConflict(), record)
     assert ["|".join(conflict) for conflict in form.conflicts] == [
         "人数|2||count",
         "时间|09:00|14:30|at",
@@ -131,7 +131,7 @@ def test_a_form_without_a_version_says_that_its_action_came_too_late(app):
     with app.test_request_context(method="POST", data={"reason": "因故"}):
         form = reason_form()
         assert not form.validate_and_run(lambda: account("feng").check_version(0))
-        assert form.form_errors == [Outdated().sentence]
+        assert form.form_errors == [VersionConflict().sentence]
 
 
 def test_a_page_with_one_form_says_what_was_done_and_leads_on_or_back(app):

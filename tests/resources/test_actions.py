@@ -11,7 +11,7 @@ from tests.log import log_entries
 from tests.matters.telling import refusal
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.members.models import Standing
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.mergers import end_unit
@@ -82,7 +82,7 @@ def test_a_place_is_closed_between_its_first_day_and_a_year_from_now(context):
         assert "已经停用" in refusal(shut, hall)
         assert "启用日期晚于停用日期。" in refusal(change, hall, opened_on=soon(days + 1))
         change(hall, opened_on=soon(5))
-        with pytest.raises(Outdated):
+        with pytest.raises(VersionConflict):
             reopen(hall, drawn_from=1, by=None)
         opened_again(hall)
     assert "没有停用" in refusal(opened_again, hall)

@@ -13,7 +13,7 @@ from tests.forked import forked
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.home.suggestions.actions import Suggestion
 
 WRITERS = 8
@@ -73,7 +73,7 @@ def edit_with_version(app, times, go):
                 suggestion.give_answer("好的", drawn_from=drawn_from, by=account("lin"), at=now())
                 db.session.commit()
                 outcomes["saved"] += 1
-            except Outdated:
+            except VersionConflict:
                 db.session.rollback()
                 outcomes["outdated"] += 1
     return outcomes

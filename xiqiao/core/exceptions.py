@@ -21,7 +21,7 @@ class SeveralBroken(RuleBroken):
         self.broken = broken
 
 
-class Outdated(RuleBroken):
+class VersionConflict(RuleBroken):
     """Error for a form whose record was changed by somebody else after the form was drawn."""
 
     def __init__(self) -> None:

@@ -14,7 +14,7 @@ from wtforms.validators import DataRequired, Optional
 from wtforms.widgets import HiddenInput
 
 from xiqiao.core.db import Versioned, db
-from xiqiao.core.exceptions import Outdated, RuleBroken, SeveralBroken
+from xiqiao.core.exceptions import RuleBroken, SeveralBroken, VersionConflict
 from xiqiao.core.fields import (
     ClockField,
     DecimalNumberField,
@@ -137,7 +137,7 @@ class Form(FlaskForm):
         try:
             with db.session.begin_nested():
                 self.action_result = action()
-        except Outdated as error:
+        except VersionConflict as error:
             self.show_conflict(error, record)
             return False
         except RuleBroken as error:
@@ -150,7 +150,7 @@ class Form(FlaskForm):
 
     accepts = validate_and_run  # its name in earlier releases
 
-    def show_conflict(self, error: Outdated, record: Any) -> None:
+    def show_conflict(self, error: VersionConflict, record: Any) -> None:
         """Show the error; `EditForm` shows both versions too."""
         self.refuse(error)
 
@@ -184,7 +184,7 @@ class EditForm(Form):
         """Return the form, filled from the record, or after a POST from the request alone."""
         return cls(**options) if request.method == "POST" else cls(obj=record, **options)
 
-    def show_conflict(self, error: Outdated, record: Any) -> None:
+    def show_conflict(self, error: VersionConflict, record: Any) -> None:
         """Show both versions of each differing field after a stale save. The form keeps the person's own text.
 
         It takes the stored version, so that saving again overwrites what the person has now seen. Without a

@@ -154,7 +154,10 @@ def _refuse_taken(*, name: str, short_name: str, parent_id: int | None, except_i
 def edit_unit(
     unit: Unit, *, since: date | None, basis: str, drawn_from: int | None, by: Person, **values: Unpack[UnitChanges]
 ) -> None:
-    """Change a unit from the day `since` on; without a day, correct its present state. Raises Outdated, RuleBroken."""
+    """Change a unit from the day `since` on; without a day, correct its present state.
+
+    Raises VersionConflict, RuleBroken.
+    """
     refuse_ended(unit)
     if since and not basis:
         raise RuleBroken("请写明变更的依据。", "basis")

@@ -16,7 +16,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.visits.actions import is_writer, make_visit
 from xiqiao.organisation.models import Unit
@@ -74,12 +74,12 @@ def arrange(
     It begins today if the village has no arrangement. Otherwise it begins tomorrow, or with the latest arrangement
     if that begins later. If the replaced arrangement was to end after today, that end stays.
 
-    Raises Outdated unless `drawn_from` is the id of the latest arrangement, or 0 if there is none. Raises
+    Raises VersionConflict unless `drawn_from` is the id of the latest arrangement, or 0 if there is none. Raises
     RuleBroken.
     """
     latest = next(reversed(arrangements(unit)), None)
     if drawn_from != (latest.id if latest else 0):
-        raise Outdated
+        raise VersionConflict
     if ends_minute <= starts_minute:
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
     since = max(today + ONE_DAY, latest.since) if latest else today
@@ -147,8 +147,8 @@ def write_visit(
 ) -> Visit:
     """Save a note of the village's team. Pass `visit` to correct an existing note, or None for a new one.
 
-    The note belongs to the campaign that runs on its day, unless `is_apart` is true. Raises Outdated, and RuleBroken
-    for a future day or if somebody else wrote in the note.
+    The note belongs to the campaign that runs on its day, unless `is_apart` is true. Raises VersionConflict, and
+    RuleBroken for a future day or if somebody else wrote in the note.
     """
     if visit is None:
         visit = Visit(unit=unit, member=None, planned_for=made_on, planned_by_name=by.name, version=1)

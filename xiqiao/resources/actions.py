@@ -42,7 +42,7 @@ def add_resource(resource: T, *, by: Person | None) -> T:
 def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
     """Change attributes of a resource.
 
-    Raises Outdated, and RuleBroken as `add_resource` does, or if a place would open after its closing.
+    Raises VersionConflict, and RuleBroken as `add_resource` does, or if a place would open after its closing.
     """
     resource.check_version(drawn_from)
     name = values.get("name", resource.name)
@@ -92,7 +92,7 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
 def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, today: date, by: Person | None) -> None:
     """Close (停用) a resource, with `on` as its last day of use. `today` limits how far ahead that may be.
 
-    Raises Outdated, and RuleBroken for an impossible day or while later events need the resource.
+    Raises VersionConflict, and RuleBroken for an impossible day or while later events need the resource.
     """
     resource.check_version(drawn_from)
     if resource.closed_on:
@@ -112,7 +112,7 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
 
 
 def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> None:
-    """Put a closed resource back into use. Raises Outdated, RuleBroken."""
+    """Put a closed resource back into use. Raises VersionConflict, RuleBroken."""
     resource.check_version(drawn_from)
     if resource.closed_on is None:
         raise RuleBroken(f"{resource.name}没有停用。")

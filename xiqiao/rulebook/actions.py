@@ -7,7 +7,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import forget_read_rows, last_row_id, setting_in_force
@@ -26,10 +26,10 @@ def change_rule(
 ) -> RuleRow:
     """Store a new value or source of a rule. Raises RuleBroken if nothing would change.
 
-    Raises Outdated unless `drawn_from` is still the rule's `last_row_id`.
+    Raises VersionConflict unless `drawn_from` is still the rule's `last_row_id`.
     """
     if drawn_from != last_row_id(definition):
-        raise Outdated
+        raise VersionConflict
     old_setting = setting_in_force(definition, valid_from)
     if (old_setting.value, old_setting.source) == (value, source):
         raise RuleBroken("与当天已生效的内容相同，没有需要保存的改动。", "value")

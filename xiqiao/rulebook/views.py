@@ -10,7 +10,7 @@ from wtforms.widgets import HiddenInput
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
@@ -72,7 +72,7 @@ class RuleForm(Form):
         if field.data and field.data < EVER:  # no rule has a value on such a day
             raise ValidationError(f"生效日期不能早于 {EVER.year} 年。")
 
-    def show_conflict(self, error: Outdated, record: Any) -> None:
+    def show_conflict(self, error: VersionConflict, record: Any) -> None:
         """Show the stored value beside the typed one, and let the next submit overwrite it."""
         self.refuse(error)
         stored_value = self.definition.kind.show(in_force(self.definition, self.first_day))

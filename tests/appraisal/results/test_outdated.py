@@ -1,4 +1,4 @@
-"""Outdated results: every page says so, and nothing is decided or signed by them."""
+"""VersionConflict results: every page says so, and nothing is decided or signed by them."""
 
 import pytest
 from sqlalchemy import select

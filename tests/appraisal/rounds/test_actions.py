@@ -44,7 +44,7 @@ from xiqiao.appraisal.shared_marks.actions import collect_mark, correct_mark
 from xiqiao.appraisal.sheets.queries import shared_marks
 from xiqiao.appraisal.stations.actions import admit_places, enter_station, move_station
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 
 
 def go_on(round_):
@@ -199,7 +199,7 @@ class TestStopping:
         stop_round(round_, "按错了", drawn_from=round_.version, **office())
         other = planned(until=date(2026, 1, 1))
         stop_round(other, "按错了", drawn_from=1, **office())
-        with pytest.raises(Outdated):
+        with pytest.raises(VersionConflict):
             resume_round(other, drawn_from=1, **office())
         later = office(at=now() + timedelta(days=2))
         assert resume_round(other, drawn_from=2, **later) is Stage.PREPARING

@@ -16,7 +16,7 @@ from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Busy, Outdated, RuleBroken
+from xiqiao.core.exceptions import Busy, RuleBroken, VersionConflict
 
 pytestmark = pytest.mark.both_engines
 
@@ -41,7 +41,7 @@ def at_once(app, action):
                 found = action(round_, station)
                 db.session.commit()
                 return found
-            except (Outdated, Busy) as error:
+            except (VersionConflict, Busy) as error:
                 return type(error).__name__
             finally:
                 db.session.rollback()

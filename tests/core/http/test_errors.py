@@ -12,7 +12,7 @@ from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import LengthRequired, NotFound
 
 from xiqiao.core.authority import may, public, verdict
-from xiqiao.core.exceptions import Busy, Outdated, RuleBroken, SeveralBroken
+from xiqiao.core.exceptions import Busy, RuleBroken, SeveralBroken, VersionConflict
 from xiqiao.core.http.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
 from xiqiao.demo import PASSWORD
 
@@ -140,7 +140,7 @@ def test_a_refusal_has_the_heading_that_fits_it(app):
     for path, error, heading in (
         ("/rules", RuleBroken("不行。"), "没有办成"),
         ("/rules", SeveralBroken([*map(RuleBroken, "甲乙")]), "甲乙"),
-        ("/rules", Outdated(), "情况有变化"),
+        ("/rules", VersionConflict(), "情况有变化"),
         ("/rules", LengthRequired(), "请求不完整"),
         ("/rules", NotFound(), "请检查网址"),
         ("/c/1-x", NotFound(), "请联系支部换发新卡"),

@@ -27,7 +27,7 @@ from tests.matters.telling import (
 )
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.matters.handling.receipts import progress_values
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.projects.actions import linked_matter, propose, report_progress
@@ -103,7 +103,7 @@ def test_a_proposed_project_leads_only_readers_to_its_report(person):
     report = accepted(reported())
     first_edit = edit(report)
     project = propose(report, "全村换灯", edit=first_edit)
-    with pytest.raises(Outdated):
+    with pytest.raises(VersionConflict):
         propose(report, "再提一次", edit=first_edit)
     assert (project.title, project.theme, project.unit) == (report.title, "环境", report.unit)
     assert logged_facts("matter.proposed") == [("温家兴", project.code)]

@@ -10,7 +10,7 @@ from tests.cast import account
 from tests.matters.telling import accepted, load, reported
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.matters.workflow.actions import Edit, finish_step
 
 pytestmark = pytest.mark.both_engines
@@ -27,7 +27,7 @@ def at_once(app, acts):
                 found = act()
                 db.session.commit()
                 return found
-            except Outdated:
+            except VersionConflict:
                 return "told"
             finally:
                 db.session.remove()

@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from tests.log import log_entries
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.journeys import distance_text, journey_of, minutes_text
 from xiqiao.resources.models import Route, Stop
@@ -45,7 +45,7 @@ def test_stops_are_inserted_and_moved(route, new_entries):
 
 def test_a_removed_stop_is_in_the_log_and_its_id_is_not_reused(route):
     stop = route.stops[2]
-    with pytest.raises(Outdated):
+    with pytest.raises(VersionConflict):
         remove_stop(stop, drawn_from=0, by=None)
     remove_stop(stop, drawn_from=1, by=None)
     assert (order(route), "丙" in route.search_key) == ("甲乙", False)
@@ -67,7 +67,7 @@ def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_
     assert stop.title == "党校书架"
     with pytest.raises(RuleBroken, match="写上这一站的名称"):
         edit_stop(stop, {"name": "", "place": None}, drawn_from=3, by=None)
-    with pytest.raises(Outdated):
+    with pytest.raises(VersionConflict):
         edit_stop(stop, {"name": "旧页", "place": None}, drawn_from=2, by=None)
 
 

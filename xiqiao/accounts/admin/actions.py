@@ -140,7 +140,7 @@ def edit_account(
 ) -> None:
     """Change the personal data, and the login if one is given. Password, roles and sessions stay.
 
-    Raises Outdated, or RuleBroken for a malformed login, or if another account has the login, phone or member.
+    Raises VersionConflict, or RuleBroken for a malformed login, or if another account has the login, phone or member.
     """
     account.check_version(drawn_from)
     login = normal_login(login or account.login)
@@ -156,7 +156,7 @@ def edit_account(
 def disable_account(account: Account, reason: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
     """Disable an account, end its sessions and take back the roles that it lent.
 
-    Raises Outdated, or RuleBroken for the last holder of an essential role.
+    Raises VersionConflict, or RuleBroken for the last holder of an essential role.
     """
     account.check_version(drawn_from)
     with keeping_essential_roles():

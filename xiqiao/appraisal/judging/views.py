@@ -34,7 +34,7 @@ from xiqiao.appraisal.visits.actions import own_visits
 from xiqiao.core.authority import require
 from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken, refusal_of
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refusal_of
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -176,7 +176,7 @@ def save_mark(station_id: int, indicator_id: int) -> Response:
         indicator = current_indicator(sheet, indicator_id)
         try:
             mark = enter_mark(sheet, indicator, mark_entry, by=current_user, at=now())
-        except Outdated:
+        except VersionConflict:
             saved_mark = last_mark(sheet_id=sheet.id, indicator_id=indicator.id)
             return refusal_response("这一项在别处又保存过。", 409, stored=mark_data(saved_mark))
     except RuleBroken as error:

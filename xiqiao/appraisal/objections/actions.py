@@ -121,7 +121,7 @@ def answer_objection(
     by: Person,
     at: datetime,
 ) -> None:
-    """Answer an objection, or record its withdrawal. Raises Outdated, RuleBroken.
+    """Answer an objection, or record its withdrawal. Raises VersionConflict, RuleBroken.
 
     If it is upheld with `changes_results`, the judges get their sheets back where they gave the disputed mark, and the
     stars cannot become final until the results are recomputed. Any other answer ignores `changes_results`.
@@ -159,7 +159,7 @@ def correct_objection(
 ) -> None:
     """Correct an open objection. The log keeps the former facts, with name and phone masked.
 
-    Raises Outdated, RuleBroken.
+    Raises VersionConflict, RuleBroken.
     """
     objection.check_version(drawn_from)
     if not objection.is_open:
@@ -194,7 +194,7 @@ def correct_answer(
     by: Person,
     at: datetime,
 ) -> None:
-    """Correct an answer before the stars are final. Raises Outdated, RuleBroken.
+    """Correct an answer before the stars are final. Raises VersionConflict, RuleBroken.
 
     If the answer no longer changes results, the return of sheets that judges have not resubmitted is undone.
     """

@@ -20,7 +20,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
-from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refuse
 
 LONGEST_REASON = 200
 
@@ -107,9 +107,9 @@ def settle_recusal(
 def decide_recusal(
     recusal: Recusal, *, state: RecusalState, reason: str, minute: str, drawn_from: int | None, by: Person, at: datetime
 ) -> Recusal:
-    """Uphold or dismiss a recusal as the chair. Raises Outdated, RuleBroken."""
+    """Uphold or dismiss a recusal as the chair. Raises VersionConflict, RuleBroken."""
     if drawn_from != recusal.version:
-        raise Outdated
+        raise VersionConflict
     return settle_recusal(
         recusal.judge, recusal.station, recusal.kind, reason, state=state, is_pinned=True, minute=minute, by=by, at=at
     )

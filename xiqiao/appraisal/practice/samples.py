@@ -79,7 +79,7 @@ def prepare_sample(round_: Round, texts: SampleTexts, *, by: Person, at: datetim
 
 
 def edit_sample(sample: Sample, texts: SampleTexts, *, drawn_from: int | None, by: Person, at: datetime) -> None:
-    """Change a sample, also after judges have tried it. Raises Outdated, RuleBroken."""
+    """Change a sample, also after judges have tried it. Raises VersionConflict, RuleBroken."""
     sample.check_version(drawn_from)
     refuse_outside_practice(sample.round)
     if texts == texts_of(sample):

@@ -24,9 +24,11 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 
 
 def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False, by: Person, at: datetime) -> Stage:
-    """Begin the next stage, with the work that belongs to its start. Raises Outdated, or RuleBroken with all blockers.
+    """Begin the next stage, with the work that belongs to its start.
 
     Warnings also prevent the close of scoring, unless `is_confirmed` overrides them.
+
+    Raises VersionConflict, or RuleBroken with all blockers.
     """
     round_.check_version(drawn_from)
     next_stage = round_.next_stage
@@ -53,7 +55,7 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
 
 
 def go_back(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) -> Stage:
-    """Return to the previous stage, for example to accept a late application. Raises Outdated, RuleBroken."""
+    """Return to the previous stage, for example to accept a late application. Raises VersionConflict, RuleBroken."""
     round_.check_version(drawn_from)
     old_stage = round_.stage
     previous_stage = old_stage.previous
@@ -72,7 +74,7 @@ def go_back(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) 
 
 
 def stop_round(round_: Round, reason: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
-    """Stop a round that is not decided. Its records stay. Raises Outdated, RuleBroken."""
+    """Stop a round that is not decided. Its records stay. Raises VersionConflict, RuleBroken."""
     round_.check_version(drawn_from)
     if round_.stage in FINISHED:
         raise RuleBroken(f"这一轮现在是“{round_.stage.label}”，不能终止。")
@@ -84,7 +86,10 @@ def stop_round(round_: Round, reason: str, *, drawn_from: int | None, by: Person
 
 
 def resume_round(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) -> Stage:
-    """Continue a stopped round in its former stage, with a numbered title if needed. Raises Outdated, RuleBroken."""
+    """Continue a stopped round in its former stage, with a numbered title if needed.
+
+    Raises VersionConflict, RuleBroken.
+    """
     round_.check_version(drawn_from)
     if not round_.can_resume:
         raise RuleBroken("公示以前终止的才能恢复。")

@@ -73,7 +73,7 @@ def finish_draft(
 ) -> RubricVersion:
     """Turn the checked lines into a version, as `make_rubric` does, and delete the draft.
 
-    Raises Outdated, RuleBroken.
+    Raises VersionConflict, RuleBroken.
     """
     draft.check_version(drawn_from)
     rubric = make_rubric(draft.category, draft.name, lines, source=draft.source, by=by, at=at)

@@ -26,7 +26,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refuse
 from xiqiao.core.roles import OFFICE
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.text.lists import grouped_rows
@@ -179,7 +179,7 @@ def correct_mark(
     by: Person,
     at: datetime,
 ) -> SharedMark:
-    """Store a corrected version of a shared mark. Raises Outdated, RuleBroken.
+    """Store a corrected version of a shared mark. Raises VersionConflict, RuleBroken.
 
     A collected mark is refused without `second_name`; for 系统数据 it is ignored. `minute` names the review meeting's
     minute (会议纪要), for which the form asks once scoring has closed.
@@ -188,7 +188,7 @@ def correct_mark(
     refuse_recused(station, by)
     current = shared_marks(station.id).get(indicator.id)
     if current is None or drawn_from != current.number:
-        raise Outdated
+        raise VersionConflict
     if current.points is None:
         raise RuleBroken("这个站点没有系统数据，由评委按纸质资料评分，不用更正。")
     if indicator.is_collected:

@@ -29,7 +29,7 @@ from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import Person
 from xiqiao.core.db import LARGEST_ID, db
-from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refuse
 from xiqiao.core.fields import clean_text
 
 #: Version number that no mark reaches, so an entry with it is always outdated.
@@ -85,7 +85,7 @@ def save_entries(
         try:
             refuse(why_not_reopened(sheet, indicator))
             mark = next_mark(last_version, indicator, mark_entry, by=by, at=at)
-        except Outdated:
+        except VersionConflict:
             refusals[indicator.id] = MarkRefusal("这一项在您打开页面之后又保存过，您填的还没有保存。", last_version)
         except RuleBroken as error:
             refusals[indicator.id] = MarkRefusal(error.sentence)

@@ -56,7 +56,7 @@ def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
 
 
 def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
-    """Remove the signature of a short round. Its stars are no longer valid. Raises Outdated, RuleBroken."""
+    """Remove the signature of a short round. Its stars are no longer valid. Raises VersionConflict, RuleBroken."""
     round_.check_version(drawn_from)
     if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:
         raise RuleBroken("没有可以撤回的签字登记。")

@@ -12,7 +12,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 
 #: Changes for which a person chooses the new level.
 CHOSEN_LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION)
@@ -35,11 +35,11 @@ def change_star(
 
     `star` is the new level of a downgrade or correction, and is ignored for other kinds. `deadline` is the last day
     of a rectification; a constraint of the table requires it for that kind and forbids it for others. `drawn_from`
-    is the version of the star record. Raises Outdated, RuleBroken.
+    is the version of the star record. Raises VersionConflict, RuleBroken.
     """
     star_record = present_record(station)
     if drawn_from != star_record.version:
-        raise Outdated
+        raise VersionConflict
     _refuse_wrong_day(star_record, since, today=local(at).date())
     _refuse_impossible_kind(star_record, kind)
     if deadline and deadline <= since:

@@ -82,7 +82,7 @@ def applicable_indicators(station: Station) -> list[Indicator]:
 def save_self_marks(
     station: Station, scores: Mapping[Indicator, SelfScore], *, drawn_from: int | None, by: Person
 ) -> None:
-    """Save the self-scores for these indicators. Raises Outdated, RuleBroken."""
+    """Save the self-scores for these indicators. Raises VersionConflict, RuleBroken."""
     station.check_version(drawn_from)
     refuse_settled_application(station)
     changed_scores = {
@@ -99,7 +99,7 @@ def save_self_marks(
 
 
 def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
-    """Save the note of the application. Raises Outdated, RuleBroken."""
+    """Save the note of the application. Raises VersionConflict, RuleBroken."""
     station.check_version(drawn_from)
     refuse_settled_application(station)
     if station.note == note:

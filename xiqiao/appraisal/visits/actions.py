@@ -118,7 +118,7 @@ def postpone_days(
 ) -> None:
     """Move these days of visits by `by_days` calendar days; a negative number brings them forward.
 
-    `drawn_from` is the version of the first day's event. Raises Outdated, RuleBroken.
+    `drawn_from` is the version of the first day's event. Raises VersionConflict, RuleBroken.
     """
     round_ = days_to_move[0].round
     refuse(round_.why_not("不能安排实地评分", unless=round_.stage in VISITING))

@@ -103,7 +103,7 @@ def unavailable_resources(event: Event) -> Iterator[RuleBroken]:
 def edit_event(
     event: Event, plan: Plan, *, reason: str, drawn_from: int | None, by: Person | None, at: datetime
 ) -> None:
-    """Change an event to this plan, and log it. A new time fixes an open day. Raises Outdated or RuleBroken."""
+    """Change an event to this plan, and log it. A new time fixes an open day. Raises VersionConflict or RuleBroken."""
     event.check_version(drawn_from)
     refuse_settled(event)
     refuse_outside(event, plan.starts_at)

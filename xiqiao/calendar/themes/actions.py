@@ -53,7 +53,7 @@ def save_kind(
 
 
 def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) -> dict[str, tuple[str, str]]:
-    """Write the values, and return the changes. Raises Outdated, and RuleBroken for a name that is taken."""
+    """Write the values, and return the changes. Raises VersionConflict, and RuleBroken for a name that is taken."""
     is_new = row.id is None
     model = type(row)
     if not is_new:

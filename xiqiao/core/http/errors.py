@@ -16,7 +16,7 @@ from werkzeug.exceptions import HTTPException
 
 from xiqiao.core.authority import serves_anonymous
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Busy, Outdated, RuleBroken
+from xiqiao.core.exceptions import Busy, RuleBroken, VersionConflict
 from xiqiao.core.http.idempotency import SavedBefore
 from xiqiao.core.pages import is_htmx, trigger, wants_part
 
@@ -96,7 +96,7 @@ def init_errors(app: Flask) -> None:
 
     @app.errorhandler(RuleBroken)
     def rule_broken(error: RuleBroken) -> Response:
-        text = ERROR_TEXTS[409] if isinstance(error, Outdated) else NOT_DONE
+        text = ERROR_TEXTS[409] if isinstance(error, VersionConflict) else NOT_DONE
         return error_response(409, sentence=error.sentence, text=text)
 
     @app.errorhandler(SavedBefore)

@@ -36,7 +36,7 @@ class Suggestion(Model, Versioned):
         return Reference("suggestion", self.id, f"意见建议 {self.id}")
 
     def give_answer(self, answer: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
-        """Store a first or corrected answer. Raises Outdated if somebody answered while the form was open."""
+        """Store a first or corrected answer. Raises VersionConflict if somebody answered while the form was open."""
         self.check_version(drawn_from)
         self.answer = answer
         self.answered_by_name = by.name

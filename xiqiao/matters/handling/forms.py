@@ -9,7 +9,7 @@ from wtforms import BooleanField, SelectField
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.core.text.phones import without_phones
@@ -157,7 +157,7 @@ class NoticeForm(StepForm):
 
     def enter(self, matter: Matter, step: Step) -> str | None:
         if step.until is not None:  # somebody else has posted it meanwhile
-            raise Outdated
+            raise VersionConflict
         post_notice(
             matter,
             step,

@@ -6,7 +6,7 @@ from flask_login import current_user
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.core.forms import Form, display_text
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -121,7 +121,7 @@ def matter_page(matter: Matter, step_id: int | None, *, refused_form: Form | Non
         step=step if may_handle else None,
         forwarding_text=forwarding_text(matter) if may_handle and may("read_reporter", matter) else "",
         form=form,
-        outdated_errors=(outdated_form.form_errors or [Outdated().sentence]) if outdated_form else [],
+        outdated_errors=(outdated_form.form_errors or [VersionConflict().sentence]) if outdated_form else [],
         unsaved_values=_typed_values(outdated_form) if outdated_form else [],
         deadline=deadline_of(matter.steps, matter.since, countdown.calendar),
         acts=acts_for(matter),

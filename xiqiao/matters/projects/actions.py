@@ -94,7 +94,7 @@ def plan_project(
     as they are unless given, and so does `theme`. `on` is the day of the plan, by default today.
 
     A plan without milestones, open or reached, gets a single one, 完成, on its last day, and it moves with that day.
-    Raises Outdated, RuleBroken.
+    Raises VersionConflict, RuleBroken.
     """
     sheet = sheet_now(project)
     ends_on = facts["ends_on"]
@@ -185,7 +185,7 @@ def report_progress(
     on: date,
     edit: Edit,
 ) -> None:
-    """Store progress, costs and problems of a project on a day. Raises Outdated, RuleBroken."""
+    """Store progress, costs and problems of a project on a day. Raises VersionConflict, RuleBroken."""
     refuse_stale_edit(project, edit)
     refuse(day_error(on, local(edit.at).date()), "on")
     # Unchanged facts are stored too, so that a report entered later for an earlier day does not replace them.

@@ -19,7 +19,7 @@ from xiqiao.matters.workflow.closing import start_after_pause
 
 
 def join(matter: Matter, into: Matter, edit: Edit) -> None:
-    """Join a report to `into`, whose answer then serves both reporters. Raises Outdated, RuleBroken."""
+    """Join a report to `into`, whose answer then serves both reporters. Raises VersionConflict, RuleBroken."""
     refuse_stale_edit(matter, edit)
     if into is matter or into.track is not matter.track:
         raise RuleBroken("不能和这件事合并办理。", "other")
@@ -38,7 +38,7 @@ def join(matter: Matter, into: Matter, edit: Edit) -> None:
 
 
 def separate(matter: Matter, edit: Edit) -> None:
-    """Separate two matters that were joined by mistake. Raises Outdated, RuleBroken."""
+    """Separate two matters that were joined by mistake. Raises VersionConflict, RuleBroken."""
     matter.check_version(edit.drawn_from)
     if matter.joined_to is None:
         raise RuleBroken("这件事没有和别的合并。")
@@ -54,7 +54,7 @@ def separate(matter: Matter, edit: Edit) -> None:
 def join_keeping_accepted(matter: Matter, other_id: int, edit: Edit) -> None:
     """Join the matter to the other report; or the other way round, if only this one is accepted (受理).
 
-    Raises Outdated, RuleBroken, and aborts if the person may not read the other report, or may not give it up.
+    Raises VersionConflict, RuleBroken, and aborts if the person may not read the other report, or may not give it up.
     """
     other = visible_matter(other_id)
     if _is_accepted(matter) and not _is_accepted(other):

@@ -38,7 +38,7 @@ def accept(
     """Accept a report (受理). If `to` is another unit and the track has a 交办, hand the report over at once.
 
     The title is public; without one, the present title stays. The photographs become public only with `shows_files`.
-    Raises Outdated, RuleBroken.
+    Raises VersionConflict, RuleBroken.
     """
     matter.theme = theme
     if title:
@@ -52,7 +52,7 @@ def accept(
 
 
 def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
-    """Hand the matter over to another unit (交办). Raises Outdated, RuleBroken."""
+    """Hand the matter over to another unit (交办). Raises VersionConflict, RuleBroken."""
     if matter.is_direct and any(reported.is_hidden_from(to) for reported in (matter, *joined_into(matter))):
         raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
     finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
@@ -96,7 +96,7 @@ def reword(
     """Correct the title or text of a matter, and keep the old wording as a note.
 
     A report gets no such note, since its old title may contain somebody's name. `text` and `shows_files` (whether a
-    report's photographs are public) stay as they are unless given. Raises Outdated, RuleBroken.
+    report's photographs are public) stay as they are unless given. Raises VersionConflict, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     text = text or matter.text

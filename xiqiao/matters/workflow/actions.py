@@ -210,7 +210,7 @@ def finish_step(
 ) -> None:
     """Finish a step on the day `on`, by default today.
 
-    Raises Outdated, and RuleBroken if the step is out of order or the day is impossible.
+    Raises VersionConflict, and RuleBroken if the step is out of order or the day is impossible.
     """
     refuse_stale_edit(matter, edit)
     on = on or local(edit.at).date()

@@ -24,7 +24,7 @@ from xiqiao.matters.workflow.vote_records import taken_elsewhere, vote_of
 
 
 def drop(matter: Matter, text: str, edit: Edit) -> None:
-    """Drop the matter. Its reporter reads the reason. Raises Outdated, RuleBroken."""
+    """Drop the matter. Its reporter reads the reason. Raises VersionConflict, RuleBroken."""
     refuse_stale_edit(matter, edit)
     add_event(matter, MatterEvent.DROPPED, text=text, edit=edit)
     matter.state = MatterState.DROPPED
@@ -37,7 +37,7 @@ def drop(matter: Matter, text: str, edit: Edit) -> None:
 def reopen(matter: Matter, text: str, edit: Edit) -> None:
     """Continue a dropped matter at its open step, or repeat the steps of a finished one after 受理.
 
-    Raises Outdated, and RuleBroken if another matter has used one of its votes in the meantime.
+    Raises VersionConflict, and RuleBroken if another matter has used one of its votes in the meantime.
     """
     matter.check_version(edit.drawn_from)
     if matter.state not in (MatterState.DONE, MatterState.DROPPED):
@@ -72,7 +72,7 @@ def can_object(matter: Matter) -> bool:
 def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit: Edit) -> None:
     """Reopen a dropped matter because its reporter objects. After that, only the office may drop it again.
 
-    `own_matter` is the objector's report, which is either `matter` or joined to it. Raises Outdated, RuleBroken.
+    `own_matter` is the objector's report, which is either `matter` or joined to it. Raises VersionConflict, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     if not can_object(matter):
@@ -150,8 +150,8 @@ def rate(
     """Store a reporter's rating of the answer. 不满意 reopens the matter with a new round of steps.
 
     Pass `own_matter` if the reporter's own report was joined to `matter`. `on` is the day of a rating by phone, by
-    default today; it counts only while the step is open. Raises Outdated, and RuleBroken if there is nothing to rate
-    or 不满意 has no text.
+    default today; it counts only while the step is open. Raises VersionConflict, and RuleBroken if there is nothing to
+    rate or 不满意 has no text.
     """
     own_matter = own_matter or matter
     matter.check_version(edit.drawn_from)

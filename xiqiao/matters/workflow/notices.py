@@ -31,7 +31,7 @@ def last_day_of_notice(matter: Matter, posted_on: date) -> date:
 
 
 def post_notice(matter: Matter, step: Step, *, text: str, place: str, on: date, edit: Edit) -> None:
-    """Post a notice until its `last_day_of_notice`. Raises Outdated, RuleBroken."""
+    """Post a notice until its `last_day_of_notice`. Raises VersionConflict, RuleBroken."""
     refuse_stale_edit(matter, edit)
     refuse_day(matter, step, on=on, today=local(edit.at).date())
     until = last_day_of_notice(matter, on)
@@ -48,7 +48,10 @@ def post_notice(matter: Matter, step: Step, *, text: str, place: str, on: date, 
 
 
 def end_notice(matter: Matter, step: Step, remark: str, *, reason: str = "", edit: Edit) -> None:
-    """Finish a notice with people's opinions. Ending it early requires a `reason`. Raises Outdated, RuleBroken."""
+    """Finish a notice with people's opinions. Ending it early requires a `reason`.
+
+    Raises VersionConflict, RuleBroken.
+    """
     if step.until is None:
         raise RuleBroken("还没有登记贴出日期。")
     on = min(step.until, local(edit.at).date())

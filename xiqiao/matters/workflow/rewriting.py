@@ -25,7 +25,10 @@ def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
 
 
 def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
-    """Replace the text of a note. The old text is deleted, as it may hold a name. Raises Outdated, RuleBroken."""
+    """Replace the text of a note. The old text is deleted, as it may hold a name.
+
+    Raises VersionConflict, RuleBroken.
+    """
     matter.check_version(edit.drawn_from)
     step = next((step for step in rewritable_steps(matter, edit.by) if step.id == step_id), None)
     if step is None:

@@ -29,7 +29,7 @@ def add_note(matter: Matter, text: str, edit: Edit) -> None:
 
 
 def skip_step(matter: Matter, text: str, edit: Edit) -> None:
-    """Skip the next step with a reason, unless it is mandatory. Raises Outdated, RuleBroken."""
+    """Skip the next step with a reason, unless it is mandatory. Raises VersionConflict, RuleBroken."""
     refuse_stale_edit(matter, edit)
     step = steps_now(matter.steps)[-1]  # as `next_step`; an open matter always has one
     if step.skipping is Skipping.NO:
@@ -38,7 +38,10 @@ def skip_step(matter: Matter, text: str, edit: Edit) -> None:
 
 
 def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
-    """Extend a running deadline (延期): once per step, by at most its original length. Raises Outdated, RuleBroken."""
+    """Extend a running deadline (延期): once per step, by at most its original length.
+
+    Raises VersionConflict, RuleBroken.
+    """
     refuse_stale_edit(matter, edit)
     step = steps_now(matter.steps)[-1]
     longest = working_days_allowed(matter.steps)

@@ -123,8 +123,8 @@ def take_back(matter: Matter, reason: str, step_id: int | None = None, *, edit: 
     """Take back the step with this id, by default the latest that the person may.
 
     The step is open again, at the same unit and with the same deadline. A failed vote is only crossed out, and a
-    reopened matter is closed again. Raises Outdated, and RuleBroken if the step is somebody else's or later steps
-    depend on it.
+    reopened matter is closed again. Raises VersionConflict, and RuleBroken if the step is somebody else's or later
+    steps depend on it.
     """
     matter.check_version(edit.drawn_from)
     step = next((step for step in steps_to_take_back(matter, edit.by) if step_id in (None, step.id)), None)

@@ -34,7 +34,7 @@ def change_facts(
     """Correct the facts, and return a sentence for each roll that changed with the day or the kinds.
 
     主持人 and 记录人 belong to this record alone, so they can still be changed after another unit has finalised its
-    record of the same meeting. Raises Outdated or RuleBroken.
+    record of the same meeting. Raises VersionConflict or RuleBroken.
     """
     if not meeting.is_kept_here:
         raise RuleBroken("这份记录的全文另存，请用“更正并重新定稿”。")

@@ -84,7 +84,7 @@ def write_item(
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Store `values`, which maps names of columns of the item to their new values. Raises Outdated, RuleBroken.
+    """Store `values`, which maps names of columns of the item to their new values. Raises VersionConflict, RuleBroken.
 
     A new sentence that looks like criticism closes pasted minutes; an item with a box 含批评意见 of its own is closed
     by the first such sentence alone. A spell of autosaves by one person is logged once.

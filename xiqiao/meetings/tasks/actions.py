@@ -48,7 +48,7 @@ def _logged_text(task: Task, text: str) -> str:
 
 
 def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | None, by: Person) -> None:
-    """Link the task to a target, or unlink it. The task stays open. Raises Outdated."""
+    """Link the task to a target, or unlink it. The task stays open. Raises VersionConflict."""
     task.check_version(drawn_from)
     kind, target_id = (target.kind, target.id) if target else (None, None)
     if (kind, target_id) == (task.target_kind, task.target_id):
@@ -79,7 +79,7 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
 def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: Person) -> None:
     """Copy the values of the unsaved `entered_task` to a task whose record is still open.
 
-    Raises Outdated or RuleBroken. The owner of a task that was handed on cannot be corrected.
+    Raises VersionConflict or RuleBroken. The owner of a task that was handed on cannot be corrected.
     """
     refuse_settled(task.meeting)
     task.check_version(drawn_from)

@@ -45,7 +45,7 @@ def correct_vote(
     drawn_from: int | None,
     by: Person | None,
 ) -> None:
-    """Replace the figures of a vote; see `fill_in_result` for `recounts`. Raises Outdated, RuleBroken."""
+    """Replace the figures of a vote; see `fill_in_result` for `recounts`. Raises VersionConflict, RuleBroken."""
     refuse_settled(meeting)
     vote.check_version(drawn_from)
     refuse_early(meeting, entered_vote, is_early=is_early)
@@ -62,7 +62,7 @@ def correct_vote(
 
 
 def withdraw_vote(meeting: Meeting, vote: Vote, *, drawn_from: int | None, by: Person | None) -> None:
-    """Delete a vote that was recorded in error; the log keeps its result. Raises Outdated, RuleBroken."""
+    """Delete a vote that was recorded in error; the log keeps its result. Raises VersionConflict, RuleBroken."""
     refuse_settled(meeting)
     vote.check_version(drawn_from)
     audit_log("vote.withdrawn", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence)

@@ -6,7 +6,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 from wtforms import BooleanField, HiddenField, SelectField
 
-from xiqiao.core.exceptions import Outdated
+from xiqiao.core.exceptions import VersionConflict
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -59,7 +59,7 @@ class AssessmentForm(Form):
             rows.append(Assessment(member_id=line.member_id, name=line.name, grade=grade, **counts))
         return rows
 
-    def show_conflict(self, error: Outdated, record: Meeting) -> None:
+    def show_conflict(self, error: VersionConflict, record: Meeting) -> None:
         """List the people whose typed rows differ from the stored ones. Sending the form again overwrites them."""
         self.refuse(error)
         self.conflicts = [

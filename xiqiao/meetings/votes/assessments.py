@@ -11,7 +11,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.votes.models import TALLY_WORDS, Assessment, Grade
@@ -105,12 +105,12 @@ def fingerprint(rows: Iterable[Assessment]) -> str:
 def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, seen: str, by: Person | None) -> None:
     """Replace all tallies and grades of the meeting. Empty rows are not stored.
 
-    Raises Outdated if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for the first impossible
-    row.
+    Raises VersionConflict if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for the first
+    impossible row.
     """
     refuse_settled(meeting)
     if seen != fingerprint(meeting.assessments):
-        raise Outdated
+        raise VersionConflict
     line_by_member = {line.member_id: line for line in members_to_grade(meeting.attendance)}
     rater_count = count_raters(meeting.attendance)
     rows = [row for row in entered_rows if any(row.counts) or row.grade]

@@ -102,7 +102,7 @@ def edit_member(
     by: Person,
     at: datetime,
 ) -> None:
-    """Correct the personal data of a member. Raises Outdated or RuleBroken."""
+    """Correct the personal data of a member. Raises VersionConflict or RuleBroken."""
     member.check_version(drawn_from)
     if (name, birth) != (member.name, member.birth):
         _refuse_namesake(name, birth, except_id=member.id, by=by)

@@ -40,7 +40,7 @@ def plan_visits(members: Iterable[Member], *, purpose: str, planned_for: date, b
 
 
 def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_from: int | None, by: Person) -> None:
-    """Enter a visit as made, or correct its entry. The note is not logged. Raises Outdated or RuleBroken."""
+    """Enter a visit as made, or correct its entry. The note is not logged. Raises VersionConflict or RuleBroken."""
     visit.check_version(drawn_from)
     _refuse_after_addition(visit)
     if not is_writer(visit, by):
@@ -112,7 +112,7 @@ def is_writer(visit: Visit, person: Person) -> bool:
 
 
 def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) -> None:
-    """Append a person's words to the note. Raises Outdated."""
+    """Append a person's words to the note. Raises VersionConflict."""
     visit.check_version(drawn_from)
     visit.note = f"{visit.note}\n{day(today())}，{by.name}补充：{note}".strip()
     visit.has_addition = True

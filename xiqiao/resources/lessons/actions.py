@@ -34,7 +34,7 @@ def save_lesson(
     drawn_from: int | None,
     by: Person | None,
 ) -> Lesson:
-    """Save a lesson; a new one has version 0. If `file` is None, its file stays. Raises Outdated, RuleBroken."""
+    """Save a lesson; a new one has version 0. If `file` is None, its file stays. Raises VersionConflict, RuleBroken."""
     lesson.check_version(drawn_from)
     values = {"title": title, "speaker": speaker, "minutes": minutes, "address": address, "file": file or lesson.file}
     if not address and values["file"] is None:

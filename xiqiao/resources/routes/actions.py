@@ -31,7 +31,7 @@ def add_stop(route: Route, stop: Stop, *, after: int | None = None, by: Person |
 
 
 def edit_stop(stop: Stop, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
-    """Set all attributes of a stop to `values`. Raises Outdated, RuleBroken."""
+    """Set all attributes of a stop to `values`. Raises VersionConflict, RuleBroken."""
     stop.check_version(drawn_from)
     _refuse_nameless(values["name"], values["place"])
     if changes := apply_changes(stop, values):
