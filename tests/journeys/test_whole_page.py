@@ -115,7 +115,7 @@ def test_an_open_conflict_stops_the_signature(feng, house, record, stored):
     with house.app.app_context():
         item = loaded(record).sitting.items[-1]
         item.text = "别人写的。"
-        item.bump()
+        item.bump_version()
         db.session.commit()
     last_text(feng).fill(SENTENCE)
     feng.follow("主持人已在纸质签字", within="#finish")

@@ -53,7 +53,7 @@ class EventsOnUnits(UnitHooks):
                 continue
             _replace_unit(event, unit, successor)
             event.changed_at = at
-            event.bump()
+            event.bump_version()
             if event.state is not EventState.DRAFT and event.day >= today():
                 sentence = f"承办、参加单位：{unit.short_name} → {successor.short_name}。原因：{reason}"
                 tell_change(event, Change.EDITED, sentence, by=by, at=at)
@@ -85,7 +85,7 @@ def _hand_on_series(unit: Unit, successor: Unit) -> None:
         series.audience_units = _with_successor(series.audience_units, unit, successor)
         if series.unit_id == unit.id:
             series.unit = successor
-        series.bump()
+        series.bump_version()
 
 
 def _with_successor(units: Sequence[Unit], unit: Unit, successor: Unit) -> list[Unit]:

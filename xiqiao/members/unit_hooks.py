@@ -80,7 +80,7 @@ def _hand_on_facts(
             db.session.add(copy)
         if any(fact.kind is FactKind.AFFILIATION for fact in stays):
             leave_branch(member, successor, since=on, reason=reason, also_ending=(), by=by, at=at)
-    member.bump()
+    member.bump_version()
     audit_log(
         "member.moved",
         by=by,

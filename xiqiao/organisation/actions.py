@@ -191,7 +191,7 @@ def edit_unit(
     first_state = states_of(unit)[-1]
     first_state.since = min(first_state.since, unit.founded_on or BEGINNING)
     _follow_earlier_moves(unit)
-    unit.bump()
+    unit.bump_version()
     audit_log(
         "unit.edited",
         by=by,
@@ -207,7 +207,7 @@ def name_town(town: Unit, short_name: str, *, name: str = "", by: Person) -> Non
     if not short_name.endswith(LEVELS) or short_name in LEVELS:
         raise RuleBroken("请写到“镇”“乡”或“街道”为止，例如：白沙街道。", "short_name")
     _set_town_names(town, short_name, name)
-    town.bump()  # even if nothing changed: the first version is only a proposal
+    town.bump_version()  # even if nothing changed: the first version is only a proposal
     audit_log("unit.town_named", by=by, about=town)
 
 
@@ -311,5 +311,5 @@ def set_parent(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> 
         moved_unit.path = f"{to.path}{unit.id}/" + moved_unit.path.removeprefix(old_path)
         if moved_unit.ended_on is None:
             _update_states(moved_unit, since, basis)
-        moved_unit.bump()
+        moved_unit.bump_version()
     audit_log("unit.moved", by=by, about=unit, since=day(since), basis=basis, old=old_parent.name, new=to.name)

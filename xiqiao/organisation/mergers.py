@@ -60,7 +60,7 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
     how = f"并入{successor.name}" if successor else "撤销"
     for hooks in HOOKS.values():
         hooks.end(unit, on, reason=f"{unit.name}{how}：{basis}")
-    unit.bump()
+    unit.bump_version()
     audit_log(
         "unit.ended",
         by=by,

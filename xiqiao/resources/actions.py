@@ -56,7 +56,7 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
         if isinstance(resource, Place):  # routes are also found by the names of their places
             for route in db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))):
                 renew_key(route)
-        resource.bump()
+        resource.bump_version()
         audit_log(
             {"place": "place.edited", "route": "route.edited", "lecturer": "lecturer.edited"}[resource.reference.kind],
             by=by,
@@ -105,7 +105,7 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
         raise RuleBroken(f"{day(on)}以后还有 {len(plans)} 处安排要用到，请先改好，或者晚些停用。", "on")
     resource.closed_on = on
     resource.closing_reason = reason
-    resource.bump()
+    resource.bump_version()
     audit_log(
         "resource.closed", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind], on=day(on), reason=reason
     )
@@ -120,5 +120,5 @@ def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> 
         raise RuleBroken(f"{resource.unit.short_name}已经撤销或并入其他组织，请先在“修改”里换一个所属单位。")
     resource.closed_on = None
     resource.closing_reason = None
-    resource.bump()
+    resource.bump_version()
     audit_log("resource.reopened", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind])

@@ -32,7 +32,7 @@ class ResourcesOnUnits(UnitHooks):
         for model in (Place, Lecturer):
             for resource in _resources_of(model, unit, since=on):
                 resource.unit = successor
-                resource.bump()
+                resource.bump_version()
                 audit_log(
                     "resource.handed_on",
                     by=by,

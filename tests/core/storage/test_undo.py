@@ -45,13 +45,13 @@ def test_a_row_that_was_changed_twice_gets_its_first_values_and_is_compared_with
         feng.name, feng.birth_month = "一", "1980-01"
         db.session.flush()
         feng.name, feng.phone = "二", "123456"
-        feng.bump()
+        feng.bump_version()
         branch("西二").brand = "红棉"
     act = remembered_act("act", LONG_AGO)
     feng.birth_month = "1990-01"
     assert not take_back(act)
     feng.birth_month = "1980-01"
-    feng.bump()
+    feng.bump_version()
     assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
 
 

@@ -58,7 +58,7 @@ def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, 
 
 def test_an_edit_between_two_batches_still_keeps_the_first(take_in):
     first = confirmed(take_in(roster(HE)))
-    member("陆阿金").bump()
+    member("陆阿金").bump_version()
     db.session.commit()
     rolled_back(confirmed(take_in(roster([*HE[:5], "13900000009"]))))
     with pytest.raises(RuleBroken, match="1 处"):

@@ -149,7 +149,7 @@ def edit_account(
     refuse_taken(login=login, phone=phone, member=member, except_id=account.id)
     values = {"name": name, "phone": phone, "birth_month": birth_month, "unit": unit, "member": member}
     if changes := apply_changes(account, {"login": login, **values}, {"login": "账号名"}):
-        account.bump()
+        account.bump_version()
         audit_log("account.edited", by=by, about=account.reference, changes=changes)
 
 
@@ -162,7 +162,7 @@ def disable_account(account: Account, reason: str, *, drawn_from: int | None, by
     with keeping_essential_roles():
         account.disabled_at = at
         account.disabled_reason = reason
-    account.bump()
+    account.bump_version()
     audit_log("account.disabled", by=by, about=account.reference, reason=reason)
     end_sessions(account.id, at)
     for grant in grants_lent_by(account.id):
@@ -173,7 +173,7 @@ def enable_account(account: Account, reason: str, *, drawn_from: int | None, by:
     account.check_version(drawn_from)
     account.disabled_at = None
     account.disabled_reason = None
-    account.bump()
+    account.bump_version()
     audit_log("account.enabled", by=by, about=account.reference, reason=reason)
 
 

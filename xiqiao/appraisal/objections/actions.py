@@ -166,7 +166,7 @@ def correct_objection(
         raise RuleBroken("这件异议已经办结，登记不能再改。")
     old_facts = _facts_for_log(objection)
     _store_facts(objection, facts, today=clock.local(at).date())
-    objection.bump()
+    objection.bump_version()
     changes = changed_values(old_facts, _facts_for_log(objection))
     audit_log("objection.corrected", by=by, about=objection, reason=reason, changes=changes)
 
@@ -221,7 +221,7 @@ def _store_answer(
         objection.recount_since = None
     objection.state = state
     objection.reply = reply
-    objection.bump()
+    objection.bump_version()
     return_sheets(objection, by=by, at=at)
 
 

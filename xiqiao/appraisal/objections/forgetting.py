@@ -31,5 +31,5 @@ def forget_objectors(objections: Iterable[Objection], *, why: str, by: Person | 
         objection.objector_name = ""
         objection.objector_phone = ""
         objection.objector_id = None
-        objection.bump()  # a form that is still open would bring name and phone back
+        objection.bump_version()  # a form that is still open would bring name and phone back
         audit_log("objection.objector_forgotten", by=by, about=objection, why=why)

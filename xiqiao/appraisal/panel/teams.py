@@ -123,7 +123,7 @@ def choose_teams(round_: Round, stations: Sequence[Station], plan: TeamPlan, *, 
         if station.id in new_station_ids and (count := len(teams[station.id])) < smallest_panel:
             raise RuleBroken(f"这样分组，{station.name}能评的评委只有 {count} 名，至少要 {smallest_panel} 名。")
     round_.judges_each = max(smallest_panel, min((len(teams[station.id]) for station in stations), default=0))
-    round_.bump()
+    round_.bump_version()
     db.session.flush()
     audit_log("round.teams_assigned", by=by, about=round_.reference, each=round_.judges_each)
     invite_panel_anew(round_, by=by, at=at)
@@ -144,7 +144,7 @@ def dissolve_teams(round_: Round, *, by: Person, at: datetime) -> None:
     _refuse_marked(round_)
     _clear_teams(round_)
     round_.judges_each = None
-    round_.bump()
+    round_.bump_version()
     audit_log("round.teams_dissolved", by=by, about=round_.reference)
     invite_panel_anew(round_, by=by, at=at)
 

@@ -85,7 +85,7 @@ def edit_sample(sample: Sample, texts: SampleTexts, *, drawn_from: int | None, b
     if texts == texts_of(sample):
         return
     _write_texts(sample, texts, at)
-    sample.bump()
+    sample.bump_version()
     audit_log("sample.edited", by=by, about=sample.reference)
 
 

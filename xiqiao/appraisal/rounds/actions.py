@@ -40,7 +40,7 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
     old_stage = round_.stage
     round_.stage = next_stage
     round_.stage_since = at
-    round_.bump()
+    round_.bump_version()
     db.session.flush()
     audit_log("round.advanced", by=by, about=round_.reference, old=old_stage.label, new=next_stage.label)
     if next_stage is Stage.SCORING:
@@ -68,7 +68,7 @@ def go_back(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) 
             raise RuleBroken("已经有试评的样例站点，先删除样例才能退回筹备。")
     round_.stage = previous_stage
     round_.stage_since = at
-    round_.bump()
+    round_.bump_version()
     audit_log("round.moved_back", by=by, about=round_.reference, old=old_stage.label, new=previous_stage.label)
     return previous_stage
 
@@ -81,7 +81,7 @@ def stop_round(round_: Round, reason: str, *, drawn_from: int | None, by: Person
     round_.stopped_in = round_.stage.value
     round_.stage = Stage.STOPPED
     round_.stage_since = at
-    round_.bump()
+    round_.bump_version()
     audit_log("round.stopped", by=by, about=round_.reference, reason=reason)
 
 
@@ -100,6 +100,6 @@ def resume_round(round_: Round, *, drawn_from: int | None, by: Person, at: datet
     round_.stage = round_.reached
     round_.stopped_in = None
     round_.stage_since = scoring_closed_at or at
-    round_.bump()
+    round_.bump_version()
     audit_log("round.resumed", by=by, about=round_.reference, stage=round_.stage.label)
     return round_.stage

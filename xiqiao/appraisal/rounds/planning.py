@@ -94,7 +94,7 @@ def editing_round(round_: Round, *, drawn_from: int | None, by: Person) -> Itera
         _refuse_faulty(round_)
     if db.session.is_modified(round_):
         audit_log("round.edited", by=by, about=round_.reference)
-    round_.bump()
+    round_.bump_version()
 
 
 def _refuse_faulty(round_: Round) -> None:

@@ -93,7 +93,7 @@ def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, draw
                 changes.append(f"“{old_text}”改为“{new_text}”")
     if changes:
         round_.wording = {**round_.wording, **wording}
-        round_.bump()
+        round_.bump_version()
         audit_log("round.table_reworded", by=by, about=round_.reference, what="；".join(changes))
 
 
@@ -111,7 +111,7 @@ def correct_table(
     else:
         round_.rubric = make_rubric(rubric.category, rubric.name, lines, source=rubric.source, by=by, at=at)
         round_.wording = {}  # the lines include it
-        round_.bump()
+        round_.bump_version()
         names = "、".join(f"{line.number} {line.title}" for line, old_line in pairs if line != old_line)
         audit_log("round.table_mended", by=by, about=round_.reference, what=names)
 

@@ -48,7 +48,7 @@ def declare_inapplicable(
     station.inapplicable[indicator.id] = Inapplicable(
         indicator_id=indicator.id, reason=reason, minute=minute, by_name=by.name, at=at
     )
-    station.bump()
+    station.bump_version()
     audit_log(
         "station.inapplicable", by=by, about=station, indicator=indicator.name, reason=with_minute(reason, minute)
     )
@@ -62,7 +62,7 @@ def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person,
     refuse(why_not_apply_again(station, indicator))
     del station.inapplicable[indicator.id]
     station.recount_since = at
-    station.bump()
+    station.bump_version()
     audit_log("station.applicable", by=by, about=station, indicator=indicator.name)
 
 

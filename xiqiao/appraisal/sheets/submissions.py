@@ -74,7 +74,7 @@ def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: d
         raise RuleBroken("打开这一页以后分数又有改动。请核对下面的分数，再提交。")
     sheet.state = SheetState.SUBMITTED
     sheet.submitted_at = at
-    sheet.bump()
+    sheet.bump_version()
     audit_log("sheet.submitted", by=by, about=sheet, number=sheet.number)
 
 
@@ -136,10 +136,10 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
         titles = "、".join(f"“{indicator.title}”" for indicator in unmarked)
         raise RuleBroken(f"原来提交的一张没有评{titles}，不能恢复。请本人补评以后提交；不能再评的，请其退出评审组。")
     sheet.is_effective = False
-    sheet.bump()
+    sheet.bump_version()
     db.session.flush()
     former_sheet.is_effective = True
-    former_sheet.bump()
+    former_sheet.bump_version()
     db.session.flush()
     audit_log("sheet.reopening_withdrawn", by=by, about=sheet, judge=sheet.judge.name, reason=reason)
     return former_sheet
@@ -161,7 +161,7 @@ def _latest_sheet_query(sheet: ScoreSheet) -> Select[ScoreSheet]:
 def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> ScoreSheet:
     """Replace the sheet by a new draft with copies of its marks and photographs."""
     sheet.is_effective = False
-    sheet.bump()
+    sheet.bump_version()
     db.session.flush()
     last = db.session.scalars(_latest_sheet_query(sheet)).one()  # may be a later draft that was abandoned
     replacement = ScoreSheet(

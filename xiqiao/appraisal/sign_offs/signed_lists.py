@@ -46,7 +46,7 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
     round_.signed_on = signed_on
     round_.signed_by_name = by.name
     round_.signed_number = results.number
-    round_.bump()
+    round_.bump_version()
     audit_log("round.signed", by=by, about=round_.reference, day=day(signed_on), count=len(lines_of(results)))
 
 
@@ -63,5 +63,5 @@ def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> N
     round_.signed_on = None
     round_.signed_by_name = None
     round_.signed_number = None
-    round_.bump()
+    round_.bump_version()
     audit_log("round.signing_withdrawn", by=by, about=round_.reference)

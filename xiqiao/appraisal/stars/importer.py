@@ -136,4 +136,4 @@ class PastStarImporter(ModelImporter):
     def correct(self, instance: PastStar, values: dict[str, Any], confirmed: Confirmed) -> None:
         instance.star = values["star"]
         instance.source = values["source"] or confirmed.basis
-        instance.bump()
+        instance.bump_version()

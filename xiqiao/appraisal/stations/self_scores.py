@@ -93,7 +93,7 @@ def save_self_marks(
         mark.points = points
         mark.note = note
     if changed_scores:
-        station.bump()
+        station.bump_version()
         headings = "、".join(dict.fromkeys(indicator.heading for indicator in changed_scores))
         audit_log("station.self_marked", by=by, about=station, heading=headings)
 
@@ -105,7 +105,7 @@ def write_note(station: Station, note: str, *, drawn_from: int | None, by: Perso
     if station.note == note:
         return
     station.note = note
-    station.bump()
+    station.bump_version()
     audit_log("station.note_written", by=by, about=station)
 
 

@@ -178,7 +178,7 @@ def _continue_series(act: Act) -> None:
         former = to_column_values(Series.__table__, act.asked["former"])
         series.until = former["until"]
         series.planned_until = former["planned_until"]
-        series.bump()
+        series.bump_version()
 
 
 def _process_portion(act: Act, *, by: Person | None, at: datetime) -> None:

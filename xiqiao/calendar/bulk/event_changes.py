@@ -183,7 +183,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     old_day = event.day
     _write_back(event, restored)
     event.changed_at = at
-    event.bump()
+    event.bump_version()
     if event.state is not EventState.DRAFT:
         refuse_all(publication_errors(event))  # its place may have closed since
         change, sentence = _notice_of_undo(act.kind, event)

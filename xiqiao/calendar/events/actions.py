@@ -71,7 +71,7 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.reason = ""
     event.refusal = ""
     event.asked_at = None
-    event.bump()  # `changed_at` stays, since the plan is the same
+    event.bump_version()  # `changed_at` stays, since the plan is the same
     tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{event.place_text}。", by=by, at=at)
     audit_log("event.published", by=by, about=event, when=event_time_text(event))
 
@@ -370,7 +370,7 @@ def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.reason = ""
     event.told_starts_at = None
     event.told_ends_at = None
-    event.bump()
+    event.bump_version()
     db.session.execute(delete(EventChange).where(EventChange.event_id == event.id))
     audit_log("event.taken_back", by=by, about=event)
 
@@ -427,7 +427,7 @@ def _update_series_flags(event: Event) -> None:
 def _touch(event: Event, at: datetime) -> None:
     event.changed_at = at
     event.refusal = ""
-    event.bump()
+    event.bump_version()
 
 
 def tell_change(

@@ -100,7 +100,7 @@ def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int 
         return guide
     db.session.add(guide)
     guide.changed_by_name = by.name
-    guide.bump()
+    guide.bump_version()
     db.session.flush()
     audit_log("guide.saved", by=by, about=guide.reference, changes=changes)
     return guide
@@ -110,7 +110,7 @@ def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
     if guide.published_at is not None:
         raise RuleBroken("这个月的指引已经发布。")
     guide.published_at = at
-    guide.bump()
+    guide.bump_version()
     audit_log("guide.published", by=by, about=guide.reference)
 
 
@@ -119,7 +119,7 @@ def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
     if guide.published_at is None:
         raise RuleBroken("这个月的指引还没有发布。")
     guide.published_at = None
-    guide.bump()
+    guide.bump_version()
     audit_log("guide.withdrawn", by=by, about=guide.reference)
 
 
@@ -137,7 +137,7 @@ def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: date
     event.content = "\n".join(filter(None, (event.content, guide_text(guide))))
     event.guide_id = guide.id
     event.changed_at = at
-    event.bump()
+    event.bump_version()
     audit_log("guide.taken", by=by, about=event, guide=guide.reference.title)
 
 

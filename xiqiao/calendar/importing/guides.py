@@ -146,7 +146,7 @@ def write_guide(outcome: RowOutcome, confirmed: Confirmed) -> dict[str, Any]:
     guide.acts = outcome.plan["acts"]
     guide.changed_by_name = confirmed.by.name
     guide.published_at = guide.published_at or confirmed.at
-    guide.bump()
+    guide.bump_version()
     db.session.add(guide)
     return trace | {"version": guide.version}
 
@@ -163,6 +163,6 @@ def undo_guide(trace: dict[str, Any]) -> None:
         guide.acts = old["acts"]
         guide.changed_by_name = old["by"]
         guide.published_at = guide.published_at if old["published"] else None
-        guide.bump()
+        guide.bump_version()
     elif guide:
         db.session.delete(guide)

@@ -182,7 +182,7 @@ class EventsImporter(ListImporter):
             else:
                 fill_event(event, plan)
                 event.changed_at = confirmed.at
-                event.bump()
+                event.bump_version()
             if event.uid != outcome.plan["uid"]:  # equal in a draft of an earlier release, which may have a poster
                 event.uid = event_uid(outcome.plan["uid"])
             event.is_provisional = outcome.plan["is_provisional"]
@@ -221,7 +221,7 @@ class EventsImporter(ListImporter):
                 event.uid = old["uid"]
                 event.changed_at = datetime.fromisoformat(old["changed_at"])
                 event.is_provisional = old.get("is_provisional", False)  # older traces lack it
-                event.bump()
+                event.bump_version()
             else:
                 db.session.delete(event)
         db.session.flush()

@@ -110,7 +110,7 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
     event.lecturer = None
     event.lecturer_id = None
     event.reason = f"{name}不能来：{reason}"
-    event.bump()
+    event.bump_version()
     audit_log("event.lecturer_declined", by=by, about=event, lecturer=name)
 
 

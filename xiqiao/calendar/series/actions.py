@@ -116,4 +116,4 @@ def _close(series: Series, since: date) -> None:
     """Let the series end on the day before `since`."""
     series.until = since - ONE_DAY
     series.planned_until = min(series.planned_until, series.until)
-    series.bump()
+    series.bump_version()

@@ -66,5 +66,5 @@ def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) ->
         db.session.flush()
         return {label: ("", new) for label, (_, new) in changes.items()}
     if changes:
-        row.bump()
+        row.bump_version()
     return changes

@@ -41,7 +41,7 @@ class Suggestion(Model, Versioned):
         self.answer = answer
         self.answered_by_name = by.name
         self.answered_at = at
-        self.bump()
+        self.bump_version()
         audit_log("suggestion.answered", by=by, about=self.reference)
 
 

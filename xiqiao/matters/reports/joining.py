@@ -33,7 +33,7 @@ def join(matter: Matter, into: Matter, edit: Edit) -> None:
     matter.joined_to = into
     matter.state = MatterState.JOINED
     matter.due_on = NO_LIMIT
-    matter.bump()
+    matter.bump_version()
     audit_log("matter.joined", by=edit.by, about=matter, to=into.code)
 
 
@@ -47,7 +47,7 @@ def separate(matter: Matter, edit: Edit) -> None:
     matter.state = MatterState.OPEN
     joined_on = max(step.done_on for step in matter.steps if step.entry == MatterEvent.JOINED.value and step.done_on)
     update_state(matter, start_after_pause(matter, joined_on, local(edit.at).date()), edit.at)
-    matter.bump()
+    matter.bump_version()
     audit_log("matter.parted", by=edit.by, about=matter)
 
 

@@ -182,7 +182,7 @@ def _replace_ended_units(matter: Matter) -> None:
 
 def store_change(matter: Matter) -> None:
     """Increment the version of a changed matter, and update the search index."""
-    matter.bump()
+    matter.bump_version()
     index_matter(matter)
 
 

@@ -158,7 +158,7 @@ def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Pe
             line.made_up_on = mark.made_up_on
             line.made_up_how = mark.made_up_how
     if changed_count:
-        meeting.bump()
+        meeting.bump_version()
         audit_log("meeting.attendance_marked", by=by, about=meeting, count=changed_count)
 
 

@@ -143,7 +143,7 @@ def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
     for row in meeting.attendance:
         row.restore_marks(marks.pop(row.member_id, {}))
     meeting.marks_before = list(marks.items()) or None  # the marks of those who are not on the new roll
-    meeting.bump()
+    meeting.bump_version()
     audit_log(
         "meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无"
     )

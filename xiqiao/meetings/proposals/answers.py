@@ -90,7 +90,7 @@ def answer_criticism(meeting: Meeting, *, is_criticism: bool, stamp: str, by: Pe
         if item.is_criticism != is_criticism:
             refuse_settled_sitting(meeting)
             item.is_criticism = is_criticism
-            item.bump()  # otherwise a form that is already open would undo the answer
+            item.bump_version()  # otherwise a form that is already open would undo the answer
     note_criticism_answered(meeting)
     audit_log("meeting.criticism_answered", by=by, about=meeting, answer="有" if is_criticism else "没有")
 

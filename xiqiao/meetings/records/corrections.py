@@ -82,7 +82,7 @@ def _mark_items_as_criticism(sitting: Sitting) -> None:
     for item in sitting.items:
         if not item.is_criticism:
             item.is_criticism = True
-            item.bump()  # otherwise a form that is already open would remove the mark again
+            item.bump_version()  # otherwise a form that is already open would remove the mark again
 
 
 def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
@@ -107,7 +107,7 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> Non
         for difference in differences(old_content, content_of(meeting))
     }
     if changes:
-        sitting.bump()
+        sitting.bump_version()
         audit_log("meeting.facts_changed", by=by, about=meeting, changes=changes)
 
 

@@ -103,7 +103,7 @@ def write_item(
         close_until_answered(meeting, item, by=by)
     item.changed_at = at
     item.changed_by_name = by_name
-    item.bump()
+    item.bump_version()
     if is_new_session:
         audit_log("meeting.item_written", by=by, about=meeting, number=item.position)
 

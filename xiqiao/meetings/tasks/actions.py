@@ -56,7 +56,7 @@ def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | N
     task.target_kind = kind
     task.target_id = target_id
     task.target_title = shortened(target.title, 100) if target else ""
-    task.bump()
+    task.bump_version()
     audit_log("task.pointed", by=by, about=_logged_task(task), target=task.target_title or "无")
 
 
@@ -95,7 +95,7 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     task.owner_name = entered_task.owner_name
     task.due_on = entered_task.due_on
     task.problem = entered_task.problem
-    task.bump()
+    task.bump_version()
     if is_from_criticism(task):  # the log shows that these texts changed, but not their words
         changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
     audit_log("task.corrected", by=by, about=_logged_task(task), changes=changes)
@@ -132,7 +132,7 @@ def hand_on_task(
     ]
     task.owners = _owner_rows(member_ids, task.owners)
     _add_note(task, f"{day(since)}起由{owner_name}办理，原来是{old_name}。原因：{reason}", by=by, at=at)
-    task.bump()
+    task.bump_version()
     audit_log(
         "task.handed_on",
         by=by,
@@ -218,7 +218,7 @@ def close_task_unchecked(
     """Close a task that the caller knows to be open, today unless `done_on` is given."""
     task.closed_on = done_on or local(at).date()
     task.closing_note = note
-    task.bump()
+    task.bump_version()
     audit_log("task.closed", by=by, about=_logged_task(task), note=_logged_text(task, note))
 
 
@@ -231,7 +231,7 @@ def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> 
     _add_note(task, f"办结结果：{task.closing_note}\n重开：{reason}", by=by, at=at)
     task.closed_on = None
     task.closing_note = ""
-    task.bump()
+    task.bump_version()
     audit_log("task.reopened", by=by, about=_logged_task(task), reason=_logged_text(task, reason))
 
 
@@ -243,7 +243,7 @@ def put_off_task(task: Task, due_on: date, reason: str, *, by: Person | None, at
     task.due_on = due_on
     new_text = due_text(task)
     _add_note(task, f"期限从{old_text}改为{new_text}：{reason}", by=by, at=at)
-    task.bump()
+    task.bump_version()
     audit_log("task.corrected", by=by, about=_logged_task(task), changes={"期限": (old_text, new_text)})
 
 

@@ -56,7 +56,7 @@ def correct_vote(
     for name in set(Vote.__table__.columns.keys()) - {"id", "meeting_id", "position", "version"}:
         setattr(vote, name, getattr(entered_vote, name))
     vote.candidates = entered_vote.candidates
-    vote.bump()
+    vote.bump_version()
     db.session.flush()
     audit_log("vote.corrected", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence, old=old_sentence)
 

@@ -53,7 +53,7 @@ def ask_confirmation(meeting: Meeting, *, by: Person | None, at: datetime) -> No
     _refuse_unready(meeting, at)
     meeting.state = MeetingState.AWAITING
     meeting.returned_at = meeting.returned_by_name = meeting.return_note = None
-    meeting.bump()
+    meeting.bump_version()
     audit_log("meeting.awaiting", by=by, about=meeting, chair=meeting.chair_name)
 
 
@@ -65,7 +65,7 @@ def give_back(meeting: Meeting, note: str, *, by: Person, at: datetime) -> None:
     meeting.returned_at = at
     meeting.returned_by_name = by.name
     meeting.return_note = note
-    meeting.bump()
+    meeting.bump_version()
     audit_log("meeting.given_back", by=by, about=meeting, note=note)
 
 
@@ -142,7 +142,7 @@ def _finalise(
     meeting.state = MeetingState.FINAL
     meeting.finalised_at = at
     meeting.returned_at = meeting.returned_by_name = meeting.return_note = None
-    meeting.bump()
+    meeting.bump_version()
     close_uploads(meeting, "记录定稿", by=by, at=at)
     version = _freeze(
         meeting,
@@ -208,7 +208,7 @@ def archive(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
     if meeting.state is not MeetingState.FINAL:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，已定稿的才能归档。")
     meeting.state = MeetingState.ARCHIVED
-    meeting.bump()
+    meeting.bump_version()
     audit_log("meeting.archived", by=by, about=meeting)
 
 
@@ -228,7 +228,7 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     if meeting.is_kept_here and meeting.sitting.is_for_some:  # 定稿 removed the people without a mark
         with suppress(RuleBroken):  # the unit has no members any more
             refresh_roll(meeting, by=by)
-    meeting.bump()
+    meeting.bump_version()
     audit_log("meeting.reopened", by=by, about=meeting, reason=reason, version=len(meeting.versions))
 
 
@@ -239,7 +239,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
     meeting.state = MeetingState.VOID
     meeting.voided_at = at
     meeting.void_reason = reason
-    meeting.bump()
+    meeting.bump_version()
     close_uploads(meeting, "记录作废", by=by, at=at)
     mark_event_unrecorded(meeting.sitting.event_id, by=by, at=at)
     for task in meeting.tasks:
@@ -266,7 +266,7 @@ def restore(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
         _make_draft(meeting)
     meeting.voided_at = None
     meeting.void_reason = ""
-    meeting.bump()
+    meeting.bump_version()
     ended_tasks = select(Task).where(Task.meeting_id == meeting.id, Task.is_void)
     for task in db.session.scalars(ended_tasks.options(selectinload(Task.notes))):
         reopen_task(task, "会议记录恢复", by=by, at=at)

@@ -157,7 +157,7 @@ class RosterWriting:
                     fact.superseded_at = confirmed.at
                     fact.superseded_reason = confirmed.basis
                 self.superseded += superseded
-                member.bump()
+                member.bump_version()
                 self._prepare(member, plan, old_facts=facts, new_facts=new_facts)
 
     def _prepare(
@@ -225,6 +225,6 @@ def restore_facts(member: Member, facts: Sequence[Fact], trace: dict[str, Any], 
             copy.replaces_id = replacements.get(fact.id)
             copies.append(copy)
     _set_identity(member, trace["old"])
-    member.bump()
+    member.bump_version()
     update_derived_columns(member, [*facts, *copies], local(confirmed.at).date())
     return copies

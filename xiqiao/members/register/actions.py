@@ -109,5 +109,5 @@ def edit_member(
     with checked_change(member, by=by, at=at):
         changes = apply_changes(member, {"name": name, "sex": sex, "birth": birth, "phone": phone, "note": note})
     if changes:
-        member.bump()
+        member.bump_version()
         audit_log("member.edited", by=by, about=member, changes=changes)

@@ -74,7 +74,7 @@ def transfer_member(
             refuse_fact(fact, entered_on)
             db.session.add(fact)
             member.branch = to  # else the loaded relation would keep the old one
-    member.bump()
+    member.bump_version()
     audit_log(
         "member.moved",
         by=by,

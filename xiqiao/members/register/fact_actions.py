@@ -172,7 +172,7 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
     with checked_change(member, by=by, at=at):
         fact.entered_at = at  # `_reopen` finds the facts that ended with this one by this timestamp
         db.session.add(fact)
-    member.bump()
+    member.bump_version()
     audit_log(
         "member.fact_added",
         by=by,
@@ -258,7 +258,7 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
             ended_at = _first_entered_at(fact, of_its_end=correction is not None)
             kinds = ENDED_WITH_AFFILIATION if is_affiliation else (fact.kind,)
             _reopen(correction or fact, ended_at, kinds=kinds, reason=reason, by=by, at=at)
-    member.bump()
+    member.bump_version()
     audit_log(
         "member.fact_corrected",
         by=by,

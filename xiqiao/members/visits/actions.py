@@ -54,7 +54,7 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
     visit.made_on = made_on
     visit.made_by = made_by
     visit.note = note
-    visit.bump()
+    visit.bump_version()
     audit_log("visit.made", by=by, about=visit, on=day(made_on))
 
 
@@ -89,7 +89,7 @@ def unmake_visit(visit: Visit, *, by: Person) -> None:
     audit_log("member.edited", by=by, about=visit.member, changes={"走访": (day(visit.made_on), NONE)})
     visit.made_on = None
     visit.made_by = None
-    visit.bump()
+    visit.bump_version()
 
 
 def _refuse_after_addition(visit: Visit) -> None:
@@ -116,5 +116,5 @@ def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) 
     visit.check_version(drawn_from)
     visit.note = f"{visit.note}\n{day(today())}，{by.name}补充：{note}".strip()
     visit.has_addition = True
-    visit.bump()
+    visit.bump_version()
     audit_log("visit.made", by=by, about=visit, on=day(visit.made_on or today()))

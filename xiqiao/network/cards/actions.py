@@ -29,7 +29,7 @@ def save_brand(
     changes = apply_changes(unit, {"brand": brand, "brand_text": brand_text})
     if photo or removes_photo or not brand:
         unit.brand_photo_id = photo.id if photo else None
-    unit.bump()
+    unit.bump_version()
     audit_log("unit.brand_saved", by=by, about=unit, changes=changes)
 
 
@@ -38,5 +38,5 @@ def save_pledge(member: Member, pledge: str, *, by: Person) -> None:
     if pledge and not member.is_present:
         raise RuleBroken(f"登记为{member.standing.label}，不能写三亮卡。")
     member.pledge = pledge
-    member.bump()
+    member.bump_version()
     audit_log("member.pledge_given" if pledge else "member.pledge_withdrawn", by=by, about=member)

@@ -41,7 +41,7 @@ def save_lesson(
         raise RuleBroken("请填写视频网址，或者选一个文件。", "address")
     if changes := apply_changes(lesson, values):
         lesson.search_key = search_key(title, speaker)
-        lesson.bump()
+        lesson.bump_version()
         db.session.add(lesson)
         db.session.flush()
         audit_log("lesson.saved", by=by, about=lesson.reference, changes=changes)

@@ -36,7 +36,7 @@ def edit_stop(stop: Stop, values: Mapping[str, Any], *, drawn_from: int | None, 
     _refuse_nameless(values["name"], values["place"])
     if changes := apply_changes(stop, values):
         renew_key(stop.route)
-        stop.bump()
+        stop.bump_version()
         audit_log("route.stop_edited", by=by, about=stop.route.reference, stop=stop.title, changes=changes)
 
 
