@@ -14,6 +14,8 @@ import pytest
 
 from tests.conventions import sources
 from xiqiao.config import ROOT
+from xiqiao.core.db import Versioned
+from xiqiao.core.forms import Form
 from xiqiao.former import successors
 
 #: As the first release had them.
@@ -172,3 +174,7 @@ def test_restored_names_take_their_released_arguments(context):
     assert ended_membership([], on) is None
     assert full_member([], on) == (False, ["预备党员没有表决权、选举权和被选举权。"])
     assert given_words("", SimpleNamespace(consent_on=on), "consent_on") == "2026年6月1日"
+
+
+def test_renamed_methods_keep_their_former_names():
+    assert (Form.accepts, Versioned.bump) == (Form.validate_and_run, Versioned.bump_version)
