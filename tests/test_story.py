@@ -40,9 +40,19 @@ DAYS = (date(2027, 1, 1), date(2027, 2, 10), date(2027, 7, 1), date(2028, 10, 3)
 
 @pytest.mark.parametrize("day", DAYS, ids=str)
 def test_the_story_holds(day, monkeypatch):
-    """Telling it takes ten seconds, so one test checks all statements."""
     stop_clock(monkeypatch, at_hour(day, 10))
-    with engines.running(engines.new_settings()) as app:
+    check_story(engines.empty("sqlite"))
+
+
+@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
+def test_the_story_holds_on_the_other_engine(engine, monkeypatch):
+    stop_clock(monkeypatch, at_hour(date(2026, 12, 26), 23))
+    check_story(engines.empty(engine))
+
+
+def check_story(settings):
+    """Tell the story and check all its statements, since telling it takes ten seconds."""
+    with engines.running(settings) as app:
         with app.app_context():
             migrate()
             begin_story(now())

@@ -21,7 +21,7 @@ from xiqiao.organisation.terms import begin_term
 #: Documents that the entries cite: an approval of the town for posts and terms, and the roster for enrolments.
 BASIS = "西樵委〔2026〕5号"
 ROSTER = "演示名册"
-#: Day of the last 换届.
+#: Day of the last 换届. With SIZE it is fixed like the other days here, so the clock has to be after them.
 ELECTED_ON = date(2026, 3, 1)
 #: Month as of which the days in this module are written. The story moves them along with today.
 WRITTEN_FOR = date(2026, 11, 1)

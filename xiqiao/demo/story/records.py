@@ -1,5 +1,6 @@
 """Records of the story: half a year of final ones that began from the calendar's events, and one draft."""
 
+from collections.abc import Sequence
 from datetime import date, datetime
 from itertools import product
 
@@ -50,27 +51,41 @@ def make_records(people: dict[str, Account], at: datetime) -> None:
     units = units_by_short_name()
     maker = RecordMaker(with_grants(people["feng"], today), units["东一"], at)
     hold_planned_meetings(maker, today)
-    review_day = working_day(date(today.year, 12, 8))
-    review_day = review_day if review_day < today else working_day(date(today.year - 1, 12, 8))
-    if review_day >= first_recorded_day(today):
-        review_members(maker, review_day)
+    hold_yearly_review(maker, today)
     begin_draft(maker, working_days_ago(1, today))
     for event, group in product(past_events(maker.unit, PARTY_DAY, today), (units["第一小组"], units["第二小组"])):
         enter_paper_record(maker, group, "group_meeting", working_days_ago(2, event.day))
     office = RecordMaker(people["zhou"], units["西樵镇"], at)
-    for name in CAST_BRANCHES[1:]:
-        for event in past_events(units[name], PARTY_DAY, today):
-            meeting = enter_paper_record(office, units[name], "party_day", event.day)
+    enter_other_meetings(office, [units[name] for name in CAST_BRANCHES[1:]], today)
+    submit_yearbooks(office, today)
+
+
+def hold_yearly_review(maker: RecordMaker, today: date) -> None:
+    """Record the 组织生活会 of December, if it falls into the half year of records."""
+    for year in (today.year - 1, today.year):
+        day = working_day(date(year, 12, 8))
+        if first_recorded_day(today) <= day < today:
+            review_members(maker, day)
+
+
+def enter_other_meetings(office: RecordMaker, branches: Sequence[Unit], today: date) -> None:
+    """Enter a 简录 for each past party day of these branches, and for every meeting that would still be late."""
+    for branch in branches:
+        for event in past_events(branch, PARTY_DAY, today):
+            meeting = enter_paper_record(office, branch, "party_day", event.day)
             link_event(load_meeting(meeting.id), event, by=office.recorder, at=office.day_after(event.day))
     for duty in late_duties(["/"], today):
         unit = db.session.get_one(Unit, duty.debtor.unit_id)
         day = working_day(duty.period.until.replace(day=18), Shift.EARLIER)
         enter_paper_record(office, unit, duty.rule.kind_key, day)
-    for unit in db.session.scalars(branches_to_remind(["/"], today.year - 1)).all():  # only in January
-        book = word_of(
-            yearbook_papers(Yearbook(unit, today.year - 1, today), f"{office.recorder.name} 于 {today} 生成。")
-        )
-        submit_yearbook(unit, today.year - 1, book, by=office.recorder, at=at)
+
+
+def submit_yearbooks(office: RecordMaker, today: date) -> None:
+    """Submit the missing 工作手册 of last year. A demonstration owes them only if it is made in January."""
+    year = today.year - 1
+    for unit in db.session.scalars(branches_to_remind(["/"], year)).all():
+        papers = yearbook_papers(Yearbook(unit, year, today), f"{office.recorder.name} 于 {today} 生成。")
+        submit_yearbook(unit, year, word_of(papers), by=office.recorder, at=office.at)
 
 
 def past_events(unit: Unit, title: str, today: date) -> list[Event]:
