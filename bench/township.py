@@ -115,6 +115,7 @@ def main(folder: str = "") -> None:
             settings = installation(1, is_filled=False)
             stack.callback(shutil.rmtree, settings.instance, ignore_errors=True)
         app = create_app(settings)
+        app.extensions["is_demo"] = False  # measure the pages of a real installation, without the strip of doors
         rows = costs(app)
         with app.app_context():
             engine = db.engine

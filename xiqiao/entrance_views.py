@@ -135,7 +135,7 @@ def init_entrance(app: Flask) -> None:
 
 def refuse_other_computers() -> Response | None:
     """Refuse a request to a demonstration that comes from the network, whichever server listens there."""
-    if _is_from_this_computer() or not is_demo():
+    if not is_demo() or _is_from_this_computer():
         return None
     text = {
         "heading": "演示只能在本机打开",
