@@ -75,8 +75,8 @@ class TestAJudge:
                 note_absence(judge_of(round_, login), second, "病假", **office())
             submitted(round_, third, "judge-b")
             dismissed(round_, "judge-c")
-        assert "都办好了" in desk_of("judge-b")
-        assert "都办好了" in desk_of("judge-c")
+        assert "暂无待办" in desk_of("judge-b")
+        assert "暂无待办" in desk_of("judge-c")
         assert "9 张评分表未提交" in desk_of("lin")
 
     def test_is_told_of_the_next_visit(self, in_db, desk_of):

@@ -41,7 +41,7 @@ def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administra
 
 
 def lines(person):
-    return re.search(r"有 \d+ 项待办|都办好了", person.open("/").html).group(0)
+    return re.search(r"有 \d+ 项待办|暂无待办", person.open("/").html).group(0)
 
 
 def test_the_account_follows_a_member_to_another_branch_and_back(context):

@@ -129,7 +129,7 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
     expect(feng.page.locator("#photographs img")).to_have_count(2)
     feng.step("taken")
     feng.press("提交主持人确认")
-    feng.sees("正在等温家兴确认")
+    feng.sees("待温家兴确认")
     assert house.ask(select(Vote.in_favour)) == [6]
     assert house.ask(select(Task.owner_name).order_by(Task.id)) == ["冯月好", "罗耀祥"]
 
@@ -154,7 +154,7 @@ def test_a_plain_meeting_takes_eight_clicks_and_no_typing(walker):
         answer(feng, question, words)
     feng.step("ready")
     feng.press("提交主持人确认")
-    feng.sees("正在等温家兴确认")
+    feng.sees("待温家兴确认")
 
 
 def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
@@ -191,7 +191,7 @@ def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
     feng.press("记录无误")
     feng.sees("各处都已核对")
     feng.press("提交主持人确认")
-    feng.sees("正在等温家兴确认")
+    feng.sees("待温家兴确认")
     wen = walker("wen", size=PHONE).open("/meetings/1/confirmation")
     wen.sees("请留意：主持人与原文不一致")
     wen.step("chair")

@@ -21,7 +21,7 @@
       var next = each.nextElementSibling;
       if (!next || next.tagName === 'H2' || next.tagName === each.tagName) xiqiao.remove(each);
     });
-    if (others.length) box.appendChild(make('details', {}, [make('summary', {}, ['不用您评的 ' + others.length + ' 项']), make('div', {}, others)]));
+    if (others.length) box.appendChild(make('details', {}, [make('summary', {}, ['不由评委打分的指标（' + others.length + '）']), make('div', {}, others)]));
     all(box, '[data-photographs] a').forEach(function (each) {
       var count = told.photographs[each.closest('[data-card]').getAttribute('data-indicator')];
       if (!count) return;

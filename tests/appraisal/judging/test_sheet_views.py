@@ -181,7 +181,7 @@ class TestHandingIn:
         assert "当天之内可以自己撤回" in locked
         assert "3 党员作用 30 30 30 资料齐全" in downloaded(judge, f"{path}/document")
         assert "不能再改" not in locked, "until tomorrow it can be taken back"
-        assert "撤回重评" in locked
+        assert "修改评分" in locked
         assert 'input type="radio"' not in locked.html
         assert "已提交" in judge.open("/sheets")
         old = page.form(path)["fields"]["token"]

@@ -145,7 +145,7 @@ class TestThePage:
         in_db(scoring)
         assert "服务站：5 名评委，回避 0，未到站 0，计 5 名" in lin.open(PANEL)
         page = visitor("judge-b").open(PANEL)
-        assert [words for words in ("评委a", "名评委，回避", "聘请评委") if words in page] == ["评委a"]
+        assert [words for words in ("评委a", "名评委，回避", "添加评委") if words in page] == ["评委a"]
 
     def test_appoints_dismisses_and_reinstates(self, lin, in_db):
         in_db(opened)

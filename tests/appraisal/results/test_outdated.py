@@ -103,6 +103,12 @@ def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, lin, vis
             assert (TOLD in page, "/results/recalculation" in page) == (True, reader is lin), path
 
 
+def test_during_the_notice_a_changed_star_needs_an_amendment_and_no_new_signatures(in_db, lin):
+    in_db(announced)
+    in_db(lambda: make_adjustment(loaded_station(1), **adjustment(), **office()))
+    assert "星级有变化的，要发布更正公告。" in lin.open("/rounds/1")
+
+
 def test_no_paper_to_sign_is_drawn(in_db, lin):
     in_db(lambda: make_adjustment(announced()[1][0], **adjustment(), **office()))
     path = "/rounds/1/results"

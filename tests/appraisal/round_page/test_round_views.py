@@ -163,7 +163,7 @@ class TestReading:
                 r'"now-due">.*?</p>(.*?)(<details>|</details>|<table|<ul class="star-counts")', html, re.DOTALL
             )[1]
             assert re.sub("<p .*?</p>|<.*?>|更多操作", " ", part).split() == words.split(), login
-            assert ("还差 15 张评分表；" in html) == (story is scoring and login == "lin")
+            assert ("15 张评分表未提交；" in html) == (story is scoring and login == "lin")
 
     def test_the_page_is_the_same_whatever_the_marks_are(self, visitor, in_db):
         def pages():
@@ -238,4 +238,4 @@ class TestMovingOn:
         assert "这一轮已终止，资料保留。" in page
         assert "/rounds/1/stop" not in page
         lin.submit(page, "/rounds/1/resumption", status=303)
-        assert "还差 15 张评分表" in lin.open("/rounds/1")
+        assert "15 张评分表未提交" in lin.open("/rounds/1")

@@ -61,7 +61,7 @@ def present_stars():
 def test_nobody_sees_a_figure_before_all_have_handed_in(lin, in_db):
     in_db(lambda: hand_in("judge-c"))
     page = lin.open(ROUND)
-    assert "还差 3 张评分表" in page
+    assert "3 张评分表未提交" in page
     assert "结束评分" not in page
     assert "东一服务站 ✓ 已提交 ✓ 已提交 未提交" in page.words
     assert page.html.count('class="owed"') == 3
@@ -72,7 +72,7 @@ def test_nobody_sees_a_figure_before_all_have_handed_in(lin, in_db):
 def test_from_the_last_mark_to_the_signed_list_with_its_stars(lin, in_db, visitor):
     in_db(hand_in)
     lin.fill_in("/rounds/1/panel/judges/1/leaving", reason="调离")  # still signs what they scored
-    assert "评分表都交了" in lin.open(ROUND)
+    assert "评分表已全部提交" in lin.open(ROUND)
     lin.fill_in(ROUND, ADVANCE)
     page = lin.open(ROUND)
     assert "东一服务站 95.00 ★★★★★ 五星" in page.words
@@ -126,7 +126,7 @@ def test_a_list_is_signed_once_on_a_possible_day_and_the_signing_can_be_withdraw
     lin.post("/rounds/1/signing/withdrawal", version="1", status=409)
     lin.fill_in(ROUND, "/rounds/1/signing/withdrawal")
     assert in_db(present_records) == []
-    assert "请评委签字" in lin.open(ROUND)
+    assert "待评委签字" in lin.open(ROUND)
     version = in_db(lambda: last_round().version)
     assert "没有可以撤回的" in lin.post("/rounds/1/signing/withdrawal", version=version, status=409)
 

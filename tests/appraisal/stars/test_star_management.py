@@ -224,7 +224,7 @@ class TestTheStarsOfAnImportedList:
     def test_are_shown_with_their_year_while_no_round_was_decided_here(self, in_db, visitor):
         in_db(import_stars)
         page = visitor("hebo").open("/stars")
-        assert "还没有定级的评定" not in page
+        assert "还没有可以查看的星级" not in page
         assert f"{DECIDED.year - 1}年评定，往年名单导入" in page
         assert f"{DECIDED.year - 2}年评定" not in page
         assert "东二服务站" not in page, "valid no longer"

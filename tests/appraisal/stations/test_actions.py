@@ -164,7 +164,7 @@ def test_a_station_that_leaves_while_judges_score_counts_nowhere_until_it_return
     assert in_db(lambda: blockers(loaded(1))) == []
     assert in_db(lambda: [station.name for station in case_of(loaded(1)).stations]) == ["东二服务站"]
     lin.fill_in(STATION, MOVE, act="return_to", opinion="照常开放")
-    assert "还差 4 张评分表" in lin.open(ROUND), "the sheet that was handed in counts again"
+    assert "4 张评分表未提交" in lin.open(ROUND), "the sheet that was handed in counts again"
     judge.open(STATION)
     in_db(lambda: dismissed(loaded(1), "judge-b"))
     judge.open(STATION, status=404)

@@ -40,7 +40,7 @@ READY: dict[Stage | None, tuple[str, str]] = {
     Stage.APPLYING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
     Stage.SCREENING: ("没有待镇初审的申报", "结束申报"),
     Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
-    Stage.DELIBERATING: ("评分表都交了", "结束评分并计算星级"),
+    Stage.DELIBERATING: ("评分表已全部提交", "结束评分并计算星级"),
 }
 
 
@@ -113,7 +113,8 @@ def _reviewing_step(round_: Round) -> DueStep:
     stage_to_sign = step_to_sign(round_)
     if results and (reason := why_outdated(results)):
         buttons = [recalculation_button(results)] if may("keep_review", round_) else []
-        return DueStep(f"{reason}星级有变化的，要重新签字。", buttons)
+        sequel = "发布更正公告" if round_.stage is Stage.NOTICE else "重新签字"
+        return DueStep(f"{reason}星级有变化的，要{sequel}。", buttons)
     if stage_to_sign and (sign_off := waiting_sign_off(round_, stage_to_sign)):
         return _confirmation_step(round_, stage_to_sign, sign_off)
     if stage_to_sign and not blockers(round_):
@@ -150,7 +151,7 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
         text = f"{first_five(line.name for line in to_decide)}要由评审会定星级"
         return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_in_notice:
-        return DueStep("打印名单，请评委签字")
+        return DueStep("星级名单待评委签字")
     reasons = step_blockers(round_, today())
     return _blocked_step(round_, reasons) if reasons else DueStep("公示期满，请登记镇党委会议纪要")
 

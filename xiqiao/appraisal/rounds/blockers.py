@@ -85,7 +85,7 @@ def _blockers_before_closing(round_: Round) -> Iterator[Blocker]:
     progress = progress_of(round_)
     if progress.owed:
         owed_text = "、".join(f"{judge.name} {len(stations)}" for judge, stations in progress.owed)
-        yield Blocker(f"还差 {progress.missing} 张评分表：{owed_text}。没有到站的请登记未到站。", part="sheets")
+        yield Blocker(f"{progress.missing} 张评分表未提交：{owed_text}。没有到站的请登记未到站。", part="sheets")
     for fault in incomplete_sheets(round_):
         yield Blocker(fault, part="sheets")
     if progress.uncollected:
