@@ -143,6 +143,7 @@ def check_judge_and_office(judge, office):
     """The judge submits the only open sheet with the lowest marks, and the office signs the 补评."""
     stars = office.open(office.open(JOB, 303).location)
     assert "91 / 目标 100" in stars.words
+    assert re.findall("(东.)经济社党群服务站", office.open("/stars/list").words) == [f"东{n}" for n in "一二三五六七"]
     job = judge.open(JOB, 303).location
     with judge.app.app_context():
         (sheet,) = db.session.scalars(whole_sheets().where(ScoreSheet.state == SheetState.DRAFT))

@@ -18,7 +18,7 @@ from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.core.papers.blocks import Table
-from xiqiao.organisation.models import first_level_of
+from xiqiao.organisation.models import first_level_of, path_order
 from xiqiao.organisation.queries import village_names
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.rulebook.queries import in_force
@@ -63,7 +63,7 @@ def present_stars(day: date) -> list[PresentStar]:
     for past_star in _last_past_stars():
         if past_star.place_id not in settled_place_ids and _is_past_star_held(past_star, day):
             stars.append(_from_import(past_star, villages))
-    return sorted(stars, key=lambda star: (star.unit_path, star.name))
+    return sorted(stars, key=lambda star: (path_order(star.unit_path), star.name))
 
 
 def town_table(day: date) -> Table:
