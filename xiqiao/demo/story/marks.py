@@ -16,7 +16,7 @@ from xiqiao.demo.round_maker import entry_for
 #: Most faults at one indicator.
 MOST_FAULTS = 3
 #: Most points by which the sheets of two judges differ.
-MOST_DIFFERENCE = 1
+MOST_DIFFERENCE = 3
 #: Weight of an indicator that has no row in the table `faults`.
 USUAL_WEIGHT = 3
 
@@ -59,15 +59,15 @@ class Marker:
         return replace(mark, reason=self.rows[indicator.title]["reason"]) if mark.reason else mark
 
     def faults_for(self, score: float, indicators: Sequence[Indicator], rng: random.Random) -> Counter[int]:
-        """Return numbers of faults by indicator id that lower 100 points to `score`, or to a little above it."""
-        return self.with_more_faults(Counter(), self.total * Decimal(100 - score) / 100, indicators, rng)
+        """Return numbers of faults by indicator id. With those that single judges add, they give about `score`."""
+        lost_points = self.total * Decimal(100 - score) / 100 - Decimal(MOST_DIFFERENCE) / 2
+        return self.with_more_faults(Counter(), lost_points, indicators, rng)
 
-    def as_seen_by_a_judge(
+    def noticed_by_a_judge(
         self, faults: Counter[int], indicators: Sequence[Indicator], rng: random.Random
-    ) -> dict[int, MarkEntry]:
-        """Return a judge's marks by indicator id. Each judge notices a small fault that the others may miss."""
-        noticed = self.with_more_faults(faults, Decimal(MOST_DIFFERENCE), indicators, rng)
-        return {indicator.id: self.entry(indicator, noticed[indicator.id]) for indicator in indicators}
+    ) -> Counter[int]:
+        """Return `faults` with a few that the other judges may miss."""
+        return self.with_more_faults(faults, Decimal(rng.uniform(0, MOST_DIFFERENCE)), indicators, rng)
 
     def with_more_faults(
         self, faults: Counter[int], points: Decimal, indicators: Sequence[Indicator], rng: random.Random

@@ -29,7 +29,7 @@ from xiqiao.resources.models import Place
 #: Least and most score for each star, well away from the thresholds. 0 stands for no star.
 SCORES = {5: (92, 97), 4: (82, 88), 3: (72, 78), 0: (62, 68)}
 #: Scores in the 补评. They give three stars even if the visitor's last marks are harsh.
-IMPROVED_SCORES = (77, 79)
+IMPROVED_SCORES = (76, 78)
 #: Number of places with each star.
 STAR_COUNTS = {
     Category.STATION: {5: 20, 4: 40, 3: 31, 0: 9},
@@ -129,12 +129,16 @@ def visit(
     judges = sorted(station.round.judges, key=lambda judge: judge.id)
     to_mark = indicators_to_mark(station.id)
     collected = [indicator for indicator in marker.indicators if indicator.is_collected]
-    faults = marker.faults_for(rng.uniform(*score_range), [*to_mark, *collected], rng)
+    # The records of the cast's branches can be opened, and are in order.
+    is_in_use = station.unit.enabled_on is not None
+    faulty = [indicator for indicator in to_mark if not (is_in_use and indicator.heading == "组织建设")]
+    faults = marker.faults_for(rng.uniform(*score_range), [*faulty, *collected], rng)
     for indicator in collected:
         entry = marker.entry(indicator, faults[indicator.id]).entry
         collect_mark(station, indicator, entry, second_name=judges[0].name, by=maker.office, at=at)
     for judge in judges:
-        marks = marker.as_seen_by_a_judge(faults, to_mark, rng)
+        noticed = marker.noticed_by_a_judge(faults, faulty, rng)
+        marks = {indicator.id: marker.entry(indicator, noticed[indicator.id]) for indicator in to_mark}
         is_draft = is_unfinished and judge is judges[-1]
         if is_draft:
             for indicator in [*filter(takes_one_tap, to_mark)][-MARKS_TO_GO:]:
