@@ -62,6 +62,8 @@ def test_a_demonstration_answers_only_its_own_computer(demonstration, app):
     for address, status in (("127.0.0.1", 200), ("::1", 200), ("::ffff:127.0.0.1", 200), ("10.0.0.8", 403), ("", 403)):
         assert status_for(app, address) == status, address
     assert status_for(app, "127.0.0.1", **{"X-Forwarded-For": "10.0.0.8"}) == 403, "a proxy on this computer"
+    assert status_for(app, "127.0.0.1", Host="intranet.example:443") == 403, "one whose headers the server removed"
+    assert status_for(app, "::1", Host="[::1]:5000") == 200
     colleague = Visitor(app, "10.0.0.8")
     refusal = colleague.post("/sign-in", status=403, login="lin", password=PASSWORD)
     assert "DEMO=0" in refusal

@@ -8,6 +8,7 @@ import ipaddress
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
+from urllib.parse import urlsplit
 
 from flask import Blueprint, Flask, Response, abort, current_app, request, url_for
 from flask_login import current_user
@@ -146,13 +147,20 @@ def refuse_other_computers() -> Response | None:
 
 
 def _is_from_this_computer() -> bool:
-    """Return whether the client has a loopback address. Behind a proxy it is known only with `trusted_proxies`."""
+    """Return whether the client is this computer, and asked for it by a name that only this computer can use.
+
+    A proxy gives itself away by that name or by its headers, which some servers remove.
+    """
     if not current_app.config["SETTINGS"].trusted_proxies and any(name in request.headers for name in PROXY_HEADERS):
         return False
+    return _is_loopback(request.remote_addr or "") and _is_loopback(urlsplit(request.host_url).hostname or "")
+
+
+def _is_loopback(host: str) -> bool:
     try:
-        address = ipaddress.ip_address(request.remote_addr or "")
+        address = ipaddress.ip_address(host)
     except ValueError:
-        return False
+        return host == "localhost"
     return (getattr(address, "ipv4_mapped", None) or address).is_loopback
 
 
