@@ -68,6 +68,12 @@ def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):
     assert stat.S_IMODE(key.stat().st_mode) == 0o600
 
 
+def test_a_file_is_refused_as_the_instance_folder(tmp_path):
+    (tmp_path / "data").touch()
+    with pytest.raises(BadSettings, match="has to name a folder"):
+        launch.prepare_instance(tmp_path / "data")
+
+
 @pytest.fixture
 def new_instance(tmp_path, monkeypatch):
     folder = tmp_path / "instance"

@@ -91,7 +91,7 @@ def main() -> None:
 def prepare_instance(folder: Path) -> None:
     """Make the data folder and its secret key, unless they exist.
 
-    Raises BadSettings without the right to write there, and for data whose key is missing.
+    Raises BadSettings if it cannot be made, and for data whose key is missing.
     """
     key = folder / "secret_key"
     try:
@@ -102,6 +102,8 @@ def prepare_instance(folder: Path) -> None:
     except PermissionError as error:
         why_not = f"不能建立 {folder}：没有权限。请先用 root 执行：{mkdir_command(folder)}"
         raise BadSettings(owner_fault(folder) or why_not, f"This user may not write to {folder}.") from error
+    except (FileExistsError, NotADirectoryError) as error:
+        raise BadSettings(f"{error.filename} 不是文件夹。", "XIQIAO_INSTANCE has to name a folder.") from error
     if is_new and has_data(folder) and os.environ.get("NEW_KEY") != "1":
         raise BadSettings(LOST_KEY.format(path=shlex.quote(str(key))))
     if is_new:
