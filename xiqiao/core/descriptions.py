@@ -36,7 +36,7 @@ def description_of(model: Any, name: str) -> Description:
 
 
 def labels_of(model: Any, facts: type) -> dict[str, str]:
-    """Return the labels of those fields of a dataclass that are described columns of the model."""
+    """Return the labels of those fields of a dataclass that are labelled columns of the model."""
     columns = {column.key.removesuffix("_id") for column in model.__table__.columns if column.info}
     names = [field.name for field in fields(facts) if field.name.removesuffix("_id") in columns]
     return {name: description_of(model, name).label for name in names}

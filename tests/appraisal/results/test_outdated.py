@@ -1,4 +1,4 @@
-"""VersionConflict results: every page says so, and nothing is decided or signed by them."""
+"""Outdated results: every page says so, and nothing is decided or signed by them."""
 
 import pytest
 from sqlalchemy import select
