@@ -182,7 +182,7 @@ def test_one_plans_for_ones_own_units_only(visitor, ids):
     feng.open(NEW.format(ids["village"]), status=403)
     feng.open(NEW.format("999999"), status=404)
     assert wen.open("/calendar/events/new").form(NEW.format(ids["village"])), "for the own unit at once"
-    assert "请先选择选择活动单位" in wen.post("/calendar/events/new", **event_said(ids))
+    assert "请先选择活动单位" in wen.post("/calendar/events/new", **event_said(ids))
     for path, units in (("events/new?", "3 4 5"), ("series/new?words=东二&", "5"), ("manage/copy?words=西一&", "")):
         assert (
             re.findall(rf"{path.partition('?')[0]}\?unit=(\d+)", wen.open(f"/calendar/{path}choose=1").html)

@@ -28,7 +28,7 @@ def unit_to_plan_for() -> Unit | None:
     """
     unit = unit_from_query()
     if unit is None and request.method == "POST":
-        raise RuleBroken("请先选择选择活动单位。")
+        raise RuleBroken("请先选择活动单位。")
     if unit is None and "choose" not in request.args:
         units = units_to_plan_for(viewer_of(current_user))
         unit = units[0] if units else None
