@@ -42,7 +42,7 @@ def test_nobody_waits_while_a_roster_is_written_down(visitor, monkeypatch, way):
             saved.append(session.scalar(select(func.count(Member.id))))
         return do(*arguments, **more)
 
-    for name in ("roster_workbook", "page"):
+    for name in ("roster_workbook", "render_page"):
         monkeypatch.setattr(roster_views, name, partial(write_meanwhile, do=getattr(roster_views, name)))
     exported(visitor, way=way)
     assert len(saved) == 2, "the form and the roster"
