@@ -4,7 +4,6 @@ A door is a button of the ordinary sign-in form, with the published password. A 
 `xiqiao.demo` is imported where it is needed, which saves memory there.
 """
 
-import ipaddress
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -20,6 +19,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import render_bare
+from xiqiao.core.http.hosts import is_loopback_host
 from xiqiao.core.pages import redirect_to, redirect_to_path
 from xiqiao.meetings.models import Meeting, MeetingState, Source
 from xiqiao.meetings.queries import visible_meetings
@@ -147,21 +147,14 @@ def refuse_other_computers() -> Response | None:
 
 
 def _is_from_this_computer() -> bool:
-    """Return whether the client is this computer, and asked for it by a name that only this computer can use.
+    """Return whether both the client's address and the requested host are loopback ones.
 
-    A proxy gives itself away by that name or by its headers, which some servers remove.
+    The host is checked because some servers remove the headers of a proxy.
     """
     if not current_app.config["SETTINGS"].trusted_proxies and any(name in request.headers for name in PROXY_HEADERS):
         return False
-    return _is_loopback(request.remote_addr or "") and _is_loopback(urlsplit(request.host_url).hostname or "")
-
-
-def _is_loopback(host: str) -> bool:
-    try:
-        address = ipaddress.ip_address(host)
-    except ValueError:
-        return host == "localhost"
-    return (getattr(address, "ipv4_mapped", None) or address).is_loopback
+    requested_host = urlsplit(request.host_url).hostname or ""
+    return is_loopback_host(request.remote_addr or "") and is_loopback_host(requested_host)
 
 
 def entrance_context() -> dict[str, Any]:

@@ -3,7 +3,6 @@
 With PUBLIC=1 only a web server for the internet is started, on an instance that exists already.
 """
 
-import ipaddress
 import logging
 import os
 import secrets
@@ -21,6 +20,7 @@ from xiqiao.config import BUNDLE, LOST_KEY, BadSettings, has_data, instance_fold
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.http.hosts import is_loopback_host
 from xiqiao.core.http.outward import outward_paths
 from xiqiao.file_owners import mkdir_command, owner_fault
 from xiqiao.operations.administrators import first_slips
@@ -281,10 +281,7 @@ def demo_refusal(reason: str, english: str) -> BadSettings:
 
 
 def is_loopback() -> bool:
-    try:
-        return ipaddress.ip_address(host()).is_loopback
-    except ValueError:
-        return host() == "localhost"
+    return is_loopback_host(host())
 
 
 def refuse_taken_port() -> None:
