@@ -111,7 +111,7 @@ def recused_accounts(station: Station) -> Select[int]:
 
 def refuse_recused(station: Station, by: Person) -> None:
     """Refuse a judge who is recused at the station."""
-    if by.id in db.session.scalars(RECUSED_ACCOUNTS, {"station": station.id}).all():
+    if by.id in db.session.scalars(recused_accounts(station)).all():
         raise RuleBroken(f"您在{station.name}回避，不能采集和更正。")
 
 
