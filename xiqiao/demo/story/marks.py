@@ -59,7 +59,7 @@ class Marker:
         return replace(mark, reason=self.rows[indicator.title]["reason"]) if mark.reason else mark
 
     def faults_for(self, score: float, indicators: Sequence[Indicator], rng: random.Random) -> Counter[int]:
-        """Return numbers of faults by indicator id. With those that single judges add, they give about `score`."""
+        """Return numbers of faults by indicator id that lead to about `score`, once each judge has added a few."""
         lost_points = self.total * Decimal(100 - score) / 100 - Decimal(MOST_DIFFERENCE) / 2
         return self.with_more_faults(Counter(), lost_points, indicators, rng)
 

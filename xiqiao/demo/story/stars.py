@@ -129,7 +129,7 @@ def visit(
     judges = sorted(station.round.judges, key=lambda judge: judge.id)
     to_mark = indicators_to_mark(station.id)
     collected = [indicator for indicator in marker.indicators if indicator.is_collected]
-    # The records of the cast's branches can be opened, and are in order.
+    # Visitors can open the records of the cast's branches, so the judges must find no fault in them.
     is_in_use = station.unit.enabled_on is not None
     faulty = [indicator for indicator in to_mark if not (is_in_use and indicator.heading == "组织建设")]
     faults = marker.faults_for(rng.uniform(*score_range), [*faulty, *collected], rng)

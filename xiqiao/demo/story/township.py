@@ -1,4 +1,4 @@
-"""The order in which the story is told."""
+"""Entry point of the story, which makes its parts in order."""
 
 from datetime import datetime, timedelta
 
