@@ -19,6 +19,7 @@ import threading
 import time
 from _thread import start_new_thread
 from collections.abc import Callable
+from contextlib import suppress
 from importlib import import_module
 from typing import Any
 
@@ -123,22 +124,38 @@ def server_command(host: str, port: str, name: str) -> list[str]:
 
 
 def serve_programs(programs: list[list[str]]) -> None:
-    """Run these modules until one ends or a signal arrives; then stop the others, and exit this process."""
-    children = [subprocess.Popen([sys.executable, "-m", *program], cwd=ROOT) for program in programs]
+    """Run these modules until one ends or a signal arrives; then stop the others, and exit this process.
+
+    Each gets a process group of its own, and so one signal only. granian hangs if a second one interrupts its handler,
+    and Ctrl-C reaches every process of the terminal's group.
+    """
     stop = threading.Event()
     on_stop_signal(stop.set)
+    if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # nohup ignores it
+        signal.signal(signal.SIGHUP, signal.getsignal(signal.SIGTERM))  # a closed terminal, too, tells only its group
+    children = [
+        subprocess.Popen([sys.executable, "-m", *program], cwd=ROOT, start_new_session=True) for program in programs
+    ]
     while all(child.poll() is None for child in children) and not stop.wait(0.3):
         pass
     for child in children:
         child.terminate()
     for child in children:
-        try:
+        with suppress(subprocess.TimeoutExpired):
             # granian stops its workers one by one, and then needs a few seconds for itself.
             child.wait(timeout=PROCESSES * STOP_SECONDS + 5)
-        except subprocess.TimeoutExpired:
-            child.kill()
+        kill_group(child)
     is_fault = any(child.returncode not in (0, -signal.SIGTERM, -signal.SIGINT) for child in children)
     sys.exit(1 if is_fault and not stop.is_set() else 0)  # granian returns 1 if it is stopped while it starts
+
+
+def kill_group(child: subprocess.Popen[bytes]) -> None:
+    """Kill what is left of a program and of its children, which would hold the port."""
+    if sys.platform == "win32":
+        child.kill()
+    else:
+        with suppress(ProcessLookupError):
+            os.killpg(child.pid, signal.SIGKILL)
 
 
 def main() -> None:
