@@ -16,13 +16,15 @@ from xiqiao.imports.cells.readers import Mended, Value, text_of
 #: Separator between the start and the end of hours: 14:30-16:00, 上午9时至11时.
 UNTIL = re.compile(r"[-~—–−至到]+")
 UNREADABLE_HOURS = "读不出时间，请写成 9:00 或 14:30-16:00。"
+ONE_DAY_A_ROW = "一格里写了几天，请每次单独一行。"
 PART_OF_DAY = re.compile(r"\(?(早上?|上午|中午|下午|晚上?)\)?")
 WEEKDAY = re.compile(r"[(\[]?(?:星期|周|礼拜)([一二三四五六日天])[)\]]?")
 #: A day (2026年12月5日, 2026.12.5 or 20261205), and the text after it.
 DAY_AND_REST = re.compile(r"(\d{4}[-/.年]\d{1,2}[-/.月]\d{1,2}(?:[日号]|(?!\d))|\d{8}(?!\d))(.*)", re.ASCII)
 #: Further days after the first one: 5月8日、9日, 2026.5.8,5.9.
+#: The group is atomic: `/` divides both two days and month from day, and trying both doubles the time with each day.
 FURTHER_DAYS = re.compile(
-    r"(?:[、,;/&和及\s]+(?:(?:\d{4}[-/.年])?\d{1,2}[-/.月])?\d{1,2}(?:[日号]|(?![\d:时点])))+", re.ASCII
+    r"(?>[、,;/&和及\s]+(?:(?:\d{4}[-/.年])?\d{1,2}[-/.月])?\d{1,2}(?:[日号]|(?![\d:时点])))+", re.ASCII
 )
 #: First and last day in one cell: 2027.9.10-2027.9.12, 2027年10月1日至3日.
 SEVERAL_DAYS = re.compile(
@@ -100,11 +102,22 @@ def day_and_hours(cell: Any) -> Value:
     day = whole_date(parts[1] if parts else text)
     _refuse_wrong_weekday(day, weekday)
     if parts and FURTHER_DAYS.fullmatch(parts[2].rstrip()):
-        raise ValueError("一格里写了几天，请每次单独一行。")
+        raise ValueError(ONE_DAY_A_ROW)
     if parts and PART_OF_DAY.fullmatch(parts[2].strip()):
         return Mended(str(day), f"表里只写“{parts[2].strip()}”，定了几点请补上")
-    time = hours(parts[2]) if parts and parts[2] else None
+    time = _hours_after_day(parts[2]) if parts and parts[2] else None
     return f"{day} {time}" if time else day
+
+
+def _hours_after_day(text: str) -> Value:
+    """Read the hours after a day. Further days with words behind them are refused as days, not as hours."""
+    try:
+        return hours(text)
+    except ValueError:
+        further = FURTHER_DAYS.match(text)
+        if further and not further[0].strip().isdigit():  # a lone number may be an hour: 9-8时
+            raise ValueError(ONE_DAY_A_ROW) from None
+        raise
 
 
 def _refuse_wrong_weekday(value: Value, weekday: re.Match[str] | None) -> None:
