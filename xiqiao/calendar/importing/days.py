@@ -20,7 +20,7 @@ from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.days.working_days import days_between
 from xiqiao.calendar.days.year_day import YearDay
 from xiqiao.calendar.settings import AROUND_DAY, BEFORE_FEAST, LONGEST_SEASON
-from xiqiao.core.dates import ONE_DAY, WEEKDAYS, PartialDate, UnreadableDate
+from xiqiao.core.dates import EARLIEST_YEAR, LATEST_YEAR, NO_SUCH_YEAR, ONE_DAY, WEEKDAYS, PartialDate, UnreadableDate
 from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.cells.dates import partial_date
 from xiqiao.imports.cells.plan_dates import days_and_hours, hours
@@ -161,6 +161,8 @@ def _read_span(text: str) -> ParsedPeriod | None:
     if match is None:
         return None
     year = int(match[1])
+    if not EARLIEST_YEAR <= year <= LATEST_YEAR:
+        return None
     span = _read_period(year, match[2])
     separator = RANGE_SIGN.match(span.unread_text) if span else None
     if span is None or separator is None:
@@ -200,6 +202,8 @@ def planned_days(cell: Any) -> Value:
     wording = re.sub(r"^\d{4}年", "", text)
     if REPEATED.search(wording):
         return wording
+    if (year := re.match(r"(\d{4})年", text, re.ASCII)) and not EARLIEST_YEAR <= int(year[1]) <= LATEST_YEAR:
+        raise ValueError(NO_SUCH_YEAR)
     if span := _read_span(text):
         return _format_period(span, wording)
     try:
