@@ -1,5 +1,6 @@
 """Template filters for addresses that are shown as QR codes."""
 
+from ipaddress import ip_address
 from urllib.parse import urlsplit
 
 import segno
@@ -11,6 +12,15 @@ def qr(address: str) -> str:
     Its background is white, since some apps darken pages.
     """
     return segno.make(address, micro=False).svg_data_uri(scale=3, light="#fff")
+
+
+def is_bare_ip(address: str) -> bool:
+    """Return whether the address names its host by number, which seldom opens on mobile data and stops WeChat."""
+    try:
+        ip_address(urlsplit(address).hostname or "")
+    except ValueError:
+        return False
+    return True
 
 
 def is_loopback(address: str) -> bool:
