@@ -40,12 +40,14 @@ def test_more_has_the_pages_of_the_two_other_administrators(visitor):
         assert set(visitor(login).open("/more").words.split()) - member == words
 
 
-def test_beside_a_list_stand_the_others_that_one_may_open(visitor):
+def test_tabs_show_the_whole_group_and_mark_the_present_list(visitor):
     for login, path, words in (
-        ("hebo", "/tasks", "会议任务 会议记录 整改清单 未办结"),
-        ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 工作手册 文书模板 未办结"),
+        ("hebo", "/tasks", "会议任务 会议记录 会议任务 整改清单 未办结"),
+        ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 整改清单 工作手册 文书模板 未办结"),
     ):
-        assert visitor(login).open(path).words.startswith(words), (login, path)
+        page = visitor(login).open(path)
+        assert page.words.startswith(words), (login, path)
+        assert f'aria-current="page">{words.split()[0]}</a></li>' in page, (login, path)
 
 
 def test_each_part_that_the_manual_places_behind_more_opens_from_there(visitor):
