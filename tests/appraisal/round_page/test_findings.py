@@ -50,14 +50,14 @@ def rated_with_losses(**more):
 
 
 class TestTheRound:
-    def test_opens_with_its_stars_and_the_indicators_at_which_most_stations_lost(self, in_db, visitor):
+    def test_opens_with_its_stars_and_the_indicators_at_which_most_points_were_lost(self, in_db, visitor):
         in_db(rated_with_losses)
         words = visitor("chen").open("/rounds/1").words
         assert "3 个站点参评， 3 个评上星级 。没有以前的星级可以比较。" in words
         assert "1 个 五星 90 分及以上，名额 1 个" in words
         assert "2 个 四星 80 分及以上，名额 2 个" in words
         assert (
-            "站点标识 现场看到 2 个站点扣分 平均扣 1.5 分，满分 20 党员作用 1 个站点扣分 平均扣 4 分，满分 30"
+            "党员作用 1 个站点扣分 平均扣 4 分，满分 30 站点标识 现场看到 2 个站点扣分 平均扣 1.5 分，满分 20"
             " 各方面得分率 阵地建设 97% 作用发挥 96% 群众评价 100% 组织建设 100%"
         ) in words
         assert "樵东村 东一 ★★★★ 四星 东二 ★★★★ 四星 樵西村 西一 ★★★★★ 五星" in words
@@ -88,7 +88,7 @@ class TestTheRound:
         for login in ("lin", "feng", "judge-a"):
             page = visitor(login).open("/rounds/1")
             assert "star-counts" not in page
-            assert "扣分最普遍" not in page
+            assert "扣分最多" not in page
             assert ("★" in page) == (login == "lin" and make is closed)
 
 

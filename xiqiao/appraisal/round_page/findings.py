@@ -69,7 +69,7 @@ class Findings:
     #: Number of stations that too few judges rated.
     unrated_count: int
     movement: Movement
-    #: Indicators at which points were lost, the most widespread first.
+    #: Indicators at which points were lost, the greatest loss first.
     losses: Sequence[IndicatorLoss]
     #: Per cent of the points that the stations won under each heading, in the order of the table.
     heading_rates: Mapping[str, int]
@@ -96,7 +96,7 @@ def findings_of(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) 
         unrated_count=len(lines) - len(rated),
         movement=_movement(round_, rated),
         losses=sorted(
-            (loss for loss in losses if loss.station_count), key=lambda loss: (-loss.station_count, -loss.weighted_loss)
+            (loss for loss in losses if loss.station_count), key=lambda loss: (-loss.weighted_loss, -loss.station_count)
         ),
         heading_rates=_heading_rates(losses),
         stations_by_village=grouped_rows((line.village, line) for line in by_unit),
