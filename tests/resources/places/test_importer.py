@@ -215,3 +215,10 @@ def test_two_lecturers_in_one_cell_are_two_people(context):
         assert {row.action for row in rows} == {Action.NEW}
     (row,) = staged_rows(take_in_lecturers(head, ["郑荷\n关宁", "东一"]))
     assert (row.action, "请给每个人单独一行" in str(row.row_findings)) == (Action.ERROR, True)
+
+
+@pytest.mark.parametrize("header", ["所属支部", "所在党支部"])
+def test_the_unit_of_a_place_may_be_headed_as_its_branch(place, header):
+    rows = [["站点名称", "类型", header], ["东三服务站", "服务站", "东一"]]
+    confirmed(taken_in(book(rows), "站点.xlsx", "places"))
+    assert place("东三服务站").unit.short_name == "东一"

@@ -117,7 +117,7 @@ class PlacesImporter(ResourcesImporter):
                   suggestions=tuple(kind.label for kind in PlaceKind),
                   hint="、".join(kind.label for kind in PlaceKind), example="党群服务站"),
         column_of(Place, "unit", read=cells.text(100),
-                  aliases=also("单位 所属党组织 所属村 所属村（社区） 所属村居 归属 管理单位"),
+                  aliases=also("单位 所属党组织 所属村 所属村（社区） 所属村居 归属 管理单位 所属支部 所在党支部"),
                   is_required=True, hint="单位的简称或全称", example="东一", heading_pattern=UNIT),
         column_of(Place, "address",
                   aliases=also("阵地地址 场所地址 地点 位置 具体位置 所在位置 详细地址 具体地址"),
