@@ -48,6 +48,8 @@ TIME_OR_END = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
 WITHIN_UNIT = re.compile(r"(正式|预备|在册)党员")
 #: Words in merged cells that name no unit: a kind of people, or a time.
 NO_UNIT = re.compile(rf"党员|人员|干部|班子|领导|退休|在职|名[单册]|类|^其[他它余]|{TIME_OR_END.pattern}")
+#: Key of the column 上级 in a list of units. There a bare name is a unit, never the parent of the rows below it.
+PARENT_KEY = "parent"
 
 
 class LoneCell(NamedTuple):
@@ -101,7 +103,8 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
             column = matching[0]
             # In a list of units, a lone 东一党支部 may be a row whose other cells are empty.
             may_be_row = not cannot_be_row and not headers.is_of_people and column.key in keys_in_table
-            if not may_be_row:
+            is_own_unit = column.key == PARENT_KEY and not looks_like_heading
+            if not may_be_row and not is_own_unit:
                 yield number, (column, text)  # 东一党支部
                 if column is unit_column:
                     current_unit = text
