@@ -123,7 +123,7 @@ def check_desks(people):
 
 def check_member(member, clerk):
     desk = member.open(member.open(JOB, 303).location)
-    theme, month = re.search(r"下一次活动 .{0,20}主题党日 本月主题：(\S+) (\d+)月", desk.words).groups()
+    theme, month = re.search(r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (\d+)月", desk.words).groups()
     assert theme == rows_of("party_days")[int(month) - 1]["title"]
     action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
     member.submit(desk, action, status=303, answer="attend")

@@ -18,7 +18,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.models import Attendance, Presence
 from xiqiao.meetings.models import Meeting, refuse_settled
-from xiqiao.members.models import Post
+from xiqiao.members.models import Member, Post
 from xiqiao.members.posts.holders import committee_of
 from xiqiao.members.register.queries import groups_of
 from xiqiao.members.register.roll_queries import distinguish_namesakes, roll
@@ -182,3 +182,30 @@ def mark_from_event(meeting: Meeting) -> list[str]:
         row.presence, note = answers[row.member_id]
         row.note = row.note or note
     return [f"按活动的签到和请假登记 {len(answered_rows)} 人"] if answered_rows else []
+
+
+class EventList(NamedTuple):
+    """What the list of the event says about the expected people of a record."""
+
+    #: Number of arrivals, if somebody ticked them. The code at the door is voluntary, so scans alone say nothing about
+    #: the other people; the number is then 0.
+    arrived_count: int
+    #: Unmarked people whom the list has as absent: the reason of their leave by member id, or "".
+    absent: dict[int, str]
+
+
+def event_list(meeting: Meeting) -> EventList:
+    """Return what the event's list proposes. It may have grown since the record was begun."""
+    event_id = meeting.sitting.event_id
+    rows = [row for row in meeting.attendance if row.is_expected]
+    if event_id is None or meeting.sitting.is_for_some or all(row.presence for row in rows):
+        return EventList(0, {})
+    of_roll = select(Arrival.by_name, Member.name).join(Member, Member.id == Arrival.member_id)
+    of_roll = of_roll.where(Arrival.event_id == event_id, Member.id.in_([row.member_id for row in rows]))
+    arrivals = db.session.execute(of_roll).all()
+    is_ticked = any(by_name != name for by_name, name in arrivals)
+    answers = _event_answers(event_id)
+    default = (Presence.ABSENT if is_ticked else None, "")
+    open_answers = {row.member_id: answers.get(row.member_id, default) for row in rows if row.presence is None}
+    absent = {member_id: note for member_id, (presence, note) in open_answers.items() if presence is Presence.ABSENT}
+    return EventList(len(arrivals) if is_ticked else 0, absent)

@@ -14,6 +14,7 @@ from xiqiao.meetings.attendance.actions import (
 )
 from xiqiao.meetings.attendance.forms import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
 from xiqiao.meetings.attendance.models import ATTENDED, AbsenceReason, Attendance, Presence, unmarked
+from xiqiao.meetings.attendance.rolls import event_list
 from xiqiao.meetings.autosave import FormAnswer
 from xiqiao.meetings.models import Meeting
 
@@ -32,12 +33,16 @@ class Tick(NamedTuple):
 
 
 def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
-    """Yield a tick for each person on the roll. After a refused save, people in the form keep their typed values."""
+    """Yield a tick for each person on the roll. After a refused save, people in the form keep their typed values.
+
+    Unmarked people whom the list of the event has as absent are ticked, so that 其余到会 leaves them out.
+    """
     ticked_members = ticked_ids("ticked")
+    proposed = {} if form.errors else event_list(meeting).absent
     for line in meeting.attendance:
-        is_ticked = _is_ticked(meeting, line, line.presence)
+        is_ticked = line.member_id in proposed or _is_ticked(meeting, line, line.presence)
         absence = line.absence
-        note = line.note
+        note = line.note or proposed.get(line.member_id, "")
         subform_name = person_field(line.member_id)
         if subform_name in form:
             fields = form[subform_name].form

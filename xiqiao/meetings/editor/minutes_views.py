@@ -34,6 +34,7 @@ from xiqiao.core.pages import (
 )
 from xiqiao.meetings.attendance.forms import attendance_answer, save_marks
 from xiqiao.meetings.attendance.models import AbsenceReason
+from xiqiao.meetings.attendance.rolls import event_list
 from xiqiao.meetings.attendance.short_form import (
     ABSENCES_FORM_ID,
     absences_answer,
@@ -213,6 +214,7 @@ def minutes_page(
 bp = Blueprint("minutes", __name__, url_prefix="/meetings/<int:meeting_id>")
 bp.add_app_template_global(absences_answer)
 bp.add_app_template_global(roll_ticks)
+bp.add_app_template_global(event_list)
 bp.add_app_template_global(lambda: list(AbsenceReason), "absence_reasons")
 bp.add_app_template_global(lambda: QUESTIONS, "question_labels")
 bp.add_app_template_filter(highlighted)
