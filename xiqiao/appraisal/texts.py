@@ -22,9 +22,9 @@ def init_appraisal(app: Flask) -> None:
 
 
 def short_title(title: str) -> str:
-    """Shorten a title, for example 2026年经济社党群服务站星级评定 to 2026年经济社站."""
+    """Shorten a title, for example 2026年党群服务站星级评定 to 2026年服务站."""
     # 党建 is only dropped from 党建主题园区. A title of which nothing but the year would remain is kept whole.
-    shortened = re.sub("党群服务|星级评定|党建(?=主题园区)", "", title)
+    shortened = re.sub("(?<=[社级])党群服务|党群(?=服务)|星级评定|党建(?=主题园区)", "", title)
     return shortened if shortened.strip("0123456789 年度") else title
 
 

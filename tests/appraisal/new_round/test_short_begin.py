@@ -20,7 +20,7 @@ from xiqiao.core.clock import today
 from xiqiao.resources.models import Place
 
 #: The proposed title; early in a year it is still that of the last one.
-TITLE = f"{year_to_judge(today())}年经济社党群服务站星级评定"
+TITLE = f"{year_to_judge(today())}年党群服务站星级评定"
 ROUND = "/rounds/1"
 AGAIN = "/rounds/short/rubrics/1"
 
@@ -88,6 +88,17 @@ def test_another_category_proposes_its_title_and_cap_and_keeps_typed_rules(lin):
     fields = page.form(place)["fields"]
     assert (fields["applies"], fields["threshold_5"], fields["most"]) == ("y", "93", "")
     assert "主题园区" in fields["title"]
+
+
+def test_stations_of_another_kind_are_counted_and_one_press_away(lin, in_db):
+    with in_db:
+        one(Place, name="东一服务站").kind = Category.CENTRE.place_kind
+    place = table_sent(lin)
+    page = lin.open(place)
+    assert re.search(r"不在这一类的：.*党群服务中心 \d 处 改评党群服务中心.*导入站点名单", page.words)
+    page = lin.submit(page, place, status=200, other_category="centre")
+    fields = page.form(place)["fields"]
+    assert (fields["category"], "党群服务中心" in fields["title"], ">东一</label>" in page) == ("centre", True, True)
 
 
 def test_a_table_that_cannot_be_read_is_answered_beside_the_file(lin):

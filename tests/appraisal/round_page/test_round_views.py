@@ -86,7 +86,7 @@ class TestPlanning:
         assert (round_.days[Stage.NOTICE], round_.days[Stage.SCORING]) == (5, 7)
         assert (str(round_.since), str(round_.until)) == ("2026-02-01", "2026-06-30")
         assert "安全责任事故" in round_.vetoes
-        assert round_.title == f"{year_to_judge(today())}年经济社党群服务站星级评定"
+        assert round_.title == f"{year_to_judge(today())}年党群服务站星级评定"
 
     def test_takes_the_year_from_the_title(self, lin, in_db):
         prepare(lin, title="落实〔2019〕3号文2023年评定")

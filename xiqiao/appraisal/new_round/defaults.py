@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
 from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.db import db
-from xiqiao.resources.models import Place
+from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places as places_in_use
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
@@ -63,6 +63,13 @@ def offered_places(category: Category) -> dict[int, Place]:
     """Return the places in use that a round of this category can appraise, by id."""
     query = places_in_use().where(Place.kind == category.place_kind).options(joinedload(Place.unit))
     return {place.id: place for place in db.session.scalars(query).unique()}
+
+
+def places_not_offered(category: Category) -> dict[PlaceKind, int]:
+    """Count, by kind, the places in use that a round of this category cannot appraise."""
+    others = places_in_use().where(Place.kind != category.place_kind)
+    kinds = db.session.scalars(others.with_only_columns(Place.kind).order_by(None)).all()
+    return {kind: kinds.count(kind) for kind in PlaceKind if kind in kinds}
 
 
 def draft_from(rubric: RubricVersion) -> RubricDraft:

@@ -7,7 +7,7 @@ from flask_login import current_user
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.new_round.actions import Guest, adopt_table, begin_round, size_of_teams
-from xiqiao.appraisal.new_round.defaults import last_choice, offered_places, proposed_round
+from xiqiao.appraisal.new_round.defaults import last_choice, offered_places, places_not_offered, proposed_round
 from xiqiao.appraisal.new_round.forms import BeginRoundForm
 from xiqiao.appraisal.queries import appointable_accounts
 from xiqiao.appraisal.rounds.forms import form_values
@@ -35,6 +35,7 @@ class BeginPage:
         self.url = url
         self.lines = with_points(table.lines, request.form)
         self.category = request.form.get("category", table.category, type=Category)
+        self.category = request.form.get("other_category", self.category, type=Category)
         self.proposal = proposed_round(self.category, today())
         # Teams of other sizes are formed later, on the page 评委分组.
         self.team_size = self.proposal.rules.trim_from
@@ -65,6 +66,7 @@ class BeginPage:
         elif act == "all":
             self.form.places.data = [*self.places]
         elif act == "category":
+            self.form.overwrite({"category": self.category})
             self.form.overwrite({"title": self.proposal.title, "most": self.proposal.rules.most, "places": []})
         elif act == "place" and self.form.place_name.validate(self.form):
             try:
@@ -120,6 +122,8 @@ class BeginPage:
             most_stations=SUGGEST_TEAMS_ABOVE,
             table_check=table_context(self.form, self.lines),
             places=self.places,
+            other_places=places_not_offered(self.category),
+            categories={category.place_kind: category for category in Category},
             accounts=self.accounts,
             guest_rows=self.form.visible_guest_rows(),
         )

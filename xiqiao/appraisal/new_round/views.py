@@ -96,7 +96,7 @@ def _begin(table: RubricDraft, url: str) -> Response:
     """Show the page that begins a round with this table, or handle its form."""
     begin_page = BeginPage(table, url)
     form = begin_page.form
-    act = request.form.get("act")
+    act = "category" if "other_category" in request.form else request.form.get("act")
     if act and act != "prepare":  # the main button sends no act; 先筹备 stores the round too
         return begin_page.apply_button(act)
     if form.validate_and_run(begin_page.save_round):
