@@ -125,6 +125,8 @@ def test_a_street_reaches_a_members_phone_and_no_page_names_another_town(app, sl
     clerk.follow("建档下一步")
     assert 'value="西樵镇"' in clerk.page
     clerk.press(short_name="白沙街道")
+    clerk.follow("导入名单")
+    clerk.follow("单位和党小组")
     clerk.import_list("units", UNITS)
     clerk.follow("导入党员")
     clerk.import_list("members", MEMBERS)
@@ -133,7 +135,7 @@ def test_a_street_reaches_a_members_phone_and_no_page_names_another_town(app, sl
     clerk.follow("填写启用日期")
     clerk.press()
     open_steps = re.findall(r"还差 \d+</span>\s*<h2>(.+?)<", clerk.page.html)
-    assert open_steps == ["账号已激活"], "only the administrators have yet to use their slips"
+    assert open_steps == ["党支部的文书或书记有账号", "账号已激活"], "the rest is for the administrators"
     clerk.plan("主题党日", working_day(app, 7))
     clerk.plan("支部党员大会", working_day(app, 14))
     clerk.follow("组织")
@@ -192,4 +194,4 @@ def test_a_name_without_its_level_is_refused_and_the_proposed_one_can_be_confirm
     assert "请写到“镇”" in clerk.fill_in("/first-week/town", short_name="白沙", status=422)
     clerk.fill_in("/first-week/town")
     page = clerk.open("/")
-    assert ("建档下一步：导入单位" in page, "西樵党建内网" in page) == (True, True)
+    assert ("建档下一步：选一件事开始" in page, "西樵党建内网" in page) == (True, True)

@@ -1,11 +1,12 @@
 """建档进度: the steps of an office's first week. `tests/approved/` has the page of the demonstration."""
 
+import re
 from datetime import date
 
-from sqlalchemy import update
+from sqlalchemy import delete, update
 
 from tests.cast import account, member, unit
-from xiqiao.accounts.models import Account
+from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.models import Standing
@@ -18,7 +19,7 @@ NEVER_ACTIVATED = update(Account).values(password_hash=None, password_changed_at
 def test_the_next_step_leads_to_its_import_or_else_to_the_imports_that_one_may_use(visitor):
     for login, path in ("lin", "/imports/posts/new"), ("axi", "/imports"):
         page = visitor(login).open("/first-week")
-        assert next(link["href"] for link in page.document.all("a") if "primary" in link.get("class", "")) == path
+        assert re.search(rf'href="{path}"[^>]*>导入职务', page.html)
     assert (page.html.count("/members/"), "郭美玲" in page) == (1, True), "she alone has no group"
 
 
@@ -53,3 +54,23 @@ def test_the_system_administrator_prints_the_slips_of_a_units_waiting_accounts(v
     assert "请系统管理员打印" in visitor("lin").open("/first-week")
     slips = visitor("axi").fill_in("/first-week", "/accounts/slips", status=200)
     assert [name in slips for name in ("何炳坤", "麦小苗", "冯月好")] == [True, True, False]
+
+
+def test_each_main_job_names_what_it_lacks_and_only_the_office_gets_its_button(visitor):
+    words = visitor("lin").open("/first-week").words
+    assert re.search(
+        "已开始 主题党日日历 未开始 会议记录 还差第一份记录。 记录会议.*星级评定 还差站点名单.*导入站点", words
+    )
+    assert "还差第一份记录。请党建办办理。" in visitor("axi").open("/first-week").words
+
+
+def test_a_branch_has_a_clerk_if_a_role_there_or_above_covers_it(app):
+    def step():
+        return next(step for step in setup_steps(today()) if "文书" in step.title)
+
+    with app.test_request_context():
+        db.session.execute(delete(Grant).where(Grant.account_id != account("lin").id))
+        assert step().done == 0
+        db.session.execute(update(Grant).values(role="recorder", unit_id=unit("樵东村").id))
+        missing = {name for name, _ in step().missing}
+        assert (unit("东一").name in missing, unit("西一").name in missing) == (False, True)

@@ -13,7 +13,8 @@ from xiqiao.core.display.formatting import one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.members.models import Member, Post
 from xiqiao.network.dues import terms_to_watch
-from xiqiao.network.first_week import setup_steps
+from xiqiao.network.first_week import has_members, setup_steps
+from xiqiao.network.main_jobs import main_jobs
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
 
@@ -34,7 +35,15 @@ def _setup_items(_account: Account) -> Iterator[TodoItem]:
     has_people, is_enabled = db.session.execute(query).one()
     if has_people and is_enabled:
         return
-    open_steps = [step for step in setup_steps(today()) if not step.is_done]
+    open_steps = [step for step in setup_steps(today()) if step.url and not step.is_done]
+    if not has_members() and open_steps and open_steps[0].url == url_for("imports.upload", kind="members"):
+        # An office that only plans or appraises needs no roster.
+        if all(job.lack for job in main_jobs()):
+            detail = "主题党日日历、会议记录、星级评定，都可以单独开始"
+            yield organisation_todo(
+                "建档下一步：选一件事开始", detail, action="办理", url=url_for("network.first_week")
+            )
+        return
     if has_people:  # skip to the step for the 启用日期, which is known by its page
         open_steps = [step for step in open_steps if step.url == url_for("network.enable")]
     if open_steps:

@@ -2,25 +2,29 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from typing import Any
 
 from flask import url_for
 from sqlalchemy import ColumnElement, and_, exists, func, select
+from sqlalchemy.orm import aliased
 
-from xiqiao.accounts.models import Account
+from xiqiao.accounts.grants.queries import is_open_grant
+from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.roles import Role
 from xiqiao.imports.batches.next_steps import NextStep, steps_after, steps_before
 from xiqiao.imports.batches.queries import staged_rows
 from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
+from xiqiao.network.main_jobs import appraisal_job, records_job
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.town_names import TownNames, town_names
 
@@ -38,9 +42,11 @@ class FirstWeekStep:
     done: int
     total: int
     action: str
+    #: "" if the step is for other people than the reader; `hint` then says for whom.
     url: str
     #: Name and URL of the first few units or members that are not done.
     missing: tuple[tuple[str, str], ...] = ()
+    hint: str = ""
 
     @property
     def is_done(self) -> bool:
@@ -68,7 +74,6 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
     has_term = exists().where(Term.unit_id == Unit.id, Term.ended_on.is_(None))
     has_secretary = posts_on(on).where(Post.unit_id == Unit.id, Post.kind == PostKind.SECRETARY).exists()
     is_enabled = Unit.enabled_on.is_not(None)
-    branch_count = _count(Unit, is_branch)
     units_url = _import_url("units")
     unit_step = partial(_step, model=Unit, condition=_holds_meetings())
     grouping = _grouping_step()
@@ -76,14 +81,12 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
     lower_step = partial(_step, model=Unit, condition=and_(_holds_meetings(), Unit.parent_id.is_not(None)))
     return [
         _naming_step(),
-        FirstWeekStep(  # the number of branches is unknown, so one is enough
-            "录入村、社区和党支部", done=branch_count, total=max(branch_count, 1), action="导入单位", url=units_url
-        ),
         _step("党支部登记了党员", Unit, is_branch, is_done=has_member, action="导入党员", url=_import_url("members")),
         lower_step("单位登记了书记", is_done=has_secretary, action="导入职务", url=_import_url("posts")),
         lower_step("单位登记了本届和换届日期", is_done=has_term, action="导入换届时间", url=units_url),
         unit_step("单位填了启用日期", is_done=is_enabled, action="填写启用日期", url=url_for("network.enable")),
         *([grouping] if grouping.total else []),
+        _clerks_step(is_branch, on),
         _activation_step(),
     ]
 
@@ -114,6 +117,20 @@ def _grouping_step() -> FirstWeekStep:
         action="查看党员名单",
         url=url_for("member.index"),
     )
+
+
+def _clerks_step(is_branch: ColumnElement[bool], on: date) -> FirstWeekStep:
+    """Count the branches for which somebody has the role 支部文书 or 书记, there or at a unit above."""
+    granted_unit = aliased(Unit)
+    has_clerk = exists().where(
+        Grant.role.in_((Role.RECORDER, Role.SECRETARY)),
+        is_open_grant(on),
+        Grant.unit_id == granted_unit.id,
+        Unit.path.startswith(granted_unit.path),
+    )
+    url = url_for("imports.upload", kind="accounts") if may("import_accounts") else ""
+    step = _step("党支部的文书或书记有账号", Unit, is_branch, is_done=has_clerk, action="导入账号", url=url)
+    return replace(step, hint="系统管理员开通账号，安全管理员授予“支部文书”。在这以前，党建办可以替支部记录。")
 
 
 def _activation_step() -> FirstWeekStep:
@@ -148,12 +165,14 @@ def proposed_first_day() -> date:
     return date(first_day.year, 1, 1) if first_day else today()
 
 
-@steps_before("units")
+@steps_before("units", "members", "places")
 def name_before_units(batch: Batch) -> Iterator[NextStep]:
     """Ask for the town's name above a list that seems to be of another town than the proposed one."""
     if _is_named():
         return
     names = db.session.scalars(staged_rows(batch).with_only_columns(StagedRow.title)).all()
+    if batch.kind != "units":
+        names = [*batch.answers_about("titles").values(), *batch.unclear_units]
     titles = " ".join(names)
     present_name = town_names().name
     if present_name not in titles:
@@ -168,13 +187,21 @@ def name_before_units(batch: Batch) -> Iterator[NextStep]:
         )
 
 
+@steps_after("members", "places")
+def first_use(batch: Batch) -> Iterator[NextStep]:
+    """Offer to begin the main job for which this list was needed."""
+    job = records_job() if batch.kind == "members" else appraisal_job()
+    if job.url and job.url != url_for("imports.upload", kind=batch.kind):
+        yield NextStep(job.action, job.url, action="办理", detail=f"{job.title}：{job.lack}")
+
+
 @steps_after("units", "members", "posts")
 def next_of_first_week(batch: Batch) -> Iterator[NextStep]:
     """Offer the next step of 建档 after an import, unless it is another import of the same kind."""
     if not may("read_first_week"):
         return
     import_url = url_for("imports.upload", kind=batch.kind)
-    open_steps = [step for step in setup_steps(today()) if not step.is_done and step.url != import_url]
+    open_steps = [step for step in setup_steps(today()) if not step.is_done and step.url not in ("", import_url)]
     if open_steps:
         step = open_steps[0]
         yield NextStep(title=step.action, url=step.url, action="办理", detail=step.progress_text)

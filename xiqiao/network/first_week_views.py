@@ -21,6 +21,7 @@ from xiqiao.network.first_week import (
     units_to_enable,
     waiting_accounts_by_unit,
 )
+from xiqiao.network.main_jobs import main_jobs
 from xiqiao.network.views import bp
 from xiqiao.organisation.actions import enable_units, name_town
 from xiqiao.organisation.models import LONGEST_SHORT_NAME, Unit
@@ -32,7 +33,10 @@ from xiqiao.organisation.town_names import TownNames
 def first_week() -> Response:
     require("read_first_week")
     return render_page(
-        "network/first_week.html", steps=setup_steps(today()), waiting_accounts_by_unit=waiting_accounts_by_unit()
+        "network/first_week.html",
+        jobs=main_jobs(),
+        steps=setup_steps(today()),
+        waiting_accounts_by_unit=waiting_accounts_by_unit(),
     )
 
 
@@ -43,7 +47,7 @@ class TownNameForm(Form):
 
 @bp.route("/first-week/town", methods=["GET", "POST"])
 def town_name() -> Response:
-    """Ask for the name of the town, and go on to the import of its units, or back to the list `?batch=`."""
+    """Ask for the name of the town, and go on to the main jobs, or back to the list `?batch=`."""
     require("import_units")
     unit = town() or abort(404)
     if has_members():
@@ -65,7 +69,7 @@ def town_name() -> Response:
         save,
         lambda _: f"已保存：{unit.name}。",
         (url_for("network.first_week"), "建档进度"),
-        then=url_for("imports.show", batch_id=batch.id) if batch else url_for("imports.upload", kind="units"),
+        then=url_for("imports.show", batch_id=batch.id) if batch else url_for("network.first_week"),
         form_url=url_for("network.town_name", batch=batch and batch.id),
         heading="镇（街道）名称",
         intro="登录页、激活条、个人卡、文件和通知都用这个名称。",
