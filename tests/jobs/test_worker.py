@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import re
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from threading import Barrier, Event, Thread
 
@@ -13,7 +14,7 @@ from sqlalchemy import select
 
 from tests.cast import one
 from tests.forked import until
-from tests.jobs.conftest import worker_lock
+from tests.jobs.conftest import killed_while, never_ends, worker_lock
 from tests.log import log_entries
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import audit_log
@@ -22,7 +23,7 @@ from xiqiao.core.db import db, first_then_rollback
 from xiqiao.jobs import lock, worker
 from xiqiao.jobs.lock import DEAD_AFTER, hold_lock, release_lock
 from xiqiao.jobs.models import Job, JobState
-from xiqiao.jobs.queue import ensure_job, failed_jobs, handlers, queue_job
+from xiqiao.jobs.queue import ensure_job, failed_jobs, give_up_hooks, handlers, queue_job, time_limits
 from xiqiao.jobs.settings import MOST_ATTEMPTS
 from xiqiao.jobs.worker import run_next_job, work
 
@@ -120,6 +121,52 @@ def test_a_failing_job_is_undone_and_tried_again_later_and_later_then_left(monke
     assert minutes[:-1] == [1, 2, 4, 8]
     assert (job.state, entry_count()) == (JobState.FAILED, former_count)
     assert "in writes_and_fails" in caplog.text, "the traceback"
+
+
+def test_a_job_that_kills_the_worker_holds_up_no_other_and_is_given_up(monkeypatch, tmp_path):
+    given_up = []
+    monkeypatch.setitem(handlers, "test.killer", lambda name: never_ends(tmp_path / name))
+    monkeypatch.setitem(give_up_hooks, "test.killer", lambda name: given_up.append(name))
+    queue_job("test.killer", now() - timedelta(hours=1), name="began")
+    db.session.commit()
+    for _ in range(MOST_ATTEMPTS):
+        killed_while(run_next_job, tmp_path / "began")
+        (tmp_path / "began").unlink()
+        former_count = entry_count()
+        queue_due_job()
+        assert run_next_job()
+        assert entry_count() == former_count + 1
+    assert run_next_job()
+    assert not run_next_job()
+    (job,) = db.session.scalars(failed_jobs())
+    assert (job.attempts, job.fault, given_up) == (MOST_ATTEMPTS, worker.KILLED, ["began"])
+
+
+def endless_pattern() -> None:
+    write_entry()
+    re.fullmatch(r"(a|aa)+", "a" * 200 + "b")
+
+
+def endless_loop() -> None:
+    write_entry()
+    while True:
+        with suppress(Exception):
+            time.sleep(0.01)
+
+
+@pytest.mark.parametrize(("endless", "is_in_thread"), [(endless_pattern, False), (endless_loop, True)])
+def test_a_job_that_never_ends_is_undone_and_given_up(app, monkeypatch, endless, is_in_thread):
+    """On Windows the worker is a thread."""
+    handlers[KIND] = endless
+    monkeypatch.setitem(time_limits, KIND, timedelta(seconds=0.5))
+    former_count = entry_count()
+    queue_due_job()
+    if is_in_thread:
+        with working(app):
+            until(lambda: stored_job().state is JobState.FAILED)
+    else:
+        assert run_next_job()
+    assert (stored_job().state, stored_job().fault, entry_count()) == (JobState.FAILED, worker.TOO_SLOW, former_count)
 
 
 @pytest.mark.both_engines

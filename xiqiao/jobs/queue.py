@@ -9,6 +9,7 @@ from sqlalchemy.orm import aliased
 
 from xiqiao.core.db import db
 from xiqiao.jobs.models import Job, JobState
+from xiqiao.jobs.settings import LONGEST_JOB
 
 #: A job that is still waiting this long after its due time shows that no worker runs.
 LONGEST_WAIT = timedelta(minutes=15)
@@ -16,15 +17,22 @@ LONGEST_WAIT = timedelta(minutes=15)
 Handler = Callable[..., None]
 #: Maps each kind of job to its function.
 handlers: dict[str, Handler] = {}
+#: Maps each kind of job to the time after which it is given up.
+time_limits: dict[str, timedelta] = {}
+#: Maps a kind of job to the function that is called, with the job's arguments, when the job is given up.
+give_up_hooks: dict[str, Handler] = {}
 
 
-def job(kind: str) -> Callable[[Handler], Handler]:
+def job(kind: str, limit: timedelta = LONGEST_JOB, if_given_up: Handler | None = None) -> Callable[[Handler], Handler]:
     """Register the function for jobs of this kind. It runs in a transaction of its own, and may run twice."""
 
     def register(function: Handler) -> Handler:
         if kind in handlers:
             raise RuntimeError(f"two handlers for {kind}")
         handlers[kind] = function
+        time_limits[kind] = limit
+        if if_given_up:
+            give_up_hooks[kind] = if_given_up
         return function
 
     return register

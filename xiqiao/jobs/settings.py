@@ -1,4 +1,6 @@
-"""Quiet hours of the channels, which the office sets, and the number of attempts."""
+"""Quiet hours of the channels, which the office sets, and the attempts and time of a job."""
+
+from datetime import timedelta
 
 from xiqiao.rulebook.definitions import First, declare
 from xiqiao.rulebook.kinds import Number
@@ -9,6 +11,8 @@ HABIT = "办公惯例"
 EXPLANATION = "免打扰时间里不往通知渠道发消息，结束后再发。开始和结束相同就是不设免打扰。"
 #: Number of attempts after which a job or message counts as failed.
 MOST_ATTEMPTS = 5
+#: Time after which a job is given up, unless its kind has a limit of its own.
+LONGEST_JOB = timedelta(minutes=30)
 
 # The office's values are stored under these keys, so they keep the prefix `calendar.`.
 QUIET_FROM = declare(

@@ -12,10 +12,15 @@ from xiqiao.core.db import db, first_then_rollback
 from xiqiao.jobs.lock import hold_lock, release_lock, send_heartbeats
 from xiqiao.jobs.models import Job, JobState
 from xiqiao.jobs.outbox import send_next_message
-from xiqiao.jobs.queue import handlers
+from xiqiao.jobs.queue import give_up_hooks, handlers, time_limits
+from xiqiao.jobs.settings import LONGEST_JOB, MOST_ATTEMPTS
+from xiqiao.jobs.time_limit import OutOfTime, time_limit
 
 #: Pause if there is nothing to do.
 PAUSE_SECONDS = 2.0
+#: Faults of jobs that were given up although they raised nothing.
+KILLED = "做到一半，后台任务就中断了，不再重试"
+TOO_SLOW = "超过时限还没有做完，已经停下"
 
 
 def work(app: Flask, stop: threading.Event) -> None:
@@ -42,27 +47,60 @@ def work(app: Flask, stop: threading.Event) -> None:
 
 
 def run_next_job() -> bool:
-    """Run the oldest due job and mark it as done, in one transaction. Return whether there was one.
+    """Run the oldest due job, or give it up if it has had its attempts. Return whether there was one.
 
-    If the handler raises, its changes are rolled back, the traceback is logged and the attempt counts as failed.
+    The attempt is committed before the job runs, so it also counts if the job kills the worker. Such a job is
+    left with an attempt but no fault, and then lets all others go first.
     """
     due = select(Job).where(Job.state == JobState.WAITING, Job.due_at <= now())
-    job = first_then_rollback(due.order_by(Job.due_at, Job.id))
+    was_interrupted = (Job.attempts > 0) & Job.fault.is_(None)
+    job = first_then_rollback(due.order_by(was_interrupted, Job.due_at, Job.id))
     if job is None:
         return False
+    if job.attempts >= MOST_ATTEMPTS:
+        _note_fault(job, KILLED, is_final=True)
+    elif waiting_job := _still_waiting(job.id):
+        waiting_job.attempts += 1
+        waiting_job.fault = None
+        db.session.commit()
+        _attempt(job)
+    db.session.rollback()  # discards the work if another worker finished the job first
+    return True
+
+
+def _attempt(job: Job) -> None:
+    """Run the job and mark it as done, in one transaction. A job that runs out of time is not tried again."""
     try:
-        handlers[job.kind](**job.arguments)
+        with time_limit(time_limits.get(job.kind, LONGEST_JOB)):
+            handlers[job.kind](**job.arguments)
         if waiting_job := _still_waiting(job.id):
             waiting_job.finish(now())
             db.session.commit()
+    except OutOfTime:
+        current_app.logger.exception("job %s (%s) ran out of time", job.id, job.kind)
+        _note_fault(job, TOO_SLOW, is_final=True)
     except Exception as error:
         current_app.logger.exception("job %s (%s) failed", job.id, job.kind)
-        db.session.rollback()
-        if waiting_job := _still_waiting(job.id):
-            waiting_job.note_failure(f"{type(error).__name__}: {error}", now())
-            db.session.commit()
-    db.session.rollback()  # discards the work if another worker finished the job first
-    return True
+        _note_fault(job, f"{type(error).__name__}: {error}", is_final=False)
+
+
+def _note_fault(job: Job, fault: str, *, is_final: bool) -> None:
+    """Roll back the changes of the job, and schedule a retry or give it up. Commits.
+
+    The hook comes after the commit, so that a hook which fails cannot keep the job in the queue.
+    """
+    db.session.rollback()
+    waiting_job = _still_waiting(job.id)
+    if waiting_job is None:
+        return
+    if is_final:
+        waiting_job.give_up(fault, now())
+    else:
+        waiting_job.retry_later(fault, now())
+    is_given_up = waiting_job.state is JobState.FAILED
+    db.session.commit()
+    if is_given_up and job.kind in give_up_hooks:
+        give_up_hooks[job.kind](**job.arguments)
 
 
 def _still_waiting(job_id: int) -> Job | None:

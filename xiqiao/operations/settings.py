@@ -8,6 +8,8 @@ from xiqiao.config import Settings
 
 #: Number of backups that are kept, including those made by hand.
 BACKUPS_KEPT = 30
+#: Time after which the nightly job is given up. The first backup on a slow disk may take hours.
+LONGEST_NIGHT = timedelta(hours=12)
 #: Time for which failed sign-ins are kept.
 FAILED_ATTEMPTS_KEPT = timedelta(days=7)
 #: Time for which expired sessions and slips, finished jobs and sent messages are kept.

@@ -5,6 +5,8 @@ Here at chosen moments; at random ones in tests/soak/test_kill_imports.py.
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from tests.batches import confirmed, outcomes
@@ -18,8 +20,10 @@ from xiqiao.core.db import db
 from xiqiao.imports.batches import actions as batches
 from xiqiao.imports.batches import staging
 from xiqiao.imports.batches.actions import receive
+from xiqiao.imports.batches.files import has_files
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
+from xiqiao.jobs.queue import time_limits
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.models import Fact, Member
 
@@ -40,6 +44,16 @@ def test_a_batch_whose_worker_was_killed_is_read_whole_by_the_next_one(tmp_path,
     assert run_next_job()
     assert one(Batch).state is BatchState.READY
     assert outcomes(one(Batch))[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
+
+
+def test_a_reading_that_never_ends_fails_with_a_sentence(tmp_path, monkeypatch):
+    monkeypatch.setitem(time_limits, staging.READ_JOB, timedelta(seconds=0.5))
+    monkeypatch.setattr(staging, "_read_list", lambda _: never_ends(tmp_path / "stuck"))
+    assert run_next_job()
+    assert not run_next_job()
+    batch = one(Batch)
+    assert (batch.state, has_files(batch.id)) == (BatchState.FAILED, False)
+    assert batch.fault.startswith("这张表读了很久也没有读完")
 
 
 def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(tmp_path, monkeypatch):

@@ -79,6 +79,13 @@ def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_
     assert "every 2s" not in lin.open(path)
 
 
+def test_a_list_can_be_discarded_while_it_is_read(app, lin):
+    path = post_file(lin, "members", roster(HE)).location
+    assert lin.fill_in(path, f"{path}/discard").location == "/imports/members/new"
+    read(app, path)
+    assert "没有导入" in lin.open(path).document.text("h1")
+
+
 def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin):
     text = "姓名 性别 转正日期 支部 学历 住址|陆金 女 2006-7 东二 本科|陆银 不详 2006-7 东二|陆铜 女 2006-7 东九|陆铁 女 2006-7 东二 已转出|合计"
     path = uploaded(lin, book(text), name="东.xlsx")

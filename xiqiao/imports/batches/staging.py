@@ -26,6 +26,7 @@ from xiqiao.imports.headers.matcher import HeaderMatcher
 from xiqiao.imports.headers.private_data import without_private_data
 from xiqiao.imports.importers import ASKS, REASON, Action, Importer, RowOutcome, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
+from xiqiao.imports.settings import LONGEST_READING
 from xiqiao.imports.stored_forms import finding_as_json, heading_as_json
 from xiqiao.imports.tables.rows import WARNING, Row, RowFinding, Tables, UnitWord
 from xiqiao.imports.tables.texts import ANSWER_READ, ANSWER_SKIP, WHETHER_STRUCK, WHICH_YEAR, FindingKind
@@ -41,7 +42,13 @@ QUESTIONS_BY_FINDING: dict[str, dict[str, list[str]]] = {
 }
 
 
-@job(READ_JOB)
+def _give_up(batch_id: int) -> None:
+    """Fail a batch whose job ran out of time or of attempts."""
+    if first_then_rollback(select(Batch).where(Batch.id == batch_id, Batch.state == BatchState.READING)):
+        _fail(batch_id, "这张表读了很久也没有读完，没有导入任何内容。请删去特别长的格子，或者分成几份再传。")
+
+
+@job(READ_JOB, limit=LONGEST_READING, if_given_up=_give_up)
 def read_batch(batch_id: int) -> None:
     """Read the workbook of a batch, in a job. If it cannot be read, the batch fails with a sentence."""
     batch = first_then_rollback(select(Batch).where(Batch.id == batch_id, Batch.state == BatchState.READING))
