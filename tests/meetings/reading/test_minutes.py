@@ -58,3 +58,7 @@ def test_numbered_headings_name_the_items_unless_they_are_formal():
 def test_all_who_are_elected_are_read_without_commas():
     (vote,) = read("换届选举，应选2名，陈志明8票梁惠芳7票何伟强3票陈志明、梁惠芳当选。").votes
     assert vote.elected == ("陈志明", "梁惠芳")
+
+
+def test_private_use_characters_of_the_text_are_no_name():
+    assert in_lines(read("由\uf06c\ue000负责。由李少芬负责修门。")) == ["事 李少芬 - 由李少芬负责修门"]

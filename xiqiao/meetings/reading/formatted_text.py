@@ -76,8 +76,9 @@ def _paragraphs(text: str) -> Iterator[Block]:
         lines = list(group)
         if is_list:
             depths = [len(line) - len(line.lstrip("　")) for line in lines]
+            least_depth = min(depths)
             entries = zip(lines, depths, strict=True)
-            yield Entries(tuple(ListEntry(_runs(line.strip()), depth - min(depths)) for line, depth in entries))
+            yield Entries(tuple(ListEntry(_runs(line.strip()), depth - least_depth) for line, depth in entries))
         else:
             yield from (Text(_runs(line.strip())) for line in lines if line.strip())
 

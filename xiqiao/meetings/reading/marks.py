@@ -100,13 +100,18 @@ def with_word(sentences: Sequence[str], pattern: re.Pattern[str]) -> list[str]:
 def days_in(sentences: Sequence[str], latest: date) -> list[DayMark]:
     """Return the days of the text, those after the label 时间 first. A day without a year is not after `latest`."""
     marks = dict[date, DayMark]()
+    seen_words = set[str]()
     for sentence in (*with_word(sentences, TIME_LABEL), *sentences):
         for match in DAY.finditer(sentence):
+            if match[0] in seen_words:
+                continue
+            seen_words.add(match[0])
             with suppress(ValueError):  # no such day
                 day = parse_day(match[0], latest)
                 if day > latest and not re.match(f"{NUMBER}{{4}}", match[0]):
                     day = later(day, years=-1)
-                marks.setdefault(day, DayMark(day, sentence, *_hours_in(sentence[match.end() :])))
+                if day not in marks:
+                    marks[day] = DayMark(day, sentence, *_hours_in(sentence[match.end() :]))
     return list(marks.values())
 
 
