@@ -8,17 +8,20 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, time
 from operator import attrgetter
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
+from sqlalchemy.orm import aliased
 
 from xiqiao.calendar.models import Event, Kind, Part
 from xiqiao.calendar.policy import may_keep_event
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule, verdict
 from xiqiao.core.db import db
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS, by_unit, serves
-from xiqiao.meetings.models import AgendaItem, Meeting, Task
+from xiqiao.core.storage.statements import built_once
+from xiqiao.files.models import File
+from xiqiao.meetings.models import OPEN, AgendaItem, Meeting, MeetingVersion, RecordFile, Task
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
-from xiqiao.organisation.queries import all_units, is_inside, merged_into, successors_of
+from xiqiao.organisation.queries import all_units, ids_inside, is_inside, merged_into, successors_of
 
 #: Kinds of meetings at which members criticise: 组织生活会 and 民主评议党员 (《支部工作条例》第十七、十八条).
 CRITICISM_KINDS = ("life_meeting", "member_review")
@@ -95,10 +98,47 @@ def may_read_meeting(person: Person, meeting: Meeting) -> Verdict:
 
 @rule
 def may_read_criticism(person: Person, meeting: Meeting) -> Verdict:
-    """查看批评与自我批评的内容：党建办；本支部的书记、文书；主持人；定稿后参会名册上的党员。"""
+    """查看批评与自我批评的内容：党建办；本支部的书记、文书；主持人；定稿后参会名册上的党员。村（社区）代记的，第一次定稿以前，全部由本人录入的也能看。"""
+    if is_insider(person, meeting):
+        return True
+    is_keeper = meeting.is_open and may_keep_meeting(person, meeting)
+    if is_keeper and db.session.scalar(_solely_written_record(person), {"key": meeting.id}):
+        return True
+    return No("批评与自我批评的内容只给本支部和党建办查看。")
+
+
+def is_insider(person: Person, meeting: Meeting) -> bool:
+    """Return whether the person reads the criticism of this record, whoever wrote it."""
     if holds_any(person, OFFICE) or is_chair_of(person, meeting) or _has_role_in_branch(person, meeting):
         return True
-    return _is_on_final_roll(person, meeting) or No("批评与自我批评的内容只给本支部和党建办查看。")
+    return _is_on_final_roll(person, meeting)
+
+
+def is_sole_writer(person: Person) -> ColumnElement[bool]:
+    """SQL: the person keeps this draft, and her account wrote all that is closed in it. It has never been final.
+
+    A village may thus finish the record that it enters for a branch. The field 记录人 does not count, since people who
+    may not read the criticism can change it.
+    """
+    item = aliased(AgendaItem)
+    unit_record = aliased(Meeting)
+    closed_items = exists().where(item.sitting_id == Meeting.sitting_id, item.is_criticism).correlate(Meeting)
+    is_written = or_(item.text != "", item.points != "", item.decision != "")
+    files = exists().where(RecordFile.meeting_id == Meeting.id, RecordFile.file_id == File.id).correlate(Meeting)
+    versions = exists().where(MeetingVersion.meeting_id == unit_record.id, unit_record.sitting_id == Meeting.sitting_id)
+    return and_(
+        Meeting.state.in_(OPEN),
+        is_kept_in(ids_inside(person.reach(*LOCAL))),
+        closed_items.where(item.writer_id == person.id) | (closed_items & files),
+        ~closed_items.where(item.writer_id.is_(None) | (is_written & (item.writer_id != person.id))),
+        ~files.where(File.stored_by_id != person.id),
+        ~versions.correlate(Meeting),
+    )
+
+
+@built_once
+def _solely_written_record(person: Person) -> Select[int]:
+    return select(Meeting.id).where(Meeting.id == bindparam("key"), is_sole_writer(person))
 
 
 def _has_role_in_branch(person: Person, meeting: Meeting) -> bool:

@@ -11,6 +11,7 @@ from tests.days import ago
 from tests.files.samples import photograph
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.ready import awaiting, finalised
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks
@@ -20,14 +21,6 @@ from xiqiao.meetings.records.snapshot import content_of
 
 PAGE = "/meetings/1/minutes"
 CRITICISM = "李丽华：何炳坤开展批评不够大胆。"
-
-
-def begun(visitor, text="商量修路。", kind="支部党员大会", login="feng", path="/meetings/new", **more):
-    return Clerk(visitor(login), path).tick(kind).press("开始记录", text=text, day="昨天", **more)
-
-
-def answered(clerk):
-    return clerk.choose("place", "祠堂").choose("chair", "温家兴").press("0 人")
 
 
 def is_read_outside(visitor, words):

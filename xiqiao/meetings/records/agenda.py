@@ -35,6 +35,7 @@ def new_item(
         is_criticism=is_for_criticism(kinds),
         changed_at=at,
         changed_by_name=actor_name(by),
+        writer_id=by.id if by else None,
     )
 
 

@@ -6,7 +6,6 @@ from itertools import chain
 from typing import NamedTuple
 
 from xiqiao.calendar.days.texts import long_day_text
-from xiqiao.core.authority import may
 from xiqiao.core.display.formatting import day
 from xiqiao.core.papers.blocks import Block
 from xiqiao.core.text.lists import grouped_rows
@@ -15,7 +14,7 @@ from xiqiao.meetings.reading.formatted_text import blocks_of, plain_blocks
 from xiqiao.meetings.reading.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
 from xiqiao.meetings.records.numbering import numbers_of
-from xiqiao.meetings.records.redaction import LEFT_OUT, without_criticism
+from xiqiao.meetings.records.redaction import LEFT_OUT, readable_content, without_criticism
 from xiqiao.meetings.records.snapshot import (
     FORMATTED,
     FULL_MEMBER,
@@ -275,11 +274,16 @@ def _subjects_in(minutes: Topic) -> list[str]:
 
 def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
     """Return the record, made from its last version; from its present content if it has none or was reopened."""
+    content = _shown_content(meeting)
+    return Record(content if reads_criticism else without_criticism(content))
+
+
+def _shown_content(meeting: Meeting) -> Content:
     last = meeting.versions[-1] if meeting.versions else None
     content = content_in(last) if last and last.reopened_at is None else content_of(meeting)
     if meeting.is_open and not content["number"]:  # the paper to sign shows the number that 定稿 will give
         content["number"] = numbers_of([meeting]).get(meeting.id)
-    return Record(content if reads_criticism else without_criticism(content))
+    return content
 
 
 def _result_text(vote: Content) -> str:
@@ -303,4 +307,4 @@ def _absence_text(line: Content) -> str:
 
 def read_record(meeting: Meeting) -> Record:
     """Return the record as the current person may read it."""
-    return record_of(meeting, reads_criticism=bool(may("read_criticism", meeting)))
+    return Record(readable_content(_shown_content(meeting), meeting))

@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlalchemy import exists, select
 
 from xiqiao.audit.record import actor_name, audit_log
-from xiqiao.core.authority import Person, may, require, verdict
+from xiqiao.core.authority import Person, may, require
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.lookups import find_or_404
@@ -68,9 +68,10 @@ def criticism_in(item: AgendaItem) -> list[str]:
 
 
 def close_until_answered(meeting: Meeting, item: AgendaItem, *, by: Person | None) -> None:
-    """Ask anew whether the record has criticism. The item is closed meanwhile, but never against its writer."""
+    """Ask anew whether the record has criticism, and close the item meanwhile. `by` has just seen all its words."""
     if not item.is_criticism:
-        item.is_criticism = by is None or bool(verdict("read_criticism", by, meeting))
+        item.is_criticism = True
+        item.writer_id = by.id if by else None
         for unit_record in (meeting, *sibling_records(meeting)):
             unit_record.ask_again(CRITICISM)
 
@@ -97,8 +98,11 @@ def write_item(
     # An item in version 1 was only added, so this is its first text.
     is_new_session = item.changed_by_name != by_name or at - item.changed_at > SAVE_LOG_INTERVAL or item.version == 1
     old_sentences = criticism_in(item)
+    old_words = item.text, item.points, item.decision
     for name, value in values.items():
         setattr(item, name, value)
+    if old_words != (item.text, item.points, item.decision):
+        item.writer_id = by.id if by and (item.writer_id == by.id or not any(old_words)) else None
     if set(criticism_in(item)).difference(old_sentences) and (item.is_minutes or not old_sentences):
         close_until_answered(meeting, item, by=by)
     item.changed_at = at

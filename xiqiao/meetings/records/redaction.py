@@ -1,8 +1,8 @@
 """Removal of criticism (批评与自我批评) from the content of a record, for readers outside the branch."""
 
-from xiqiao.core.authority import may
+from xiqiao.core.authority import may, require_user
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.policy import CRITICISM_KINDS
+from xiqiao.meetings.policy import CRITICISM_KINDS, is_insider
 from xiqiao.meetings.records.snapshot import DONE, UNDONE, Content
 
 #: Placeholder for a reader who may not read the criticism.
@@ -56,4 +56,8 @@ def _without_outcomes(item: Content) -> Content:
 
 def readable_content(content: Content, meeting: Meeting) -> Content:
     """Return the content, without criticism if the current person may not read it."""
-    return content if may("read_criticism", meeting) else without_criticism(content)
+    if not may("read_criticism", meeting):
+        return without_criticism(content)
+    if is_insider(require_user(), meeting):
+        return content
+    return {**content, "agenda": [*map(_without_outcomes, content["agenda"])]}  # its writer reads her own words alone

@@ -30,14 +30,14 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import brief_day
 from xiqiao.core.paging import Page
-from xiqiao.core.roles import BRANCH, OFFICE
+from xiqiao.core.roles import BRANCH, LOCAL, OFFICE
 from xiqiao.core.search.conditions import find_rows, has_word, is_on, is_unit
 from xiqiao.core.search.registry import CONTENT, HITS_READ, Hit, finds
 from xiqiao.core.search.words import day_pattern
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import SETTLED, Meeting, Sitting, Task
-from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in
+from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in, is_sole_writer
 from xiqiao.meetings.queries import HEAD_RELATIONS, LISTED, NO_MEMBER, is_of_unit, visible_meetings, without_void
 from xiqiao.meetings.search.excerpts import Piece, excerpts
 from xiqiao.meetings.search.index import (
@@ -93,7 +93,8 @@ def is_criticism_readable(person: Person) -> ColumnElement[bool]:
     is_own = or_(Meeting.chair_id == member_id, Meeting.state.in_(SETTLED) & Meeting.id.in_(on_roll))
     branches = select(Unit.id).where(Unit.path.in_(person.reach(*BRANCH)))
     groups = select(Unit.id).where(Unit.kind == UnitKind.PARTY_GROUP, Unit.parent_id.in_(branches))
-    return or_(is_own, is_kept_in(branches), Meeting.unit_id.in_(groups))
+    as_writer = is_sole_writer(person) if person.reach(*LOCAL) else false()
+    return or_(is_own, is_kept_in(branches), Meeting.unit_id.in_(groups), as_writer)
 
 
 def _is_criticism_without_item() -> ColumnElement[bool]:

@@ -19,7 +19,16 @@ from xiqiao.core.display.formatting import day, shortened
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.names import split_at_spaces
 from xiqiao.meetings.attendance.roll_names import among_members, member_id_in_town, member_id_on_or_beside_roll
-from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
+from xiqiao.meetings.models import (
+    AgendaItem,
+    Meeting,
+    MeetingState,
+    Task,
+    TaskNote,
+    TaskOwner,
+    forget_other_writers,
+    refuse_settled,
+)
 from xiqiao.meetings.policy import is_criticism_at, is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.organisation.models import Unit
@@ -72,6 +81,8 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
     task.notes = []
     db.session.add(task)
     db.session.flush()
+    if task.problem:
+        forget_other_writers(meeting, by)
     audit_log("task.given", by=by, about=_logged_task(task), owner=task.owner_name, due=due_text(task))
     return task
 
@@ -91,6 +102,8 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
         task.owners = _owners(task.meeting, task.item, entered_task.owner_name, task.owners)
     elif entered_task.owner_name != task.owner_name:
         raise RuleBroken("这项任务换过人，再换请用“变更责任人”。", "owner_name")
+    if entered_task.problem != task.problem:
+        forget_other_writers(task.meeting, by)
     task.text = entered_task.text
     task.owner_name = entered_task.owner_name
     task.due_on = entered_task.due_on
@@ -202,6 +215,7 @@ def note_progress(task: Task, text: str, *, by: Person, at: datetime) -> None:
     _refuse_closed(task)
     _add_note(task, text, by=by, at=at)
     audit_log("task.noted", by=by, about=_logged_task(task))
+    forget_other_writers(task.meeting, by)
 
 
 def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person, at: datetime) -> None:
@@ -210,6 +224,7 @@ def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person
     if done_on is not None and not task.meeting.day <= done_on <= local(at).date():
         raise RuleBroken("办结的日期应在交办任务的会议以后、今天以前。", "done_on")
     close_task_unchecked(task, note, done_on=done_on, by=by, at=at)
+    forget_other_writers(task.meeting, by)
 
 
 def close_task_unchecked(

@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
 from xiqiao.meetings.models import Meeting, Task, TaskOwner
-from xiqiao.meetings.policy import is_from_criticism
+from xiqiao.meetings.policy import is_from_criticism, is_insider
 from xiqiao.meetings.queries import NO_MEMBER, TASK_ORIGIN
 from xiqiao.meetings.records.snapshot import DONE
 from xiqiao.members.models import Member
@@ -80,7 +80,7 @@ def outcome_text(task: Task, meeting: Meeting) -> str:
     outcome = task.outcome_on(meeting.day)
     if not outcome:
         return f"{day(task.due_on)}前" if task.due_on else ""
-    is_shown = not is_from_criticism(task) or (task.unit_id == meeting.unit_id and may("read_criticism", meeting))
+    is_shown = not is_from_criticism(task) or (task.unit_id == meeting.unit_id and is_insider(require_user(), meeting))
     return f"{DONE}：{outcome}" if is_shown else DONE
 
 

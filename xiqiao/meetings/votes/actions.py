@@ -6,7 +6,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.models import Meeting, refuse_settled
+from xiqiao.meetings.models import Meeting, forget_other_writers, refuse_settled
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.results import fill_in_result
 from xiqiao.meetings.votes.rules import early_text
@@ -30,6 +30,8 @@ def take_vote(meeting: Meeting, entered_vote: Vote, *, is_early: bool = False, b
     entered_vote.meeting_id = meeting.id
     entered_vote.position = (last_position or 0) + 1
     db.session.add(entered_vote)
+    if entered_vote.dissent:
+        forget_other_writers(meeting, by)
     db.session.flush()
     audit_log("vote.taken", by=by, about=meeting, subject=entered_vote.subject, sentence=entered_vote.sentence)
     return entered_vote
@@ -50,6 +52,8 @@ def correct_vote(
     vote.check_version(drawn_from)
     refuse_early(meeting, entered_vote, is_early=is_early)
     old_sentence = vote.sentence
+    if entered_vote.dissent and entered_vote.dissent != vote.dissent:
+        forget_other_writers(meeting, by)
     fill_in_result(meeting, entered_vote, vote, recounts=recounts)
     vote.candidates.clear()
     db.session.flush()  # deletes the old candidates first, because positions are unique

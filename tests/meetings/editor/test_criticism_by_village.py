@@ -1,0 +1,78 @@
+"""A village enters the record of a branch: its criticism is closed, but not to the account that wrote it."""
+
+from io import BytesIO
+
+import pytest
+
+from tests.cast import account, unit
+from tests.files.samples import photograph
+from tests.meetings.conftest import loaded
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.ready import with_pages
+from xiqiao.core.clock import now
+from xiqiao.meetings.models import Task
+from xiqiao.meetings.tasks.actions import give_task
+
+PAGE = "/meetings/1/minutes"
+CRITICISM = "李丽华对何炳坤提出批评：租金迟了两个月才入账。"
+
+
+@pytest.fixture
+def by_village(visitor, in_db):
+    path = f"/meetings/new?unit={in_db(lambda: unit('东一').id)}"
+    return lambda text=CRITICISM, **more: begun(visitor, text, login="liang", path=path, **more)
+
+
+def reads(person):
+    """Return whether the person gets the words, which record and search must agree on."""
+    (answer,) = {"才入账" in person.open(path) for path in ("/meetings/1", "/search?words=租金", "/find?words=租金")}
+    return answer
+
+
+@pytest.mark.both_engines
+def test_she_finishes_it_after_yes_and_reads_it_no_more_once_it_was_final(by_village, visitor):
+    liang = by_village()
+    assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
+    answered(liang).press("有 ", "criticism").press("没有表决")
+    assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
+    liang.press("主持人已在纸质签字").press("登记签字并定稿")
+    liang.visitor.fill_in("/meetings/1/reopening", reason="再看看")
+    assert (reads(visitor("feng")), reads(liang.visitor)) == (True, False)
+
+
+def test_she_finishes_a_life_meeting(by_village, visitor, in_db):
+    liang = by_village(kind="组织生活会")
+    assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
+    liang.visitor.post("/meetings/1/answers", question="year", value=in_db(lambda: loaded(1).day.year))
+    answered(liang).press("没有表决").press("主持人已在纸质签字").press("登记签字并定稿")
+    assert in_db(lambda: loaded(1).is_settled)
+
+
+def test_her_photographs_of_the_book_are_closed_to_others(by_village, visitor):
+    liang = by_village("", file=[(BytesIO(photograph("red")), "记录本.jpg")])
+    visitor("ji").open("/meetings/1/files/1", 403)
+    liang.press("有对个人的批评意见").visitor.open("/meetings/1/files/1")
+
+
+@pytest.mark.parametrize("addition", ["text", "file", "problem"])
+def test_closed_words_of_somebody_else_end_her_reading(addition, by_village, visitor, in_db):
+    liang = by_village()
+    if addition == "text":
+        Clerk(visitor("feng"), PAGE).press("保存", "items", **{"item1-text": f"{CRITICISM}还有别的。"})
+    with in_db:
+        meeting = loaded(1)
+        if addition == "file":
+            with_pages(meeting, "材料.jpg")
+        elif addition == "problem":
+            task = Task(text="补账", owner_name="何炳坤", problem="账目不清")
+            give_task(meeting, meeting.sitting.minutes, task, by=account("feng"), at=now())
+    assert not reads(liang.visitor)
+
+
+def test_neither_the_field_recorder_nor_a_change_before_it_is_closed_makes_a_writer(visitor, in_db):
+    feng = begun(visitor, "租金迟了两个月才入账。")
+    liang = Clerk(visitor("liang"), PAGE).press("保存", "items", **{"item1-text": "租金迟了三个月才入账。"})
+    liang.choose("recorder", in_db(lambda: account("liang").name))
+    feng.open(PAGE).press("有对个人的批评意见")
+    assert not reads(liang.visitor)
