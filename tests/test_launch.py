@@ -359,6 +359,17 @@ def test_outward_the_server_alone_is_started_and_answers_nothing_else(new_instan
     assert rows(new_instance) == before
 
 
+def test_the_start_for_windows_runs_the_public_server_on_the_next_port_and_ends_it(new_instance, launched_here):
+    shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
+    started, port, _ = launched_here(WITH_PUBLIC="1", XIQIAO_PUBLIC_URL="https://www.district.example/xqdj")
+    public_port = str(int(port) + 1)
+    until(lambda: is_listening(port) and is_listening(public_port))
+    assert [status_of(public_port, path) for path in ("/xqdj/healthz", "/xqdj/sign-in")] == [200, 404]
+    assert status_of(port, "/sign-in") == 200
+    started.kill()
+    until(lambda: not is_listening(public_port))
+
+
 @pytest.mark.parametrize(
     ("prepare", "sentence"),
     [

@@ -151,7 +151,8 @@ def _is_from_this_computer() -> bool:
 
     The host is checked because some servers remove the headers of a proxy.
     """
-    if not current_app.config["SETTINGS"].trusted_proxies and any(name in request.headers for name in PROXY_HEADERS):
+    is_proxy_believed = "werkzeug.proxy_fix.orig" in request.environ
+    if not is_proxy_believed and any(name in request.headers for name in PROXY_HEADERS):
         return False
     requested_host = urlsplit(request.host_url).hostname or ""
     return is_loopback_host(request.remote_addr or "") and is_loopback_host(requested_host)

@@ -1,6 +1,7 @@
 """`make run` and `xiqiao run`: prepare folder and database, print the addresses, and start server and worker.
 
-With PUBLIC=1 only a web server for the internet is started, on an instance that exists already.
+With PUBLIC=1 only a web server for the internet is started, on an instance that exists already. WITH_PUBLIC=1 starts
+one beside the intranet, where no systemd does.
 """
 
 import logging
@@ -8,7 +9,6 @@ import os
 import secrets
 import shlex
 import signal
-import socket
 import sys
 from collections.abc import Callable
 from functools import partial
@@ -20,7 +20,7 @@ from xiqiao.config import BUNDLE, LOST_KEY, BadSettings, has_data, instance_fold
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.http.hosts import is_loopback_host
+from xiqiao.core.http.hosts import is_loopback_host, why_not_listen
 from xiqiao.core.http.outward import outward_paths
 from xiqiao.file_owners import mkdir_command, owner_fault
 from xiqiao.operations.administrators import first_slips
@@ -30,6 +30,7 @@ from xiqiao.operations.opening import explain_database_errors, wait_for_database
 from xiqiao.operations.schema import migrate, stored_revision, why_not_started
 from xiqiao.operations.systemd import own_address
 from xiqiao.processes import serve_forked, serve_in_threads, shared_app
+from xiqiao.public_process import start_public_process
 from xiqiao.serving import serve_programs, server_command
 
 # `xiqiao.demo` is imported where it is needed, which saves memory in a real installation.
@@ -69,6 +70,8 @@ def main() -> None:
         prepare = partial(call_when_database_answers, prepare_outward if is_outward else prepare_intranet)
         if not is_outward:
             prepare_instance(instance_folder())
+            if os.environ.get("WITH_PUBLIC") == "1":
+                start_public_process(host(), int(port()) + 1)
         server_name = os.environ.get("SERVER", "")
         if server_name == "granian":
             prepare()
@@ -231,6 +234,7 @@ def prepare_outward(app: Intranet) -> None:
             refuse_public_demo()
     print(f"\n对外服务：{host_url()}，只有下面这些地址，其余一律没有。The public server has only these addresses:")
     print("\n".join(f"  {path}" for path in outward_paths(app)))
+    print("党建办打开规则“评委在外网评分”以后，还有评委条和评委本人的评分表。A rule can add the sheets of judges.")
     if not settings.public_url:
         print("还没有设置 public_url：纸质卡和海报上的二维码仍指向内网地址。")
     print(STOP_HINT, flush=True)
@@ -286,18 +290,9 @@ def is_loopback() -> bool:
 
 def refuse_taken_port() -> None:
     """Exit with a sentence if HOST and PORT cannot be listened on, before anything is prepared."""
-    with socket.socket(socket.AF_INET6 if ":" in host() else socket.AF_INET) as probe:
-        if os.name != "nt":  # there the option would allow a port that is taken
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind((host(), int(port())))
-        except (OSError, ValueError, OverflowError) as error:
-            option = option_text("PORT", "5002")
-            sys.exit(
-                f"不能监听 {host()}:{port()}：{error}。可能已经启动过一次；也可换一个端口，例如 {option}\n"
-                f"Cannot listen on this address. Try another port, such as {option}"
-            )
-
-
-if __name__ == "__main__":
-    main()
+    if reason := why_not_listen(host(), port()):
+        option = option_text("PORT", "5002")
+        sys.exit(
+            f"不能监听 {host()}:{port()}：{reason}。可能已经启动过一次；也可换一个端口，例如 {option}\n"
+            f"Cannot listen on this address. Try another port, such as {option}"
+        )

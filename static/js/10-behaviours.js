@@ -65,6 +65,8 @@
   }
 
   window.xiqiao = {
+    /* The path before all our addresses; empty unless the public server stands under one. */
+    root: new URL(document.currentScript.src).pathname.replace(/\/assets\/[^/]+\/app\.js$/, ''),
     behaviour: function (name, begin) { behaviours[name] = begin; },
     start: start,
     make: make,

@@ -44,7 +44,7 @@
   function leave(pressed) {
     endAll(); /* A new navigation cancels the previous one. */
     var each = begin(pressed);
-    document.cookie = AWAITED + '; path=/; max-age=60; samesite=lax';
+    document.cookie = AWAITED + '; path=' + (xiqiao.root || '/') + '; max-age=60; samesite=lax' + (window.location.protocol === 'https:' ? '; secure' : '');
     if (isAwaited()) each.watch = window.setInterval(function () { if (!isAwaited()) end(each); }, MOMENT);
     endLater(each);
   }

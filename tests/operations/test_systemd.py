@@ -1,6 +1,7 @@
 """`xiqiao install` into a folder. Programs that would change this machine are not run, only noted."""
 
 import os
+import socket
 import sqlite3
 import tarfile
 from contextlib import closing
@@ -12,8 +13,11 @@ import pytest
 from tests.forked import PATIENCE, forked
 from xiqiao import cli, config, launch
 from xiqiao.config import BadSettings, instance_folder, load_settings
+from xiqiao.core.http.hosts import why_not_listen
 from xiqiao.operations import command_lines, systemd
 from xiqiao.operations.schema import known_revision
+
+PUBLIC_URL = 'public_url = "https://huodong.example"'
 
 
 @pytest.fixture
@@ -49,7 +53,23 @@ def calls(bundle, tmp_path, monkeypatch):
     monkeypatch.setattr(systemd, "SYSTEMD_PATH", tmp_path)
     monkeypatch.setattr(systemd, "subprocess", SimpleNamespace(run=run))
     monkeypatch.setattr(systemd, "os", SimpleNamespace(name="posix", environ=os.environ, geteuid=lambda: 0))
+    monkeypatch.setattr(systemd, "why_not_listen", lambda host, port: None)
+    monkeypatch.setattr(systemd, "_is_answering", lambda port, path: not commands.append(f"GET {port}{path}"))
     return commands
+
+
+@pytest.fixture
+def install_with(calls, tmp_path, monkeypatch):
+    """Return a function that installs with this `config.toml`, without preparing a database."""
+    (tmp_path / "data/secret_key").write_text("k" * 48)
+    monkeypatch.setattr(systemd, "_run", lambda command: calls.append(" ".join(command)))
+
+    def install(config_text):
+        calls.clear()
+        (tmp_path / "data/config.toml").write_text(config_text)
+        return systemd.install()
+
+    return install
 
 
 def test_a_first_installation_prints_slips_and_starts_the_service(calls, bundle, tmp_path):
@@ -71,6 +91,59 @@ def test_released_data_are_upgraded_if_that_is_asked_for(calls, tmp_path):
     assert ("数据库已是最新" if known_revision() == "0084" else f"已升级到 {known_revision()}") in printed
     assert "激活码" not in printed
     assert "systemctl restart xiqiao" in calls
+
+
+def test_public_url_alone_runs_the_public_server_with_the_intranet(install_with, calls, tmp_path):
+    public = tmp_path / "xiqiao-public.service"
+    install_with("")
+    assert not public.exists()
+    assert "http://10.0.0.8:5001" in install_with(PUBLIC_URL)
+    for words in ("HOST=0.0.0.0", "run --no-demo --public", "PartOf=xiqiao.service"):
+        assert words in public.read_text()
+    assert "Wants=xiqiao-public.service" in (tmp_path / "unit").read_text()
+    assert [call for call in calls if call.startswith("GET")] == ["GET 5000/readyz", "GET 5001/healthz"]
+    install_with("")
+    assert "systemctl disable --quiet --now xiqiao-public.service" in calls
+    assert not public.exists()
+    assert "Wants" not in (tmp_path / "unit").read_text()
+
+
+def test_a_public_service_that_was_copied_by_hand_keeps_its_address(install_with, tmp_path):
+    copied = "[Service]\nEnvironment=HOST=127.0.0.1\n"
+    (tmp_path / "xiqiao-public.service").write_text(copied)
+    assert "仍用自己写的" in install_with(PUBLIC_URL)
+    assert (tmp_path / "xiqiao-public.service").read_text() == copied
+    assert "PartOf=xiqiao.service" in (tmp_path / "xiqiao-public.service.d/xiqiao.conf").read_text()
+    assert "Wants=xiqiao-public.service" in (tmp_path / "unit").read_text()
+
+
+def test_the_upgrade_of_an_earlier_release_opens_no_port(install_with, tmp_path):
+    (tmp_path / "unit").write_text("[Unit]\nDescription=xiqiao intranet\n")
+    assert "没有启动对外服务" in install_with(PUBLIC_URL)
+    assert not (tmp_path / "xiqiao-public.service").exists()
+    install_with(PUBLIC_URL)
+    assert (tmp_path / "xiqiao-public.service").exists()
+
+
+def test_behind_https_only_a_named_gateway_opens_the_network(install_with, tmp_path):
+    for gateway, host in (("", "127.0.0.1"), ('gateway = "10.1.2.3"', "0.0.0.0")):
+        install_with(f"https = true\ntrusted_proxies = 1\n{gateway}")
+        assert f"HOST={host}\n" in (tmp_path / "unit").read_text()
+
+
+def test_a_service_that_does_not_answer_is_not_called_started(install_with, monkeypatch):
+    monkeypatch.setattr(systemd, "START_SECONDS", 0)
+    monkeypatch.setattr(systemd, "_is_answering", lambda port, path: port == 5000)
+    with pytest.raises(systemd.NotStarted, match="对外服务没有应答"):
+        install_with(PUBLIC_URL)
+
+
+def test_a_trial_on_the_port_is_not_taken_for_the_service(install_with, monkeypatch):
+    monkeypatch.setattr(systemd, "why_not_listen", why_not_listen)
+    with socket.create_server(("127.0.0.1", 0)) as trial:
+        monkeypatch.setattr(systemd, "PORT", trial.getsockname()[1])
+        with pytest.raises(systemd.NotStarted, match="端口被别的程序占用"):
+            install_with("https = true")
 
 
 def test_all_commands_of_a_bundle_use_one_folder_and_none_names_make(bundle):

@@ -10,8 +10,12 @@ import pytest
 
 from xiqiao.config import ROOT
 
-#: It notes its version and arguments, and fails if the file `fails` exists.
-PROGRAM = '#!/bin/sh\necho "{version} $*" >>"$TOP/calls"\n[ ! -e "$TOP/fails" ]\n'
+SYSTEMCTL = """#!/bin/sh
+[ "$1" != is-active ] || exec test -e "$TOP/public-runs"
+echo "systemctl $*" >>"$TOP/calls"
+"""
+#: It notes its version and arguments, and fails if the file `fails` or `silent` exists.
+PROGRAM = '#!/bin/sh\n[ ! -e "$TOP/silent" ] || exit 3\necho "{version} $*" >>"$TOP/calls"\n[ ! -e "$TOP/fails" ]\n'
 
 
 def script(path, text):
@@ -25,7 +29,7 @@ def stick(tmp_path, monkeypatch):
     """Return a function that makes the folder of a bundle, whose files nobody may execute."""
     monkeypatch.syspath_prepend(ROOT / "tools")
     bundle = importlib.import_module("bundle")
-    script(tmp_path / "bin/systemctl", '#!/bin/sh\necho "systemctl $*" >>"$TOP/calls"\n')
+    script(tmp_path / "bin/systemctl", SYSTEMCTL)
     script(tmp_path / "bin/id", "#!/bin/sh\necho 0\n")
     monkeypatch.setenv("PATH", f"{tmp_path / 'bin'}:{os.environ['PATH']}")
     monkeypatch.setenv("TOP", str(tmp_path))
@@ -109,6 +113,23 @@ def test_one_command_installs_and_upgrades_and_a_failure_brings_the_former_progr
     assert run("sh", target / "install.sh", target)[0] == ["systemctl stop xiqiao", "new install --upgrade"]
     assert [(path / "VERSION").read_text() for path in sorted(target.parent.iterdir())] == ["new\n", "old\n"]
     assert "不是本系统的程序" in run("sh", new / "install.sh", tmp_path / "bin", code=1)[1]
+
+
+def test_an_upgrade_stops_and_starts_a_public_service_that_runs(stick, run, tmp_path):
+    target, new = tmp_path / "opt/xiqiao", stick("new")
+    (tmp_path / "public-runs").touch()
+    both = ["systemctl stop xiqiao xiqiao-public", "new install --upgrade"]
+    assert run("sh", new / "install.sh", target)[0] == [*both, "systemctl start xiqiao-public"]
+    (tmp_path / "fails").touch()
+    assert run("sh", new / "install.sh", target, code=1)[0] == [*both, "systemctl start xiqiao xiqiao-public"]
+
+
+def test_the_new_program_stays_with_the_upgraded_data_if_only_the_start_fails(stick, run, tmp_path):
+    target = tmp_path / "opt/xiqiao"
+    run("sh", stick("old") / "install.sh", target)
+    (tmp_path / "silent").touch()
+    run("sh", stick("new") / "install.sh", target, code=3)
+    assert (target / "VERSION").read_text() == "new\n"
 
 
 def test_the_program_of_the_service_works_on_the_data_of_the_service(stick, run, tmp_path):

@@ -26,16 +26,25 @@ if [ "$here" != "$target" ]; then
     done
     sh "$target.part/unpack.sh"
 fi
-systemctl stop xiqiao 2>/dev/null || true
+# A public service that was copied by hand may not stop and start with the intranet yet.
+services=xiqiao
+if systemctl is-active --quiet xiqiao-public 2>/dev/null; then
+    services="xiqiao xiqiao-public"
+fi
+systemctl stop $services 2>/dev/null || true
 if [ "$here" != "$target" ]; then
     [ ! -e "$target" ] || mv "$target" "$former"
     mv "$target.part" "$target"
 fi
 chmod 755 "$target"
 
-if sh "$target/xiqiao.sh" install --upgrade; then
+status=0
+sh "$target/xiqiao.sh" install --upgrade || status=$?
+# After status 3 a service does not answer, but the data are upgraded: the former program no longer fits them.
+if [ $status = 0 ] || [ $status = 3 ]; then
+    [ "$services" = xiqiao ] || systemctl start xiqiao-public 2>/dev/null || true
     [ ! -e "$former" ] || echo "原来的程序保留在 The former program is kept in: $former"
-    exit 0
+    exit $status
 fi
 if [ -e "$former" ]; then
     mv "$target" "$target.part"
@@ -43,5 +52,5 @@ if [ -e "$former" ]; then
     rm -rf "$target.part"
     echo "已换回原来的程序。The former program is back." >&2
 fi
-systemctl start xiqiao 2>/dev/null || true
+systemctl start $services 2>/dev/null || true
 refuse "没有装完。处理好上面的问题以后，请再执行一次。" "Not finished. Mend the fault above, then run this again."

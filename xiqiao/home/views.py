@@ -70,7 +70,7 @@ def set_appearance() -> Response:
     theme = request.form.get("theme", current_look.theme)
     if "login" in request.form:  # the sign-in is drawn anew, and must not lose the login that was typed
         session[TYPED] = request.form["login"][:60]
-    response = redirect_to_path(local_path(request.values.get("next")) or "/")
+    response = redirect_to_path(local_path(request.values.get("next")) or f"{request.script_root}/")
     if response.headers.pop("HX-Redirect", None):
         response.headers["HX-Refresh"] = "true"  # a page that the phone has cached would keep its old look
     store_appearance(response, is_large=is_large, theme=theme)

@@ -221,7 +221,7 @@ def _check_settings() -> Iterator[DoctorFinding]:
         yield DoctorFinding(
             "warn", "加密传输", "没有启用 HTTPS。局域网之外使用前，请按 docs/operations.zh-CN.md 配置证书。"
         )
-    elif not settings().trusted_proxies:
+    elif not settings().trusted_proxies and not settings().gateway:
         yield DoctorFinding(
             "warn",
             "代理",

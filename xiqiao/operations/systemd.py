@@ -1,7 +1,8 @@
 """`xiqiao install`: set up the intranet as a systemd service. It must be run by root.
 
 It creates a system user, the data folder, the wrapper command `xiqiao` and the service. Running it again, as after a
-change of the settings, replaces the wrapper and the service and keeps the data.
+change of the settings, replaces the wrapper and the service and keeps the data. With `public_url` a second service
+runs the public server; it stops and starts with the first.
 """
 
 import os
@@ -9,9 +10,12 @@ import shlex
 import socket
 import subprocess
 import sys
+import time
+from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 
 from xiqiao.config import BUNDLE, ROOT, BadSettings, Settings, has_data, instance_folder, load_settings
+from xiqiao.core.http.hosts import why_not_listen
 from xiqiao.operations.command_lines import SERVICE_INSTANCE, WRAPPER_PATH, command_line, install_command, sudo_prefix
 
 USER = "xiqiao"
@@ -19,6 +23,14 @@ UNIT_PATH = Path("/etc/systemd/system/xiqiao.service")
 #: Exists while systemd runs the machine.
 SYSTEMD_PATH = Path("/run/systemd/system")
 PROGRAM = Path(sys.prefix) / "bin/xiqiao"
+PUBLIC_UNIT = "xiqiao-public.service"
+PORT = 5000
+PUBLIC_PORT = 5001
+WHOLE_NETWORK = "0.0.0.0"  # noqa: S104
+#: Time that a service gets to answer. It may wait a minute for PostgreSQL.
+START_SECONDS = 90
+#: First line of our units. A public service without it was copied by hand, and the main one is of an earlier release.
+SIGNATURE = "# Written by `xiqiao install`, which replaces this file.\n"
 
 #: Script that lets root run any command of `xiqiao` as the user of the service, on its instance.
 WRAPPER = """#!/bin/sh
@@ -27,19 +39,21 @@ exec runuser -u {user} -- env XIQIAO_INSTANCE={data} {program} "$@"
 """
 #: The first `config.toml`.
 CONFIG_TEMPLATE = """# 要用哪一行，就删去它前面的 # 号。改完以后执行：{install}
+# public_url = "https://huodong.example"
+# gateway = "10.1.2.3"
 # https = true
 # trusted_proxies = 1
 # certificate = "/etc/ssl/xiqiao.pem"
 # backup_folder = "/mnt/backup/xiqiao"
 """
 SERVICE = """[Unit]
-Description=xiqiao intranet
+Description=xiqiao {description}
 After=network.target postgresql.service
-
+{relations}
 [Service]
 User={user}
 Environment=XIQIAO_INSTANCE={data} HOST={host}
-ExecStart="{program}" run --no-demo
+ExecStart="{program}" run --no-demo{options}
 Restart=on-failure
 RestartSec=10
 KillMode=mixed
@@ -52,6 +66,14 @@ PrivateTmp=yes
 [Install]
 WantedBy=multi-user.target
 """
+#: Lines that stop the public service whenever the intranet is stopped, as for an upgrade or a restore.
+PART_OF_INTRANET = "PartOf=xiqiao.service\nAfter=xiqiao.service\n"
+
+
+class NotStarted(BadSettings):
+    """Program and data are in place, but a service does not answer. `install.sh` knows this exit code."""
+
+    exit_code = 3
 
 
 def install(*, upgrade: bool = False) -> str:
@@ -87,8 +109,8 @@ def install(*, upgrade: bool = False) -> str:
         print(f"注意：{instance_folder()} 里的数据没有带过来，服务用的是 {SERVICE_INSTANCE}。", flush=True)
     _run([str(WRAPPER_PATH), "prepare", *(["--upgrade"] if upgrade else [])])
     settings = load_settings({"XIQIAO_INSTANCE": str(SERVICE_INSTANCE)})
-    UNIT_PATH.write_text(unit_file(settings), "utf-8")
-    return f"{_start_service(settings)}\n{_address_text(settings)}"
+    public_text = _write_units(settings)
+    return "\n".join(filter(None, [_start_service(settings), _address_text(settings), public_text]))
 
 
 def refuse_second_installation() -> None:
@@ -107,32 +129,133 @@ def refuse_second_installation() -> None:
         )
 
 
-def unit_file(settings: Settings) -> str:
+def unit_file(settings: Settings, *, has_public: bool = False) -> str:
     # The leading dash lets the service start while the backup folder is missing.
     backups = shlex.quote(f"-{settings.backups}") if settings.backup_folder else ""
-    return SERVICE.format(user=USER, data=settings.instance, program=PROGRAM, host=_host(settings), backups=backups)
+    return SIGNATURE + SERVICE.format(
+        description="intranet",
+        relations=f"Wants={PUBLIC_UNIT}\n" if has_public else "",
+        user=USER,
+        data=settings.instance,
+        program=PROGRAM,
+        host=_host(settings),
+        options="",
+        backups=backups,
+    )
+
+
+def public_unit_file(settings: Settings) -> str:
+    return SIGNATURE + SERVICE.format(
+        description="public server",
+        relations=PART_OF_INTRANET,
+        user=USER,
+        data=settings.instance,
+        program=PROGRAM,
+        host=WHOLE_NETWORK,
+        options=" --public",
+        backups="",
+    )
 
 
 def _host(settings: Settings) -> str:
-    """Return the address to listen on: only this machine behind an HTTPS proxy, else the whole network."""
-    return "127.0.0.1" if settings.https else "0.0.0.0"  # noqa: S104
+    """Return the address to listen on: only this machine if the HTTPS proxy runs here, else the whole network."""
+    return "127.0.0.1" if settings.https and not settings.gateway else WHOLE_NETWORK
+
+
+def _public_path() -> Path:
+    return UNIT_PATH.with_name(PUBLIC_UNIT)
+
+
+def _is_ours(unit: Path) -> bool:
+    return unit.exists() and unit.read_text("utf-8").startswith(SIGNATURE)
+
+
+def _write_units(settings: Settings) -> str:
+    """Write the services, and return a sentence about the public one. An upgrade alone opens no new port."""
+    path = _public_path()
+    has_public = False
+    sentence = ""
+    if path.exists() and not _is_ours(path):
+        has_public = _tie_copied_unit(path)
+        sentence = f"对外服务仍用自己写的 {path}。要改由本程序管，请停止并删除它，再执行一次。"
+    elif not settings.public_url:
+        if path.exists() and SYSTEMD_PATH.exists():
+            _run(["systemctl", "disable", "--quiet", "--now", PUBLIC_UNIT])
+        path.unlink(missing_ok=True)
+    elif UNIT_PATH.exists() and not _is_ours(UNIT_PATH):
+        sentence = (
+            f"注意：设置里有 public_url，这次升级没有启动对外服务。再执行一次，它就在 {PUBLIC_PORT} 端口启动："
+            f"{install_command()}"
+        )
+    else:
+        has_public = True
+        path.write_text(public_unit_file(settings), "utf-8")
+        sentence = f"手机打开：{settings.public_url}，请网关转发到 http://{own_address()}:{PUBLIC_PORT}"
+    UNIT_PATH.write_text(unit_file(settings, has_public=has_public), "utf-8")
+    return sentence
+
+
+def _tie_copied_unit(path: Path) -> bool:
+    """Make a public service that was copied by hand stop with the intranet. Return whether it is in use."""
+    additions = path.with_name(f"{path.name}.d")
+    additions.mkdir(exist_ok=True)
+    (additions / "xiqiao.conf").write_text(f"{SIGNATURE}[Unit]\n{PART_OF_INTRANET}", "utf-8")
+    return SYSTEMD_PATH.exists() and any(
+        _succeeds(["systemctl", question, PUBLIC_UNIT]) for question in ("is-enabled", "is-active")
+    )
 
 
 def _start_service(settings: Settings) -> str:
-    """Enable and start the service. Return a confirmation, or the start command if there is no systemd."""
+    """Start the services and wait for them. Return a confirmation, or the start commands if there is no systemd."""
+    has_public = _is_ours(_public_path())
     if not SYSTEMD_PATH.exists():
         start = f"{sudo_prefix()}xiqiao run --no-demo --host {_host(settings)}"
-        return f"这台机器没有 systemd，不能自动启动。请执行：{start}"
+        public = f"\n对外服务另外执行：{sudo_prefix()}xiqiao run --public --host {WHOLE_NETWORK}" if has_public else ""
+        return f"这台机器没有 systemd，不能自动启动。请执行：{start}{public}"
     _run(["systemctl", "daemon-reload"])
     _run(["systemctl", "enable", "--quiet", USER])
+    _run(["systemctl", "stop", USER])
+    # Another copy of the program on one of the ports, such as a trial, would answer in place of the service.
+    is_taken = bool(why_not_listen(_host(settings), PORT))
+    is_public_taken = has_public and bool(why_not_listen(WHOLE_NETWORK, PUBLIC_PORT))
     _run(["systemctl", "restart", USER])
+    _await_answer("内网", unit=USER, port=PORT, path="/readyz", is_taken=is_taken)
+    if has_public:
+        _await_answer("对外服务", unit=PUBLIC_UNIT, port=PUBLIC_PORT, path="/healthz", is_taken=is_public_taken)
     return "已启动，开机时会自动启动。停止：sudo systemctl stop xiqiao"
 
 
+def _await_answer(name: str, *, unit: str, port: int, path: str, is_taken: bool) -> None:
+    """Wait until a service answers. Raises NotStarted."""
+    if is_taken:
+        raise NotStarted(
+            f"装好了，但{name}没有启动：{port} 端口被别的程序占用，可能是试用时启动的。"
+            f"请停止那个程序，再执行：{install_command()}"
+        )
+    deadline = time.monotonic() + START_SECONDS
+    while not _is_answering(port, path):
+        if time.monotonic() > deadline:
+            raise NotStarted(f"装好了，但{name}没有应答。原因请看：{sudo_prefix()}journalctl -u {unit} -n 30")
+        time.sleep(0.5)
+
+
+def _is_answering(port: int, path: str) -> bool:
+    connection = HTTPConnection("127.0.0.1", port, timeout=5)
+    try:
+        connection.request("GET", path)
+        return connection.getresponse().status == 200
+    except (OSError, HTTPException):
+        return False
+    finally:
+        connection.close()
+
+
 def _address_text(settings: Settings) -> str:
+    if settings.gateway:
+        return f"同事用网关的网址打开，请网关转发到 http://{own_address()}:{PORT}"
     if settings.https:
         return "同事用 HTTPS 代理的网址打开。"
-    return f"同事在浏览器里打开：http://{own_address()}:5000"
+    return f"同事在浏览器里打开：http://{own_address()}:{PORT}"
 
 
 def own_address() -> str:

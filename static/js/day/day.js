@@ -70,7 +70,7 @@
     function handInOnline(station) {
       return xiqiao.queue.send().then(function () {
         if (xiqiao.queue.isCutOff()) xiqiao.announce('warn', '未提交', '这台手机存不下，有网络时再按提交。');
-        else window.location.assign('/sheets/' + station + '/submission');
+        else window.location.assign(xiqiao.root + '/sheets/' + station + '/submission');
       });
     }
 
@@ -101,7 +101,7 @@
       following.textContent = '';
       if (next) following.appendChild(make('li', {}, [copyOf(next)]));
       takeBack.hidden = !canTakeBack(link, record);
-      handedIn.querySelector('[data-look]').href = '/sheets/' + link.getAttribute('data-station');
+      handedIn.querySelector('[data-look]').href = xiqiao.root + '/sheets/' + link.getAttribute('data-station');
       handedIn.querySelector('[data-look]').hidden = record ? record.state !== 'saved' : !toldOf(link).submitted;
       takeBack.onclick = function () { takeBackSheet(link, record); };
       if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) takeBack.hidden = true; /* The button is then shown beside the rejected marks. */

@@ -52,7 +52,7 @@
       form.querySelector('[data-cards]').insertBefore(make('p', { 'class': 'ready wait' }, [link.querySelector('[data-returned]').textContent]), form.querySelector('[data-cards]').firstChild);
     }
     form.querySelector('[data-asked]').textContent = all(form, '[data-card]').length;
-    form.setAttribute('action', '/sheets/' + station);
+    form.setAttribute('action', xiqiao.root + '/sheets/' + station);
     form.setAttribute('data-station', station);
     form.setAttribute('data-place', link.getAttribute('data-place'));
     form.setAttribute('data-token', told.token);

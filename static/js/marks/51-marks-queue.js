@@ -149,7 +149,7 @@
   /* Count a failed upload if the server is reachable. The photograph may be too large for a proxy or for this network,
      and must not block the submission for ever. */
   function missed(record) {
-    return ask('/sheets/worker.js', { method: 'HEAD', cache: 'no-store' }, PATIENCE).then(function () {
+    return ask(xiqiao.root + '/sheets/worker.js', { method: 'HEAD', cache: 'no-store' }, PATIENCE).then(function () {
       misses[record.key] = (misses[record.key] || 0) + 1;
       if (misses[record.key] < MOST_MISSES) return unheard();
       delete misses[record.key];

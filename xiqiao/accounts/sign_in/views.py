@@ -23,6 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, plain_digits, text_field
 from xiqiao.core.forms import Form
+from xiqiao.core.http.outward import cookie_path
 from xiqiao.core.pages import flash_message, local_path, redirect_to, redirect_to_path, render_page
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.queries import in_force
@@ -112,7 +113,13 @@ def go_to_next_step(session: Session, target: str | None) -> Response:
     response = redirect_to_path(path or url_for("home.desk"))
     if device := remember_device(session.account, now()):
         response.set_cookie(
-            DEVICE_COOKIE, device, max_age=DEVICE_COOKIE_AGE, httponly=True, samesite="Lax", secure=request.is_secure
+            DEVICE_COOKIE,
+            device,
+            max_age=DEVICE_COOKIE_AGE,
+            path=cookie_path(),
+            httponly=True,
+            samesite="Lax",
+            secure=request.is_secure,
         )
     return response
 

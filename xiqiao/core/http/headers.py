@@ -10,6 +10,7 @@ from flask_login import current_user
 from xiqiao.core.authority import is_outward_endpoint
 from xiqiao.core.clock import now
 from xiqiao.core.http.ids import new_nonce
+from xiqiao.core.http.outward import cookie_path
 
 CONTENT_POLICY = (
     "default-src 'self'; img-src 'self' data:; object-src 'none'; "
@@ -45,8 +46,9 @@ def init_headers(app: Flask) -> None:
         response.headers.setdefault("Content-Security-Policy", CONTENT_POLICY)
         response.headers.update(HEADERS)
         if "awaited" in request.cookies and response.headers.get("Content-Disposition", "").startswith("attachment"):
-            response.delete_cookie("awaited")  # tells the page that the download has begun (35-sending.js)
-        if current_app.config["SESSION_COOKIE_SECURE"]:
+            # This tells the page that the download has begun (35-sending.js).
+            response.delete_cookie("awaited", path=cookie_path(), secure=request.is_secure)
+        if current_app.config["SESSION_COOKIE_SECURE"] and not request.script_root:  # else the host is not ours
             # Only a day, since for this time nobody can use the site with an expired certificate.
             response.headers["Strict-Transport-Security"] = "max-age=86400"
         if request.endpoint == "static" and response.status_code == 200:
