@@ -5,11 +5,12 @@ Forms check shape and completeness. The action checks everything that depends on
 """
 
 from collections.abc import Callable, Iterator
+from types import SimpleNamespace
 from typing import Any, NamedTuple, Self, Unpack
 
 from flask import Response, request
 from flask_wtf import FlaskForm
-from wtforms import BooleanField, DecimalField, Field, IntegerField, StringField
+from wtforms import BooleanField, DecimalField, Field, IntegerField, SelectField, SelectMultipleField, StringField
 from wtforms.validators import DataRequired, Optional
 from wtforms.widgets import HiddenInput
 
@@ -66,6 +67,12 @@ def _text_filters(unbound_field: Any) -> list[Any]:
     return [*cleaners, *unbound_field.kwargs.get("filters", ())]
 
 
+def _is_always_sent(field: Field) -> bool:
+    """Return whether a browser sends a field that has a value, and also one that was emptied, unlike a checkbox."""
+    is_single = isinstance(field, StringField | IntegerField | DecimalField | SelectField)
+    return is_single and not isinstance(field, SelectMultipleField | DrawnVersion)
+
+
 class Form(FlaskForm):
     """Base of all forms that are posted."""
 
@@ -89,6 +96,20 @@ class Form(FlaskForm):
 
     def __iter__(self) -> Iterator[Field]:
         return iter(sorted(super().__iter__(), key=lambda field: field.short_name != self.asks_first))
+
+    def process(self, formdata: Any = None, obj: Any = None, **options: Any) -> None:
+        super().process(formdata, obj, **options)
+        if formdata is not None and obj is not None:
+            self.keep_unsent(obj)
+
+    def keep_unsent(self, record: Any) -> None:
+        """Give the record's value to each text, number, date and single choice that the request lacks.
+
+        The form of an earlier release lacks the fields that came later, and must not erase them.
+        """
+        for name, field in self._fields.items():
+            if not field.raw_data and _is_always_sent(field) and hasattr(record, name):
+                field.process(None, getattr(record, name))
 
     def drop(self, *names: str) -> None:
         """Remove fields from this form."""
@@ -179,10 +200,20 @@ class EditForm(Form):
 
     version = DrawnVersion(validators=[Optional()], widget=HiddenInput())
 
+    def process(self, formdata: Any = None, obj: Any = None, data: Any = None, **options: Any) -> None:
+        """Keep stored values that are passed by name, too."""
+        super().process(formdata, obj, data=data, **options)
+        if formdata is not None and obj is None:
+            self.keep_unsent(SimpleNamespace(**{**(data or {}), **options}))
+
     @classmethod
     def drawn(cls, record: Any, **options: Any) -> Self:
-        """Return the form, filled from the record, or after a POST from the request alone."""
-        return cls(**options) if request.method == "POST" else cls(obj=record, **options)
+        """Return the form, filled from the record, or after a POST from the request (see `keep_unsent`)."""
+        if request.method != "POST":
+            return cls(obj=record, **options)
+        form = cls(**options)
+        form.keep_unsent(record)
+        return form
 
     def show_conflict(self, error: VersionConflict, record: Any) -> None:
         """Show both versions of each differing field after a stale save. The form keeps the person's own text.
