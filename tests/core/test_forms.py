@@ -53,10 +53,10 @@ class Edited(EditForm):
     ways = TicksField("方式", choices=of_enum(PlaceAccess))
 
 
-def test_a_form_comes_back_without_what_is_stored(app):
+def test_a_form_comes_back_without_the_stored_version(app):
     """Else a form that lost its version would take the newest, and write over what it never showed."""
     record = SimpleNamespace(title="旧", count=1, version=4)
-    for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", None, None))):
+    for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", 1, None))):
         with app.test_request_context(method=method, data={"title": "新"}):
             form = Edited.drawn(record)
             assert (form.title.data, form.count.data, form.version.data) == values
