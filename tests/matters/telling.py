@@ -149,7 +149,7 @@ def taken_up_again(matter):
     return read_whole(matter)
 
 
-def plan(project, milestones, last=100, reason="雨季", to="樵东村", **facts):
+def plan(project, milestones, last=90, reason="雨季", to="樵东村", **facts):
     """Plan a project as the office. It ends `last` days from today."""
     facts = {"starts_on": today(), "ends_on": soon(last), **facts}
     plan_project(project, unit(to), facts, milestones, reason=reason, edit=edit(project, "lin"))

@@ -115,13 +115,16 @@ class PartialDate:
         return f"{self.year}年{self.month}月" + (f"{self.day}日" if self.day else "")
 
 
-def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool = False) -> date:
+def parse_day(
+    text: str, today: date, *, is_past: bool = False, is_planned: bool = False, since: date | None = None
+) -> date:
     """Read a day as people write it: 2026-7-1, 7月1日, 七月一日（周三）, 1号, 昨天, 上周五, 下月底前.
 
     A missing month is the present one. A missing year is that of the nearest such day, unless a flag decides:
 
     - `is_planned` skips days more than `YEAR_MARGIN` ago.
     - `is_past` takes the latest past day, and refuses a day within `YEAR_MARGIN` ahead as ambiguous.
+    - `since` takes the first such day on or after it, as for a deadline.
 
     The flags only choose between days, so a written year holds, and 2月29日 is in the leap year among last, this and
     next year. Spaces are ignored, between figures too. Raises ValueError with a sentence.
@@ -137,8 +140,13 @@ def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool
     spelt = SPELT.fullmatch(_in_figures(day_text, today))
     if spelt is None or not (spelt["month"] or spelt["sign"]):  # a bare number is no date
         raise ValueError(HOW_DAYS)
-    days = _possible_days(today, year=spelt["year"], month=spelt["month"], number=spelt["number"])
-    if is_planned:
+    since = since if spelt["month"] and not spelt["year"] else None
+    days = _possible_days(since or today, year=spelt["year"], month=spelt["month"], number=spelt["number"])
+    if since:
+        days = [day for day in days if day >= since][:1]
+        if not days:  # 29 February
+            raise ValueError(NO_SUCH_DAY)
+    elif is_planned:
         days = [day for day in days if day > today - YEAR_MARGIN] or days
     if is_past and not spelt["year"]:
         if soon := [day for day in days if today < day <= today + YEAR_MARGIN]:

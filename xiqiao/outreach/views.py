@@ -15,7 +15,16 @@ from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import LARGEST_ID, db
-from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
+from xiqiao.core.fields import (
+    ClockField,
+    DayField,
+    DeadlineField,
+    choices,
+    field_of,
+    not_blank,
+    phone_field,
+    text_field,
+)
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import one_or_404
@@ -91,7 +100,7 @@ class CampaignForm(Form):
     title = text_field("主题", 60, if_empty="请填写主题。", hint="例如：反诈宣传")
     since = DayField("从哪天起", [not_blank("请填写开始的日期。")], is_planned=True)
     #: Named `last_day` because the calendar reports a too long period under that name. The browser sends it as `until`.
-    last_day = DayField("最后一天", [not_blank("请填写最后一天。")], is_planned=True, name="until")
+    last_day = DeadlineField("最后一天", [not_blank("请填写最后一天。")], start_field="since", name="until")
     content = text_field("要做什么", 2000, hint="团队在手机上看得到", rows=4)
 
 
@@ -115,6 +124,8 @@ class TeamVisitForm(EditForm):
         form.is_apart.label.text = f"和“{campaign.title}”无关" if campaign else ""
         if campaign is None:
             form.drop("is_apart")
+        else:
+            form.is_apart.description = "不勾的，这条记录列在这个主题下"
         return form
 
 

@@ -61,6 +61,9 @@ def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
     assert re.search("已完成 1 个.*完成情况.*群众评价.*84 个车位。', '不满意", bulletin_text(project, MONTH))
     assert taken_up_again(project).stage == "定责"
     plan(project, [(soon(9), "返工")])
+    assert [step.name for step in steps_to_do(project.steps)] == ["返工", "完成"], (
+        "the former round's end does not count"
+    )
     assert (load(project.id).stage, project.holder.short_name) == ("返工", "樵东村")
 
 
@@ -152,12 +155,12 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
 
 def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice():
     project = planned(milestones=())
-    plan(project, [(soon(100), "完成")], last=130)
+    plan(project, [(soon(90), "完成")], last=130)
     assert project.due_on == soon(130)
     plan(project, [(soon(20), "设计")] * 2)
-    assert [step.name for step in steps_to_do(project.steps)] == ["设计"]
+    assert [step.name for step in steps_to_do(project.steps)] == ["设计", "完成"]
     plan(project, [])
-    assert (project.stage, project.due_on) == ("完成", soon(100)), "a milestone that was moved was not reached"
+    assert (project.stage, project.due_on) == ("完成", soon(90)), "a milestone that was moved was not reached"
     assert "十年" in refusal(report_progress, project, "", None, "", ago(9000), edit(project))
 
 

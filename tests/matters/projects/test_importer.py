@@ -239,7 +239,11 @@ def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
     confirmed(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], row))
     milestones = snapshot_today(projects()[0]).milestones
     first = date(YEAR, 12, 20)
-    assert [(step.until, step.done_on) for step in milestones] == [(first, first), (date(YEAR + 1, 3, 30), None)]
+    assert [(step.until, step.done_on) for step in milestones] == [
+        (first, first),
+        (date(YEAR + 1, 3, 30), None),
+        (date(YEAR + 1, 6, 30), None),
+    ]
 
 
 def test_a_milestone_stays_in_its_year_and_one_bad_line_spoils_all():

@@ -121,7 +121,7 @@ BEGUN_ON = LAST_MONTHS_END - timedelta(days=40)
 def finished_late(in_db):
     """The id of a project that was planned in the month before last, late at the end of the last, and finished today."""
     with in_db:
-        project = planned([(30, "完成设计")])
+        project = planned([(90, "完成设计")])
         for step in project.steps:
             step.since = step.since and BEGUN_ON
             step.done_on = step.done_on and BEGUN_ON
@@ -176,7 +176,7 @@ def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, 
     ]
     assert (rows[2][0], rows[2][12].split()[1::2], rows[2][13], rows[2][17]) == (
         "1",
-        ["完成设计", "验收"],
+        ["完成设计", "验收", "完成"],
         "调整",
         "是",
     )

@@ -14,7 +14,7 @@ from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
-from xiqiao.core.fields import DayField, choices, enum_field, not_blank, text_field
+from xiqiao.core.fields import DayField, DeadlineField, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404, one_or_404
@@ -33,14 +33,14 @@ class GrantForm(Form):
         description="按角色：书记、文书、审核人管自己的单位，其他角色管全镇",
     )
     since = DayField("从", [not_blank("请填写开始日期。")])
-    until = DayField("到", [Optional()], is_planned=True, description="不填表示长期有效")
+    until = DeadlineField("到", [Optional()], start_field="since", description="不填表示长期有效")
     reason = text_field("依据或原因", 200, "请写明原因。")
 
 
 class DelegationForm(Form):
     login = text_field("受委托人的账号或手机号", 60, "请填写受委托人的账号或手机号。", autocapitalize="none")
     since = DayField("从", [not_blank("请填写开始日期。")])
-    until = DayField("到", [not_blank("请填写结束日期。")], is_planned=True)
+    until = DeadlineField("到", [not_blank("请填写结束日期。")], start_field="since")
     reason = text_field("原因", 200, "请写明原因。", hint="例如：住院，请王某某代为记录")
 
 

@@ -18,7 +18,7 @@ from xiqiao.appraisal.stars.queries import past_stars_of, star_records
 from xiqiao.appraisal.stars.record import LEVEL_CHANGES, StarRecord
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
+from xiqiao.core.fields import ChosenField, DayField, DeadlineField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
@@ -40,7 +40,7 @@ class StarChangeForm(EditForm):
     kind = HiddenField()
     star = ChosenField("新的星级", coerce=int)
     since = DayField("日期", [not_blank("请填写日期。")], is_past=True)
-    deadline = DayField("整改期限", [not_blank("请写明整改期限。")], is_planned=True)
+    deadline = DeadlineField("整改期限", [not_blank("请写明整改期限。")])
     reason = text_field("事由", 200, if_empty="请写明事由。")
     minute = text_field(
         "会议纪要编号", 60, if_empty="请写明会议纪要编号。", hint="登记以后，由复核人或镇领导确认才生效。"

@@ -23,11 +23,18 @@ bp.add_app_template_global(sign_of)
 
 @bp.get("/words/<any(past,coming,planned):which>")
 def words(which: str) -> Response:
-    """Describe a typed date; the fragment is empty for an invalid one. `which` says how a missing year is guessed."""
+    """Describe a typed date; the fragment is empty for an invalid one. `which` says how a missing year is guessed.
+
+    A `DeadlineField` adds `_since`, and in `_start` the name of the argument whose day replaces that.
+    """
     require("read_days")
-    text = next(iter(request.args.values()), "")  # the only argument has the name of the field
+    arguments = request.args.to_dict()
+    stated_start = arguments.pop("_since", "")
+    start_text = arguments.pop(arguments.pop("_start", ""), "").strip() or stated_start
+    text = next(iter(arguments.values()), "")  # the remaining argument has the name of the field
     try:
-        day = parse_day(text, today(), is_past=which == "past", is_planned=which == "planned")
+        since = parse_day(start_text, today(), is_planned=True) if start_text else None
+        day = parse_day(text, today(), is_past=which == "past", is_planned=which == "planned", since=since)
     except ValueError:
         day = None
     return make_response(render_template("calendar/planning/_day_words.html", day=day, is_past=which == "past"))

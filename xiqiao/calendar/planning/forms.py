@@ -31,9 +31,9 @@ from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import (
     ClockField,
     DayField,
+    DeadlineField,
     TicksField,
     enum_field,
-    field_of,
     not_blank,
     text_field,
 )
@@ -58,7 +58,7 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
     co_holders = TicksField("联合承办", coerce=int)
     co_named = text_field("和别处的支部一起办", 200, hint="写支部的名称，几个的用、隔开，例如：机关一支部")
     reply_until = DayField("回复截止", [Optional()], is_planned=True, description="到这一天为止；不填到活动开始")
-    artworks_until = field_of(Event.artworks_until)
+    artworks_until = DeadlineField("收作品到哪天", [Optional()], description="征集诗联、书法、摄影等作品的才填")
     reason = text_field("变更原因", 200, hint="已发布的活动改了时间要写")
 
     #: Event that is edited; None for a new one.

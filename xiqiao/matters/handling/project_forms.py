@@ -11,6 +11,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import (
     DayField,
+    DeadlineField,
     LinesField,
     ParsedField,
     ReadBy,
@@ -75,15 +76,15 @@ class PlanForm(StepForm):
 
     responsible = SelectField(LABELS["unit"], coerce=int)
     goal = text_field(LABELS["goal"], 200, "请写明预期目标。", hint="能核对的，例如：新增 80 个车位")
-    ends_on = DayField(
-        LABELS["ends_on"], [not_blank("请填写完成时限。")], is_planned=True, description="例如：11月30日"
+    ends_on = DeadlineField(
+        LABELS["ends_on"], [not_blank("请填写完成时限。")], start_field="starts_on", description="例如：11月30日"
     )
     lines = LinesField(
         "里程碑",
         longest=60,
         most_lines=20,
         render_kw={"rows": 4},
-        description="每行一个：6月30日 完成设计。只写月份的按月底算；不填的只看完成时限",
+        description="每行一个：6月30日 完成设计。只写月份的按月底算；完成时限那天没有的，自动加一项“完成”",
     )
     planned = AmountField(LABELS["planned"], [Optional()], description="例如：25万元")
     source = text_field(LABELS["source"], 60, hint="例如：镇财政")
@@ -122,11 +123,12 @@ class PlanForm(StepForm):
         else:
             form.drop("reason")
             form.starts_on.description = "不填的，从定责那天起"
+        form.ends_on.count_from(form.starts_on.data or form.data.get("on") or today())
         return form
 
     def milestones(self) -> Milestones:
         """Parse the milestones. Raises ValueError with a message for the user."""
-        return [parse_milestone(line, today()) for line in self.lines.data]
+        return [parse_milestone(line, today(), since=self.ends_on.since) for line in self.lines.data]
 
     def validate_lines(self, _field: LinesField) -> None:
         try:

@@ -16,7 +16,7 @@ from xiqiao.matters.holders import author_unit_name
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
 from xiqiao.matters.projects.rules import LABELS, ProjectSheet, money, sheet_now, sheet_on
 from xiqiao.matters.queries import visible_matters
-from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
+from xiqiao.matters.steps import MatterEvent, is_milestone, last_round, next_step
 from xiqiao.matters.workflow.actions import (
     Edit,
     add_event,
@@ -31,7 +31,7 @@ from xiqiao.matters.workflow.actions import (
 from xiqiao.matters.workflow.days import day_error
 from xiqiao.organisation.models import Unit
 
-#: Name of the default milestone of a plan that has no others.
+#: Name of the milestone that a plan gets on its last day, unless it has one there.
 COMPLETION = "完成"
 Milestones = Sequence[tuple[date, str]]
 
@@ -93,16 +93,12 @@ def plan_project(
     `facts` maps fields of `ProjectSheet` to their values, and must have `starts_on` and `ends_on`; other fields stay
     as they are unless given, and so does `theme`. `on` is the day of the plan, by default today.
 
-    A plan without milestones, open or reached, gets a single one, 完成, on its last day, and it moves with that day.
+    A plan without a milestone on its last day, open or reached, gets one, 完成, which moves with that day.
     Raises VersionConflict, RuleBroken.
     """
     sheet = sheet_now(project)
     ends_on = facts["ends_on"]
-    milestones = sorted(set(milestones))
-    has_reached_one = any(is_milestone(step) and step.is_carried_out for step in project.steps)
-    has_only_default = milestones == [(sheet.ends_on, COMPLETION)]
-    if has_only_default or (not milestones and not has_reached_one):
-        milestones = [(ends_on, COMPLETION)]
+    milestones = _with_completion(project, milestones, former_end=sheet.ends_on, ends_on=ends_on)
     _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
     refuse_stale_edit(project, edit)
     step = next_step(project.steps)
@@ -128,6 +124,15 @@ def plan_project(
     audit_log(
         "matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(ends_on), reason=reason or "定责"
     )
+
+
+def _with_completion(project: Matter, milestones: Milestones, former_end: date | None, ends_on: date) -> Milestones:
+    """Return the milestones in order, with one on the last day: a project is finished when none is open."""
+    planned = {milestone for milestone in milestones if former_end == ends_on or milestone != (former_end, COMPLETION)}
+    reached_days = {step.until for step in last_round(project.steps) if is_milestone(step) and step.is_carried_out}
+    if ends_on not in reached_days | {until for until, _ in planned}:
+        planned.add((ends_on, COMPLETION))
+    return sorted(planned)
 
 
 def _refuse_wrong_days(milestones: Milestones, starts_on: date | None, ends_on: date) -> None:

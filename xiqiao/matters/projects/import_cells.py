@@ -112,15 +112,17 @@ def _last_day(text: str, default_year: int, today: date) -> date:
 def parse_milestones(text: str, *, since: date, until: date, year: int, today: date) -> list[tuple[str, str, bool]]:
     """Return the ISO day and the name of each milestone, and whether it has a ✓.
 
-    A day without a year is in the `year` of the list, or in the next one if it would be before `since` and the
-    project runs that long. If any line is invalid or ends after `until`, there are no milestones.
+    A day without a year is in the `year` of the list. If that is outside the period, it is the first such day on or
+    after `since`, provided that the project runs that long. If any line is invalid or ends after `until`, there are no
+    milestones.
     """
     milestones = []
     for line in filter(str.strip, re.split(r"[\n；;]", text)):
         try:
             on, name = parse_milestone(line.strip("✓ "), today, year)
-            if on < since and year < until.year:  # the project runs into the next year
-                on, name = parse_milestone(line.strip("✓ "), today, year + 1)
+            if not since <= on <= until:
+                first_on, _ = parse_milestone(line.strip("✓ "), today, since=since)
+                on = first_on if first_on <= until else on
         except ValueError:
             return []
         if on > until:

@@ -63,10 +63,13 @@ def amount_of(text: str, bare_unit: int | None = None) -> Decimal:
     return (number * multiplier).quantize(Decimal("0.01"))
 
 
-def parse_milestone(line: str, today: date, default_year: int | None = None) -> tuple[date, str]:
+def parse_milestone(
+    line: str, today: date, default_year: int | None = None, since: date | None = None
+) -> tuple[date, str]:
     """Parse a line such as “6月30日 完成设计” into its day and name. A month alone means its last day.
 
-    A day without a year is in `default_year`; without that, `parse_day` chooses the year as for any planned day.
+    A day without a year is in `default_year`, or else the first such day on or after `since`, the project's start.
+    Without both, `parse_day` chooses the year as for any planned day.
     """
     text = SPACED_DATE.sub(lambda spaced: "".join(spaced[0].split()), line)
     match = MILESTONE.fullmatch(YEAR_AND_MONTH.sub(r"\1年\2月", text))
@@ -78,6 +81,6 @@ def parse_milestone(line: str, today: date, default_year: int | None = None) -> 
     year = match["year"] or default_year
     day = f"{match['month']}月{match['day'] or '底'}"
     try:
-        return parse_day(f"{year}年{day}" if year else day, today, is_planned=True), match["name"]
+        return parse_day(f"{year}年{day}" if year else day, today, is_planned=True, since=since), match["name"]
     except ValueError:
         raise ValueError(advice) from None

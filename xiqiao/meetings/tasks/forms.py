@@ -4,7 +4,7 @@ from typing import Any, Self
 
 from wtforms.validators import Optional
 
-from xiqiao.core.fields import DayField, ReadBy, ReadByFew, text_field
+from xiqiao.core.fields import DeadlineField, ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.meetings.models import AgendaItem, Meeting, Task
 from xiqiao.meetings.policy import is_criticism_at
@@ -22,13 +22,14 @@ class TaskForm(EditForm):
         list="people",
         autocomplete="off",
     )
-    due_on = DayField("期限", [Optional()], is_planned=True, description="例如 12月25日、下周五、月底")
+    due_on = DeadlineField("期限", [Optional()], description="例如 12月25日、下周五、月底")
     problem = text_field("整改：查出的问题", 300, hint=ReadBy("填了就列入整改清单，上级也看得到"))
 
     @classmethod
     def with_hints(cls, meeting: Meeting, item: AgendaItem | None, **form_arguments: Any) -> Self:
         """Make the form. The problem of a task from criticism has fewer readers, and its hint says so."""
         form = cls(**form_arguments)
+        form.due_on.count_from(meeting.day)
         if is_criticism_at(meeting, item):
             form.problem.description = ReadByFew("填了就列入整改清单，只给本支部和党建办看")
         return form

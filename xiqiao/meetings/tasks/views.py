@@ -15,7 +15,7 @@ from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import DayField, ReadBy, choices, text_field
+from xiqiao.core.fields import DayField, DeadlineField, ReadBy, choices, text_field
 from xiqiao.core.filters import LoggedFilter, page_number
 from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.http.features import is_on
@@ -60,7 +60,7 @@ class TaskNoteForm(Form):
 
     text = text_field("情况", 300, "请写明情况。", rows=4)
     done_on = DayField("办结日期", [Optional()], is_past=True, description="不是今天办结的才填，例如 12月20日")
-    due_on = DayField("延期到", [Optional()], is_planned=True, description="改期限的才填，在上面写明原因")
+    due_on = DeadlineField("延期到", [Optional()], description="改期限的才填，在上面写明原因")
 
 
 class TaskClosingForm(TaskNoteForm):

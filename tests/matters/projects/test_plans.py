@@ -1,0 +1,91 @@
+"""A project ends with its completion, and the days of its plan look ahead from its start."""
+
+from datetime import date
+
+import pytest
+from flask_migrate import downgrade, upgrade
+
+from tests.days import soon
+from tests.matters.telling import chosen, done, enter, load, planned, snapshot_today
+from xiqiao.core.clock import today
+from xiqiao.core.dates import eve, parse_day
+from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day
+from xiqiao.matters.projects.import_cells import parse_milestones
+from xiqiao.matters.projects.parsing import parse_milestone
+from xiqiao.matters.projects.rules import ProjectSnapshot, ProjectState
+from xiqiao.operations.schema import MIGRATIONS
+
+
+def open_milestones(key):
+    return [(step.until, step.name) for step in snapshot_today(load(key)).open_milestones]
+
+
+@pytest.mark.parametrize(
+    ("start", "design", "building"),
+    [
+        (date(2026, 12, 27), date(2027, 3, 31), date(2027, 10, 30)),
+        (date(2027, 1, 5), date(2027, 3, 31), date(2027, 10, 30)),
+        (date(2027, 7, 1), date(2028, 3, 31), date(2027, 10, 30)),
+        (date(2027, 10, 30), date(2028, 3, 31), date(2027, 10, 30)),
+    ],
+)
+def test_a_day_without_a_year_is_the_first_from_the_start(start, design, building):
+    for typed_on in (start, date(2026, 1, 1), date(2030, 1, 1)):
+        days = [parse_milestone(line, typed_on, since=start)[0] for line in ("3月 设计", "10月30日 竣工")]
+        assert days == [design, building]
+
+
+def test_a_start_changes_no_written_year_and_no_relative_day():
+    typed_on, start = date(2027, 1, 5), date(2027, 3, 1)
+    days = [parse_day(text, typed_on, since=start) for text in ("2026-11-30", "明天", "20日", "年底")]
+    assert days == [date(2026, 11, 30), date(2027, 1, 6), date(2027, 1, 20), date(2027, 12, 31)]
+    with pytest.raises(ValueError, match="没有这一天"):
+        parse_day("2月29日", typed_on, since=date(2028, 3, 1))
+
+
+def test_a_listed_project_that_began_last_year_has_its_december_there():
+    period = {"since": date(2026, 11, 1), "until": date(2027, 3, 31)}
+    milestones = parse_milestones("12月 设计；2月 施工", **period, year=2027, today=date(2027, 1, 5))
+    assert [on for on, _, _ in milestones] == ["2026-12-31", "2027-02-28"]
+
+
+def test_the_form_reads_the_plan_from_its_start_and_the_design_does_not_finish_it(visitor, in_db):
+    lin, key, year = visitor("lin"), in_db(lambda: chosen().id), today().year + 1
+    enter(lin, key, goal="80 个车位", starts_on=f"{year}-1-5", ends_on="11月30日", lines="6月30日 完成设计")
+    assert in_db(lambda: open_milestones(key)) == [(date(year, 6, 30), "完成设计"), (date(year, 11, 30), "完成")]
+    assert f"{year}年11月30日前" in lin.open(f"/matters/{key}")
+    words = lin.client.get(
+        f"/calendar/days/words/planned?_since={today()}&_start=starts_on&ends_on=11-30&starts_on={year}-1-5"
+    )
+    assert f"{year}年11月30日" in words.text
+    enter(lin, key)
+    assert in_db(lambda: snapshot_today(load(key)).state) is ProjectState.RUNNING
+    lin.fill_in(f"/matters/{key}/plan", ends_on="12月20日", reason="雨季")
+    assert in_db(lambda: open_milestones(key)) == [(date(year, 12, 20), "完成")]
+    assert day(date(year, 12, 20)) in lin.open("/projects")
+
+
+def planned_by_a_release():
+    """Return a project whose only milestone, 完成设计, is before its last day."""
+    project = planned()
+    project.steps.remove(next(step for step in project.steps if step.name == "完工验收"))
+    db.session.flush()
+    return project
+
+
+@pytest.mark.both_engines
+def test_the_upgrade_adds_the_completion_to_projects_under_way_alone(context):
+    keys = [planned_by_a_release().id, done(planned_by_a_release(), "").id, planned().id]
+    db.session.commit()
+    db.session.remove()
+    downgrade(str(MIGRATIONS), "0091")
+    upgrade(str(MIGRATIONS))
+    design, last_day = (soon(30), "完成设计"), soon(90)
+    assert [open_milestones(key) for key in keys] == [
+        [design, (last_day, "完成")],
+        [],
+        [design, (last_day, "完工验收")],
+    ]
+    added = snapshot_today(load(keys[0])).open_milestones[-1]
+    assert added not in ProjectSnapshot(load(keys[0]), on=eve(today()), late_before=today()).milestones
