@@ -2,11 +2,10 @@
 
 import http.client
 import os
-import runpy
-import select
 import signal
 import socket
 import sys
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -19,14 +18,18 @@ import pytest
 from tests.forked import forked, until
 from tests.ports import free_port, is_listening, status_of
 from xiqiao import serving
-from xiqiao.core.http import connections
+from xiqiao.core.http import connections, threads
 
 
 def small(environ, start_response):
-    """Says how long a body was and who asked; `/slow` takes a while."""
+    """Says how long a body was and who asked; `/slow` takes a while, and `/held` waits until it is released."""
     body = environ["wsgi.input"].read()
     if environ["PATH_INFO"] == "/slow":
         time.sleep(1)
+    if environ["PATH_INFO"] == "/held":
+        folder = Path(os.environ["HELD_IN"])
+        (folder / f"held-{threading.get_ident()}").touch()
+        until((folder / "released").exists)
     start_response("200 OK", [("Content-Type", "text/plain")])
     return [f"{len(body)} {environ.get('HTTP_X_FORWARDED_FOR')}".encode()]
 
@@ -99,9 +102,31 @@ def test_idle_connections_make_room_for_new_visitors_and_a_form_under_way_stays(
         assert answer.read() == b"2 None"
 
 
-def test_without_poll_no_more_connections_are_taken_than_select_allows(monkeypatch):
-    monkeypatch.delattr(select, "poll")
-    assert runpy.run_path(serving.__file__)["OPTIONS"]["connection_limit"] < 512
+def test_the_connections_fit_the_descriptors_of_a_service_and_those_of_select():
+    limit = serving.OPTIONS["connection_limit"]
+    assert connections.MOST_IDLE < limit < 512
+    assert 3 * limit + 100 <= 1024  # a socket and two buffers each; the rest is for the database
+
+
+def test_one_process_answers_pages_beside_two_downloads_and_a_crowd_of_waiting_writers(tmp_path, monkeypatch):
+    monkeypatch.setattr(serving, "PROCESSES", 1)
+    monkeypatch.setenv("HELD_IN", str(tmp_path))
+    with served(tmp_path) as (port, _), ExitStack() as lines:
+        held = []
+        for method in ["POST"] * 25 + ["GET"] * 2:
+            held.append(http.client.HTTPConnection("127.0.0.1", int(port), timeout=30))
+            lines.callback(held[-1].close)
+            held[-1].request(method, "/held")
+        until(lambda: len([*tmp_path.glob("held-*")]) == threads.WRITING_THREADS + 2)
+        assert status_of(port, "/") == 200
+        (tmp_path / "released").touch()
+        assert [line.getresponse().status for line in held] == [200] * 27
+
+
+def test_a_malformed_request_is_refused(port):
+    with socket.create_connection(("127.0.0.1", int(port)), timeout=30) as line:
+        line.sendall(b"nonsense\r\n\r\n")
+        assert b" 400 " in line.recv(100)
 
 
 def test_what_a_proxy_says_of_the_visitor_reaches_the_program(port):

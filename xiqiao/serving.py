@@ -10,7 +10,6 @@ started as separate programs (`serve_programs`).
 import logging
 import multiprocessing
 import os
-import select
 import signal
 import socket
 import subprocess
@@ -27,15 +26,17 @@ from waitress.server import create_server
 
 from xiqiao.config import ROOT
 from xiqiao.core.http.connections import Connection
+from xiqiao.core.http.threads import Dispatcher
 
 PROCESSES = 2
-#: Threads of each process. Most of them wait in the writers' queue.
+#: Threads of each process of granian, where a slow sender occupies one. Those of waitress: `core/http/threads.py`.
 THREADS = 16
-#: Open connections of each process. Without `poll`, as on Windows, more than 512 sockets would end the server.
-CONNECTIONS = 1000 if hasattr(select, "poll") else 500
+#: Open connections of each process. Each may take three of a service's 1,024 descriptors: its socket, and temporary
+#: files for a large request and a large answer. On Windows more than 512 sockets would end the server.
+CONNECTIONS = 300
 #: Settings of waitress. The application decides which proxies it trusts.
 OPTIONS: dict[str, Any] = {
-    "threads": THREADS, "connection_limit": CONNECTIONS, "asyncore_use_poll": True, "max_request_body_size": 64 << 20,
+    "connection_limit": CONNECTIONS, "asyncore_use_poll": True, "max_request_body_size": 64 << 20,
     "clear_untrusted_proxy_headers": False,
 }  # fmt: skip
 #: Seconds that running requests get to finish after a stop signal.
@@ -104,7 +105,7 @@ def run_server(application: Callable[[], Any], listener: socket.socket) -> None:
         signal.signal(number, stop)
     end_with_launcher()
     logging.getLogger("waitress").setLevel(logging.ERROR)  # it logs each request that waits
-    server = create_server(application(), sockets=[listener], **OPTIONS)
+    server = create_server(application(), sockets=[listener], _dispatcher=Dispatcher(), **OPTIONS)
     server.channel_class = Connection
     server.run()
     server.task_dispatcher.shutdown(timeout=STOP_SECONDS - WAITRESS_WAIT_SECONDS)
