@@ -7,7 +7,7 @@ minute.
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
@@ -96,8 +96,11 @@ def prepare_postgresql(engine: Engine) -> None:
 
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
+        connection.info.pop("is_read_only", None)
         if is_reading():
-            connection.exec_driver_sql(f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;{NO_JIT}")
+            # After its first query a transaction can no longer be made READ WRITE.
+            connection.exec_driver_sql(f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;{NO_JIT};SELECT 1")
+            connection.info["is_read_only"] = True
             return
         # READ COMMITTED by name: with a snapshot from before the wait, the queue would protect nothing.
         connection.exec_driver_sql(
@@ -106,3 +109,16 @@ def prepare_postgresql(engine: Engine) -> None:
             f"SET LOCAL lock_timeout = {int(_patience(connection) * 1000)};"
             f"SELECT pg_advisory_xact_lock({ADVISORY_LOCK})"
         )
+
+    @event.listens_for(engine, "rollback")
+    def keep_prepared_statements(connection: Connection) -> None:
+        """End a sound read-only transaction by COMMIT: at a ROLLBACK psycopg forgets all prepared statements.
+
+        One that failed is rolled back, which also drops a statement that no longer fits the schema.
+        """
+        if connection.invalidated or not connection.info.pop("is_read_only", False):
+            return
+        driver: Any = connection.connection.driver_connection
+        if driver.info.transaction_status.name == "INTRANS":
+            with suppress(engine.dialect.loaded_dbapi.Error):  # the rollback that follows reports a lost connection
+                driver.commit()

@@ -1,0 +1,80 @@
+"""PostgreSQL keeps its prepared statements from one reading transaction to the next, and commits no write for that."""
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from xiqiao.core.db import db
+from xiqiao.core.locking.transactions import reading
+from xiqiao.operations.backups.databases import refuse_if_in_use
+from xiqiao.operations.faults import BackupFault
+
+pytestmark = pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
+
+NAME = "SELECT name FROM account WHERE login = 'feng'"
+RENAME = "UPDATE account SET name = '改名' WHERE login = 'feng'"
+PREPARED = "SELECT statement FROM pg_prepared_statements"
+
+
+def read(statement, times=1):
+    """Run a statement in so many reading transactions, each ended as a page ends it. Return the last result."""
+    for _ in range(times):
+        with reading(), db.engine.connect() as connection:
+            values = connection.scalars(text(statement)).all()
+    return values
+
+
+def test_the_statements_of_a_page_stay_prepared(visitor, in_db):
+    member = visitor("hebo")
+    for _ in range(7):
+        member.open("/")
+    assert any("FROM event" in statement for statement in in_db(lambda: read(PREPARED)))
+
+
+def test_a_writer_is_rolled_back_on_a_connection_that_has_read(context):
+    with db.engine.connect() as connection:
+        for end_reading in (connection.commit, connection.rollback):
+            with reading():
+                connection.execute(text(NAME))
+            end_reading()
+            connection.execute(text(RENAME))
+            with reading():  # it counts how the transaction began
+                connection.rollback()
+            assert read(NAME) == ["冯月好"]
+
+
+def test_a_reader_can_neither_write_nor_become_a_writer(context):
+    for statement in (RENAME, f"SET TRANSACTION READ WRITE; {RENAME}"):
+        with pytest.raises(DBAPIError), reading(), db.engine.connect() as connection:
+            connection.execute(text(statement))
+        assert read(NAME) == ["冯月好"]
+
+
+def test_a_reader_that_lost_its_connection_fails_like_any_other(context):
+    with reading(), db.engine.connect() as lost:
+        process = lost.scalar(text("SELECT pg_backend_pid()"))
+        read(f"SELECT pg_terminate_backend({process}, 5000)")
+        with pytest.raises(DBAPIError):
+            lost.rollback()
+    assert read(NAME) == ["冯月好"]
+
+
+def test_no_prepared_statement_outlives_the_check_before_an_upgrade_or_a_restore(context):
+    read(NAME, times=7)
+    assert NAME in read(PREPARED)
+    with reading(), db.engine.connect() as server:
+        with pytest.raises(BackupFault):
+            refuse_if_in_use()
+        server.invalidate()  # it is stopped
+    refuse_if_in_use()
+    assert read(PREPARED) == []
+
+
+def test_a_statement_that_a_change_by_hand_made_stale_is_dropped_when_it_fails(context):
+    with db.engine.connect() as other:
+        read(NAME, times=7)
+        other.execute(text("ALTER TABLE account ALTER name TYPE text"))
+        other.commit()
+        with pytest.raises(DBAPIError, match="cached plan"):
+            read(NAME)
+        assert read(NAME) == ["冯月好"]
