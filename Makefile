@@ -25,7 +25,7 @@ check: setup-dev ## the fast part: lint, types, templates, conventions
 lint: setup-dev ## the same without the conventions, which `make test` runs
 	@$(BIN)/python -m tests.check lint
 
-bench: setup-dev ## what pages cost a whole township (SCALE=10: how that grows)
+bench: setup-dev ## what pages cost a whole township (SCALE=10: how that grows; ENGINE=postgresql)
 	@$(BIN)/python -m bench
 
 soak: setup-tests ## everything in its long form and on both engines: new examples, crash loops, all people in all looks (hours)

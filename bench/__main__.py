@@ -2,6 +2,7 @@
 
 SCALE=50 adds a third size; ROUNDS=9 is steadier than the default 5; RECORDS=20 makes so many records a branch instead
 of 100, RECORDS=0 none. ONLY=appraisal measures the rows with this word; TOWNSHIPS=0 does without thousands of members.
+ENGINE=postgresql measures the pages there.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from contextlib import ExitStack
 
 from bench import report, township
 from bench.data import installation
+from bench.engines import chosen_engine, on_engine
 from bench.measuring import Subject, Throughput, first_visit, interleaved, statements, throughput
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import Saving, saving_at_once
@@ -20,8 +22,8 @@ from bench.serving import Server, serving
 from bench.starting import starts
 from tests.engines import create_database, drop
 from xiqiao import create_app
+from xiqiao.config import Settings
 from xiqiao.core.db import db
-from xiqiao.serving import THREADS
 
 SERVED = "bench.served:app"
 
@@ -35,6 +37,7 @@ def main() -> None:
 
 
 def growth(scales: list[int], rounds: int) -> None:
+    engine = chosen_engine()
     report.starts(starts())
     with ExitStack() as stack:
         made = {}
@@ -42,28 +45,31 @@ def growth(scales: list[int], rounds: int) -> None:
             print(f"generating data, {scale}× …", file=sys.stderr, flush=True)
             made[scale] = installation(scale)
             stack.callback(shutil.rmtree, made[scale].instance, ignore_errors=True)
-        subjects = {scale: Subject(stack.enter_context(serving(settings, SERVED))) for scale, settings in made.items()}
+        subjects = {
+            scale: Subject(stack.enter_context(serving(on_engine(engine, settings, stack), SERVED)))
+            for scale, settings in made.items()
+        }
         print(f"measuring, {rounds} rounds …", file=sys.stderr, flush=True)
         interleaved(list(subjects.values()), rounds)
         base = subjects[1]
         report.pages(subjects, statements(base.server.settings, base))
         report.weights(first_visit(base.browsers["hebo"], "/"), base)
-        report.savings(saved_at_once(base.server, stack))
-        servers = {f"waitress 2×{THREADS}": base.server}
-        servers[f"granian 2×{THREADS}"] = stack.enter_context(serving(base.server.settings, SERVED, "granian"))
+        report.savings(saved_at_once(made[1], stack))
+        servers = {"waitress": base.server}
+        servers["granian"] = stack.enter_context(serving(base.server.settings, SERVED, "granian"))
         report.servers(compared(servers, rounds))
 
 
-def saved_at_once(sqlite: Server, stack: ExitStack) -> dict[str, Saving]:
-    """Measure saving on the served installation, and on one with the cast alone in PostgreSQL."""
+def saved_at_once(sqlite: Settings, stack: ExitStack) -> dict[str, Saving]:
+    """Measure saving on this installation, and on one with the cast alone in PostgreSQL."""
     settings = installation(0, create_database(f"xiqiao_bench_{os.getpid()}"))
     stack.callback(drop, settings)
     with create_app(settings).app_context():
         fill_crowd(bring_in_judges(), open_places(1))
         db.session.commit()
         db.engine.dispose()
-    with serving(settings) as postgresql:
-        return {"SQLite": saving_at_once(sqlite), "PostgreSQL": saving_at_once(postgresql)}
+    with serving(sqlite) as on_sqlite, serving(settings) as on_postgresql:
+        return {"SQLite": saving_at_once(on_sqlite), "PostgreSQL": saving_at_once(on_postgresql)}
 
 
 def compared(servers: dict[str, Server], rounds: int) -> dict[tuple[str, str, str], Throughput]:

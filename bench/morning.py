@@ -1,44 +1,47 @@
 """The morning when everybody comes, on a real server: `python -m bench.morning [FOLDER]`.
 
-First 25 judges save while 25 people open cards and desks without a pause, each page as somebody else; on both engines.
-Then 400 browsers arrive, and each leaves six connections open. With FOLDER it measures a copy of that demonstration.
+First the processor time of a card or desk, with that of the database; then 25 judges save while 25 people open cards
+and desks without a pause, each page as somebody else; both on each engine. At last 400 browsers arrive, and each leaves
+six connections open. With FOLDER it measures a copy of that demonstration.
 """
 
 from __future__ import annotations
 
-import os
 import resource
-import shutil
 import socket
 import sys
-import tempfile
 import threading
 import time
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import replace
 from itertools import cycle
 from pathlib import Path
+
+import psutil
+from sqlalchemy import func, select
 
 from bench import report
 from bench.client import Browser
 from bench.crowd import new_cards, newcomers
 from bench.data import installation
+from bench.engines import copied, on_engine
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import saving_at_once
 from bench.serving import Server, serving
 from bench.starting import memory
-from tests.engines import create_database, drop
+from tests.engines import drop
 from tests.visitor import Visitor
 from xiqiao import create_app
-from xiqiao.config import Settings, load_settings
+from xiqiao.config import Settings
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
-from xiqiao.operations.moving.actions import move_database
 
 JUDGES, READERS = 25, 25
 #: Cards, members' desks and clerks' desks that the readers open in turns.
 CARDS, MEMBERS, CLERKS = 300, 250, 50
+#: Pages whose processor time is measured, and those that are opened before them.
+TIMED_PAGES, WARM_PAGES = 300, 200
 BROWSERS, CONNECTIONS = 400, 6
 #: Address of a page, and the cookies of the person who opens it.
 Visit = tuple[str, dict[str, str]]
@@ -49,32 +52,23 @@ def main(folder: str = "") -> None:
         sqlite = copied(Path(folder)) if folder else installation(1, is_filled=False)
         stack.callback(drop, sqlite)
         visits = prepared_visits(sqlite)
-        postgresql = on_postgresql(copied(sqlite.instance))
-        stack.callback(drop, postgresql)
+        engines = {"SQLite": sqlite, "PostgreSQL": on_engine("postgresql", sqlite, stack)}
+        for engine, settings in engines.items():
+            print(f"{engine}: {page_milliseconds(settings, visits):.1f} ms of processor time a page")
         savings = {}
-        for engine, settings in (("SQLite", sqlite), ("PostgreSQL", postgresql)):
+        for engine, settings in engines.items():
             with serving(settings) as server:
                 statuses: list[int] = []
                 savings[engine] = saving_at_once(server, JUDGES, meanwhile=reading(server, visits, statuses))
-                refused = sum(status != 200 for status in statuses)
-                print(f"{engine}: {len(statuses)} pages read, {refused} refused; {memory(server.process.pid):.0f} MB")
+                print(
+                    f"{engine}: {len(statuses) / savings[engine].seconds:.0f} pages read a second, "
+                    f"by status {dict(Counter(statuses))}; {memory(server.process.pid):.0f} MB"
+                )
         report.savings(savings)
         with serving(sqlite) as server:
             waited = longest_wait(server) * 1000
         is_reached = waited < report.MOST_WAITED
         print(f"\nbeside {BROWSERS} idle browsers a visitor waited at most {waited:.0f} ms {report.mark(is_reached)}")
-
-
-def copied(instance: Path) -> Settings:
-    copy = shutil.copytree(instance, tempfile.mkdtemp(prefix="xiqiao-bench-"), dirs_exist_ok=True)
-    return load_settings({"XIQIAO_INSTANCE": copy})
-
-
-def on_postgresql(settings: Settings) -> Settings:
-    target = replace(settings, database_url=create_database(f"xiqiao_bench_{os.getpid()}"))
-    with create_app(settings).app_context():
-        move_database(target, create_app)
-    return target
 
 
 def prepared_visits(settings: Settings) -> list[Visit]:
@@ -96,6 +90,31 @@ def prepared_visits(settings: Settings) -> list[Visit]:
         db.engine.dispose()
     placed = [(number / len(kind), visit) for kind in kinds for number, visit in enumerate(kind)]
     return [visit for _, visit in sorted(placed, key=lambda pair: pair[0])]
+
+
+def page_milliseconds(settings: Settings, visits: list[Visit]) -> float:
+    """Return the processor time of a page in this process, with that of PostgreSQL, which must run on this machine."""
+    app = create_app(settings)
+    processes = [psutil.Process()]
+    if not settings.is_sqlite:
+        with app.app_context():  # the pool gives this one connection to all pages
+            processes.append(psutil.Process(db.session.scalar(select(func.pg_backend_pid()))))
+
+    def seconds_after(own_visits: list[Visit]) -> float:
+        for path, cookies in own_visits:
+            client = app.test_client()
+            for name, value in cookies.items():
+                client.set_cookie(name, value)
+            if (status := client.get(path).status_code) != 200:
+                raise RuntimeError(f"{path}: {status}")
+        return sum(sum(process.cpu_times()[:2]) for process in processes)
+
+    timed = visits[WARM_PAGES : WARM_PAGES + TIMED_PAGES]
+    before = seconds_after(visits[:WARM_PAGES])
+    after = seconds_after(timed)
+    with app.app_context():
+        db.engine.dispose()
+    return (after - before) * 1000 / len(timed)
 
 
 @contextmanager

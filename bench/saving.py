@@ -49,6 +49,7 @@ class Saving:
     first_milliseconds: float
     refused: int
     lost: int
+    seconds: float
 
 
 def saving_at_once(
@@ -90,6 +91,7 @@ def saving_at_once(
         first[int(len(first) * 0.95)] * 1000,
         refused=wanted - count,
         lost=count - (after - before),
+        seconds=elapsed,
     )
 
 

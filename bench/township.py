@@ -3,7 +3,8 @@
 Asked in this process, without a server between. The goals are counts, which a busy machine does not change: function
 calls as a multiple of the plain page's, and SQL statements. A first visit is that of somebody who has opened no page
 yet, after a colleague from another branch. `python -m bench.township FOLDER` measures a demonstration that is there
-already, and writes in it. ONLY=search measures the rows with this word.
+already, and writes in it. ONLY=search measures the rows with this word. ENGINE=postgresql measures a copy
+there; its milliseconds lack those of the database.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ from werkzeug.test import Client, TestResponse
 
 from bench.crowd import new_cards, newcomers
 from bench.data import installation
+from bench.engines import chosen_engine, on_engine
 from bench.measuring import CONTROL
 from bench.report import mark
 from bench.yardsticks import plain
@@ -107,6 +109,7 @@ class Cost:
 
 
 def main(folder: str = "") -> None:
+    engine_name = chosen_engine()
     with ExitStack() as stack:
         if folder:
             settings = load_settings({"XIQIAO_INSTANCE": folder})
@@ -114,7 +117,7 @@ def main(folder: str = "") -> None:
             print("generating a township …", file=sys.stderr, flush=True)
             settings = installation(1, is_filled=False)
             stack.callback(shutil.rmtree, settings.instance, ignore_errors=True)
-        app = create_app(settings)
+        app = create_app(on_engine(engine_name, settings, stack))
         app.extensions["is_demo"] = False  # measure the pages of a real installation, without the strip of doors
         rows = costs(app)
         with app.app_context():
