@@ -7,6 +7,7 @@ holds up nobody; after two silent minutes its connection is closed.
 started as separate programs (`serve_programs`).
 """
 
+import ctypes
 import logging
 import multiprocessing
 import os
@@ -43,6 +44,9 @@ OPTIONS: dict[str, Any] = {
 STOP_SECONDS = 10
 #: Seconds that waitress itself waits for its threads after a signal.
 WAITRESS_WAIT_SECONDS = 5
+#: Options of glibc's `mallopt`.
+M_MMAP_THRESHOLD = -3
+M_ARENA_MAX = -8
 SIGNALS = [getattr(signal, name) for name in ("SIGTERM", "SIGINT", "SIGBREAK") if hasattr(signal, name)]
 
 
@@ -65,6 +69,13 @@ def end_with_launcher() -> None:
             os.kill(os.getpid(), signal.SIGTERM)
 
     threading.Thread(target=wait, daemon=True).start()
+
+
+def return_freed_memory() -> None:
+    """Let glibc return the 19 MB that hashing a password takes. By default it keeps them for each thread."""
+    if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):
+        mallopt(M_MMAP_THRESHOLD, 1_000_000)
+        mallopt(M_ARENA_MAX, 2)  # each arena keeps the memory of the largest page
 
 
 def open_listener(host: str, port: int) -> socket.socket:
@@ -165,6 +176,7 @@ def main() -> None:
     application = getattr(import_module(module), name)
     listener = open_listener(host, int(port))
     if hasattr(os, "fork"):
+        return_freed_memory()
         stop = threading.Event()
         on_stop_signal(stop.set)
         serve_forks(lambda: application, listener, stop)

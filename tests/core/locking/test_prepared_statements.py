@@ -5,7 +5,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from xiqiao.core.db import db
-from xiqiao.core.locking.transactions import reading
+from xiqiao.core.locking.transactions import own_transaction, reading
 from xiqiao.operations.backups.databases import refuse_if_in_use
 from xiqiao.operations.faults import BackupFault
 
@@ -41,6 +41,16 @@ def test_a_writer_is_rolled_back_on_a_connection_that_has_read(context):
             with reading():  # it counts how the transaction began
                 connection.rollback()
             assert read(NAME) == ["冯月好"]
+
+
+def test_a_writer_that_does_not_get_the_lock_leaves_the_statements_prepared(context):
+    with db.engine.connect() as other:
+        other.execute(text(RENAME))
+        read(NAME, times=7)
+        with pytest.raises(DBAPIError, match="lock timeout"), own_transaction(db.engine, patience=0.01) as session:
+            session.execute(text(RENAME))
+        assert NAME in read(PREPARED)
+    assert read(NAME) == ["冯月好"]
 
 
 def test_a_reader_can_neither_write_nor_become_a_writer(context):

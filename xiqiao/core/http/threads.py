@@ -1,26 +1,43 @@
-"""Threads of the web server: a few for requests that read, and others for those that may write.
+"""Threads of the web server: some for requests that read, and others for those that may write.
 
-A writer holds the one write lock, and after each statement it waits for the interpreter behind every thread that draws
-a page. So few threads read. Writers have their own, since they would fill these few while they wait for a long import.
+So writers who wait for a long import never occupy the threads that answer pages.
 """
 
 import time
+from dataclasses import dataclass
 from typing import Any
 
 from waitress.task import ThreadedTaskDispatcher
 
-from xiqiao.core.app import SAFE_METHODS
+from xiqiao.core.locking.transactions import SAFE_METHODS
+from xiqiao.core.locking.turns import Turns
 
-#: Two long downloads leave one thread for pages, also where there is one process only.
-READING_THREADS = 3
+#: One of them has the turn. The others serve slow requests: two long downloads leave two threads for pages.
+READING_THREADS = 4
 #: One of them writes. The others wait for it, or do slow work before they write, such as reading an upload.
 WRITING_THREADS = 4
+
+
+@dataclass(frozen=True)
+class ReadingTask:
+    """Task for waitress that answers the next request of a connection in its turn."""
+
+    connection: Any
+    turns: Turns
+
+    def service(self) -> None:
+        with self.turns.turn():
+            self.connection.service()
+
+    def cancel(self) -> None:
+        self.connection.cancel()
 
 
 class Dispatcher:
     """Task dispatcher for waitress, with one queue and pool of threads for safe requests and one for all others."""
 
     def __init__(self) -> None:
+        self.turns = Turns()
         self.readers = ThreadedTaskDispatcher()
         self.readers.set_thread_count(READING_THREADS)
         self.writers = ThreadedTaskDispatcher()
@@ -28,8 +45,10 @@ class Dispatcher:
 
     def add_task(self, connection: Any) -> None:
         """Queue the next request of this connection."""
-        method = getattr(connection.requests[0], "command", None)  # a malformed request has none
-        (self.readers if method in SAFE_METHODS else self.writers).add_task(connection)
+        if getattr(connection.requests[0], "command", None) in SAFE_METHODS:  # a malformed request has no method
+            self.readers.add_task(ReadingTask(connection, self.turns))
+        else:
+            self.writers.add_task(connection)
 
     def shutdown(self, timeout: float = 5) -> None:
         """Begin no more requests, and wait at most `timeout` seconds for those that run."""

@@ -15,8 +15,10 @@ from typing import Any
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.orm import Session
 
+from xiqiao.core.locking.turns import end_turn
 from xiqiao.core.locking.write_queue import WriteQueue
 
+SAFE_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
 #: Time that a writer waits for its turn, unless `own_transaction` is given another.
 WAIT_SECONDS = 5.0
 #: Number of the advisory lock that all writers take. Any constant will do.
@@ -49,6 +51,7 @@ def own_transaction(engine: Engine, patience: float | None = None) -> Iterator[S
     The request's own transaction must not be writing, or this one times out. `patience` is the timeout in seconds,
     by default WAIT_SECONDS.
     """
+    end_turn()
     patient_engine = engine.execution_options(patience=WAIT_SECONDS if patience is None else patience)
     with reading(only=False), Session(patient_engine) as session, session.begin():
         yield session
@@ -96,11 +99,11 @@ def prepare_postgresql(engine: Engine) -> None:
 
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
-        connection.info.pop("is_read_only", None)
+        connection.info["mode"] = "beginning"
         if is_reading():
             # After its first query a transaction can no longer be made READ WRITE.
             connection.exec_driver_sql(f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;{NO_JIT};SELECT 1")
-            connection.info["is_read_only"] = True
+            connection.info["mode"] = "reading"
             return
         # READ COMMITTED by name: with a snapshot from before the wait, the queue would protect nothing.
         connection.exec_driver_sql(
@@ -109,16 +112,19 @@ def prepare_postgresql(engine: Engine) -> None:
             f"SET LOCAL lock_timeout = {int(_patience(connection) * 1000)};"
             f"SELECT pg_advisory_xact_lock({ADVISORY_LOCK})"
         )
+        connection.info["mode"] = "writing"
 
     @event.listens_for(engine, "rollback")
     def keep_prepared_statements(connection: Connection) -> None:
-        """End a sound read-only transaction by COMMIT: at a ROLLBACK psycopg forgets all prepared statements.
+        """End a transaction that cannot have written by COMMIT: at a ROLLBACK psycopg forgets all prepared statements.
 
-        One that failed is rolled back, which also drops a statement that no longer fits the schema.
+        It is a reader, or a writer that did not get the lock. A reader that failed is rolled back, which also drops a
+        statement that no longer fits the schema.
         """
-        if connection.invalidated or not connection.info.pop("is_read_only", False):
+        if connection.invalidated:
             return
+        mode = connection.info.pop("mode", None)
         driver: Any = connection.connection.driver_connection
-        if driver.info.transaction_status.name == "INTRANS":
+        if (mode, driver.info.transaction_status.name) in (("reading", "INTRANS"), ("beginning", "INERROR")):
             with suppress(engine.dialect.loaded_dbapi.Error):  # the rollback that follows reports a lost connection
                 driver.commit()

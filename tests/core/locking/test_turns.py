@@ -1,0 +1,44 @@
+"""Reading requests take turns, and a slow or waiting one holds up nobody."""
+
+from threading import Thread
+
+from xiqiao.core.db import db
+from xiqiao.core.locking import turns
+from xiqiao.core.locking.transactions import own_transaction
+
+
+def next_reader(gate):
+    def read():
+        with gate.turn():
+            pass
+
+    thread = Thread(target=read, daemon=True)
+    thread.start()
+    return thread
+
+
+def has_ended(thread, within=30):
+    thread.join(within)
+    return not thread.is_alive()
+
+
+def test_a_reader_begins_when_the_one_before_has_ended(monkeypatch):
+    monkeypatch.setattr(turns, "TURN_SECONDS", 600)
+    gate = turns.Turns()
+    with gate.turn():
+        second = next_reader(gate)
+        assert not has_ended(second, within=0.1)
+    assert has_ended(second)
+
+
+def test_a_reader_begins_beside_a_slow_one():
+    gate = turns.Turns()
+    with gate.turn():
+        assert has_ended(next_reader(gate))
+
+
+def test_a_reader_that_may_wait_for_the_write_lock_gives_up_its_turn(context, monkeypatch):
+    monkeypatch.setattr(turns, "TURN_SECONDS", 600)
+    gate = turns.Turns()
+    with gate.turn(), own_transaction(db.engine):
+        assert has_ended(next_reader(gate))
