@@ -11,7 +11,7 @@ from contextvars import ContextVar
 from threading import Event, Lock
 
 #: After this time a request counts as slow, like a download, and the next one begins beside it.
-TURN_SECONDS = 0.15
+TURN_SECONDS = 0.5
 
 _own_end: ContextVar[Event | None] = ContextVar("own_end", default=None)
 
