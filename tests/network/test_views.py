@@ -70,4 +70,5 @@ def test_a_units_page_links_only_to_what_the_person_may_do(visitor):
     for login, offered in ("lin", actions), ("feng", actions[:3]), ("hebo", []):
         page = visitor(login).open(f"/units/{BRANCH}")
         assert [action for action in actions if f'"/units/{BRANCH}/{action}"' in page] == offered, login
-        assert ('/end"' in page) is bool(offered), "免职"
+        assert ("登记任免" in page, "免职" in page) == (bool(offered), False), login
+    assert "登记免职 温家兴 现任书记" in visitor("feng").open(f"/units/{BRANCH}/posts/new").words

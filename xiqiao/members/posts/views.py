@@ -27,7 +27,7 @@ from xiqiao.members.posts.actions import (
     withdraw_post,
     withdraw_term,
 )
-from xiqiao.members.posts.holders import WHOLE_POSTS, people_to_offer, proposed_committee
+from xiqiao.members.posts.holders import WHOLE_POSTS, people_to_offer, posts_held, proposed_committee
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.terms import terms_of
 from xiqiao.organisation.unit_choice import back_to, unit_or_404
@@ -84,6 +84,7 @@ def take(unit_id: int) -> Response:
         template="members/posts/take_post.html",
         search=search,
         needs_search=needs_search,
+        posts=posts_held(unit.id, today()),
         unit=unit,
     )
 
