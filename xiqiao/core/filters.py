@@ -80,7 +80,7 @@ class LoggedFilter(QueryForm):
 class WordsForm(QueryForm):
     """Filter by a few words."""
 
-    words = StringField("找什么", [Optional(), Length(max=60)], default="")
+    words = StringField("关键词", [Optional(), Length(max=60)], default="")
 
     def fits(self, text: str) -> bool:
         """Return whether the text contains each of the words."""
