@@ -1,8 +1,12 @@
-"""The bar leads everybody to the same few places, one of which is current; all else stands behind 更多."""
+"""The bar, the tabs of each group of pages, 更多, and 我的 of a member."""
 
 import re
 
+from tests.accounts.access import give
+from tests.appraisal.rounds.helpers import scoring
+from tests.visitor import links_on
 from xiqiao.config import ROOT
+from xiqiao.core.roles import Role
 
 
 def entries(page):
@@ -16,17 +20,66 @@ def entries(page):
     }
 
 
-def test_the_bar_of_everybody_has_the_same_words_and_four_of_them_on_a_phone(visitor):
-    for login, fourth in (("lin", "评定"), ("hebo", "评定"), ("gu", "评分")):
-        words = f"工作台 日程 会议 {fourth} 办事 组织 更多".split()
-        found = entries(visitor(login).open("/"))
-        assert list(found) == words
-        assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*words[:4], "更多"]
+def tabs_of(page):
+    """Return the labels of the tabs in their order, the present one in brackets."""
+    row = page.html.partition('class="tabs area"')[2].partition("</ul>")[0]
+    tabs = re.findall(r'<li><a href="[^"]+"([^>]*)>([^<]+)</a>', row)
+    return " ".join(f"[{label}]" if "aria-current" in marks else label for marks, label in tabs)
+
+
+def tab_links(page):
+    row = page.html.partition('class="tabs area"')[2].partition("</ul>")[0]
+    return {label: url for url, label in re.findall(r'<li><a href="([^"]+)"[^>]*>([^<]+)</a>', row)}
+
+
+def arrive(person, path):
+    """Open a page, and follow its redirect if it has one."""
+    return person.open(person.client.get(path).headers.get("Location", path))
+
+
+def test_the_bar_has_the_entries_that_hold_something_for_the_person_and_four_of_them_on_a_phone(visitor):
+    for login, words in (
+        ("lin", "工作台 日程 会议 评定 办事 组织 更多"),
+        ("feng", "工作台 日程 会议 评定 办事 组织 更多"),
+        ("gu", "工作台 日程 评分 评定 办事 组织 更多"),
+        ("axi", "工作台 日程 评定 办事 组织 更多"),
+        ("hebo", "首页 日程 会议 我的"),
+    ):
+        found, (*labels, last) = entries(visitor(login).open("/")), words.split()
+        assert list(found) == words.split(), login
+        assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*labels[:4], last], login
+
+
+def test_a_judge_who_also_has_meetings_finds_the_stars_behind_more(visitor, in_db):
+    in_db(lambda: give("feng", Role.JUDGE, "西樵镇"))
+    page = visitor("feng").open("/more")
+    assert " ".join(entries(page)) == "工作台 日程 会议 评分 办事 组织 更多"
+    assert '<li><a href="/stars">评定</a></li>' in page
+
+
+def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
+    member = visitor("hebo")
+    page = member.open("/more")
+    assert re.fullmatch(
+        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 和查看答复 我的支部 东一 学习和阵地 使用说明 账号和个人信息.*",
+        page.words,
+    )
+    for path in re.findall(r'<li><a href="([^"]+)">[^<]+<small>', page.html):
+        assert member.open(path).status == 200
+    member.client.post("/appearance", data={"csrf_token": member.token(), "large": "1", "next": "/more"})
+    assert "大字 已开启" in member.open("/more").words
+
+
+def test_a_member_still_finds_and_opens_what_their_bar_leaves_out(visitor):
+    member = visitor("hebo")
+    for words, path in (("现有星级", "/stars"), ("权限一览", "/permissions"), ("整改清单", "/tasks?rectify=y")):
+        assert path in links_on(member.open(f"/find?words={words}"))
+        assert words in member.open(path).words
 
 
 def test_one_entry_is_current_on_every_page(visitor):
     person = visitor("lin")
-    pages = "/:工作台 /calendar/bell:日程 /tasks:会议 /rounds:评定 /members:组织 /units/4:组织 /places:更多 /me:更多"
+    pages = "/:工作台 /calendar/bell:日程 /tasks:会议 /rounds:评定 /stars:评定 /outreach:办事 /members:组织 /units/4:组织 /places:更多 /me:更多"
     for path, current in (page.split(":") for page in pages.split()):
         marked = [label for label, (_, marks) in entries(person.open(path)).items() if "aria-current" in marks]
         assert marked == [current], path
@@ -35,27 +88,53 @@ def test_one_entry_is_current_on_every_page(visitor):
 
 def test_more_has_the_pages_of_the_two_other_administrators(visitor):
     """The approved pages have it for everybody else."""
-    member = set(visitor("hebo").open("/more").words.split())
+    judge = set(visitor("gu").open("/more").words.split())
     for login, words in (("aan", {"授权复核", "账号管理"}), ("ashen", {"审计日志", "系统状态"})):
-        assert set(visitor(login).open("/more").words.split()) - member == words
+        assert set(visitor(login).open("/more").words.split()) - judge == words
 
 
-def test_tabs_show_the_whole_group_and_mark_the_present_list(visitor):
-    for login, path, words in (
-        ("hebo", "/tasks", "会议任务 会议记录 会议任务 整改清单 未办结"),
-        ("lin", "/tasks?rectify=y&unit=4", "整改清单 会议记录 应开会议 会议任务 整改清单 工作手册 文书模板 未办结"),
+def test_each_tab_opens_a_page_with_the_same_tabs_and_itself_marked(visitor):
+    for login, first_path, labels in (
+        ("feng", "/meetings", "会议记录 应开会议 会议任务 工作手册"),
+        ("lin", "/meetings", "会议记录 应开会议 会议任务 工作手册 文书模板"),
+        ("hebo", "/meetings", "会议记录 会议任务"),
+        ("lin", "/stars", "现有星级 各轮评定 指标表"),
+        ("lin", "/matters", "办事 重点项目 驻点直联 主题直联 重要事项清单"),
+        ("lin", "/network", "三级网络 党员名单 各类名单 走访慰问 换届 一村一品 党员三亮"),
+        ("lin", "/lessons", "党史大课堂 五个走进 作品征集 阵地 红色线路 讲师团 服务站二维码"),
     ):
-        page = visitor(login).open(path)
-        assert page.words.startswith(words), (login, path)
-        assert f'aria-current="page">{words.split()[0]}</a></li>' in page, (login, path)
+        person = visitor(login)
+        links = tab_links(person.open(first_path))
+        assert " ".join(links) == labels, login
+        for label, path in links.items():
+            expected = " ".join(f"[{other}]" if other == label else other for other in links)
+            assert tabs_of(arrive(person, path)) == expected, (login, path)
 
 
-def test_each_part_that_the_manual_places_behind_more_opens_from_there(visitor):
-    places = re.findall(r"更多 → ([^ ;；|]+)", (ROOT / "README.zh-CN.md").read_text("utf-8"))
+def test_a_filtered_list_keeps_the_tab_of_its_whole_list(visitor):
     office = visitor("lin")
-    links = dict(re.findall(r'<li><a href="([^"]+)">([^<]+)</a>', office.open("/more").html))
-    addresses = {label: url for url, label in links.items()}
-    named = [label for each in places for label in each.split("、")]
+    for path, tab, heading in (
+        ("/tasks?rectify=y", "[会议任务]", "整改清单"),
+        ("/matters?track=village", "[办事]", "四议两公开"),
+        ("/rounds/history", "[现有星级]", "导入的往年星级"),
+    ):
+        page = office.open(path)
+        assert (tab in tabs_of(page), page.document.text("h1")) == (True, heading), path
+
+
+def test_the_entry_of_the_stars_opens_the_present_ones_below_a_running_round(visitor, in_db):
+    in_db(scoring)
+    office = visitor("lin")
+    assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)
+    assert re.match("现有星级 发起评定 2026年星级评定 .* 还没有可以查看的星级", office.open("/stars").words)
+
+
+def test_each_part_that_the_readme_places_in_a_menu_opens_from_there(visitor):
+    places = re.findall(r"(更多|办事|组织) → ([^ ;；|，]+)", (ROOT / "README.zh-CN.md").read_text("utf-8"))
+    office = visitor("lin")
+    more = {label: url for url, label in re.findall(r'<li><a href="([^"]+)">([^<]+)</a>', office.open("/more").html)}
+    menus = {"更多": more, "办事": tab_links(office.open("/matters")), "组织": tab_links(office.open("/network"))}
+    named = [(menu, label) for menu, labels in places for label in labels.split("、")]
     assert len(named) > 10
-    for label in named:
-        assert label in office.open(addresses[label])
+    for menu, label in named:
+        assert label in office.open(menus[menu][label])

@@ -31,7 +31,7 @@ from xiqiao.core.db import db
 from xiqiao.demo import CAST
 from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.meetings import make_meetings
-from xiqiao.home.navigation import BAR, BESIDE_MEETINGS, GROUPS, open_links
+from xiqiao.home.navigation import BAR, BESIDE_MEETINGS, BESIDE_ROUNDS, GROUPS, open_links
 from xiqiao.meetings.models import Meeting, MeetingState, Source, Task
 from xiqiao.meetings.queries import with_relations
 from xiqiao.meetings.workflow.actions import archive
@@ -69,7 +69,7 @@ OTHERS = {
             "/routes/1", "/routes/5", "/routes/new", "/routes/1/edit", "/routes/1/stops", "/routes/1/stops/new",
             "/stops/1/edit", "/stops/1/remove", "/lecturers", "/lecturers/1", "/lecturers/new", "/lecturers/1/edit",
             "/lecturers/1/member", "/resources"],
-    "mai": ["/places/1", "/routes/1", "/lecturers/1"],
+    "mai": ["/more", "/help/meetings", "/help/operations", "/places/1", "/routes/1", "/lecturers/1"],
     "chen": ["/units/3/figures"],
     "jie": ["/lists/probation", "/lists/fifty-years"],
     "feng": ["/me/grants/12/delegation", "/units/4", "/units/4/term", "/units/4/posts/new", "/posts/1/end",
@@ -191,7 +191,7 @@ def pages_of(table, names):
 
 def in_the_navigation(app, is_soak):
     """Return the pages in the navigation, each with the first of the cast who is offered it; in a soak with all of them."""
-    ways, people = (*BAR, *BESIDE_MEETINGS, *chain(*GROUPS.values())), {}
+    ways, people = (*BAR, *BESIDE_MEETINGS, *BESIDE_ROUNDS, *chain(*GROUPS.values())), {}
     for login in (each.login for each in CAST):
         with app.test_request_context():
             login_user(person(login))

@@ -118,7 +118,7 @@ def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, o
 def test_the_office_sees_how_much_of_what_is_due_this_month_was_held(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", LAST, "party_day"))
-    assert "1 / 2</span>" in visitor("lin").open("/").html.split("6月应开会议")[1]
+    assert "1 / 2 个支部6月已开齐" in visitor("lin").open("/").words
 
 
 def test_no_page_gives_the_hour_of_a_provisional_event(in_db, visitor):
@@ -204,4 +204,4 @@ def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_b
     page = visitor("feng").open("/")
     assert "2 项应开会议未记录" in page
     assert 'href="#board-4"' in page
-    assert "6月应开会议" in page
+    assert "个支部6月已开齐" in page

@@ -34,6 +34,7 @@ def files_of_checkout(*folders):
 
 def test_the_wheel_holds_all_that_the_program_reads_and_nothing_else(wheel):
     top_level = files_of_checkout("templates", "static") | BESIDE
+    top_level |= {name for name in files_of_checkout("docs") if name.endswith(".md")}
     top_level |= set(re.findall(r'^target = "(.+)"', (ROOT / "vendor.lock").read_text("utf-8"), re.MULTILINE))
     with zipfile.ZipFile(wheel) as archive:
         held = {name for name in archive.namelist() if ".dist-info/" not in name}

@@ -1,4 +1,4 @@
-"""Rules of authority for the desk, 全镇概览, the search, 意见建议 and 交接."""
+"""Rules of authority for the desk, 全镇概览, the search, 使用说明, 意见建议 and 交接."""
 
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.core.roles import LOCAL, OFFICE, by_unit, serves
@@ -10,6 +10,7 @@ by_roles(
     "read_town", "查看全镇概览：镇领导、党建办。", roles=(*OFFICE, "approver"), refusal="全镇概览由镇领导和党建办查看。"
 )
 by_roles("search", "搜索人、单位、地点、活动、会议和事情：所有登录人员（各看各的范围）。")
+by_roles("read_manuals", "查看使用说明：所有登录人员。")
 by_roles("make_suggestion", "向党建办提意见建议：所有登录人员。")
 by_unit(
     "hand_over",

@@ -1,4 +1,4 @@
-"""Pages that everybody opens: 我的工作台, 更多, and the switch for the look of pages."""
+"""Pages that everybody opens: 我的工作台, 更多 or 我的, and the switch for the look of pages."""
 
 from flask import Blueprint, Response, request, session
 
@@ -8,6 +8,7 @@ from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, require, require_user
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.core.pages import local_path, redirect_to_path, render_page
 from xiqiao.home.appearance import appearance, store_appearance
 from xiqiao.home.desk import waiting_for
@@ -20,8 +21,12 @@ from xiqiao.home.desk_panels import (
     is_only_member,
     is_town_staff,
 )
+from xiqiao.home.navigation import GROUPS, open_links
 from xiqiao.home.town.lines import month_of
+from xiqiao.home.town.main_jobs import main_jobs
 from xiqiao.home.town.views import town_page
+from xiqiao.members.party_age import party_age
+from xiqiao.organisation.models import Unit
 
 bp = Blueprint("home", __name__)
 
@@ -48,7 +53,7 @@ def desk() -> Response:
         changed=panels.changed[:MOST_CHANGED],
         changed_besides=len(panels.changed[MOST_CHANGED:]),
         coming=panels.coming,
-        is_town_staff=is_town_staff(account),
+        main_jobs=main_jobs(today()) if is_town_staff(account) else None,
         today=today(),
         **duty_values(account, today()),
     )
@@ -56,8 +61,18 @@ def desk() -> Response:
 
 @bp.get("/more")
 def more() -> Response:
+    """Show the pages that the bar has no room for; to a member without other work, only their own."""
     require("open_desk")
-    return render_page("home/more.html")
+    account = require_user()
+    member = account.member
+    if member is None or not is_only_member(account):
+        return render_page("home/more.html")
+    return render_page(
+        "home/mine.html",
+        branch=db.session.get(Unit, member.branch_id) if member.branch_id else None,
+        party_age=party_age(member.party_age_from, today()),
+        learning_links=open_links(GROUPS["学习和阵地"]),
+    )
 
 
 @bp.post("/appearance")

@@ -1,6 +1,6 @@
 """Town-wide lists of stars: the present ones, and the imported ones of past years."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -8,7 +8,8 @@ from flask import url_for
 from sqlalchemy import Select, func, select, tuple_
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.models import PastStar, Station
+from xiqiao.appraisal.models import PastStar, Round, StarChange, Station
+from xiqiao.appraisal.results.models import Decision, Result, ResultSet
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import VALID_YEARS
@@ -18,9 +19,12 @@ from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.core.papers.blocks import Table
-from xiqiao.organisation.models import first_level_of, path_order
+from xiqiao.core.storage.cache import cached
+from xiqiao.organisation.models import Unit, first_level_of, path_order
 from xiqiao.organisation.queries import village_names
 from xiqiao.resources.models import Place, PlaceKind
+from xiqiao.resources.queries import places
+from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import in_force
 
 
@@ -43,27 +47,42 @@ class PresentStar:
 
 
 def present_stars(day: date) -> list[PresentStar]:
-    """Return each place's latest star that the signed-in person may read, if it is still valid.
-
-    Where that person may not read the star of a round, the place's earlier star is listed instead. But if a round
-    left the place without a star, it is omitted for everybody. Imported stars are history: whatever their year, they
-    only count for a place that no round settles in this way.
-    """
+    """Return each place's latest star that the signed-in person may read, if it is still valid."""
     villages = village_names()
-    stars: list[PresentStar] = []
-    settled_place_ids: set[int] = set()  # places whose older stars no longer count
-    for record in star_records():  # latest first
-        place_id = record.station.place_id
-        is_hidden = record.star and not _may_read(record.station)
-        if place_id in settled_place_ids or is_hidden:
-            continue
-        settled_place_ids.add(place_id)
-        if record.is_held(day):
-            stars.append(_from_round(record, villages, day))
-    for past_star in _last_past_stars():
-        if past_star.place_id not in settled_place_ids and _is_past_star_held(past_star, day):
-            stars.append(_from_import(past_star, villages))
+    records, past_stars = _held_stars(day, _may_read)
+    stars = [
+        *(_from_round(record, villages, day) for record in records),
+        *(_from_import(past_star, villages) for past_star in past_stars),
+    ]
     return sorted(stars, key=lambda star: (path_order(star.unit_path), star.name))
+
+
+def _held_stars(day: date, may_read: Callable[[Station], bool]) -> tuple[list[StarRecord], list[PastStar]]:
+    """Return the latest readable star of each place if it is still valid: those of rounds, and imported ones.
+
+    Where the star of a round may not be read, the place's earlier star is listed instead. But if a round left the
+    place without a star, it is omitted for everybody. Imported stars are history: whatever their year, they only count
+    for a place that no round settles in this way.
+    """
+    latest: dict[int, StarRecord] = {}
+    for record in star_records():  # latest first
+        if record.station.place_id not in latest and (not record.star or may_read(record.station)):
+            latest[record.station.place_id] = record
+    past_stars = [past for past in _last_past_stars() if past.place_id not in latest and _is_past_star_held(past, day)]
+    return [record for record in latest.values() if record.is_held(day)], past_stars
+
+
+@cached(Round, Station, Unit, Place, Decision, ResultSet, Result, StarChange, PastStar, RuleRow)
+def station_stars(day: date) -> tuple[int, ...]:
+    """Return the star of each service station, 0 for none, also unpublished ones: for the office and its readers."""
+    in_use = places(day).where(Place.kind == PlaceKind.SERVICE_STATION).with_only_columns(Place.id)
+    stars = dict.fromkeys(db.session.scalars(in_use), 0)
+    records, past_stars = _held_stars(day, lambda _station: True)
+    stars |= {past.place_id: past.star for past in past_stars if past.place.kind is PlaceKind.SERVICE_STATION}
+    for record in records:
+        if record.station.round.category.place_kind is PlaceKind.SERVICE_STATION:
+            stars[record.station.place_id] = record.star
+    return tuple(stars.values())
 
 
 def town_table(day: date) -> Table:

@@ -9,8 +9,9 @@ from wtforms import HiddenField, IntegerField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.appraisal.models import ChangeKind, StarChange
-from xiqiao.appraisal.queries import station_for
+from xiqiao.appraisal.queries import newest_rounds, station_for
 from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.stars.actions import CHOSEN_LEVEL_CHANGES, change_star, confirm_change, present_record
 from xiqiao.appraisal.stars.lists import past_stars_in, past_years, town_table
 from xiqiao.appraisal.stars.picture import star_picture
@@ -18,6 +19,7 @@ from xiqiao.appraisal.stars.queries import past_stars_of, star_records
 from xiqiao.appraisal.stars.record import LEVEL_CHANGES, StarRecord
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, DeadlineField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, form_view
@@ -64,9 +66,15 @@ stars = Blueprint("star", __name__, url_prefix="/stars")
 
 @stars.get("")
 def index() -> Response:
-    """Draw the present star of each place. The order is by village, so that the list is no ranking."""
+    """Draw the running rounds, and the present star of each place. The order is by village, so it is no ranking."""
     require("list_rounds")
-    return render_page("appraisal/stars/stars.html", picture=star_picture(today()))
+    rounds = db.session.scalars(newest_rounds()).all()
+    return render_page(
+        "appraisal/stars/stars.html",
+        running=[(round_, steps_of(round_)) for round_ in rounds if not round_.is_finished],
+        picture=star_picture(today()),
+        today=today(),
+    )
 
 
 @papers_at(stars, "/list", "xlsx")

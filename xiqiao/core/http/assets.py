@@ -35,7 +35,7 @@ SOURCES = {
     "app.css": ("css/*.css",),
     **{f"{feature}.css": (f"css/{feature}/*.css", "css/shared/*.css") for feature in STYLED},
     "sign-in.css": ("css/accounts/sign-in.css",),  # the first page of a phone fetches no more than it needs
-    "town.css": ("css/town/*.css",),  # for 全镇概览
+    "home.css": ("css/home/*.css",),  # the pages of `home` that need it link it; most desks do not
     "entrance.css": ("css/entrance/*.css",),  # only a demonstration fetches it
     "app.js": ("js/*.js",),
     **{f"{folder}.js": (f"js/{folder}/*.js",) for folder in SCRIPTS},

@@ -5,11 +5,8 @@ from datetime import date
 from typing import Any
 
 from flask import Blueprint, Response, abort
-from flask_login import current_user
 
 from xiqiao.appraisal.rounds.open_work import running_rounds
-from xiqiao.appraisal.rounds.schedule import planned_end
-from xiqiao.appraisal.rounds.stages import ORDER
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.desk import TodoItem
@@ -18,7 +15,6 @@ from xiqiao.core.pages import render_page
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.home.town.lines import (
     answers_in_time,
-    duties_due,
     month_of,
     motion_items,
     overdue_and_soon,
@@ -26,11 +22,10 @@ from xiqiao.home.town.lines import (
     round_items,
     star_items,
     task_items,
-    weeks_of,
 )
+from xiqiao.home.town.main_jobs import main_jobs, meeting_figures
 from xiqiao.matters.desk import closed_matter_items, due_matter_items
 from xiqiao.meetings.duties.periods import Period
-from xiqiao.meetings.duties.queries import board_of
 
 #: Earlier years in an address are taken for a mistake.
 FIRST_YEAR = 2000
@@ -53,10 +48,9 @@ def show(year: int | None = None, month: int = 1) -> Response:
 
 
 def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: Any) -> Response:
-    """Show the town in a month. The present month also lists the open work.
+    """Show the town in a month. The present month also has the three main jobs, and lists the open work.
 
-    Where the page is a leader's desk, it begins with their `desk_lines`, and `context` overrides values of the
-    layout.
+    Where the page is a leader's desk, it lists their `desk_lines`, and `context` overrides values of the layout.
     """
     day = today()
     is_present = day in month
@@ -75,14 +69,10 @@ def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: 
         stuck=stuck,
         soon=soon,
         decided=sorted(decided, key=lambda item: item.due or date.min, reverse=True),
-        rounds=[
-            (line.round, ORDER.index(line.round.stage), planned_end(line.round))
-            for line in running
-            if not line.is_signed
-        ],
+        main_jobs=main_jobs(day) if is_present else None,
+        past_meetings=None if is_present else meeting_figures(month),
+        rounds=[line.round for line in running if not line.is_signed],
         records=records_by_month(month),
         answers=answers_in_time(month) if is_on("matters") else None,
-        duties=duties_due(month, board_of(["/"], month)),
-        weeks=weeks_of(month, current_user),
         **context,
     )

@@ -23,7 +23,7 @@ ANY = choices([("", "全部")])
 
 
 class MatterFilter(PageNumber):
-    words = StringField("找什么", [Optional(), Length(max=60)], default="")
+    words = StringField("关键词", [Optional(), Length(max=60)], default="")
     state = SelectField(
         "情况",
         choices=choices([*((state.value, state.label) for state in MatterState), ("all", "全部")]),
@@ -34,9 +34,14 @@ class MatterFilter(PageNumber):
     theme = SelectField(
         "类别", choices=lambda: [*ANY, *choices((theme, theme) for theme in in_force(THEMES))], default=""
     )
-    unit = StringField("哪里的事", [Optional(), Length(max=40)], default="")
-    holder = StringField("谁在承办", [Optional(), Length(max=40)], default="")
+    unit = StringField("所属单位", [Optional(), Length(max=40)], default="")
+    holder = StringField("承办单位", [Optional(), Length(max=40)], default="")
     mine = BooleanField("我办的")
+
+    @property
+    def title(self) -> str:
+        """Return the heading of the list: the chosen kind, such as 四议两公开, else 办事."""
+        return next((track.label for track in Track if track.value == self.track.data), "办事")
 
 
 def filtered_matters(form: MatterFilter, person: Person) -> Select[Matter]:

@@ -1,0 +1,53 @@
+"""使用说明: the Chinese manuals as pages."""
+
+import re
+from urllib.parse import unquote, urljoin
+
+from tests.visitor import links_on
+from xiqiao.config import ROOT
+from xiqiao.home.manuals.library import SUFFIX, manuals, read_manual
+
+
+def test_each_chinese_manual_is_a_page_and_its_links_arrive(visitor):
+    member = visitor("hebo")
+    paths = links_on(member.open("/help"), "/help/")
+    assert sorted(paths) == sorted(f"/help/{path.name.removesuffix(SUFFIX)}" for path in ROOT.glob(f"docs/*{SUFFIX}"))
+    pages = {path: member.open(path) for path in paths}
+    for path, page in pages.items():
+        for link in re.findall(
+            r'<a href="(?!https?:)([^"]+)"', page.html.partition('"目录"')[2].partition("</main>")[0]
+        ):
+            target, _, anchor = unquote(urljoin(path, link)).partition("#")
+            assert target in pages, (path, link)
+            assert not anchor or f'id="{anchor}"' in pages[target], (path, link)
+    member.open("/help/rules", status=404)
+
+
+def test_no_manual_shows_marks_of_markdown():
+    """The library needs an empty line before a list or table, and four spaces before a list within a list."""
+    for manual in manuals().values():
+        text = re.sub(r"<code.*?</code>", "", str(manual.html), flags=re.DOTALL)
+        assert not re.findall(r"^\s*(?:[-|]|\d+\.) .*|\*\*.*|\]\(.*|```.*", text, re.MULTILINE), manual.name
+
+
+def test_the_first_page_of_each_job_and_the_footer_lead_to_the_manual(visitor):
+    clerk = visitor("feng")
+    for path, name in (("/meetings", "meetings"), ("/calendar", "calendar"), ("/stars", "appraisal")):
+        assert links_on(clerk.open(path), "/help") == [f"/help/{name}", "/help"]
+    assert "办错了怎么改" in clerk.open("/help/meetings").words
+
+
+def test_the_search_finds_the_manuals_and_their_headings(visitor):
+    clerk = visitor("feng")
+    for words, path in (("帮助", "/help"), ("使用说明", "/help"), ("会议记录 办错", "/help/meetings#办错了怎么改")):
+        results = clerk.open(f"/find?words={words}").html.partition("<main")[2].partition("</main>")[0]
+        assert f'href="{path}"' in unquote(results), words
+
+
+def test_links_html_and_line_breaks_are_fitted_to_a_page():
+    text = "# 题目\n\n## 第一步，先看\n\n见[那一页](other@#恢复)和[配置](english$#net)，\n填 <b>地址</b>。"
+    manual = read_manual("this", text.replace("@", SUFFIX).replace("$", ".txt"), linked_names=["this", "other"])
+    assert (manual.title, manual.sections) == ("题目", [("第一步，先看", "第一步先看")])
+    assert manual.html.endswith(
+        '<p>见<a href="other#恢复">那一页</a>和<span>配置</span>（见安装包里的 english.txt），填 &lt;b&gt;地址&lt;/b&gt;。</p>'
+    )

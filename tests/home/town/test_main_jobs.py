@@ -1,0 +1,67 @@
+"""The cards of the three main jobs on the office's desk and on 全镇概览."""
+
+import re
+from datetime import date, timedelta
+
+from tests.actions import cancel_event, plan_event
+from tests.appraisal.rounds.helpers import add_past_star
+from tests.calendar.conftest import drawn_up, published, put_off
+from tests.meetings.duties.helpers import bare, enable, final
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.home.town.lines import month_of
+from xiqiao.home.town.main_jobs import meeting_figures, next_party_day
+from xiqiao.meetings.models import MeetingState
+
+
+def test_the_desk_of_the_town_staff_and_the_overview_begin_with_the_cards(visitor, in_db):
+    office = visitor("lin")
+    assert re.search(r"星级评定 0 / \d+ 个站有星级", office.open("/").words)
+    with in_db:
+        for unit, years_ago, star in (("东一", 1, 5), ("东二", 1, 4), ("西一", 20, 3)):
+            add_past_star(unit, today().year - years_ago, star)
+    cards = r"星级评定 2 / \d+ 个站有星级 五星 1 个，四星 1 个 现有星级 {}会议记录 .*?应开会议 {}主题党日 .*?日程 {}"
+    with_ways_to_begin = cards.format("发起评定 ", "记录会议 ", "安排活动")
+    assert re.match(f"我的工作台 {with_ways_to_begin}", office.open("/").words)
+    assert re.search(f"打印 {with_ways_to_begin}", office.open("/town").words)
+    assert re.search(f"打印 {cards.format('', '', '')}", visitor("chen").open("/").words)
+    for login in ("feng", "gu", "hebo", "axi"):
+        assert "个站有星级" not in visitor(login).open("/"), login
+
+
+def test_a_branch_has_held_all_when_it_and_its_groups_lack_nothing_that_is_due_with_the_month(context):
+    bare()
+    enable("东一", "东二", "西一")
+    for unit in ("东一", "东二"):
+        final(unit, date(2026, 2, 5), "party_day")
+        final(unit, date(2026, 3, 5), "party_day")
+    final("西一", date(2026, 2, 5), "party_day", state=MeetingState.DRAFT)
+    february = meeting_figures(month_of(date(2026, 2, 1)))
+    assert (february.complete, february.branches) == (1, 3), "东一 has two groups, which did not meet"
+    assert february.lacking == [("党小组会", 2), ("主题党日", 1)]
+    march = meeting_figures(month_of(date(2026, 3, 1)))
+    assert (march.complete, dict(march.lacking)["支部党员大会"]) == (0, 3), "the quarter ends with it"
+
+
+def test_the_next_party_day_is_that_of_most_branches(context):
+    bare()
+    month = month_of(today()).after
+    fifth, twentieth = (month.since.replace(day=number) for number in (5, 20))
+    assert next_party_day(month.since) is None
+    published("东一", fifth)
+    published("东二", fifth)
+    put_off(published("西一", fifth), twentieth)
+    cancel_event(published("西一", fifth), "台风")
+    published("西一", month.since, kinds=("party_lecture",))
+    plan_event(drawn_up("西一", month.since))
+    db.session.commit()
+
+    def seen_on(day):
+        figures = next_party_day(day)
+        return figures.day, figures.planned, figures.moved
+
+    assert seen_on(month.since) == seen_on(fifth) == (fifth, 3, 1)
+    assert seen_on(fifth + timedelta(days=1)) == (twentieth, 3, 1), "no later month is planned"
+    next_fifth = month.after.since.replace(day=5)
+    published("樵东村", next_fifth)
+    assert seen_on(fifth + timedelta(days=1)) == (next_fifth, 2, 0), "that of a village counts for its branches"

@@ -1,0 +1,1 @@
+"""使用说明: the Chinese manuals as pages."""

@@ -1,0 +1,110 @@
+"""The Chinese manuals, read from their Markdown files and drawn as HTML.
+
+Each file in `docs/` whose name ends in `SUFFIX` is a manual, and its first heading is its title. The files come with
+the program, so a process reads them once. HTML in them is shown as text.
+"""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import NamedTuple
+from urllib.parse import urlsplit
+from xml.etree.ElementTree import Element
+
+from markdown import Markdown
+from markdown.treeprocessors import Treeprocessor
+from markupsafe import Markup
+
+from xiqiao.config import ROOT
+
+LANGUAGE = "zh-CN"
+SUFFIX = f".{LANGUAGE}.md"
+#: The manuals of the main jobs are listed first, that of the server last, and any other between them.
+ORDER = {"meetings": -3, "calendar": -2, "appraisal": -1, "operations": 1}
+#: Line break between two Chinese characters, which browsers would draw as a space.
+CHINESE_LINE_BREAK = re.compile(r"(?<=[^\x00-\x7f])\n *(?=[^\x00-\x7f])")
+
+
+class Section(NamedTuple):
+    title: str
+    anchor: str
+
+
+@dataclass(frozen=True)
+class Manual:
+    #: File name without `SUFFIX`, and last part of the address.
+    name: str
+    title: str
+    sections: Sequence[Section]
+    #: All below the title.
+    html: Markup
+
+
+@cache
+def manuals() -> Mapping[str, Manual]:
+    """Return the manuals by name, in the order of their list."""
+    paths = {path.name.removesuffix(SUFFIX): path for path in (ROOT / "docs").glob(f"*{SUFFIX}")}
+    names = sorted(paths, key=lambda name: (ORDER.get(name, 0), name))
+    return {name: read_manual(name, paths[name].read_text("utf-8"), linked_names=names) for name in names}
+
+
+def read_manual(name: str, text: str, *, linked_names: Collection[str]) -> Manual:
+    """Draw one manual. Its links to the manuals in `linked_names` lead to their pages."""
+    title, _, body = text.lstrip().partition("\n")
+    converter = Markdown(
+        extensions=["fenced_code", "sane_lists", "tables", "toc"],
+        extension_configs={"toc": {"slugify": _anchor}, "tables": {"use_align_attribute": True}},
+    )
+    converter.preprocessors.deregister("html_block")
+    converter.inlinePatterns.deregister("html")
+    converter.treeprocessors.register(_FitToPage(linked_names), "fit_to_page", priority=1)  # after the inline patterns
+    html = Markup(converter.convert(body))  # noqa: S704  # our own file, and its HTML is escaped
+    sections = [Section(Markup(entry["name"]).unescape(), entry["id"]) for entry in converter.toc_tokens]  # noqa: S704
+    return Manual(name=name, title=title.lstrip("# "), sections=sections, html=html)
+
+
+def _anchor(heading: str, _separator: str) -> str:
+    """Return the anchor of a heading as code hosts make it, so that one link serves there and here."""
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+
+
+class _FitToPage(Treeprocessor):  # type: ignore[misc]  # the library has no types
+    """Step of the conversion that adapts links, tables and line breaks to the product's pages."""
+
+    def __init__(self, linked_names: Collection[str]) -> None:
+        super().__init__()
+        self.linked_names = linked_names
+
+    def run(self, root: Element) -> None:
+        for link in list(root.iter("a")):
+            self._lead_to_page(link)
+        for table in root.iter("table"):
+            _label_cells(table)
+        for element in root.iter():
+            if element.text and element.tag != "code":
+                element.text = CHINESE_LINE_BREAK.sub("", element.text)
+            if element.tail:
+                element.tail = CHINESE_LINE_BREAK.sub("", element.tail)
+
+    def _lead_to_page(self, link: Element) -> None:
+        """Point a link at the page of its manual. A file that is no page is named in words instead."""
+        target = urlsplit(link.get("href", ""))
+        if target.scheme or not target.path:
+            return
+        name = target.path.removesuffix(SUFFIX)
+        if name in self.linked_names:
+            link.set("href", target._replace(path=name).geturl())  # relative: all manuals are in one folder
+            return
+        link.tag = "span"
+        link.attrib.clear()
+        if link.text != target.path:
+            link.tail = f"（见安装包里的 {target.path.removeprefix('../')}）{link.tail or ''}"
+
+
+def _label_cells(table: Element) -> None:
+    """Give each cell the heading of its column, which a phone shows above it."""
+    headings = ["".join(cell.itertext()) for cell in table.iterfind("thead/tr/th")]
+    for row in table.iterfind("tbody/tr"):
+        for heading, cell in zip(headings, row, strict=True):
+            cell.set("data-label", heading)

@@ -1,0 +1,156 @@
+"""Figures of the three main jobs, for the cards of the office's desk and of 全镇概览. They name no unit."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import or_, select
+
+from xiqiao.appraisal.stars.lists import station_stars
+from xiqiao.appraisal.texts import star_counts_text
+from xiqiao.calendar.guides.actions import MonthlyGuide, published_guide
+from xiqiao.calendar.models import PARTY_DAY, Event, EventState, EventUnit, Kind, Layer, Part, event_to_kind
+from xiqiao.core.db import db
+from xiqiao.core.storage.cache import cached
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.home.town.lines import month_of
+from xiqiao.meetings.duties.periods import Period
+from xiqiao.meetings.duties.queries import OWING_TABLES, RECORD_TABLES, board_of, in_use_since
+from xiqiao.meetings.duties.rules import Debtor
+from xiqiao.meetings.policy import parent_path
+from xiqiao.organisation.models import BRANCH_FORMS, Unit
+
+#: Number of months, with the present one, in which the next party day is looked for.
+MONTHS_AHEAD = 3
+
+
+class StarFigures(NamedTuple):
+    """Number of service stations with a star, and of all."""
+
+    starred: int
+    stations: int
+    counts_text: str
+
+
+class MeetingFigures(NamedTuple):
+    """Number of branches that held all meetings due by the end of a month, and of those that owe any."""
+
+    month: Period
+    complete: int
+    branches: int
+    #: Name of each kind of meeting that is missing, with the number of branches or groups that lack it.
+    lacking: Sequence[tuple[str, int]]
+
+
+class PartyDayFigures(NamedTuple):
+    """The next party day, with the numbers of branches that planned one in its month and that moved it."""
+
+    day: date
+    is_provisional: bool
+    #: Theme of the month's 月度指引; "" if none is published.
+    topic: str
+    planned: int
+    moved: int
+
+
+class MainJobs(NamedTuple):
+    stars: StarFigures
+    meetings: MeetingFigures
+    party_day: PartyDayFigures | None
+
+
+def main_jobs(day: date) -> MainJobs:
+    """Return the figures for the office and its readers. They include stars that are not public."""
+    stars = station_stars(day)
+    held_stars = [star for star in stars if star]
+    return MainJobs(
+        stars=StarFigures(starred=len(held_stars), stations=len(stars), counts_text=star_counts_text(held_stars)),
+        meetings=meeting_figures(month_of(day)),
+        party_day=next_party_day(day),
+    )
+
+
+def meeting_figures(month: Period) -> MeetingFigures:
+    """Count the duties (应开会议) whose period ends with the month. Those of a 党小组 count for its branch."""
+    return _meeting_figures(month, in_use_since())
+
+
+@cached(*OWING_TABLES, *RECORD_TABLES)
+def _meeting_figures(month: Period, _first_day_of_use: date) -> MeetingFigures:
+    """The board depends on the first day of use, so that day is part of the cache's key."""
+    board = board_of(["/"], month)
+    duties = [duty for duty in board.duties if duty.period.until == month.until and not duty.why_not]
+    unmet = [duty for duty in duties if not duty.is_met]
+    branches = {_branch_path(duty.debtor) for duty in duties}
+    return MeetingFigures(
+        month=month,
+        complete=len(branches - {_branch_path(duty.debtor) for duty in unmet}),
+        branches=len(branches),
+        lacking=Counter(board.name(duty.rule) for duty in unmet).most_common(),
+    )
+
+
+def _branch_path(debtor: Debtor) -> str:
+    return parent_path(debtor.path) if debtor.is_group else debtor.path
+
+
+class _BranchDay(NamedTuple):
+    """Party day of one branch."""
+
+    branch_path: str
+    day: date
+    is_provisional: bool
+    is_moved: bool
+
+
+@cached(Event, EventUnit, Kind, event_to_kind, Unit, MonthlyGuide)
+def next_party_day(today: date) -> PartyDayFigures | None:
+    """Return the next day on which most branches hold their month's party day; None if none is planned.
+
+    A few late branches do not keep a month open, unless no later month is planned.
+    """
+    branch_days = _branch_days(month_of(today))
+    rows_by_month = grouped_rows((row.day.month, row) for row in branch_days)
+    usual_days = map(_usual_day, rows_by_month.values())
+    days = [day for day in usual_days if day >= today] or [row.day for row in branch_days if row.day >= today]
+    if not days:
+        return None
+    day = min(days)
+    rows = rows_by_month[day.month]
+    guide = published_guide(day)
+    return PartyDayFigures(
+        day=day,
+        is_provisional=all(row.is_provisional for row in rows if row.day == day),
+        topic=guide.topic if guide else "",
+        planned=len({row.branch_path for row in rows}),
+        moved=len({row.branch_path for row in rows if row.is_moved}),
+    )
+
+
+def _usual_day(rows: Sequence[_BranchDay]) -> date:
+    return Counter(row.day for row in rows).most_common(1)[0][0]
+
+
+def _branch_days(first_month: Period) -> list[_BranchDay]:
+    """Return the party days that have a day and take place, by day. That of a village counts for each branch."""
+    ahead = Period(first_month.since, MONTHS_AHEAD)
+    events = (
+        select(Unit.path, Event.day, Event.is_provisional, Event.state)
+        .join_from(Event, EventUnit, EventUnit.event_id == Event.id)
+        .join(Unit, Unit.id == EventUnit.unit_id)
+        .where(Event.day.between(ahead.since, ahead.until), Event.kinds.any(Kind.key == PARTY_DAY))
+        .where(Event.state.not_in((EventState.DRAFT, EventState.CANCELLED)), ~Event.is_without_day())
+        .where(or_(EventUnit.part == Part.AUDIENCE, Event.layer == Layer.BRANCH))
+        .distinct()
+        .order_by(Event.day)
+    )
+    branches = db.session.scalars(select(Unit.path).where(Unit.form.in_(BRANCH_FORMS), Unit.ended_on.is_(None)))
+    branches_inside = grouped_rows(
+        (path[: end + 1], path) for path in branches for end, letter in enumerate(path) if letter == "/"
+    )
+    return [
+        _BranchDay(branch_path, day, is_provisional=is_provisional, is_moved=state is EventState.MOVED)
+        for path, day, is_provisional, state in db.session.execute(events)
+        for branch_path in branches_inside.get(path, ())
+    ]
