@@ -296,3 +296,7 @@ def refuse_taken_port() -> None:
             f"不能监听 {host()}:{port()}：{reason}。可能已经启动过一次；也可换一个端口，例如 {option}\n"
             f"Cannot listen on this address. Try another port, such as {option}"
         )
+
+
+if __name__ == "__main__":
+    main()
