@@ -7,7 +7,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.definitions import Definition, First, also_known_as, declare
-from xiqiao.rulebook.kinds import Lines, Number, Steps, Wording
+from xiqiao.rulebook.kinds import YES_NO, Lines, Number, Steps, Wording
 
 #: Heading of these settings on the page 规则.
 GROUP = "评定"
@@ -185,6 +185,15 @@ MOST_PHOTOGRAPHS = declare(
     kind=Number("张", least=1, most=20),
     first=[First(5, SOURCE_OFFICE)],
     explanation="评委打分时，每一项可以附几张照片说明。",
+)
+SCORES_OUTSIDE = declare(
+    "appraisal.scores_outside",
+    "评委在外网评分",
+    group=GROUP,
+    kind=YES_NO,
+    first=[First(False, "由党建办决定何时对外")],
+    explanation="打开后，评委条用手机流量也能打开，只有评委本人这一轮的评分表。要先办好建档进度里的“手机在外面打开”。"
+    "以前打印的评委条仍指向内网，请换发。",
 )
 #: Minimum number of judges for showing a mean or spread. With fewer, single marks could be inferred.
 LEAST_JUDGES = 3

@@ -70,10 +70,12 @@ def with_new_token(response: Response, account: Account) -> Response:
 
 def sign_in_dialog(account: Account, status: int, error: str = "") -> Response:
     """Return the sign-in dialog. Its target #dialog is outside all parts that HTMX replaces."""
+    is_outward = current_app.config["OUTWARD"]
     html = render_template(
         "errors/_sign_in.html",
         account=account,
-        is_closed=not authentication.is_open_to(account, now()),
+        is_closed=not is_outward and not authentication.is_open_to(account, now()),
+        needs_slip=is_outward or account.is_guest,
         after_sign_in=after_sign_in_text(),
         error=error,
     )
@@ -121,9 +123,9 @@ def answer_anonymous(_error: Exception) -> Response:
     """Respond to a request that needs a sign-in and has none.
 
     The GET of a whole page is redirected, and a poll gets an empty 401. Another HTMX request gets the dialog, if its
-    page names the account. Everything else gets the error page.
+    page names the account. Everything else gets the error page. The public server has no sign-in to redirect to.
     """
-    if request.method in SAFE_METHODS and not wants_part():
+    if request.method in SAFE_METHODS and not wants_part() and not current_app.config["OUTWARD"]:
         return redirect_to("sign_in.sign_in", next=request.full_path.rstrip("?"))
     if request.headers.get("X-Polling"):  # a poll must not change the page
         return swap_into(make_response("", 401), "this", "none")

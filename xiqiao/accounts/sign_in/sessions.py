@@ -26,7 +26,7 @@ from xiqiao.accounts.settings import (
 from xiqiao.accounts.sign_in.devices import client_ip, device_label
 from xiqiao.audit.record import audit_log
 from xiqiao.core.app import write_afterwards
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import Person, is_outward_endpoint
 from xiqiao.core.clock import local, now, today
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
@@ -56,9 +56,10 @@ def init_sessions(app: Flask) -> None:
 def load_account(_request: object) -> Account | None:
     """Return the account of this request with its roles; None without a complete sign-in.
 
-    Nobody is ever signed in to the process that serves the internet (`OUTWARD`).
+    The process that serves the internet (`OUTWARD`) knows nobody on its pages for strangers.
     """
-    session = None if current_app.config["OUTWARD"] else current_session()
+    is_for_strangers = current_app.config["OUTWARD"] and is_outward_endpoint(current_app, request.endpoint)
+    session = None if is_for_strangers else current_session()
     return None if session is None or session.pending else session.account
 
 
@@ -70,13 +71,24 @@ def current_session() -> Session | None:
     if "account_session" not in g:
         secret = cookie.get(SECRET)
         session = session_of(secret, now()) if isinstance(secret, str) else None
-        if session and may_continue(session, with_grants(session.account, today()).roles, now()):
+        if session and current_app.config["OUTWARD"] and session.slip_round_id is None:
+            session = None  # on the open net only a judge's slip counts
+        if session and may_continue(session, _load_rights(session.account, session.slip_round_id), now()):
             _touch(session, now())
         else:
             session = None
         g.account_session = session
     current: Session | None = g.account_session
     return current
+
+
+def _load_rights(account: Account, slip_round_id: int | None) -> set[Role]:
+    """Give the account its rights for this request, and return its roles. With a judge's slip it has none."""
+    account.slip_round_id = slip_round_id  # type: ignore[misc]  # per instance, by design
+    if slip_round_id is None:
+        return with_grants(account, today()).roles
+    account.effective = ()  # type: ignore[misc]  # likewise
+    return set()
 
 
 def session_of(secret: str, at: datetime) -> Session | None:
@@ -116,12 +128,14 @@ def _touch(session: Session, at: datetime) -> None:
     write_afterwards(write, is_essential=False)
 
 
-def open_session(account: Account, *, remember: bool, pending: str | None, at: datetime) -> Session:
+def open_session(
+    account: Account, *, remember: bool, pending: str | None, at: datetime, slip_round_id: int | None = None
+) -> Session:
     """Open a session with a new secret, and replace this browser's cookie, so that a planted one is worthless.
 
     `remember` is honoured only if the account has no role but 党员. `pending` is the step of signing in that remains.
     """
-    roles = with_grants(account, today()).roles
+    roles = _load_rights(account, slip_round_id)
     is_remembered = remember and roles <= {Role.MEMBER}
     lifetime = timedelta(days=in_force(REMEMBER_DAYS)) if is_remembered else timedelta(hours=in_force(ABSOLUTE_HOURS))
     idle = lifetime if is_remembered else idle_time(roles)
@@ -138,6 +152,7 @@ def open_session(account: Account, *, remember: bool, pending: str | None, at: d
         pending=pending,
         device=device_label(),
         address=client_ip(),
+        slip_round_id=slip_round_id,
     )
     db.session.add(session)
     cookie.clear()  # also drops the CSRF token of the anonymous session
@@ -174,6 +189,13 @@ def end_sessions(account_id: int, at: datetime, *, except_session: Session | Non
             count += session.is_open(at)
             session.ended_at = at
     return count
+
+
+def end_slip_sessions(account_id: int, round_id: int, at: datetime) -> None:
+    """End the sessions that the account's slips of this round have opened."""
+    of_slip = sessions_of(account_id).where(Session.ended_at.is_(None), Session.slip_round_id == round_id)
+    for session in db.session.scalars(of_slip):
+        session.ended_at = at
 
 
 def sign_out_sessions(

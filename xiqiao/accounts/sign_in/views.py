@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any
 
 import pyotp
-from flask import Blueprint, Response, abort, request, url_for
+from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask import session as cookie
 from flask_login import current_user
 from wtforms import BooleanField, HiddenField, PasswordField
@@ -247,4 +247,4 @@ def sign_out() -> Response:
     require("keep_own_account")
     audit_log("account.signed_out", by=current_user, about=current_user.reference, device=device_label())
     end_current_session(now())
-    return redirect_to("sign_in.sign_in")
+    return redirect_to("day.show" if current_app.config["OUTWARD"] else "sign_in.sign_in")  # that asks for the slip

@@ -49,12 +49,13 @@ class DayLine:
     sheet_data: Mapping[str, Any]
 
 
-def day_lines(account_id: int) -> list[DayLine]:
-    """Return the stations on this person's page, from all rounds in which they judge.
+def day_lines(account_id: int, only_round_id: int | None = None) -> list[DayLine]:
+    """Return the stations on this person's page, from all rounds in which they judge, or from only one.
 
     Unsubmitted sheets come first; among them today's visits; and among those the sheets that have marks.
     """
-    judges = [judge for judge in db.session.scalars(own_judges(account_id)) if judge.is_active]
+    seats = db.session.scalars(own_judges(account_id))
+    judges = [judge for judge in seats if judge.is_active and only_round_id in (None, judge.round_id)]
     open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
     indicators = {round_: judged_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
     visits = own_visits(account_id).items()

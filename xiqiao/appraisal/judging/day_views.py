@@ -6,7 +6,7 @@ locally. It caches the page only if the request has the header `CACHE_HEADER`.
 
 from types import SimpleNamespace
 
-from flask import Blueprint, Response, jsonify, request, url_for
+from flask import Blueprint, Response, current_app, jsonify, request, url_for
 from flask_login import current_user
 
 from xiqiao.appraisal.judging.day_lines import day_lines, handed_in_text
@@ -23,6 +23,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.headers import cached_by_phones
 from xiqiao.core.http.ids import new_nonce
+from xiqiao.core.http.outward import outward_url
 from xiqiao.core.pages import render_page
 from xiqiao.rulebook.queries import in_force
 
@@ -38,7 +39,7 @@ bp = Blueprint("day", __name__, url_prefix="/sheets/day")
 @cached_by_phones(CACHE_HEADER, CACHE_SECONDS)
 def show() -> Response:
     require("list_rounds")
-    lines = day_lines(current_user.id)
+    lines = day_lines(current_user.id, only_round_id=current_user.slip_round_id)
     unfinished_rounds = {day_line.judge.round for day_line in lines if not day_line.sheet_line.is_submitted}
     # One set of blank cards for each rubric, which the scripts copy for each station.
     rubrics = {
@@ -53,6 +54,7 @@ def show() -> Response:
         deadlines=sorted(set(filter(None, map(planned_end, unfinished_rounds)))),
         phrases=in_force(REASON_PHRASES),
         stamp=new_nonce(),  # by which the scripts check that the cached copy is this very response
+        address=outward_url("day.show") if current_app.config["OUTWARD"] else url_for("day.show", _external=True),
         today=today(),
     )
 
@@ -71,6 +73,7 @@ def own_marks() -> Response:
             "reason": mark.reason,
         }
         for sheet, mark in marks_on_open_sheets(current_user.id)
+        if current_user.reaches_round(sheet.judge.round_id)
     ]
     return jsonify(account=current_user.public_id, marks=marks)
 

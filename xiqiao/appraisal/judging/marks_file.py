@@ -98,6 +98,8 @@ def _save_sheet(
 ) -> list[ImportedMark]:
     """Save the marks of one sheet. Return an outcome for each, or a single one if the whole sheet is refused."""
     sheet = own_effective_sheet(by.id, station_id)
+    if sheet and not by.reaches_round(sheet.judge.round_id):
+        return [ImportedMark("", refusal="评委条只能用来评这一轮。")]
     try:
         sheet = sheet or _begin_offline_sheet(station_id, token, by=by, at=at)
         refuse_other_sheet(sheet, token)
@@ -124,6 +126,10 @@ def _save_sheet(
 def _begin_offline_sheet(station_id: int, token: str, *, by: Account, at: datetime) -> ScoreSheet:
     """Begin a sheet that so far exists only on the judge's phone. Raises RuleBroken."""
     seat = own_seat(by.id, station_id)
-    if seat is None or token != token_for(judge_id=seat.Judge.id, station_id=station_id):
+    if (
+        seat is None
+        or not by.reaches_round(seat.Judge.round_id)
+        or token != token_for(judge_id=seat.Judge.id, station_id=station_id)
+    ):
         raise RuleBroken("这不是您的评分表，没有保存。")
     return begin_sheet(seat.Station, seat.Judge, at=at)

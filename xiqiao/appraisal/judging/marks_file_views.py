@@ -1,6 +1,6 @@
 """Import of a file with marks that a device could not send, and the address of the former service worker."""
 
-from flask import Blueprint, Response, current_app, make_response
+from flask import Blueprint, Response, current_app, make_response, request
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
@@ -34,5 +34,5 @@ def worker() -> Response:
     """Send a service worker that removes the one of earlier releases. Phones also ask here if the server answers."""
     response = make_response(current_app.extensions["assets"]["worker.js"])
     response.mimetype = "text/javascript"
-    response.headers["Service-Worker-Allowed"] = "/sheets"
+    response.headers["Service-Worker-Allowed"] = f"{request.script_root}/sheets"
     return response

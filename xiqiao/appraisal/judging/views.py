@@ -19,6 +19,7 @@ from xiqiao.appraisal.judging.own_sheets import (
     own_sheet,
     refusal_response,
 )
+from xiqiao.appraisal.panel.slips import is_scored_outside, why_expired
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.settings import REASON_PHRASES
 from xiqiao.appraisal.sheets.cards import cards_of, points_so_far, scaling_factor, tally
@@ -61,14 +62,18 @@ own_sheets = Blueprint("sheet", __name__, url_prefix="/sheets")
 def index() -> Response:
     """List the judge's sheets in open rounds, and the former rounds with sheets."""
     require("list_rounds")
-    judges = db.session.scalars(own_judges(current_user.id)).all()
+    seats = db.session.scalars(own_judges(current_user.id))
+    judges = [judge for judge in seats if current_user.reaches_round(judge.round_id)]
+    visits = own_visits(current_user.id).items()
     scoring_judges = [judge for judge in judges if may_have_open_sheets(judge)]
+    may_issue_slip = is_scored_outside() and not current_user.is_by_slip
     ids_with_sheet = ids_with_sheets(judges)
     return render_page(
         "appraisal/judging/sheets.html",
         open_rounds=[(judge, sheet_lines(judge)) for judge in scoring_judges],
         former_seats=[judge for judge in judges if judge.id in ids_with_sheet and judge not in scoring_judges],
-        visits=own_visits(current_user.id),
+        visits={day: stations for day, stations in visits if current_user.reaches_round(day.round_id)},
+        slip_rounds=[judge.round for judge in judges if may_issue_slip and not why_expired(judge)],
         practice_rounds=[judge.round for judge in judges if judge.is_active and judge.round.switches.practises],
     )
 

@@ -1,6 +1,6 @@
 """评委条: pages to appoint judges without an account; to issue, print and void their slips; and to use a slip."""
 
-from flask import Blueprint, Response, request, url_for
+from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
@@ -9,23 +9,26 @@ from xiqiao.accounts.sign_in.views import go_to_next_step
 from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.panel.slips import (
     appoint_guest,
-    code_of,
     issue_slip,
     slip_for_code,
+    slip_url,
     slips_of,
     use_slip,
+    valid_slip,
     void_slip,
     why_not_use,
 )
 from xiqiao.appraisal.panel.views import require_or_drop_reason
+from xiqiao.appraisal.panel.wrong_codes import count_wrong_code
 from xiqiao.appraisal.queries import round_for
-from xiqiao.core.authority import by_code
+from xiqiao.appraisal.sheets.seats import own_judges
+from xiqiao.core.authority import by_code, require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import redirect_to, render_page
+from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
 
@@ -71,21 +74,55 @@ def add(round_id: int) -> Response:
 def open_sheets(code: str) -> Response:
     """Sign the judge in with the code of a slip, and open the sheets. A GET only shows the button that does so."""
     slip = slip_for_code(code)
+    if slip is None and current_app.config["OUTWARD"] and count_wrong_code(now()):
+        abort(429)
     form = Form()
     why_not = why_not_use(slip)
     if slip is None or why_not:
         return render_page("appraisal/panel/open_slip.html", 404, form=form, judge=None, why_not=why_not)
     if form.validate_and_run(lambda: use_slip(slip, at=now())):
-        session = open_session(slip.judge.account, remember=True, pending=None, at=now())
+        session = open_session(
+            slip.judge.account, remember=True, pending=None, at=now(), slip_round_id=slip.judge.round_id
+        )
         return go_to_next_step(session, url_for("day.show"))
-    return render_page("appraisal/panel/open_slip.html", form.status, form=form, judge=slip.judge, why_not=None)
+    return render_page(
+        "appraisal/panel/open_slip.html",
+        form.status,
+        form=form,
+        judge=slip.judge,
+        why_not=None,
+        is_in_wechat="MicroMessenger" in request.headers.get("User-Agent", ""),
+    )
 
 
 @bp.get("/rounds/<int:round_id>/judge-slips")
 def show(round_id: int) -> Response:
-    """Show the slips for printing."""
+    """Show the slips of guests for printing. Those that judges issued themselves are only named."""
     round_ = round_for(round_id, "keep_slips")
-    return render_page("appraisal/panel/judge_slips.html", round_=round_, slips=slips_of(round_), code_of=code_of)
+    return render_page(
+        "appraisal/panel/judge_slips.html",
+        round_=round_,
+        slips=slips_of(round_),
+        slip_url=slip_url,
+        self_issuers=[judge for judge in round_.active_judges if not judge.account.is_guest and valid_slip(judge)],
+    )
+
+
+@bp.route("/rounds/<int:round_id>/judge-slips/own", methods=["GET", "POST"])
+def own(round_id: int) -> Response:
+    """Show a judge with an account their own slip, and let them issue or void it."""
+    judge = db.session.scalars(own_judges(require_user().id).where(Judge.round_id == round_id)).first() or abort(404)
+    require("score_as", judge)
+    if current_user.is_by_slip:  # a slip must not renew itself
+        abort(404)
+    if request.method != "POST":
+        return render_page("appraisal/panel/own_slip.html", judge=judge, slip=valid_slip(judge), slip_url=slip_url)
+    if request.form.get("act") == "void":
+        void_slip(judge, "本人作废", by=current_user, at=now())
+        flash_message("评委条已作废。已经评的分都保留。")
+    else:
+        issue_slip(judge, by=current_user, at=now())
+    return redirect_to("judge_slip.own", round_id=round_id)
 
 
 @bp.post("/rounds/<int:round_id>/judge-slips")
@@ -114,5 +151,5 @@ def void(round_id: int, judge_id: int) -> Response:
         heading="作废评委条",
         submit="作废",
         danger=True,
-        intro=f"作废以后，{judge.name}的手机马上打不开评分表。已经评的分都保留。",
+        intro="作废以后，用它的手机马上打不开评分表。已经评的分都保留。",
     )

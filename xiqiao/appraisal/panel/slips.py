@@ -1,31 +1,36 @@
-"""评委条: a code with which a judge without an account opens the sheets of one round.
+"""评委条: a code with which a judge opens the sheets of one round.
 
-The judge gets a guest account without role or password. The code works on one device, until the slip is voided, the
-judge leaves, or the round no longer accepts marks from the judge.
+A judge without an account gets a guest account without role or password, and a slip from the office. Other judges issue
+their own, for the public server. The code works on one device, until the slip is voided, the judge leaves, or the round
+no longer accepts marks from the judge.
 """
 
 import secrets
 from collections.abc import Sequence
 from datetime import datetime
 
+from flask import current_app, url_for
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.sign_in.devices import device_label, known_device
-from xiqiao.accounts.sign_in.sessions import end_sessions
+from xiqiao.accounts.sign_in.sessions import end_sessions, end_slip_sessions
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.panel.actions import appoint_judge
 from xiqiao.appraisal.panel.models import JudgeSlip
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
+from xiqiao.appraisal.settings import SCORES_OUTSIDE
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.http.ids import code_for, id_in, is_proved, new_nonce
+from xiqiao.core.http.outward import outward_url
 from xiqiao.organisation.models import Unit
+from xiqiao.rulebook.queries import in_force
 
 #: Part of what a code signs, so that a code made for something else opens no slip.
 PURPOSE = "judge-slip"
@@ -52,10 +57,33 @@ def code_of(slip: JudgeSlip) -> str:
     return code_for(PURPOSE, slip.id, slip.nonce)
 
 
+def is_scored_outside() -> bool:
+    """Return whether slips lead to the public server."""
+    return bool(current_app.config["PUBLIC_URL"] and in_force(SCORES_OUTSIDE))
+
+
+def slip_url(slip: JudgeSlip) -> str:
+    if is_scored_outside():
+        return outward_url("judge_slip.open", code=code_of(slip))
+    return url_for("judge_slip.open", code=code_of(slip), _external=True)
+
+
+def valid_slip(judge: Judge) -> JudgeSlip | None:
+    return next((slip for slip in _valid_slips(judge) if not _is_older_than_password(slip)), None)
+
+
+def _is_older_than_password(slip: JudgeSlip) -> bool:
+    """Return whether the password was changed since. Whoever knew the old one may have issued the slip."""
+    changed_at = slip.judge.account.password_changed_at
+    return changed_at is not None and slip.issued_at < changed_at
+
+
 def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
-    """Issue a slip. A former one is voided, and the judge is signed out."""
-    if not judge.account.is_guest:
-        raise RuleBroken(f"{judge.name}用自己的账号登录，不用评委条。")
+    """Issue a slip. A former one is voided. Judges with an account get one only from themselves."""
+    if not judge.account.is_guest and by.id != judge.account_id:
+        raise RuleBroken(f"{judge.name}用自己的账号登录，不用评委条；在外网评分的，由本人制发。")
+    if not judge.account.is_guest and not is_scored_outside():
+        raise RuleBroken("党建办还没有打开“评委在外网评分”。请在单位的网络里登录评分。")
     refuse(why_expired(judge))
     _void_slips(judge, "换发新的", at=at)
     db.session.add(JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name))
@@ -64,7 +92,7 @@ def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
 
 
 def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
-    """Void the judge's slip and sign the judge out. Marks are kept."""
+    """Void the judge's slip and end its session. Marks are kept."""
     if not _valid_slips(judge):
         raise RuleBroken(f"{judge.name}现在没有有效的评委条。")
     _void_slips(judge, reason, at=at)
@@ -80,7 +108,10 @@ def _void_slips(judge: Judge, reason: str, *, at: datetime) -> None:
     for slip in _valid_slips(judge):
         slip.void_at = at
         slip.void_reason = reason
-    end_sessions(judge.account_id, at)
+    if judge.account.is_guest:  # sessions from earlier releases do not name their round
+        end_sessions(judge.account_id, at)
+    else:
+        end_slip_sessions(judge.account_id, judge.round_id, at)
 
 
 def why_expired(judge: Judge) -> str | None:
@@ -114,10 +145,14 @@ def slip_for_code(code: str) -> JudgeSlip | None:
 
 def why_not_use(slip: JudgeSlip | None) -> str | None:
     """Return a refusal if the slip cannot open the sheets on this device."""
-    if slip is None or slip.void_at:
+    if slip is None or slip.void_at or _is_older_than_password(slip):
         return "这张评委条已经作废，请用新的一张，或者问党建办。"
     if slip.used_at and known_device(slip.judge.account) is None:
-        return "这张评委条在别的手机上用过了。换手机的，请党建办换一张新的。"
+        issuer = "请党建办" if slip.judge.account.is_guest else "请在单位登录，自己"
+        return (
+            "这张评委条在别的手机上用过了，或者已经在微信里打开过。先用微信扫的，请再用微信扫一次，接着评。"
+            f"要换手机或浏览器的，{issuer}换一张新的；已经传上去的分都在。"
+        )
     return why_expired(slip.judge)
 
 

@@ -67,6 +67,13 @@ OUTWARD_404 = ErrorText(
     ["用个人卡打开的，请联系支部换发新卡。", "扫码传照片的，请记录人重新生成二维码。"],
 )
 
+#: Text for a judge's pages on the open net, where only a slip signs in.
+OUTWARD_401 = ErrorText(
+    "请扫评委条",
+    "这里凭评委条打开评分表。评过的分都还在。",
+    ["没有评委条的，请问党建办；有账号的评委，在单位登录，到“我的评分表”里自己制发。"],
+)
+
 #: Text after a button of an old page whose record somebody else has deleted meanwhile.
 GONE = ErrorText(
     "已经没有了", "这一项可能刚刚删除或停用了，或者您不能查看。没有改动任何内容。", ["请返回上一页，刷新后再看。"]
@@ -80,6 +87,8 @@ def text_for(status: int) -> ErrorText:
     """Return the text for a status. That for 404 depends on the kind of request."""
     if status == 404 and (current_app.config["OUTWARD"] or serves_anonymous(current_app, request.endpoint)):
         return OUTWARD_404
+    if status == 401 and current_app.config["OUTWARD"]:
+        return OUTWARD_401
     if status == 404 and request.method == "POST":
         return GONE
     return ERROR_TEXTS.get(status, ERROR_TEXTS[400 if status < 500 else 500])
@@ -158,9 +167,10 @@ def error_response(
     """
     db.session.rollback()
     text = text or text_for(status)
+    can_sign_in = status == 401 and not current_app.config["OUTWARD"]
     links = {
         "打开已保存的内容": saved_url,
-        "重新登录": url_for("sign_in.sign_in", next=form_page()) if status == 401 else "",
+        "重新登录": url_for("sign_in.sign_in", next=form_page()) if can_sign_in else "",
     }
     context: dict[str, Any] = {
         "status": status,
