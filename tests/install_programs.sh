@@ -34,6 +34,7 @@ find_missing() {
   has soffice libreoffice ||
     lacks "libreoffice-calc libreoffice-writer" "documents opened in LibreOffice" "用 LibreOffice 打开文件的测试"
   has pdftotext || lacks poppler-utils "the text of printed pages" "核对打印内容的测试"
+  { has nginx /usr/sbin/nginx && has openssl; } || lacks "nginx openssl" "journeys through a gateway" "经过网关的测试"
   has calcurse || lacks calcurse "calendar feeds read by calcurse" "用 calcurse 读取订阅日历的测试"
   [[ "$(fc-list 2>/dev/null)" =~ Noto.*CJK|WenQuanYi ]] ||
     lacks "fontconfig fonts-noto-cjk" "layout with a Chinese font" "使用中文字体的排版检查"

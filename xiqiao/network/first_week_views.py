@@ -1,15 +1,19 @@
 """Pages of the initial setup (建档)."""
 
-from flask import Response, abort, request, url_for
+from urllib.parse import urlsplit
+
+from flask import Response, abort, current_app, request, url_for
 from flask_login import current_user
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
+from xiqiao.core.display.qr_codes import is_bare_ip, is_loopback
 from xiqiao.core.fields import DayField, label_of, not_blank, text_field
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
+from xiqiao.core.http.outward import outward_url
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.batches.queries import visible_batches
 from xiqiao.imports.batches.rereading import read_again
@@ -37,6 +41,19 @@ def first_week() -> Response:
         jobs=main_jobs(),
         steps=setup_steps(today()),
         waiting_accounts_by_unit=waiting_accounts_by_unit(),
+    )
+
+
+@bp.get("/first-week/phones")
+def phones() -> Response:
+    """Show the request for a public address and, once there is one, a code to try it with."""
+    require("read_first_week")
+    is_own_address = is_bare_ip(request.host_url) and not is_loopback(request.host_url)
+    return render_page(
+        "network/phones.html",
+        server_address=urlsplit(request.host_url).hostname if is_own_address else "",
+        trial_url=outward_url("privacy.notice") if current_app.config["PUBLIC_URL"] else "",
+        today=today(),
     )
 
 

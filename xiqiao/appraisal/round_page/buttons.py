@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from flask import url_for
 
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.panel.slips import is_scored_outside
 from xiqiao.appraisal.queries import own_judge
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
@@ -59,7 +60,7 @@ def _panel_acts(round_: Round) -> Iterator[RoundAct]:
         yield act_on(round_, "申报本人回避", endpoint="recusal.own")
     if can_change_panel and may("keep_rounds"):
         yield act_on(round_, "评委分组", endpoint="team.show")
-    if may("keep_slips") and any(judge.account.is_guest for judge in round_.active_judges):
+    if may("keep_slips") and (is_scored_outside() or any(judge.account.is_guest for judge in round_.active_judges)):
         yield act_on(round_, "评委条", endpoint="judge_slip.show")
     if may("read_panel", round_) and not round_.switches.shows_results:
         yield act_on(round_, "实地评分日程", endpoint="site_visit.index")

@@ -1,0 +1,24 @@
+"""The step 手机在外面打开: a request for the district, and then a code to try."""
+
+from xiqiao.core.display.qr_codes import qr
+
+PHONES = "/first-week/phones"
+
+
+def test_without_an_address_the_step_prints_the_request_and_says_what_works_anyway(visitor):
+    office = visitor("zhou")
+    setup = office.open("/first-week")
+    assert PHONES in setup
+    assert setup.words.index("手机在外面打开") < setup.words.index("打印个人卡")
+    page = office.open(PHONES)
+    assert page.document.all("img") == []
+    for words in ("（服务器的 IP 地址）:5001", "接龙", "纸质评分表", "单位的无线网"):
+        assert words in page
+    office.client.set_cookie("xiqiao", office.client.get_cookie("xiqiao").value, domain="192.168.1.20")
+    assert "http://192.168.1.20:5001" in office.client.get(PHONES, base_url="http://192.168.1.20:5000").text
+
+
+def test_with_an_address_the_step_shows_a_code_of_the_public_server(app, visitor, monkeypatch):
+    monkeypatch.setitem(app.config, "PUBLIC_URL", "https://www.district.example/xqdj/")
+    (code,) = visitor("zhou").open(PHONES).document.all("img")
+    assert code["src"] == qr("https://www.district.example/xqdj/privacy")
