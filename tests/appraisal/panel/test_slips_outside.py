@@ -133,8 +133,8 @@ def test_the_pages_of_a_judge_lead_only_to_pages_that_open(outside, own_slip):
     for path in paths:
         links = dict.fromkeys(link.partition("#")[0] for link in links_on(phone.open(path), "/"))
         paths += [link for link in links if link not in paths and not link.startswith("/sheets/0/")]
-    assert {"/sheets", "/sheets/2", "/sign-out"} <= set(paths)
-    assert phone.fill_in("/sign-out").location == DAY
+    assert {"/sheets", "/sheets/2", "/leave"} <= set(paths)
+    assert phone.fill_in("/leave", "/sign-out").location == DAY
     assert links_on(phone.open(DAY, status=401), "/") == []
 
 
