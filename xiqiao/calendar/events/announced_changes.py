@@ -12,6 +12,7 @@ from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.storage.statements import built_once
+from xiqiao.core.storage.subqueries import is_among
 
 #: Limit of the query for changes, since ending a series makes many at once.
 MOST_CHANGES = 300
@@ -35,9 +36,8 @@ def changes_for(viewer: Viewer, since: datetime, until: datetime) -> Sequence[Ev
 @built_once
 def _changes(viewer: Viewer) -> Select[EventChange]:
     in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
-    is_relevant = and_(
-        viewer.participant_condition, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed())
-    )
+    is_own = is_among(EventChange.event_id, select(Event.id).where(viewer.participant_condition))
+    is_relevant = and_(is_own, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed()))
     changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant)
     event = contains_eager(EventChange.event)
     loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))

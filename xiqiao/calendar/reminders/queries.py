@@ -33,6 +33,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.http.features import is_on
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
 
 #: Headings that differ from the label of the change.
@@ -185,9 +186,9 @@ def _coming_events(viewer: Viewer) -> Rows:
     promoted = select(SignUp.event_id).where(
         SignUp.member_id == member, SignUp.state == SignUpState.CONFIRMED, SignUp.promoted_at > bindparam("lately")
     )
-    asked_to_speak = select(Event.id).where(viewer.is_asked())
+    is_asked = is_among(Event.id, select(Event.id).where(viewer.is_asked()))
     is_soon = and_(or_(Event.day == bindparam("tomorrow"), is_reply_due), viewer.is_own())
-    is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
+    is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(is_among(Event.id, promoted), is_soon))
     return (
         select(Event, Reply, current_sign_up, and_(viewer.is_audience(), is_reply_due), has_signed_up)
         .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_still_valid()))
@@ -199,7 +200,7 @@ def _coming_events(viewer: Viewer) -> Rows:
                 current_sign_up.is_still_valid(),
             ),
         )
-        .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_relevant, Event.id.in_(asked_to_speak)))
+        .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_relevant, is_asked))
         .options(joinedload(Event.place), joinedload(Event.unit))
         .order_by(Event.starts_at, Event.id)
     )
