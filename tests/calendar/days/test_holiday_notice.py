@@ -154,3 +154,8 @@ def test_any_text_is_read_or_refused_with_a_sentence(text):
         said, found = str(error), {}
     assert said == "" or said.endswith("。")
     assert all(0 < len(name) <= 20 for _, name in found.values())
+
+
+def test_a_sentence_with_more_days_than_any_holiday_is_refused():
+    with pytest.raises(ValueError, match="日子太多了"):
+        read_notice("元旦：1月" + "1日、" * 2000 + "2日放假。", 2026)

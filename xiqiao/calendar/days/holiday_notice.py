@@ -20,6 +20,8 @@ WORK = "work"
 KINDS_BY_WORD = {"休": OFF, "班": WORK, OFF: OFF, WORK: WORK}
 #: A longer range of days is taken for a typing mistake.
 MOST_DAYS_IN_RANGE = 20
+#: More days between two commas are no holiday. Each day is compared with all others.
+MOST_DAYS_IN_PART = 62
 #: A line with more characters is read as prose, not as an entry of a list.
 LONGEST_LINE = 80
 #: Most characters in the name of a day.
@@ -169,6 +171,8 @@ class NoticeReading:
             if length < 0 or length > MOST_DAYS_IN_RANGE:
                 raise ValueError(f"“{span}”从后往前，或者太长了，请核对。")
             days += days_between(ends[0], ends[-1])
+            if len(days) > MOST_DAYS_IN_PART:
+                raise ValueError(f"“{shortened(spans, 20)}”里的日子太多了，请核对。")
         return days
 
     def _read_day(self, match: re.Match[str], previous_day: date | None) -> date:
