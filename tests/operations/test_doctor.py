@@ -29,7 +29,7 @@ from xiqiao.operations.nightly import ensure_nightly
 
 @pytest.fixture
 def well(app, settings, attachment, monkeypatch):
-    """An installation without any finding but the missing TLS."""
+    """An installation without any finding but the missing TLS and backup disk."""
     monkeypatch.setattr(channels, "find_spec", lambda _: None)  # apprise is optional; tests have it
     settings.instance.chmod(0o700)
     key = settings.instance / "secret_key"
@@ -58,7 +58,7 @@ def test_a_well_kept_installation_has_no_problem(run, well, in_db):
     assert code == 0, output
     assert "[问题]" not in output
     findings = in_db(lambda: [*examine()])
-    assert {finding.subject for finding in findings if finding.level != "good"} <= {"加密传输", "SQLite"}
+    assert {finding.subject for finding in findings if finding.level != "good"} <= {"加密传输", "SQLite", "备份磁盘"}
     assert {"数据库结构", "磁盘", "时钟", "备份", "审计链", "日志保护", "附件", "检索"} <= {
         finding.subject for finding in findings
     }
@@ -210,7 +210,14 @@ def test_backups_that_another_user_locked_away_are_not_missing(run, well, settin
     assert "还没有备份" not in output
 
 
+def test_backups_on_the_disk_of_the_data_are_warned_of(well, context, settings):
+    assert levels("备份磁盘") == ["warn"]
+    shutil.rmtree(settings.backups)  # as before the first night
+    assert levels("备份磁盘") == ["warn"]
+
+
 def test_a_full_disk_is_a_problem(well, context, monkeypatch):
+    monkeypatch.setattr(doctor, "is_on_our_disk", lambda _: False)
     for free, level in (((1 << 30) - 1, "bad"), (1 << 30, "good")):
         monkeypatch.setattr(doctor.shutil, "disk_usage", lambda _, free=free: Disk(1 << 40, 0, free))
         assert levels("磁盘") == levels("备份磁盘") == [level]

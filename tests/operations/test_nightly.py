@@ -10,19 +10,23 @@ from flask import current_app
 from sqlalchemy import select, update
 
 from tests.database import count_of
+from tests.jobs.conftest import killed_while, never_ends
 from xiqiao.accounts.models import ActivationSlip, FailedAttempt, Session
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.days.holidays import KEEP_UP
 from xiqiao.calendar.events import digest
 from xiqiao.core.clock import SHANGHAI, now
 from xiqiao.core.db import db
+from xiqiao.files.disk import path_of
 from xiqiao.jobs.models import Job, JobState, MessageState, Outbox
 from xiqiao.jobs.queue import queue_job
+from xiqiao.jobs.settings import MOST_ATTEMPTS
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.operations import nightly as night
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.doctor import DoctorFinding
 from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.night_faults import night_faults
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
 
 NIGHTS = {
@@ -46,6 +50,10 @@ def waiting() -> list[Job]:
     jobs = list(db.session.scalars(rounds.order_by(Job.due_at)))
     db.session.rollback()
     return jobs
+
+
+def stored_faults() -> list[tuple[str, str]]:
+    return [(fault.subject, fault.sentence) for fault in night_faults()]
 
 
 def due_now() -> None:
@@ -77,7 +85,7 @@ def test_a_round_that_fails_is_tried_again_and_asks_for_one_next_night_only(cont
     states = list(db.session.scalars(select(Job.state).where(Job.kind == night.NIGHTLY).order_by(Job.id)))
     assert states == [JobState.FAILED, JobState.WAITING]
     assert "磁盘满了" in db.session.scalars(select(Job.fault).where(Job.state == JobState.FAILED)).one()
-    assert db.session.scalars(select(Outbox.body)).one().startswith("夜间备份：磁盘满了。程序会再试")
+    assert stored_faults()[0] == ("夜间备份", "磁盘满了。")
 
 
 def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
@@ -86,7 +94,28 @@ def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(cont
         with pytest.raises(ZeroDivisionError):
             night.nightly()
     assert len(list_backups()) == 1
-    assert db.session.scalars(select(Outbox.body)).one().startswith("每日工作：没有完成。")
+    assert stored_faults() == [("每日工作", "没有完成。")]
+
+
+def test_the_next_night_backs_up_after_one_whose_job_was_given_up(context, monkeypatch, tmp_path):
+    ensure_nightly()
+    due_now()
+    with monkeypatch.context() as patch:
+        patch.setattr(night, "create_backup", lambda: never_ends(tmp_path / "began"))
+        killed_while(run_next_job, tmp_path / "began")
+    db.session.execute(update(Job).where(Job.attempts == 1).values(attempts=MOST_ATTEMPTS))
+    db.session.commit()
+    assert run_next_job()
+    assert [job.due_at for job in waiting()] == [next_night(now())]
+    due_now()
+    assert run_next_job()
+    assert len(list_backups()) == 1
+
+
+def test_a_lost_attachment_is_reported_without_a_retry(context, attachment):
+    path_of(attachment).unlink()
+    night.nightly()
+    assert [subject for subject, _ in stored_faults()] == ["恢复演练", "附件"]
 
 
 def test_a_start_after_a_standstill_asks_once(context):
@@ -156,13 +185,20 @@ def test_sweeping_keeps_what_is_young_and_what_waits_for_a_person(context):
     assert count_of(Entry) == entries
 
 
-def test_a_round_that_runs_again_tells_what_it_found_once(context, monkeypatch):
-    monkeypatch.setattr(
-        night, "examine", lambda: [DoctorFinding(level, "磁盘", "快满了。") for level in ("bad", "warn")]
-    )
+def test_faults_go_to_the_administrator_until_a_good_night_and_chats_get_one_plain_sentence(
+    in_db, visitor, monkeypatch
+):
+    findings = [DoctorFinding(level, "磁盘", "/var/lib/xiqiao 快满了。") for level in ("bad", "warn")]
+    monkeypatch.setattr(night, "examine", lambda: findings)
     for _ in range(2):
-        night.nightly()
-    assert db.session.scalars(select(Outbox.body)).all() == ["磁盘：快满了。"]
+        in_db(night.nightly)
+    assert in_db(lambda: db.session.scalars(select(Outbox.body)).all()) == ["请系统管理员登录，在工作台查看。"]
+    assert "夜间检查发现问题" in visitor("axi").open("/")
+    assert "夜间检查发现问题" not in visitor("zhou").open("/")
+    assert visitor("axi").open("/system").words.count("/var/lib/xiqiao 快满了。") == 1
+    findings.clear()
+    in_db(night.nightly)
+    assert "夜间检查发现问题" not in visitor("axi").open("/")
 
 
 def test_a_start_with_a_wrong_clock_does_not_end_the_series(context, monkeypatch):

@@ -1,13 +1,45 @@
-"""File operations that leave no half-written file under a final name, even after a crash or a power cut."""
+"""Stored contents on the disk, and file operations that leave no half-written file under a final name."""
 
+import hashlib
 import os
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 from pathlib import Path
+
+from flask import current_app
 
 #: Prefix of unfinished files and folders. The next backup deletes any that a crash left behind.
 PART = ".part-"
+
+
+def path_of(digest: str) -> Path:
+    return Path(current_app.config["FILES_FOLDER"]) / digest[:2] / digest
+
+
+def is_intact(path: Path) -> bool:
+    """Return whether stored content can be read, and still has the digest that is its name."""
+    try:
+        with path.open("rb") as file:
+            return hashlib.file_digest(file, "sha256").hexdigest() == path.name
+    except OSError:
+        return False
+
+
+def is_content_lost(digest: str) -> bool:
+    """Return whether stored content is missing or damaged. For pages: it is read again only after a change."""
+    path = path_of(digest)
+    try:
+        status = path.stat()
+    except OSError:
+        return True
+    return not _was_intact(path, (status.st_ino, status.st_size, status.st_mtime_ns))
+
+
+@lru_cache(maxsize=1024)
+def _was_intact(path: Path, _version: tuple[int, int, int]) -> bool:
+    return is_intact(path)
 
 
 @contextmanager

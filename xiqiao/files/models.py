@@ -6,6 +6,7 @@ from sqlalchemy import CheckConstraint, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.core.db import Model, Reference
+from xiqiao.files.disk import is_content_lost
 
 MADE_BY_PROGRAM = 0
 
@@ -37,6 +38,10 @@ class File(Model):
     @property
     def is_image(self) -> bool:
         return self.mime.startswith("image/")
+
+    @property
+    def is_lost(self) -> bool:
+        return is_content_lost(self.digest)
 
     @property
     def reference(self) -> Reference:

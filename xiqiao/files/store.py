@@ -8,16 +8,25 @@ from datetime import datetime
 from pathlib import Path
 from urllib.parse import quote
 
-from flask import Response, abort, current_app, make_response
+from flask import Response, abort, make_response
 
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.headers import FILE_POLICY
-from xiqiao.files.disk import PART, gone_afterwards, sync_folder
+from xiqiao.files.disk import PART, gone_afterwards, is_intact, path_of, sync_folder
 from xiqiao.files.models import MADE_BY_PROGRAM, File
 from xiqiao.files.settings import SUFFIXES
 from xiqiao.files.uploads import Inspected
+
+LOST = "这个文件已丢失或损坏，打不开。请告诉系统管理员；手里还有原件的，可以重新上传。"
+#: Shown in place of a lost picture. Small pictures are cropped, so the words stand in the middle.
+LOST_PICTURE = (
+    '<svg xmlns="http://www.w3.org/2000/svg" width="320" height="240" viewBox="0 0 320 240">'
+    '<rect width="320" height="240" fill="#eee"/><g font-size="56" text-anchor="middle" fill="#333">'
+    '<text x="160" y="108">图片</text><text x="160" y="172">已丢失</text></g></svg>'
+)
 
 
 def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> File:
@@ -46,10 +55,6 @@ def store_unlogged(inspected: Inspected, name: str, *, by: Person | None, at: da
     return file
 
 
-def path_of(digest: str) -> Path:
-    return Path(current_app.config["FILES_FOLDER"]) / digest[:2] / digest
-
-
 def digest_of(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()
 
@@ -57,11 +62,11 @@ def digest_of(content: bytes) -> str:
 def store_content(content: bytes) -> str:
     """Write content to the disk under its digest, and return the digest.
 
-    A file that has this name already is kept unread. The doctor finds damaged ones, and a restore replaces them.
+    A damaged file of this name is replaced, so that uploading the original again mends it.
     """
     digest = digest_of(content)
     target = path_of(digest)
-    if target.exists():
+    if is_intact(target):
         return digest
     target.parent.mkdir(parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=target.parent, prefix=PART)
@@ -75,12 +80,21 @@ def store_content(content: bytes) -> str:
     return digest
 
 
-def is_intact(path: Path) -> bool:
-    """Return whether stored content can be read, and still has the digest that is its name."""
+def whole_content(digest: str) -> bytes | None:
+    """Return stored content; None if it is missing or damaged."""
     try:
-        return digest_of(path.read_bytes()) == path.name
+        content = path_of(digest).read_bytes()
     except OSError:
-        return False
+        return None
+    return content if digest_of(content) == digest else None
+
+
+def read_content(digest: str) -> bytes:
+    """Return stored content. Raises RuleBroken if it is lost."""
+    content = whole_content(digest)
+    if content is None:
+        raise RuleBroken(LOST)
+    return content
 
 
 def file_or_404(files: Iterable[File], code: str) -> File:
@@ -91,10 +105,12 @@ def file_or_404(files: Iterable[File], code: str) -> File:
 def send(file: File, *, thumbnail: bool = False) -> Response:
     """Send a file: an image inline, any other as a download. The caller checks authority.
 
-    Content that is missing on the disk ends in a server error; the doctor lists such files.
+    A lost image is answered by a picture that says so, and any other lost file raises RuleBroken.
     """
-    digest = file.thumbnail_digest if thumbnail and file.thumbnail_digest else file.digest
-    response = make_response(path_of(digest).read_bytes())
+    if file.is_image and file.is_lost:  # a whole thumbnail would hide the loss
+        abort(Response(LOST_PICTURE, 410, mimetype="image/svg+xml"))
+    small_content = whole_content(file.thumbnail_digest) if thumbnail and file.thumbnail_digest else None
+    response = make_response(small_content or read_content(file.digest))
     response.mimetype = file.mime
     disposition = "inline" if file.is_image else "attachment"
     suffix = f".{SUFFIXES[file.mime]}"

@@ -24,8 +24,8 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import ADMINISTRATORS
 from xiqiao.core.times.clock_errors import is_ahead
 from xiqiao.file_owners import owner_fault
+from xiqiao.files.disk import is_intact
 from xiqiao.files.models import File
-from xiqiao.files.store import is_intact
 from xiqiao.jobs.channels import is_apprise_missing
 from xiqiao.jobs.lock import is_working
 from xiqiao.jobs.queue import count_overdue_jobs
@@ -36,12 +36,15 @@ from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.meetings.search.repair import meeting_differences
 from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backups.actions import backups_fault, damaged_backups, list_backups
+from xiqiao.operations.backups.attachments import records_text, registered_digests
 from xiqiao.operations.backups.folder import folder_fault, is_on_our_disk
+from xiqiao.operations.backups.room import shortage_text
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.installation import Installation, is_other_key, key_changed_at
 from xiqiao.operations.job_status import dead_letters, open_failures
 from xiqiao.operations.schema import why_not_started
 from xiqiao.operations.settings import (
+    BACKUPS_KEPT,
     CERTIFICATE_FAULT_WITHIN,
     CERTIFICATE_WARNING_WITHIN,
     LEAST_FREE_BYTES,
@@ -159,19 +162,22 @@ def sqlite_finding(version: str) -> DoctorFinding:
 
 def _check_disk() -> Iterator[DoctorFinding]:
     """Check that the backup folder is usable and on another disk, and that both disks have room."""
+    disks = {"磁盘": settings().instance}
     if why_not := folder_fault():
         yield DoctorFinding("bad", "备份磁盘", why_not)
-    elif settings().backup_folder and is_on_our_disk(settings().backups):
-        yield DoctorFinding("warn", "备份磁盘", f"{settings().backups} 和数据在同一块磁盘上。备份盘接好了吗？")
-    for subject, folder in (("磁盘", settings().instance), ("备份磁盘", settings().backups)):
-        if folder.exists():
-            free = shutil.disk_usage(folder).free
-            free_text = f"剩余 {free / GIGABYTE:.1f} GB。"
-            advice = (
-                f"不足 {LEAST_FREE_BYTES // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
-                f" {settings().sqlite_path}.before-restore-* 这样的旧数据库；不要动 {settings().files_folder}。"
-            )
-            yield _finding(subject, fault=free_text + advice if free < LEAST_FREE_BYTES else "", success=free_text)
+    elif not settings().backups.exists() or is_on_our_disk(settings().backups):
+        remedy = "备份盘接好了吗？" if settings().backup_folder else "请按 docs/operations.zh-CN.md 接一块备份盘。"
+        yield DoctorFinding("warn", "备份磁盘", f"{settings().backups} 和数据在同一块磁盘上，盘坏了会一起丢。{remedy}")
+    else:
+        disks["备份磁盘"] = settings().backups
+    for subject, folder in disks.items():
+        free = shutil.disk_usage(folder).free
+        free_text = f"剩余 {free / GIGABYTE:.1f} GB。"
+        advice = (
+            f"不足 {LEAST_FREE_BYTES // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
+            f" {settings().sqlite_path}.before-restore-* 这样的旧数据库；不要动 {settings().files_folder}。"
+        )
+        yield _finding(subject, fault=free_text + advice if free < LEAST_FREE_BYTES else "", success=free_text)
 
 
 def _check_key() -> Iterator[DoctorFinding]:
@@ -286,6 +292,16 @@ def _check_backups() -> Iterator[DoctorFinding]:
             f"有 {len(future_names)} 份的时间还没有到，例如 {future_names[0]}：当时服务器时钟不准，不能算最近的备份。"
             "请核对时钟；不再需要的，可以删除整个文件夹。",
         )
+    if shortage := shortage_text(backups):
+        yield DoctorFinding("warn", "备份", f"{shortage}请换一块大一些的备份盘。")
+    if backups and backups[0].lacks_links:
+        yield DoctorFinding(
+            "warn",
+            "备份磁盘",
+            "这块盘不支持硬链接（例如 exFAT 格式的），每份备份都要把附件再存一遍："
+            f"{BACKUPS_KEPT} 份共要 {BACKUPS_KEPT * backups[0].octets / GIGABYTE:.1f} GB。"
+            "ext4 格式的盘（Windows 上是 NTFS）只存一遍。",
+        )
     if len(backups) > len(future_names):  # otherwise `_check_first_backup` reports
         age = now() - backups[0].made_at
         fault = (
@@ -390,16 +406,15 @@ def _check_integrity() -> Iterator[DoctorFinding]:
 
 def _check_files() -> Iterator[DoctorFinding]:
     """Compare attachments with their rows. A file without a row is harmless: a crash left it."""
-    rows = db.session.execute(select(File.digest, File.thumbnail_digest))
-    expected = {digest for row in rows for digest in row if digest}
+    expected = registered_digests(db.session.connection())
     stored_files = {path.name: path for path in settings().files_folder.glob("??/*")}
-    missing_digests = sorted(expected - stored_files.keys())
-    changed_digests = sorted(digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest]))
+    missing_digests = expected - stored_files.keys()
+    changed_digests = {digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest])}
     for digests, verb in ((missing_digests, "丢失"), (changed_digests, "变了或读不出")):
         if digests:
-            yield DoctorFinding(
-                "bad", "附件", f"有 {len(digests)} 个附件的内容{verb}，例如 {digests[0][:12]}。请从备份恢复。"
-            )
+            records = records_text(db.session.connection(), digests)
+            remedy = "请停止服务，备份一次，再恢复刚做的这一份：以前的备份里完好的会取回来。"
+            yield DoctorFinding("bad", "附件", f"有 {len(digests)} 个附件的内容{verb}：{records}。{remedy}")
     if not missing_digests and not changed_digests:
         yield DoctorFinding("good", "附件", f"共 {len(expected)} 个，都在，内容没有变。")
     if unregistered := stored_files.keys() - expected:

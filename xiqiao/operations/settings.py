@@ -8,6 +8,8 @@ from xiqiao.config import Settings
 
 #: Number of backups that are kept, including those made by hand.
 BACKUPS_KEPT = 30
+#: Number of restorable backups that a full disk never pushes out.
+FEWEST_BACKUPS = 3
 #: Time after which the nightly job is given up. The first backup on a slow disk may take hours.
 LONGEST_NIGHT = timedelta(hours=12)
 #: Time for which failed sign-ins are kept.

@@ -21,6 +21,7 @@ from xiqiao.operations.job_status import (
     latest_messages,
     open_failures,
 )
+from xiqiao.operations.night_faults import night_faults
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_LISTED
 from xiqiao.organisation.town_names import town_names
@@ -34,6 +35,7 @@ def show() -> Response:
     return render_page(
         "home/system.html",
         findings=examine(quick=True),
+        night_faults=night_faults(),
         backups=list_backups()[:BACKUPS_LISTED],
         # While judges score, growing counts would reveal their progress.
         shows_growth=not is_any_round_scoring(),

@@ -84,23 +84,38 @@ CHANGES = {
     "changed": (change, "改动"),
     "missing": (lambda path: path.unlink(), "缺少"),
     "cut": (lambda path: path.unlink() or path.write_bytes(b""), "改动"),
-    "extra": (lambda path: (path.parent / "intruder").write_bytes(b"x"), "多出了"),
     "link": (link_elsewhere, "改动"),
 }
 
 
-@pytest.mark.parametrize("file_name", ["database", "file"])
 @pytest.mark.parametrize("change", CHANGES)
-def test_a_backup_that_was_touched_is_refused_with_the_name(run, backup, attachment, change, file_name):
-    names = {"file": f"files/{attachment[:2]}/{attachment}"}
-    name = names.get(file_name) or next(name for name in backup.manifest["contents"] if name.startswith("database"))
+def test_a_backup_whose_database_was_touched_is_refused(run, backup, change):
     tamper, word = CHANGES[change]
-    tamper(backup.folder / name)
+    tamper(backup.folder / "database.sqlite3")
     for command in (("drill",), ("restore", backup.name, "--yes")):
         code, output = run("backup", *command)
-        assert code == 1
-        assert word in output
-        assert ("intruder" if change == "extra" else name) in output
+        assert (code, word in output, "database.sqlite3" in output) == (1, True, True)
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_an_attachment_that_was_touched_fails_the_drill_but_not_the_restore(run, backup, attachment, change):
+    tamper, _ = CHANGES[change]
+    tamper(backup.files / attachment[:2] / attachment)
+    code, output = run("backup", "drill")
+    assert (code, "有 1 个附件缺少或被改动过" in output) == (1, True)
+    code, output = run("backup", "restore", backup.name, "--yes")
+    assert (code, "有 1 个附件坏了，已改用别处完好的" in output) == (0, True)
+
+
+def test_stray_files_and_names_are_ignored(run, backup, attachment, settings):
+    for folder in (backup.folder, backup.files, backup.files / attachment[:2]):
+        (folder / "desktop.ini").write_bytes(b"x")
+    backup.manifest["contents"]["../../secret_key"] = {"sha256": "x", "octets": 1}
+    reseal(backup)
+    assert run("backup", "drill")[0] == 0
+    code, output = run("backup", "restore", backup.name, "--yes")
+    assert (code, "附件" in output) == (0, False)
+    assert [path.name for path in settings.files_folder.glob("*/*")] == [attachment]
 
 
 MANIFESTS = {
@@ -109,10 +124,7 @@ MANIFESTS = {
     "head": (lambda manifest: manifest["head"].update(hash="0" * 64), "审计链头"),
     "revision": (lambda manifest: manifest.update(revision="0000"), "版本"),
     "another engine": (lambda manifest: manifest.update(engine="oracle"), "另一种数据库"),
-    "a path outside": (
-        lambda manifest: manifest["contents"].update({"../../secret_key": {"sha256": "x", "octets": 1}}), "缺少 ../..",
-    ),
-}  # fmt: skip
+}
 
 
 def test_a_drill_compares_with_what_was_there(run, backup):

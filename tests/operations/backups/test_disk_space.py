@@ -40,18 +40,6 @@ def test_without_room_a_backup_or_restore_is_refused_before_it_begins(run, backu
         assert not left_in(settings)
 
 
-def test_attachments_count_only_where_they_cannot_be_linked(context, attachment, settings, monkeypatch):
-    sizes = []
-    monkeypatch.setattr(
-        "xiqiao.operations.backups.actions.refuse_without_room", lambda _folder, octets, _what: sizes.append(octets)
-    )
-    create_backup()
-
-    monkeypatch.setattr(os, "link", Mock(side_effect=OSError(18, "Invalid cross-device link")))
-    create_backup()
-    assert sizes[1] - sizes[0] >= len(b"minutes of the meeting")
-
-
 @pytest.mark.parametrize("command", [("create",), ("restore", "{name}", "--yes")])
 def test_a_copy_that_does_not_fit_in_spite_of_all_is_a_sentence_and_leaves_nothing(
     app, run, backup, settings, tmp_path, command

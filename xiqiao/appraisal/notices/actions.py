@@ -47,7 +47,7 @@ from xiqiao.core.papers.word import word_of
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.files.models import File
 from xiqiao.files.settings import DOCX, XLSX
-from xiqiao.files.store import path_of, store_file
+from xiqiao.files.store import LOST, store_file, whole_content
 from xiqiao.files.uploads import Inspected
 from xiqiao.organisation.queries import town
 from xiqiao.organisation.town_names import town_wording
@@ -172,8 +172,11 @@ def result_documents(round_: Round, results: ResultSet) -> Iterator[Rendered]:
 
 
 def read_stored(file: File) -> Markup:
-    """Read a stored page, which was escaped when it was rendered."""
-    return Markup(path_of(file.digest).read_text("utf-8"))  # noqa: S704  # no one else writes these files
+    """Read a stored page, which was escaped when it was rendered. A lost one is replaced by a sentence."""
+    content = whole_content(file.digest)
+    if content is None:
+        return Markup("<p>{}</p>").format(LOST)
+    return Markup(content.decode())  # noqa: S704  # no one else writes these files
 
 
 def phone_warnings(step: Stage) -> Iterator[Markup]:

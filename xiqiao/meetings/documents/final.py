@@ -13,7 +13,7 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.db import Model, db
 from xiqiao.core.papers.word import word_of
 from xiqiao.files.models import File
-from xiqiao.files.store import path_of
+from xiqiao.files.store import read_content
 from xiqiao.jobs.queue import job
 from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.papers.record import record_papers
@@ -73,13 +73,13 @@ def final_version_using(meeting: Meeting, template: Template | None) -> MeetingV
 def final_document(version: MeetingVersion, *, reads_criticism: bool) -> bytes:
     """Return the stored file for this reader, or draw it. Raises RuleBroken for a bad template.
 
-    A stored file that is missing on disk raises FileNotFoundError: a new drawing would not be the filed document.
+    A stored file that is lost is refused too: a new drawing would not be the filed document.
     """
     content = content_in(version)
     readable_content = content if reads_criticism else without_criticism(content)
     is_whole = readable_content == content
     if stored_document := db.session.scalar(select(FinalDocument).filter_by(version_id=version.id, is_whole=is_whole)):
-        return path_of(stored_document.file.digest).read_bytes()
+        return read_content(stored_document.file.digest)
     record = Record(readable_content)
     template = _template_of_version(version)
     return document_from_template(template, record, draft_line="") if template else word_of(record_papers(record))

@@ -1,63 +1,45 @@
 """Create, list and remove backups of the database and the attachments.
 
-A backup is a folder with the database (`database.sqlite3` or `database.dump`), `files/` and `manifest.json`. The
-manifest holds the digest of each file, the rows per table and the head of the audit chain. The folder gets its final
-name only when everything is checked and synced, so an unfinished backup is never listed.
+A backup is a folder with the database (`database.sqlite3` or `database.dump`), `files/` and `manifest.json`. It is
+complete by itself, but shares unchanged attachments with the others through hard links. The folder gets its final name
+only when everything is checked and synced, so an unfinished backup is never listed.
 """
 
-import hashlib
 import json
-import os
 import shutil
 import tempfile
-from collections.abc import Iterable
-from dataclasses import dataclass
-from datetime import datetime
+from collections.abc import Sequence
 from itertools import chain, count
 from pathlib import Path
-from typing import Any
+
+from sqlalchemy import inspect
 
 from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
-from xiqiao.core.times.clock_errors import is_ahead
 from xiqiao.file_owners import own_backup_paths, owner_fault
-from xiqiao.files.disk import PART, gone_afterwards, link_or_copy, sync_file, sync_folder
+from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
+from xiqiao.operations.backups.attachments import (
+    Source,
+    add_attachment,
+    find_sources,
+    has_links,
+    registered_digests,
+    stored_digests,
+)
 from xiqiao.operations.backups.copy_lock import copying, delete_unfinished
-from xiqiao.operations.backups.databases import drop_scratch_databases, dump, octets_of_copy
+from xiqiao.operations.backups.databases import drop_scratch_databases, dump, live_connection
 from xiqiao.operations.backups.folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
+from xiqiao.operations.backups.manifest import MANIFEST, Backup, load_backup, manifest_entry
 from xiqiao.operations.backups.replacing import RESTORING
+from xiqiao.operations.backups.room import backups_to_remove, octets_needed
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, cause_of, refuse_without_room
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
 #: Hexadecimal digits of SHA-256, and so the length of an attachment's name.
 DIGEST_LENGTH = 64
-MANIFEST = "manifest.json"
-MANIFEST_KEYS = {"made_at", "engine", "contents", "counts", "head", "revision"}
-
-
-@dataclass(frozen=True)
-class Backup:
-    folder: Path
-    manifest: dict[str, Any]
-
-    @property
-    def name(self) -> str:
-        return self.folder.name
-
-    @property
-    def made_at(self) -> datetime:
-        return datetime.fromisoformat(self.manifest["made_at"])
-
-    @property
-    def is_ahead(self) -> bool:
-        """Return whether the backup is dated in the future, because the clock was wrong. Its age is unknown."""
-        return is_ahead(self.made_at, now())
-
-    @property
-    def octets(self) -> int:
-        return sum(entry["octets"] for entry in self.manifest["contents"].values())
+NO_DATA = "没有备份：数据库不见了，或者是空的。原来有数据的，请从备份恢复。"
 
 
 def list_backups() -> list[Backup]:
@@ -80,19 +62,6 @@ def backup_folders() -> list[Path]:
     return sorted((folder for folder in folders if folder.name != "lost+found"), reverse=True)
 
 
-def load_backup(folder: Path) -> Backup | None:
-    """Return the backup in this folder; None unless its manifest has all keys, a head and a time with a zone.
-
-    The files are not compared with the manifest here: `restore.verify` does that.
-    """
-    try:
-        manifest = json.loads((folder / MANIFEST).read_text("utf-8"))
-        backup = Backup(folder, manifest)
-        return backup if manifest.keys() >= MANIFEST_KEYS and manifest["head"] and backup.made_at.tzinfo else None
-    except (OSError, ValueError, AttributeError, TypeError):  # missing, no JSON, or JSON of another shape
-        return None
-
-
 def create_backup() -> Backup:
     """Make a backup, log it, commit, and remove the oldest ones beyond BACKUPS_KEPT.
 
@@ -103,9 +72,12 @@ def create_backup() -> Backup:
         raise BackupFault(f"没有备份：{why_not}")
     with as_backup_fault("备份"):
         root.mkdir(mode=0o700, parents=True, exist_ok=True)
-        claim_folder()
-        with copying(root, delete_leftovers), gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
-            backup = write_backup(part)
+        with copying(root, delete_leftovers):
+            sources = find_sources(wanted_digests(), list_backups())
+            has_made_room = make_room(sources)  # first, since a full disk does not even take a folder
+            claim_folder()
+            with gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
+                backup = write_backup(part, sources, has_made_room=has_made_room)
         note_other_disk()
     try:
         if why_not_served() is None:  # before an upgrade the log may have another schema
@@ -120,42 +92,44 @@ def create_backup() -> Backup:
     return backup
 
 
-def write_backup(part: Path) -> Backup:
-    """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
-    no_data = BackupFault("没有备份：数据库不见了，或者是空的。原来有数据的，请从备份恢复。")
+def wanted_digests() -> set[str]:
+    """Return the attachments on the disk, and those that only the database still knows. Raises BackupFault."""
     if settings().is_sqlite and not settings().sqlite_path.exists():  # opening it would create it
-        raise no_data
-    files = settings().files_folder
-    copied_files = () if is_linkable(files, part) else files.glob("??/*")
-    refuse_without_room(part.parent, octets_of_copy() + octets_of(copied_files), "备份")
+        raise BackupFault(NO_DATA)
+    with live_connection() as connection:
+        if not inspect(connection).has_table("file"):
+            raise BackupFault(NO_DATA)
+        return registered_digests(connection) | stored_digests(settings().files_folder)
+
+
+def make_room(sources: Sequence[Source]) -> bool:
+    """Remove old backups if the new one needs their room, and return whether any went. Raises BackupFault."""
+    octets = octets_needed(sources)
+    old_backups = backups_to_remove(list_backups(), octets, sources)
+    for old_backup in old_backups:
+        remove_backup(old_backup.folder)
+    refuse_without_room(settings().backups, octets, "备份")
+    return bool(old_backups)
+
+
+def write_backup(part: Path, sources: Sequence[Source] = (), *, has_made_room: bool = False) -> Backup:
+    """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
     manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     if manifest["head"] is None:
-        raise no_data
-    copy_files(part / "files")  # after the dump, so that every row has its file
-    manifest["contents"] = {path.relative_to(part).as_posix(): manifest_entry(path) for path in files_below(part)}
+        raise BackupFault(NO_DATA)
+    contents = {path.name: manifest_entry(path) for path in part.iterdir()}
+    for source in sources:
+        add_attachment(source.path, part / "files")
+    copy_files(part / "files")  # those stored meanwhile; after the dump, so that every row has its file
+    for path in sorted(part.glob("files/??/*")):
+        contents[path.relative_to(part).as_posix()] = {"sha256": path.name, "octets": path.stat().st_size}
+    manifest |= {"contents": contents, "has_made_room": has_made_room, "lacks_links": not has_links(part)}
     (part / MANIFEST).write_text(json.dumps(manifest, ensure_ascii=False, indent=1), "utf-8")
     sync_tree(part)
     folder = free_name(part.parent)
     part.rename(folder)
     sync_folder(folder.parent)
     return Backup(folder, manifest)
-
-
-def is_linkable(files: Path, part: Path) -> bool:
-    """Return whether the backup can hard-link the attachments, which takes no space. Some mounts forbid it."""
-    example = next(files.glob("??/*"), None)
-    if example is None:
-        return True
-    with gone_afterwards(part / "link") as link:
-        try:
-            os.link(example, link)
-        except OSError:
-            return False
-    return True
-
-
-def octets_of(paths: Iterable[Path]) -> int:
-    return sum(path.stat().st_size for path in paths)
 
 
 def remove_backup(folder: Path) -> None:
@@ -189,25 +163,10 @@ def free_name(root: Path) -> Path:
 
 
 def copy_files(target: Path) -> None:
-    """Link the attachments, or copy them to another disk. They never change, so a link is a copy."""
-    source = settings().files_folder
-    target.mkdir()
-    for path in source.glob("??/*"):
-        if not path.name.startswith(PART):
-            copy = target / path.relative_to(source)
-            copy.parent.mkdir(exist_ok=True)
-            link_or_copy(path, copy)
-
-
-def files_below(folder: Path) -> list[Path]:
-    """Return all files below the folder except the manifest. Symbolic links are included: `verify` refuses them."""
-    paths = (path for path in folder.rglob("*") if path.is_symlink() or not path.is_dir())
-    return sorted(path for path in paths if path != folder / MANIFEST)
-
-
-def manifest_entry(path: Path) -> dict[str, Any]:
-    with path.open("rb") as file:
-        return {"sha256": hashlib.file_digest(file, "sha256").hexdigest(), "octets": path.stat().st_size}
+    """Add the whole attachments that the folder lacks. They never change, so a link is a copy."""
+    target.mkdir(exist_ok=True)
+    for source in find_sources(stored_digests(settings().files_folder) - stored_digests(target), backups=()):
+        add_attachment(source.path, target)
 
 
 def sync_tree(folder: Path) -> None:

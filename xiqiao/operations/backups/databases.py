@@ -42,6 +42,14 @@ def database_url() -> URL:
     return make_url(settings().sqlalchemy_url)
 
 
+@contextmanager
+def live_connection() -> Iterator[Connection]:
+    """Read the present database, whatever its schema, without holding up writers."""
+    engine = open_sqlite(settings().sqlite_path) if settings().is_sqlite else db.engine
+    with reading(), engine.connect() as connection:
+        yield connection
+
+
 def database_facts(connection: Connection) -> dict[str, Any]:
     """Return rows per table, head of the audit chain and revision. A drill compares them with the manifest."""
     names = inspect(connection).get_table_names()
@@ -61,15 +69,14 @@ def dump(folder: Path) -> dict[str, Any]:
 
 def octets_of_copy() -> int:
     """Return the bytes that a copy of the database needs. For PostgreSQL's compressed dump this is an estimate."""
-    if settings().is_sqlite:
-        with open_sqlite(settings().sqlite_path).connect() as connection:
-            used_size = (
-                "SELECT (page_count - freelist_count) * page_size"
-                " FROM pragma_page_count, pragma_freelist_count, pragma_page_size"
-            )
-            return int(connection.exec_driver_sql(used_size).scalar_one())
-    with reading(), db.engine.connect() as connection:
-        return int(connection.execute(text("SELECT pg_database_size(current_database()) / 2")).scalar_one())
+    used_size = (
+        "SELECT (page_count - freelist_count) * page_size"
+        " FROM pragma_page_count, pragma_freelist_count, pragma_page_size"
+        if settings().is_sqlite
+        else "SELECT pg_database_size(current_database()) / 2"
+    )
+    with live_connection() as connection:
+        return int(connection.exec_driver_sql(used_size).scalar_one())
 
 
 def dump_sqlite(target: Path) -> dict[str, Any]:

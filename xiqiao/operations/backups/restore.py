@@ -1,49 +1,59 @@
 """Restore a backup: into a scratch database as a drill, or in place of the present data."""
 
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from flask import current_app
-from sqlalchemy import Engine
+from sqlalchemy import Connection, Engine
 
 from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
-from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
-from xiqiao.files.store import is_intact, path_of
-from xiqiao.operations.backups.actions import Backup, delete_leftovers, files_below, manifest_entry, octets_of
+from xiqiao.files.disk import PART, gone_afterwards, path_of, sync_file, sync_folder
+from xiqiao.operations.backups.actions import delete_leftovers, list_backups
+from xiqiao.operations.backups.attachments import (
+    first_whole,
+    is_whole,
+    listed_digests,
+    place_in,
+    records_text,
+    registered_digests,
+)
+from xiqiao.operations.backups.checks import checked_database
 from xiqiao.operations.backups.copy_lock import copying
-from xiqiao.operations.backups.databases import SQLITE_COPY, database_facts, refuse_if_in_use, restored_copy
+from xiqiao.operations.backups.databases import SQLITE_COPY, refuse_if_in_use
+from xiqiao.operations.backups.manifest import Backup
 from xiqiao.operations.backups.replacing import replace_database
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
 from xiqiao.operations.schema import is_older, revision_fault, why_not_served
 from xiqiao.operations.settings import settings
 
-#: Values of the manifest that a restored database must have, with their labels.
-COMPARED_FACTS = {"counts": "行数", "head": "审计链头", "revision": "数据库版本"}
+
+class DamagedAttachments(BackupFault):
+    """Attachments of a backup are missing or changed. Its database can be restored all the same."""
 
 
 def verify(backup: Backup) -> None:
-    """Raise BackupFault if a file is missing, changed or added since the backup was made.
+    """Raise BackupFault if the database differs from the manifest, and DamagedAttachments if an attachment does."""
+    with checked_copy(backup) as copy, copy.connect() as connection:
+        digests = registered_digests(connection) | listed_digests(backup)
+        if damaged := _damaged_in(backup.files, digests):
+            raise DamagedAttachments(
+                f"备份 {backup.name} 的数据库完好，可以恢复；"
+                f"但有 {len(damaged)} 个附件缺少或被改动过：{records_text(connection, damaged)}。"
+            )
 
-    Names in the manifest are only compared, never opened, so it cannot point outside its folder.
-    """
-    expected = backup.manifest["contents"]
-    actual_files = {path.relative_to(backup.folder).as_posix(): path for path in files_below(backup.folder)}
-    for name in sorted(expected.keys() | actual_files.keys()):
-        if name not in actual_files:
-            raise BackupFault(f"备份缺少 {name}。")
-        if name not in expected:
-            raise BackupFault(f"备份里多出了 {name}。")
-        if actual_files[name].is_symlink() or manifest_entry(actual_files[name]) != expected[name]:
-            raise BackupFault(f"备份里的 {name} 被改动过。")
+
+def _damaged_in(files: Path, digests: Iterable[str]) -> set[str]:
+    return {digest for digest in digests if not is_whole(place_in(files, digest))}
 
 
 def drill(backup: Backup) -> dict[str, int]:
     """Restore into a scratch database, and return its rows per table. Raises BackupFault if anything differs."""
-    with as_backup_fault("演练"), checked_copy(backup):
-        counts: dict[str, int] = backup.manifest["counts"]  # `checked_copy` has compared them
+    with as_backup_fault("演练"):
+        verify(backup)
+    counts: dict[str, int] = backup.manifest["counts"]  # `verify` has compared them
     return counts
 
 
@@ -66,41 +76,51 @@ def _record_outcome(write_entry: Callable[[], None]) -> None:
 @contextmanager
 def checked_copy(backup: Backup) -> Iterator[Engine]:
     """Restore into a scratch database, which exists within this context. Raises BackupFault if anything differs."""
-    if backup.manifest["engine"] != db.engine.name:
-        raise BackupFault(
-            "这份备份来自另一种数据库，在这里不能恢复。搬过数据库的，请用搬完以后的备份；"
-            "换了机器的，请先把原来 config.toml 里 database_url 那一行写回去。"
-        )
-    verify(backup)
-    with copying(backup.folder.parent, delete_leftovers), restored_copy(backup.folder) as copy:
-        with copy.connect() as connection:
-            facts = database_facts(connection)
-        for key, label in COMPARED_FACTS.items():
-            if facts[key] != backup.manifest[key]:
-                raise BackupFault(f"恢复出来的{label}与备份时不一致。")
+    with copying(backup.folder.parent, delete_leftovers), checked_database(backup) as copy:
         yield copy
 
 
-def restore(backup: Backup) -> str | None:
+def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: None) -> str | None:
     """Check the backup, and replace the present data with it. Return where the former database is kept, if any.
 
     Attachments that were added after the backup stay on the disk, and `xiqiao doctor` reports them as unregistered.
-    Raises BackupFault.
+    Afterwards `report` gets the sentences about damaged attachments. Raises BackupFault.
     """
     revision = backup.manifest["revision"]
     if (why_not := revision_fault(revision)) and not is_older(revision):  # an older one can be upgraded afterwards
         raise BackupFault(f"这份备份不能恢复：{why_not}")
     refuse_if_in_use()
     with as_backup_fault("恢复"), checked_copy(backup) as copy:
-        # Attachments that are missing or damaged here; the others need no copy.
-        lost_files = [path for path in files_below(backup.folder / "files") if not is_intact(path_of(path.name))]
+        with copy.connect() as connection:
+            files, sentences = _files_to_restore(backup, connection)
         # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.
         database_files = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []
-        refuse_without_room(settings().instance, octets_of([*database_files, *lost_files]), "恢复")
-        restore_files(lost_files)  # before the rows that need them
+        octets = sum(path.stat().st_size for path in (*database_files, *files))
+        refuse_without_room(settings().instance, octets, "恢复")
+        restore_files(files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
     _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name))
+    for sentence in sentences:
+        report(sentence)
     return former_database
+
+
+def _files_to_restore(backup: Backup, connection: Connection) -> tuple[list[Path], list[str]]:
+    """Return whole copies of the attachments that the instance lacks, and sentences about the backup's damaged ones."""
+    registered = registered_digests(connection)
+    # Backups from before a backup disk was set up lie in the instance.
+    folders = [backup.files, *(other.files for other in list_backups()), *settings().instance.glob("backups/*/files")]
+    lacking = _damaged_in(settings().files_folder, registered | listed_digests(backup))
+    copies = {digest: first_whole(digest, folders) for digest in lacking}
+    lost = {digest for digest in lacking & registered if copies[digest] is None}
+    sentences = []
+    if replaced := _damaged_in(backup.files, registered - lost):
+        records = records_text(connection, replaced)
+        sentences.append(f"这份备份里有 {len(replaced)} 个附件坏了，已改用别处完好的：{records}。")
+    if lost:
+        records = records_text(connection, lost)
+        sentences.append(f"有 {len(lost)} 个附件已丢失，别的备份里也没有完好的：{records}。请告诉党建办。")
+    return [path for path in copies.values() if path], sentences
 
 
 def restore_files(paths: list[Path]) -> None:
