@@ -19,6 +19,7 @@ from xiqiao.members.roster.fact_views import bp
 from xiqiao.members.roster.views import back_to_member, member_for
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.organisation.unit_choice import UnitSearch, back_to, offer_units, unit_or_404
 
 #: Value of the choice 转出本镇. No unit has this id.
@@ -27,7 +28,7 @@ OUT_OF_TOWN = 0
 
 class TransferForm(FormAboutPeople):
     to_id = ChosenField("转到", coerce=int)
-    destination = text_field("转出镇外的，转到哪里", 60, hint=SometimesNeeded("转出本镇的必填，例如：顺德区乐从镇"))
+    destination = text_field("转出镇外的，转到哪里", 60, hint=SometimesNeeded("转到外地的必填，例如：顺德区乐从镇"))
     since = DayField("从哪天起", [not_blank("请填写日期。")], is_past=True, description="组织关系从这天起在新支部")
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
 
@@ -38,13 +39,16 @@ def transfer(member_id: int) -> Response:
     member = member_for("keep_member", member_id)
     form = TransferForm()
     search = UnitSearch.read()
-    offer_units(form.to_id, lambda unit: unit.is_branch, "转出本镇")
+    offer_units(form.to_id, lambda unit: unit.is_branch, town_wording("转出本镇"))
+    form.destination.label.text = town_wording(form.destination.label.text)
     all_choices = form.to_id.choices
     matching_ids = {unit.id for unit in find_units(search.words.data, limit=len(all_choices)) if unit.is_branch}
     if matching_ids:  # without a match all choices stay
         offered_ids = {OUT_OF_TOWN, form.to_id.data, *matching_ids}
         form.to_id.choices = [choice for choice in all_choices if choice.value in offered_ids]
-    branch_name = member.branch.name if member.branch and member.standing is not Standing.MOVED_OUT else "不在本镇"
+    branch_name = (
+        member.branch.name if member.branch and member.standing is not Standing.MOVED_OUT else town_wording("不在本镇")
+    )
     return form_view(
         form,
         lambda: undoable(
