@@ -59,7 +59,7 @@ def test_the_system_administrator_prints_the_slips_of_a_units_waiting_accounts(v
 def test_each_main_job_names_what_it_lacks_and_only_the_office_gets_its_button(visitor):
     words = visitor("lin").open("/first-week").words
     assert re.search(
-        "已开始 主题党日日历 未开始 会议记录 还差第一份记录。 记录会议.*星级评定 还差站点名单.*导入站点", words
+        "已开始 主题党日日历 未开始 会议记录 还差第一份记录。 记录会议.*星级评定 还差考评表.*发起评定", words
     )
     assert "还差第一份记录。请党建办办理。" in visitor("axi").open("/first-week").words
 

@@ -1,4 +1,4 @@
-"""JSON forms in which a waiting import stores its sheets, headings and findings.
+"""JSON forms in which a waiting import stores its sheets, headings, findings and new units.
 
 An import may wait across an upgrade, so keys and positions are written out here and never follow from a class. Add new
 values at the end, with a default. Earlier releases stored fewer values, and keys that mean nothing any more.
@@ -9,7 +9,7 @@ from typing import Any
 
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.headers.headings import ColumnHeading
-from xiqiao.imports.tables.rows import FindingLevel, RowFinding
+from xiqiao.imports.tables.rows import FindingLevel, NewUnit, RowFinding
 
 
 def sheet_as_json(sheet: RawSheet) -> dict[str, Any]:
@@ -96,3 +96,12 @@ def finding_from_json(stored: Sequence[Any]) -> RowFinding:
         label=values.get(6, ""),
         kind=values.get(7, ""),
     )
+
+
+def new_unit_as_json(unit: NewUnit) -> list[Any]:
+    return [unit.question, unit.name, unit.parent, unit.kinds, unit.path, unit.is_agreed, unit.refusal]
+
+
+def new_unit_from_json(stored: Sequence[Any]) -> NewUnit:
+    question, name, parent, kinds, path, is_agreed, refusal = stored
+    return NewUnit(question, name, parent=parent, kinds=kinds, path=path, is_agreed=is_agreed, refusal=refusal)

@@ -172,7 +172,7 @@ def name_before_units(batch: Batch) -> Iterator[NextStep]:
         return
     names = db.session.scalars(staged_rows(batch).with_only_columns(StagedRow.title)).all()
     if batch.kind != "units":
-        names = [*batch.answers_about("titles").values(), *batch.unclear_units]
+        names = [*batch.answers_about("titles").values(), *(unit.name for unit in batch.new_units)]
     titles = " ".join(names)
     present_name = town_names().name
     if present_name not in titles:

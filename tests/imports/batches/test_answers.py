@@ -38,7 +38,7 @@ def test_columns_are_read_as_in_the_latest_imported_list_with_the_same_headers()
     batch, sheet = stored_batch(), raw_sheet("姓名 性别 组织|陆金 女 东二")
     assert lines_read(answered(batch, sheet)) == [
         "2 name=陆金 sex=female branch=东二",
-        "各列：说明 表头和上次导入的一样，按上次的说明读入。",
+        "各列：说明 表头和上次导入的一样的列，按上次的说明读入。",
     ]
     assert batch.answers_about("columns") == {"组织": "branch"}
     assert lines_read(answered(stored_batch(answers={"columns": {"组织": "group"}}), sheet)) == [

@@ -65,7 +65,7 @@ def test_a_birth_that_would_make_a_twin_is_a_conflict(take_in):
 
 def test_a_row_that_contradicts_itself_or_the_register_is_a_conflict_with_its_reason(take_in):
     for row, sheet, sentence in [
-        ("陆阿金 女 _ _ 2006-7", "没有这个支部", "没有找到支部“没有这个支部”"),
+        ("陆阿金 女 _ _ 2006-7", "没有这个支部", "还没有支部“没有这个支部”"),
         ("陆阿金 女 _ _ 2006-7", "樵东村", "没有找到支部"),
         ("谭永福 男 1970-03", "西一", "系统里这个人在中共西樵镇樵东村东二经济社支部委员会"),
         ("谭永福 男 1970-03 2024-7-1 2001-7-1", "东二", "早于入党日期"),

@@ -147,7 +147,7 @@ def test_new_rows_are_open_only_if_they_are_few_and_a_group_shows_fifty(take_in)
     for count, is_open in ((15, True), (16, False), (51, False)):
         batch = take_in(roster(*people[:count], ["谭永福", "男"]))
         new, _, absent = groups(batch, count_groups(batch))
-        assert (new.size, len(new.lines), new.is_open, absent.is_open) == (count, min(count, 50), is_open, False)
+        assert (new.size, len(new.lines), new.is_open, absent.is_open) == (count, min(count, 50), is_open, True)
     assert len(first_lines(batch, "new")) == 50
 
 

@@ -42,7 +42,7 @@ def test_two_columns_may_mean_the_same_only_on_different_sheets():
 
 
 def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_in):
-    rows = [[*HE, f"南{number}村"] for number in range(21)]
+    rows = [[*HE, f"南{number}村党总支"] for number in range(21)]
     batch = take_in(book([[*HEAD, "支部"], *rows], "乙", 甲=[HEAD, [*LU[:2], "不详"]]))
     assert [*batch.questions] == batch.unclear["units"] == [row[-1] for row in rows[:20]]
     assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]

@@ -54,7 +54,7 @@ def test_a_file_that_is_no_workbook_is_answered_in_place(lin):
 
 
 def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptied(lin, in_db):
-    for kind, day in {"members": f"{today().year}-01-01", "star_history": str(today().year - 1), "units": None}.items():
+    for kind, day in {"members": str(today()), "star_history": str(today().year - 1), "units": None}.items():
         path = f"/imports/{kind}/new"
         assert lin.open(path).form(path)["fields"].get("day") == day
     assert "名册日期" in lin.open("/imports/members/new").document.text("label")
@@ -151,7 +151,7 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     page = lin.open(path)
     assert ("“组织”是什么？" in page, f"{path}/confirm" in page) == (True, False)
     page = answered_page(lin, path)
-    assert ("导入 1 人" in page, "先说明这 1 处" in page) == (True, True)
+    assert ("导入 1 人" in page, "名字相近的" in page) == (True, True)
     assert page.form(f"{path}/answers")["fields"]["unit_0"] == "", "it names another village"
     assert 'id="unit_0-names"><option' in page, "what is proposed need not be typed"
     assert "导入 2 人" in answered_page(lin, path, unit_0="东一")
@@ -216,7 +216,7 @@ def test_a_batch_leads_on_to_what_came_of_it(lin):
     for kind, rows, title in [
         ("projects", "项目名称 责任单位|东头停车场 樵东村", "看重点项目清单"),
         ("days", f"日期 类型 节日|{year}-12-30 班 元旦调休", "看节假日安排"),
-        ("places", "阵地名称 类别 所属单位|东二服务站 党群服务站 东二", "看阵地和站点"),
+        ("places", "阵地名称 类别 所属单位|东二服务站 党群服务站 东二", "发起评定"),
         ("star_history", "站点名称 星级|东二服务站 三星", "看往年星级"),
         ("lecturers", "姓名 单位 课题|陆阿金 东二 家风", "看讲师团"),
         ("lessons", "课题 主讲 视频网址|家风 陆阿金 https://example.cn/1", "看党史大课堂"),
@@ -244,13 +244,13 @@ def test_a_plan_is_asked_for_its_year_and_leads_to_its_drafts(lin, in_db):
 
 
 def test_units_lead_back_to_the_list_that_lacked_them(app, lin):
-    members = uploaded(lin, roster(HE, sheet="东九"))
+    members = uploaded(lin, book("党支部 书记|东九 谭永福"), "posts")
     assert "就回到这份名单" in lin.open(members)
     units = uploaded(lin, UNIT, "units")
     assert "接着导入" not in lin.open(units)
     assert "接着导入名册.xlsx" in confirmed_page(lin, units)
     read(app, members)
-    assert "1 人都读好了" in lin.open(members)
+    assert "就回到这份名单" not in lin.open(members)
 
 
 def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(lin):

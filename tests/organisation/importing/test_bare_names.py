@@ -2,10 +2,14 @@
 
 import pytest
 
-from tests.batches import confirmed
+from tests.batches import confirmed, outcomes
 from tests.cast import unit
 from tests.imports.books import book
-from tests.imports.staged import taken_in
+from tests.imports.staged import read_now, staged_rows, taken_in
+from xiqiao.core.clock import now
+from xiqiao.imports.batches.preview import rows_to_choose
+from xiqiao.imports.batches.rereading import include_rows, leave_rows_out
+from xiqiao.imports.importers import Action
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -19,3 +23,14 @@ def test_units_below_a_bare_name_stay_below_the_town():
     ]
     confirmed(taken_in(book(rows), "单位.xlsx", "units"))
     assert unit("大湾村").parent_id == unit("坪上村").parent_id == unit("岩门村").parent_id
+
+
+def test_a_bare_name_is_left_out_in_the_preview_and_taken_in_again():
+    batch = taken_in(
+        book([["党组织名称", "成立日期"], ["各村党组织", None], ["大湾村党支部", "2021-3-1"]]), "单位.xlsx", "units"
+    )
+    leave_rows_out(batch, rows_to_choose(batch)[:1], at=now())
+    batch = read_now(batch)
+    assert outcomes(batch) == [("各村党组织", Action.ERROR), ("大湾村党支部", Action.NEW)]
+    include_rows(batch, staged_rows(batch)[:1], at=now())
+    assert [row.title for row in rows_to_choose(read_now(batch))] == ["各村党组织", "大湾村党支部"]

@@ -69,7 +69,7 @@ def test_yes_means_what_the_header_asks():
 def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
     batch = take_in(["甲站", "服务站", "没有这个村"], ["乙站", "不知道", "东一"])
     assert actions(batch) == [Action.CONFLICT, Action.CONFLICT]
-    assert "没有找到单位“没有这个村”" in reasons(batch)
+    assert "还没有单位“没有这个村”" in reasons(batch)
     read_with_answers(batch, {}, {"“不知道”是哪一类阵地？": "会议室"}, at=now())
     assert staged_rows(read_now(batch))[1].changed == {"所属单位": ["", unit("东一").name], "类别": ["", "会议室"]}
 

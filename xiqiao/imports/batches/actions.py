@@ -39,8 +39,7 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
         file_type.refuse(content)
     else:
         refuse_unsuitable_file(content, name)
-    if day > local(at).date() and not importer.looks_ahead:
-        raise RuleBroken(f"{importer.day_label}不能在今天以后。", "day")
+    refuse_future_day(importer, day, at=at)
     batch = Batch(
         kind=importer.kind,
         name=" ".join(str(clean_text(name)).split())[-120:] or "未命名.xlsx",
@@ -57,6 +56,11 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
     queue_job(READ_JOB, at, batch_id=batch.id)
     audit_log("import.received", by=by, about=batch.reference, kind=importer.title, digest=batch.digest)
     return batch
+
+
+def refuse_future_day(importer: Importer, day: date, *, at: datetime) -> None:
+    if day > local(at).date() and not importer.looks_ahead:
+        raise RuleBroken(f"{importer.day_label}不能在今天以后。", "day")
 
 
 class RegisterChanged(RuleBroken):

@@ -15,6 +15,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.cells.plan_dates import year_in
 from xiqiao.imports.formats.raw_sheets import RawSheet
+from xiqiao.imports.headers.headings import SECTIONS
 from xiqiao.imports.importers import Importer
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.tables.reader import read_workbook
@@ -23,28 +24,51 @@ from xiqiao.imports.tables.texts import (
     ANSWER_READ,
     LEFT_OUT_SENTENCES,
     READ_ANYWAY_SENTENCES,
+    ROW_NOT_READ,
     WHETHER_STRUCK,
     WHICH_YEAR,
     FindingKind,
+    left_out_key,
     row_key,
 )
-from xiqiao.imports.tables.yes_no_columns import settle_yes_no_columns
+from xiqiao.imports.tables.yes_no_columns import questions_about, settle_yes_no_columns
 
 #: Number of earlier batches that are searched.
 BATCHES_SEARCHED = 40
 
 
-def earlier_column_answers(kind: str, headers: Collection[str]) -> dict[str, str]:
-    """Return the column answers of the latest imported list of this kind with exactly these headers.
-
-    Only the last `BATCHES_SEARCHED` lists are searched, and those without such answers are passed over.
-    """
+def _imported_batches(kind: str) -> Sequence[Batch]:
+    """Return the latest imported lists of this kind, newest first."""
     query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED)
-    for batch in db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)):
-        answers = batch.answers_about("columns")
-        if answers and {column.word for column in batch.columns_read} == {*headers}:
-            return answers
-    return {}
+    return db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)).all()
+
+
+def earlier_column_answers(kind: str, headers: Collection[str], taken_keys: Collection[str] = ()) -> dict[str, str]:
+    """Return the latest answer about each of these headers, from the imported lists of this kind.
+
+    Answers about the layout, such as the header row or a column without a header, count only for a list with exactly
+    the same headers. For another list no column gets one of the `taken_keys`, or the key of a later answer.
+    """
+    answers: dict[str, str] = {}
+    for batch in _imported_batches(kind):
+        earlier_answers = batch.answers_about("columns")
+        if earlier_answers and {column.word for column in batch.columns_read} == {*headers}:
+            return earlier_answers | answers
+        for column in batch.columns_read:
+            key = earlier_answers.get(column.word)
+            is_free = not key or key not in (*taken_keys, *answers.values())
+            if key is not None and is_free and column.row and column.word in headers and column.word != SECTIONS:
+                answers.setdefault(column.word, key)
+    return answers
+
+
+def _earlier_yes_no_answers(kind: str, rows: Sequence[Row]) -> dict[str, str]:
+    """Return the latest answers about the columns 是否… of these rows, from the imported lists of this kind."""
+    questions = questions_about(rows)
+    answers: dict[str, str] = {}
+    for batch in reversed(_imported_batches(kind) if questions else []):
+        answers |= {question: answer for question, answer in batch.given_answers.items() if question in questions}
+    return answers
 
 
 def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
@@ -64,7 +88,7 @@ def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
 
 
 def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) -> Tables:
-    """Read the rows with the answers for this list. Without any, reuse those for a list with the same headers."""
+    """Read the rows with the answers for this list. At first, reuse earlier answers about its headers."""
     answers = batch.given_answers
     default_year = batch.day.year if _is_yearly(importer) else None
     read = partial(
@@ -76,10 +100,12 @@ def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) ->
         file=PurePath(batch.name).stem,
     )
     tables = read(batch.answers_about("columns"))
-    if not batch.answers and (earlier_answers := earlier_column_answers(batch.kind, tables.headings)):
-        batch.answers = {"columns": earlier_answers}
+    is_first_reading = batch.answers.keys() <= {"units"}
+    taken_keys = {heading.key for heading in tables.headings.values() if not heading.is_doubtful}
+    if is_first_reading and (earlier_answers := earlier_column_answers(batch.kind, tables.headings, taken_keys)):
+        batch.answers = batch.answers | {"columns": earlier_answers}
         tables = read(earlier_answers)
-        sentence = "表头和上次导入的一样，按上次的说明读入。"
+        sentence = "表头和上次导入的一样的列，按上次的说明读入。"
         tables.findings.append(RowFinding(NOTE, "各列", sentence=sentence))
     headings = [*tables.headings.values()]
     has_errors = any(finding.level is ERROR for finding in tables.findings)
@@ -100,17 +126,22 @@ def apply_answers(batch: Batch, importer: Importer, tables: Tables) -> None:
         row.list_names = names_of_list(batch, row.sheet)
     batch.answers = batch.answers | {"known": _earlier_unit_answers(tables.rows)}
     earlier_units = batch.earlier_units  # those just stored, without the names that the user reopened or answered anew
+    if yes_no_answers := _earlier_yes_no_answers(batch.kind, tables.rows):
+        batch.answers = batch.answers | {"units": yes_no_answers | batch.answers_about("units")}
     answers = batch.given_answers
     struck_answer = answers.get(WHETHER_STRUCK, "")
-    included_rows = batch.answers_about("rows")
-    settle_yes_no_columns(tables.rows, answers)
+    row_answers = batch.answers_about("rows")
+    settle_yes_no_columns(tables.rows, answers, of_members=any(column.is_membership for column in importer.columns))
     for row in tables.rows:
         row.answers = answers
         row.earlier_units = earlier_units
-        is_included = row_key(row.sheet, row.number) in included_rows
+        is_included = row_key(row.sheet, row.number) in row_answers
         row.findings = [
             _settled_finding(finding, struck_answer=struck_answer, is_included=is_included) for finding in row.findings
         ]
+        if left_out_key(row.sheet, row.number, row.title) in row_answers:
+            sentence = f"按说明，{ROW_NOT_READ}"
+            row.findings.append(RowFinding(ERROR, row.sheet, row.number, sentence=sentence, kind=FindingKind.LEFT_OUT))
     if _is_yearly(importer):
         _apply_year(batch, importer, tables)
 

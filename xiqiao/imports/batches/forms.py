@@ -4,21 +4,22 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField
-from wtforms.validators import Length, ValidationError
+from wtforms.validators import Length, Optional, ValidationError
 
 from xiqiao.core.clock import today
-from xiqiao.core.fields import choices
+from xiqiao.core.fields import DayField, choices
 from xiqiao.core.forms import Form
 from xiqiao.imports.batches.files import sheets_path, stored_sheets
+from xiqiao.imports.batches.new_unit_fields import new_unit_answers, new_unit_fields
 from xiqiao.imports.cells.columns import HEADER_WITHIN, Column
-from xiqiao.imports.cells.names import is_within
+from xiqiao.imports.cells.names import likely_unit
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.headers.headings import SECTIONS, ColumnHeading
 from xiqiao.imports.headers.row_states import ROW_STATE
 from xiqiao.imports.headers.rows import NO_HEADER_ROW, header_question
 from xiqiao.imports.importers import Importer, importers
 from xiqiao.imports.models import Batch
-from xiqiao.imports.tables.texts import WHICH_YEAR, question_for_all
+from xiqiao.imports.tables.texts import FIRST_DAY, WHICH_YEAR, question_for_all
 
 #: Value of the choice 不读. It cannot be "", which means that the question is unanswered.
 NOT_READ = "-"
@@ -41,6 +42,7 @@ class AnswersForm(Form):
         """
         fields = {question: self[f"unit_{number}"] for number, question in enumerate(batch.questions)}
         answers = {question: field.data for question, field in fields.items() if field.raw_data}
+        answers |= new_unit_answers(self, batch)
         for number, question in enumerate(settled_answers(batch)):
             if self[f"again_{number}"].data:
                 answers[question] = ""
@@ -49,7 +51,8 @@ class AnswersForm(Form):
 
 def settled_answers(batch: Batch) -> dict[str, str]:
     """Return the answers given for this list or an earlier one."""
-    return batch.earlier_units | batch.given_answers
+    answers = batch.earlier_units | batch.given_answers
+    return {question: answer for question, answer in answers.items() if question != FIRST_DAY}
 
 
 def column_answers(form: Form, headings: Sequence[ColumnHeading]) -> dict[str, str]:
@@ -74,6 +77,9 @@ def answers_form(batch: Batch) -> AnswersForm:
             fields[f"unit_{number}"] = _unit_field(question, proposals)
         else:
             fields[f"unit_{number}"] = _question_field(question, proposals, importer)
+    fields |= new_unit_fields(batch)
+    if importer.day_label and importer.likely_year(today()) is None:
+        fields["day"] = DayField(importer.day_label, [Optional()], is_past=not importer.looks_ahead, default=batch.day)
     for number, (question, answer) in enumerate(settled_answers(batch).items()):
         fields[f"again_{number}"] = BooleanField(f"{question} {answer}")
     stored = stored_sheets(batch.id) if sheets_path(batch.id).exists() else []
@@ -131,7 +137,7 @@ def _readable_by(column: Column) -> Callable[[Form, StringField], None]:
 
 def _unit_field(unclear_name: str, similar_units: Sequence[str]) -> Any:
     """Make a field that asks which unit a name means. A single similar unit is the default if it contains the name."""
-    default = similar_units[0] if len(similar_units) == 1 and is_within(unclear_name, similar_units[0]) else ""
+    default = likely_unit(unclear_name, similar_units)
     return StringField(f"“{unclear_name}”是哪个单位", [ANSWER_LENGTH], default=default)
 
 

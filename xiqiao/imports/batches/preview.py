@@ -16,7 +16,7 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.batches.queries import staged_rows
 from xiqiao.imports.cells.columns import spaceless
 from xiqiao.imports.exports.workbooks import Sheet, write_workbook
-from xiqiao.imports.importers import ASKS, DOUBT, OFFER, REASON, TREE, WRITTEN, Action
+from xiqiao.imports.importers import ADDED_AS_PARENT, ASKS, DOUBT, OFFER, REASON, TREE, WRITTEN, Action
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.tables.rows import ERROR, WARNING, RowFinding
 from xiqiao.imports.tables.texts import FindingKind
@@ -107,6 +107,15 @@ def left_out_rows(batch: Batch, row_ids: Iterable[int]) -> Sequence[StagedRow]:
     return db.session.scalars(rows_in(batch, "out").where(StagedRow.id.in_(row_ids))).all()
 
 
+def rows_to_choose(batch: Batch) -> list[StagedRow]:
+    """Return the rows that the user may leave out: those that add a record or raise a question.
+
+    A unit that the list names only as a parent has no row of its own.
+    """
+    rows = rows_in(batch, "new", "look", "asked").where(StagedRow.action != Action.UPDATE)
+    return [row for row in db.session.scalars(rows) if not row.cells.get(ADDED_AS_PARENT)]
+
+
 def count_groups(batch: Batch) -> Counter[str]:
     """Return the number of rows by the key of their group."""
     group = _group_key()
@@ -139,6 +148,7 @@ def groups(batch: Batch, counts: Counter[str]) -> list[RowGroup]:
         if counts[key]:
             labels, lines = lines_of(db.session.scalars(rows_in(batch, key).limit(ROWS_SHOWN)))
             is_open = is_shown_at_first or (key == "new" and has_few_new_rows)
+            is_open = is_open or (key == "absent" and counts[key] <= FEW_ROWS)
             row_groups.append(RowGroup(key, size=counts[key], labels=labels, lines=lines, is_open=is_open))
     return row_groups
 
@@ -179,6 +189,10 @@ def tree_of(batch: Batch) -> dict[str, TreeNode]:
         for name in path.split("\n"):
             node = node.children.setdefault(name, TreeNode())
         node.note = note
+    for unit in batch.new_units:
+        node = top
+        for name, note in unit.path:
+            node = node.children.setdefault(name, TreeNode(note))
     return top.children
 
 

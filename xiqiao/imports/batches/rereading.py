@@ -2,10 +2,10 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches.actions import refuse_unless
+from xiqiao.imports.batches.actions import refuse_future_day, refuse_unless
 from xiqiao.imports.batches.files import has_files
 from xiqiao.imports.batches.queries import waiting_lists
 from xiqiao.imports.batches.staging import READ_JOB
@@ -13,19 +13,24 @@ from xiqiao.imports.cells.columns import Column
 from xiqiao.imports.headers.headings import SECTIONS
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
-from xiqiao.imports.tables.texts import ANSWER_READ, row_key
+from xiqiao.imports.tables.rows import Row
+from xiqiao.imports.tables.texts import ANSWER_READ, ANSWER_SKIP, FIRST_DAY, left_out_key, row_key
 from xiqiao.jobs.queue import queue_job
 
 
 def read_with_answers(
-    batch: Batch, columns: Mapping[str, str], other_answers: Mapping[str, str], *, at: datetime
+    batch: Batch, columns: Mapping[str, str], other_answers: Mapping[str, str], *, at: datetime, day: date | None = None
 ) -> None:
     """Store the user's answers, and have the list read again.
 
     `columns` maps each header to the key of its column. `other_answers` maps each question to its answer; an empty
-    answer means that the question is asked again. These answers are all stored under "units".
+    answer means that the question is asked again. These answers are all stored under "units". `day` replaces the day
+    that was entered at the upload.
     """
     refuse_unless(batch, BatchState.READY)
+    if day:
+        refuse_future_day(importers()[batch.kind], day, at=at)
+        other_answers = {**other_answers, FIRST_DAY: ""}  # a day that the user enters counts for all rows
     sheet_by_header = {heading.word: heading.sheet for heading in batch.columns_read}
     refuse_duplicates(importers()[batch.kind].columns, columns, sheet_by_header)
     # The form posts a meaning for every column. An unchanged meaning counts as an answer only if it was in doubt.
@@ -35,6 +40,7 @@ def read_with_answers(
         if word in column_answers or key != certain_keys.get(word):
             column_answers[word] = key
     read_again(batch, {"columns": column_answers, "units": {**batch.answers_about("units"), **other_answers}}, at=at)
+    batch.day = day or batch.day
 
 
 def refuse_duplicates(
@@ -51,8 +57,22 @@ def refuse_duplicates(
 def include_rows(batch: Batch, rows: Iterable[StagedRow], *, at: datetime) -> None:
     """Have the list read again, including these rows, which were left out as no longer valid."""
     refuse_unless(batch, BatchState.READY)
-    row_answers = {row_key(row.sheet, row.number): ANSWER_READ for row in rows}
+    answers = {**batch.answers_about("rows")}
+    for row in rows:
+        if not answers.pop(left_out_key(row.sheet, row.number, row.title), ""):
+            answers[row_key(row.sheet, row.number)] = ANSWER_READ
+    read_again(batch, {"rows": answers}, at=at)
+
+
+def leave_rows_out(batch: Batch, rows: Iterable[StagedRow], *, at: datetime) -> None:
+    """Have the list read again without these rows."""
+    refuse_unless(batch, BatchState.READY)
+    row_answers = {left_out_key(row.sheet, row.number, _title_as_read(row)): ANSWER_SKIP for row in rows}
     read_again(batch, {"rows": batch.answers_about("rows") | row_answers}, at=at)
+
+
+def _title_as_read(row: StagedRow) -> str:
+    return Row(row.sheet, row.number, row.cells).title
 
 
 def read_again(batch: Batch, answers: dict[str, dict[str, str]], *, at: datetime) -> None:

@@ -5,7 +5,7 @@ again when the user answers a question about the list (`rereading`). For that, t
 the batch is confirmed or discarded, without ID numbers and addresses.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
@@ -24,10 +24,10 @@ from xiqiao.imports.formats.raw_sheets import RawSheet, without_dittos
 from xiqiao.imports.formats.workbook import unpack
 from xiqiao.imports.headers.matcher import HeaderMatcher
 from xiqiao.imports.headers.private_data import without_private_data
-from xiqiao.imports.importers import ASKS, REASON, Action, Importer, RowOutcome, fingerprint, importers
+from xiqiao.imports.importers import ASKS, REASON, WRITTEN, Action, Importer, RowOutcome, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.settings import LONGEST_READING
-from xiqiao.imports.stored_forms import finding_as_json, heading_as_json
+from xiqiao.imports.stored_forms import finding_as_json, heading_as_json, new_unit_as_json
 from xiqiao.imports.tables.rows import WARNING, Row, RowFinding, Tables, UnitWord
 from xiqiao.imports.tables.texts import ANSWER_READ, ANSWER_SKIP, WHETHER_STRUCK, WHICH_YEAR, FindingKind
 from xiqiao.jobs.queue import job
@@ -154,7 +154,13 @@ def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
         rows,
         state=BatchState.READY,
         fingerprint=fingerprint(outcomes),
-        unclear={"questions": questions, "units": units, "units_before": batch.unclear_units},
+        unclear={
+            "questions": questions,
+            "units": units,
+            "units_before": batch.unclear_units,
+            "new_units": _new_units(outcomes, questions),
+            "days": importers()[batch.kind].day_sentences(outcomes),
+        },
         day=batch.day,
         headings=[*map(heading_as_json, tables.headings.values())],
         answers=batch.answers,
@@ -162,13 +168,26 @@ def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
 
 
 def _open_questions(outcomes: Sequence[RowOutcome]) -> dict[str, list[str]]:
-    """Return the first questions about the rows, each with the answers that are offered."""
+    """Return the first questions about the rows, and all about new units, each with the answers that are offered."""
     questions: dict[str, list[str]] = {}
+    of_new_units: dict[str, list[str]] = {}
     for outcome in outcomes:
-        questions |= outcome.asks
-        if len(questions) >= MOST_QUESTIONS:
-            break
-    return questions
+        if len(questions.keys() - of_new_units.keys()) < MOST_QUESTIONS:
+            questions |= outcome.asks
+        if outcome.row and (unit := outcome.row.new_unit) and unit.question in outcome.asks:
+            of_new_units[unit.question] = outcome.asks[unit.question]
+    return questions | of_new_units
+
+
+def _new_units(outcomes: Sequence[RowOutcome], questions: Collection[str]) -> list[list[Any]]:
+    """Return the units that are asked about, and the agreed ones with a row that may be written, each once."""
+    units: list[list[Any]] = []
+    for outcome in outcomes:
+        if outcome.row and (unit := outcome.row.new_unit):
+            is_needed = (outcome.action in WRITTEN or outcome.asks) if unit.is_agreed else unit.question in questions
+            if is_needed and (stored := new_unit_as_json(unit)) not in units:
+                units.append(stored)
+    return units
 
 
 def _store_reading(batch_id: int, rows: Sequence[dict[str, Any]], **values: Any) -> None:

@@ -1,12 +1,11 @@
 """Pages of an import (批量导入), from the upload to the roll-back."""
 
-from datetime import date
 from pathlib import PurePath
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
-from wtforms import SelectField
+from wtforms import HiddenField, SelectField
 
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
@@ -33,12 +32,19 @@ from xiqiao.imports.batches.preview import (
     left_out_rows,
     lines_of,
     rows_in,
+    rows_to_choose,
     sheet_findings,
     tree_of,
     waiting_for,
 )
 from xiqiao.imports.batches.queries import latest_batches, visible_batches
-from xiqiao.imports.batches.rereading import include_rows, read_again, read_waiting_lists_again, read_with_answers
+from xiqiao.imports.batches.rereading import (
+    include_rows,
+    leave_rows_out,
+    read_again,
+    read_waiting_lists_again,
+    read_with_answers,
+)
 from xiqiao.imports.batches.roll_backs import roll_back, roll_back_obstacles, traces_of
 from xiqiao.imports.batches.sheet_page import sheet_grids
 from xiqiao.imports.exports.downloads import as_download
@@ -55,6 +61,7 @@ OBSTACLES_SHOWN = 50
 class UploadForm(Form):
     file = FileField("表格", [FileRequired("请选择表格文件。")])
     day = DayField("日期", [not_blank("请填写日期。")])
+    proposed_day = HiddenField()
 
 
 class YearlyUploadForm(UploadForm):
@@ -104,9 +111,10 @@ def upload(kind: str) -> Response:
     if importer.day_label:
         form.day.label.text = importer.day_label
         if not form.day.raw_data:  # a field that was emptied is refused
-            form.day.data = date(year or today().year, 1, 1)
+            form.day.data = importer.proposed_day(today())
+            form.proposed_day.data = form.day.data.isoformat()
     else:
-        del form.day
+        del form.day, form.proposed_day
     if form.validate_and_run(lambda: _receive(form, importer)):
         return redirect_to("imports.show", batch_id=form.action_result.id)
     return render_page(
@@ -123,7 +131,10 @@ def upload(kind: str) -> Response:
 def _receive(form: UploadForm, importer: Importer) -> Batch:
     file = form.file.data
     day = form.day.data if "day" in form else today()
-    return receive(file.read(), name=file.filename or "", importer=importer, day=day, by=current_user, at=now())
+    batch = receive(file.read(), name=file.filename or "", importer=importer, day=day, by=current_user, at=now())
+    if form.data.get("proposed_day") == day.isoformat() and (answers := importer.answers_with_proposed_day(day)):
+        batch.answers = {"units": answers}
+    return batch
 
 
 def batch_or_404(batch_id: int) -> Batch:
@@ -157,8 +168,9 @@ def answers(batch_id: int) -> Response:
     refuse_stale_preview(batch, request.form.get("drawn_from"))
     keys_by_header = column_answers(form, batch.columns_read)
     other_answers = form.question_answers(batch)
+    day = form["day"].data if "day" in form and "day" in request.form else None
     if form.validate_and_run(
-        lambda: read_with_answers(batch, columns=keys_by_header, other_answers=other_answers, at=now())
+        lambda: read_with_answers(batch, columns=keys_by_header, other_answers=other_answers, at=now(), day=day)
     ):
         return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
@@ -168,9 +180,15 @@ def answers(batch_id: int) -> Response:
 
 @bp.post("/batches/<int:batch_id>/rows")
 def take_rows_in(batch_id: int) -> Response:
-    """Include the ticked rows, which were left out as no longer valid."""
+    """Include the ticked rows, which were left out as no longer valid; with `?out` leave them out."""
     batch = batch_or_404(batch_id)
-    if rows := left_out_rows(batch, ticked_ids()):
+    if "out" in request.args and importers()[batch.kind].may_leave_rows_out:
+        row_ids = ticked_ids()
+        if unwanted_rows := [row for row in rows_to_choose(batch) if row.id in row_ids]:
+            leave_rows_out(batch, unwanted_rows, at=now())
+        else:
+            flash_message("请先勾选不导入的。")
+    elif rows := left_out_rows(batch, ticked_ids()):
         include_rows(batch, rows, at=now())
     else:
         flash_message("请先勾选还在的。")
@@ -214,6 +232,7 @@ def _group_page(batch: Batch, query: PreviewFilter) -> Response:
     return render_page(
         "imports/batches/group.html",
         batch=batch,
+        importer=importers()[batch.kind],
         title=title,
         form=query,
         rows_page=rows_page,
@@ -231,7 +250,7 @@ def _preview_page(batch: Batch, form: AnswersForm | None = None) -> Response:
     is_ready = batch.state is BatchState.READY
     importer = importers()[batch.kind]
     all_findings = sheet_findings(batch)
-    if form is None and is_ready and batch.questions:
+    if form is None and is_ready and (batch.questions or batch.day_sentences):
         form = answers_form(batch)
     return render_page(
         "imports/batches/show.html",
@@ -243,6 +262,7 @@ def _preview_page(batch: Batch, form: AnswersForm | None = None) -> Response:
         answered=settled_answers(batch),
         next_steps=first_steps(batch) or (next_steps(batch) if is_done(batch, counts) else []),
         tree=tree_of(batch) if is_ready else {},
+        rows_to_choose=rows_to_choose(batch) if is_ready and importer.may_leave_rows_out else [],
         counts=counts,
         write_count=count_to_write(counts),
         # Once nothing can be answered any more, rows that waited for an answer count as wrong.

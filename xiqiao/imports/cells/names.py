@@ -41,6 +41,11 @@ def may_be_same_person(name: str, other_name: str) -> bool:
     return name_alone(name) == name_alone(other_name) and len(remarks) < 2
 
 
+def likely_unit(unclear_name: str, similar_units: Sequence[str]) -> str:
+    """Return the only similar unit if it contains the unclear name; else ""."""
+    return similar_units[0] if len(similar_units) == 1 and is_within(unclear_name, similar_units[0]) else ""
+
+
 def is_within(word: str, name: str) -> bool:
     """Return whether the name has all characters of the word in order, such as 联达纺织 in 南海联达纺织有限公司.
 

@@ -34,6 +34,9 @@ VALID_STATE = re.compile(
     # Approved.
     r"|已?(审核|审批|审定)?(已|合格|予以)?通过(审核|审批)?|已(审核|审批|审定|上报|录入|归档))"
 )
+#: Members who are away or out of touch. They remain members; those who have come from elsewhere (流入) are none here.
+AWAY = re.compile(r"流动|流出|外出|失联|失去联系")
+COME_IN = "流入"
 #: Values below an `ENDED` header that leave the row valid.
 VALID_END = re.compile(rf"否|无|没有|暂无|×|[-—/]+|在[册籍世任]|健在|正常|至今|现任|未({_ENDS}|{_LEAVES}|{_IS_VOID})")
 
@@ -145,6 +148,9 @@ PROGRESS = re.compile(r"进度|进展|状态|完成情况")
 
 def is_invalid_state(header: str, word: str) -> bool:
     """Return whether a word in a column of states makes the row invalid: any word does that is not known as valid."""
+    is_of_absence = AWAY.search(header) or AWAY.search(word)
+    if is_of_absence and not ENDED.search(header) and COME_IN not in header + word and not HAS_LEFT.search(word):
+        return False
     return not (VALID_END if ENDED.search(header) else VALID_STATE).fullmatch(word)
 
 

@@ -14,6 +14,9 @@ ANSWER_READ = "读入"
 ANSWER_SKIP = "不读入"
 #: Answer after which the question is asked for each row.
 ROW_BY_ROW = "各有不同，逐个说明"
+ANSWER_FOUND = "设立"
+#: Never asked, but answered by an upload that keeps the proposed day: the first day in branches without members.
+FIRST_DAY = "还没有党员的支部，从哪天算起？"
 
 
 class FindingKind(StrEnum):
@@ -54,3 +57,23 @@ def question_for_all(label: str) -> str:
 def row_key(sheet: str, number: int) -> str:
     """Return the key under which a batch stores the answer that a row is included. Do not change its form."""
     return f"{sheet} {number}"
+
+
+def left_out_key(sheet: str, number: int, title: str) -> str:
+    """Return the key of the answer that a row is left out. One line of a sheet may hold several units."""
+    return f"{row_key(sheet, number)} {title}"
+
+
+# A batch stores the answers about a unit that it brings along under the next three questions. Do not reword them.
+
+
+def founding_question(name: str) -> str:
+    return f"要一起设立吗：{name}"
+
+
+def parent_question(name: str) -> str:
+    return f"“{name}”的上级是哪个单位？"
+
+
+def kind_question(name: str) -> str:
+    return f"“{name}”是哪一类单位？"

@@ -1,13 +1,13 @@
 """One question for each unread column 是否… whose rows differ.
 
-No list of words tells 是否迁走 from 是否流动党员, so the person says which rows count.
+No list of words tells 是否迁走 from 是否困难党员, so the person says which rows count. Members who are away always do.
 """
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.headers.row_states import VALID_END
+from xiqiao.imports.headers.row_states import AWAY, COME_IN, VALID_END
 from xiqiao.imports.tables.rows import ERROR, Row, RowFinding
 from xiqiao.imports.tables.texts import LONGEST_QUOTE, ROW_NOT_READ, FindingKind
 
@@ -16,14 +16,23 @@ QUESTION = "“{}”各行不一样，哪些要导入？"
 ALL_ROWS = "都导入"
 ONLY_NO = "只导入写“否”或没有填的"
 ONLY_YES = "只导入写“是”的"
+NOT_COME_IN = "不导入写“流入”的"
 
 
-def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str]) -> None:
+def questions_about(rows: Sequence[Row]) -> set[str]:
+    """Return the questions that the columns of these rows may raise."""
+    return {QUESTION.format(header) for row in rows for header in row.yes_no_words}
+
+
+def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str], of_members: bool = False) -> None:
     """Leave out the rows that the person's answers exclude, and let rows wait for the answers that are missing."""
     valid_rows = [row for row in rows if all(finding.kind != FindingKind.LEFT_OUT for finding in row.findings)]
     for header, its_rows in grouped_rows((header, row) for row in valid_rows for header in row.yes_no_words).items():
         question = QUESTION.format(header)
         answer = answers.get(question)
+        if of_members and AWAY.search(header) and COME_IN not in header:
+            _settle_come_in(its_rows, header, answer)
+            continue
         counts = Counter(_answer_that_keeps(row.yes_no_words[header]) for row in its_rows)
         if len(counts) < 2 or answer == ALL_ROWS:
             continue
@@ -40,6 +49,20 @@ def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str]) -> No
             else:
                 row.findings.append(finding._replace(sentence=f"{sentence}请说明是否导入。"))
                 row.asks[question] = [ALL_ROWS, ONLY_NO, ONLY_YES]
+
+
+def _settle_come_in(rows: Sequence[Row], header: str, answer: str | None) -> None:
+    """Ask only about the rows that say 流入 below a header such as 是否流动党员."""
+    for row in rows:
+        if COME_IN not in row.yes_no_words[header] or answer == ALL_ROWS:
+            continue
+        sentence = f"{header}写着“{COME_IN}”，"
+        finding = RowFinding(ERROR, row.sheet, row.number)
+        if answer:
+            row.findings.append(finding._replace(sentence=sentence + ROW_NOT_READ, kind=FindingKind.LEFT_OUT))
+        else:
+            row.findings.append(finding._replace(sentence=f"{sentence}请说明是否导入。"))
+            row.asks[QUESTION.format(header)] = [ALL_ROWS, NOT_COME_IN]
 
 
 def _answer_that_keeps(word: str) -> str:

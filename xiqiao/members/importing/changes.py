@@ -29,14 +29,24 @@ class RowComparison:
     """Comparison of a roster row with the stored values of its member.
 
     `member` is None for a new member, and `on` is the day of the roster. A group with a negative id does not exist yet;
-    the import founds it.
+    the import founds it. `since` is the first day of a new member in the branch, if it is not that of the roster.
     """
 
-    def __init__(self, row: Row, *, branch: Unit, group: Unit | None, member: KnownMember | None, on: date) -> None:
+    def __init__(
+        self,
+        row: Row,
+        *,
+        branch: Unit,
+        group: Unit | None,
+        member: KnownMember | None,
+        on: date,
+        since: date | None = None,
+    ) -> None:
         self.row = row
         self.branch = branch
         self.group = group
         self.member = member
+        self.is_move = member is not None and member.branch_id != branch.id
         #: Stored values by the keys of `COMPARED`; all None for a new member.
         self.old = _stored_values(member) if member else dict.fromkeys(COMPARED)
         values = {**row.values, **_new_dates(row, self.old), "group": group.id if group else None}
@@ -52,14 +62,16 @@ class RowComparison:
         self.is_full = party_age_start(self.joined, self.confirmed) is not None
         #: Values of the row that differ from the stored ones. An empty cell changes nothing.
         self.new = {key: values[key] for key in COMPARED if values.get(key) not in (None, "", self.old[key])}
-        self.plan = self._plan(since=max(on, self.joined.first) if self.joined else on)
+        since = since or on
+        self.plan = self._plan(since=max(since, self.joined.first) if self.joined else since)
 
     def _plan(self, since: date) -> dict[str, Any]:
         """Return the plan, which the batch stores as JSON and `rows` carries out.
 
         Every plan has the changed values in "new", and in "since" the first day of new stays. That of a known member
         has "version" and "old"; that of a new one has "name", "note" and "branch_id". "founds" is a group to create,
-        and "how_counted" the words that are added to the basis of an estimated 转正.
+        and "how_counted" the words that are added to the basis of an estimated 转正. "moves_to" is the branch to which
+        a known member is transferred, and `Roster` adds the "units" to found for the branch.
         """
         plan: dict[str, Any] = {"new": self.new, "since": since.isoformat()}
         values = self.row.values
@@ -67,6 +79,8 @@ class RowComparison:
             plan |= {"version": self.member.version, "old": {key: self.old[key] for key in ("sex", "birth", "phone")}}
         else:
             plan |= {"name": values["name"], "note": values.get("note") or "", "branch_id": self.branch.id}
+        if self.is_move:
+            plan["moves_to"] = self.branch.id
         if (group := self.group) and group.id < 0:
             plan["founds"] = {
                 "id": group.id,
@@ -97,6 +111,8 @@ class RowComparison:
         changes = Changes()
         if not self.member:
             changes = {"支部": ("", self.branch.short_name), "类别": ("", "正式党员" if self.is_full else "预备党员")}
+        elif self.is_move:
+            changes = {"支部": (units[self.member.branch_id].short_name, self.branch.short_name)}
         for key, value in self.new.items():
             old = masked_phone(self.old[key]) if key == "phone" and self.old[key] else self.old[key]
             changes[COMPARED[key]] = (
@@ -109,8 +125,8 @@ class RowComparison:
             changes[DOUBT] = ("", doubts)
         if not self.member:
             return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=self.plan)
-        action = Action.UPDATE if self.new else Action.SAME
-        plan = self.plan if self.new else {}
+        action = Action.UPDATE if self.new or self.is_move else Action.SAME
+        plan = self.plan if action is Action.UPDATE else {}
         return RowOutcome(action, self.member.name, row, target_id=self.member.id, changes=changes, plan=plan)
 
     def _doubts(self) -> Iterator[str]:

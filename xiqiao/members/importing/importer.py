@@ -1,17 +1,20 @@
-"""Import of the roster: add new members and correct known ones. Nobody is removed."""
+"""Import of the roster: add new members, correct known ones and transfer those who moved. Nobody is removed."""
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import Select, delete, select
+from sqlalchemy import Select, delete, exists, select
 
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.batches.next_steps import NAMED, NextStep, steps_after
+from xiqiao.imports.batches.roll_backs import traces_of
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import Column, also
@@ -28,15 +31,17 @@ from xiqiao.imports.importers import (
 )
 from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.imports.tables.rows import Row
-from xiqiao.imports.tables.texts import NO_MEMBER_YET, FindingKind
+from xiqiao.imports.tables.texts import FIRST_DAY, NO_MEMBER_YET, FindingKind
 from xiqiao.members.importing.changes import SEX_LABEL
 from xiqiao.members.importing.matches import Roster
-from xiqiao.members.importing.people import known_facts, known_members, year_alone
+from xiqiao.members.importing.people import known_facts, known_members, parse_date, year_alone
 from xiqiao.members.importing.rows import RosterWriting, checked_outcome, detached_members, restore_facts
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.members.register.fact_queries import facts_by_member
+from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import ListImporter
+from xiqiao.organisation.importing.new_units import founded_units
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
@@ -101,7 +106,8 @@ class MembersImporter(ListImporter):
     day_label = "名册日期"
     page_endpoint = "member.index"
     measure_word = "人"
-    explanation = "党员名册，可以一个支部一张工作表。系统里有而名册没有的人只会列出来，不会删除。"
+    explanation = "一个支部的或全部的党员名册，还没有的单位可以一起设立。系统里有而名册没有的人只会列出来，不会删除。"
+    brings_units = True
     columns = (
         Column("name", "姓名", cells.person_name, also("党员姓名 名字"), is_required=True, is_telling=True,
                example="何秀英"),
@@ -127,6 +133,31 @@ class MembersImporter(ListImporter):
                doubtful_headers=rf"^(?!.*({OTHER_PEOPLE.pattern}|单位)).*(手机|电话|固话|短号)"),
         Column("note", "备注", cells.lenient(cells.text(200))),
     )  # fmt: skip
+
+    def proposed_day(self, today: date) -> date:
+        """Propose 1 January for the first roster, so that this year's meetings can be recorded; else today."""
+        return today if db.session.scalar(select(exists(Member.id))) else date(today.year, 1, 1)
+
+    def answers_with_proposed_day(self, day: date) -> dict[str, str]:
+        first_day = date(day.year, 1, 1)
+        return {FIRST_DAY: first_day.isoformat()} if first_day < day else {}
+
+    def day_sentences(self, outcomes: Sequence[RowOutcome]) -> list[str]:
+        arrivals = Counter[str]()
+        moves = Counter[str]()
+        for plan in (outcome.plan for outcome in outcomes if outcome.plan):
+            since = date.fromisoformat(plan["since"])
+            joined = parse_date(plan["new"].get("joined"))
+            if "moves_to" in plan:
+                moves[day_text(since)] += 1
+            elif "branch_id" in plan:
+                arrivals["入党那天" if joined and joined.first == since else day_text(since)] += 1
+        sentences = [f"新增的 {count} 人从{since}起在支部。" for since, count in sorted(arrivals.items())]
+        sentences += [f"转接的 {count} 人从{since}起在新支部。" for since, count in moves.items()]
+        return [*sentences, "在这以前的会议名单不变。"] if sentences else []
+
+    def record_url(self, record_id: int) -> str:
+        return url_for("member_fact.choose", member_id=record_id)
 
     def download_page(self) -> str:
         town_unit = town()
@@ -162,7 +193,7 @@ class MembersImporter(ListImporter):
         return find_changes(traces, load_records(traces, select(Member)))
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-        """Delete the new members, restore the updated ones, and remove the groups that came with the roster.
+        """Delete the new members, restore the updated ones, and remove the units that came with the roster.
 
         Only the trace of an update has the key "old".
         """
@@ -178,13 +209,25 @@ class MembersImporter(ListImporter):
             copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace=trace, confirmed=confirmed)
         db.session.flush()  # save the superseded facts first: the database allows one open group for each member
         db.session.add_all(copies)
-        for group_id in [group_id for trace in traces for group_id in trace.get("founded", ())]:
-            group = db.session.get_one(Unit, group_id)
-            # Superseded facts of older members may still refer to the group. Then it is ended, not deleted.
-            if db.session.scalar(select(Fact.id).where(Fact.unit_id == group_id).limit(1)):
-                end_unit(group, successor=None, on=local(confirmed.at).date(), basis=confirmed.basis, by=confirmed.by)
+        ended_units = list[Unit]()
+        for unit in founded_units(traces):
+            # Superseded facts of older members may still refer to the unit. Then it is ended, not deleted.
+            is_in_facts = db.session.scalar(select(Fact.id).where(Fact.unit_id == unit.id).limit(1))
+            if is_in_facts or any(map(unit.contains, ended_units)):
+                if unit.ended_on is None:
+                    on = local(confirmed.at).date()
+                    end_unit(unit, successor=None, on=on, basis=confirmed.basis, by=confirmed.by)
+                ended_units.append(unit)
             else:
-                unmake_unit(group)
+                unmake_unit(unit)
+
+
+@steps_after("members")
+def handover_after_moves(batch: Batch) -> Iterator[NextStep]:
+    """Lead to the handover of work that the transferred members had in their former branches."""
+    member_ids = [trace["id"] for trace in traces_of(batch) if trace.get("moved")]
+    if member_ids and (url := handover_url(member_ids[:KEYS_AT_ONCE])):
+        yield NextStep("办理交接", url, action="办理", detail="转接的人在原支部还有工作")
 
 
 @steps_after("members")

@@ -10,13 +10,16 @@ from itertools import zip_longest
 from operator import attrgetter
 from typing import Any
 
+from sqlalchemy import select
+
 from xiqiao.core.db import db
 from xiqiao.core.text.characters import unspaced
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells.names import name_alone, remove_remarks
 from xiqiao.imports.importers import Action, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
-from xiqiao.imports.tables.texts import LEFT_OUT_SENTENCES, FindingKind
+from xiqiao.imports.tables.texts import FIRST_DAY, LEFT_OUT_SENTENCES, FindingKind
+from xiqiao.members.facts import FactKind
 from xiqiao.members.importing.changes import DATES, NO_CONFIRMATION, SEX_LABEL, RowComparison
 from xiqiao.members.importing.people import (
     KnownMember,
@@ -26,7 +29,8 @@ from xiqiao.members.importing.people import (
     known_members,
     may_be_same_month,
 )
-from xiqiao.members.models import PRESENT
+from xiqiao.members.models import PRESENT, Fact
+from xiqiao.organisation.importing.new_units import NewUnits, why_no_unit
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.unit_names import FoundUnits
 
@@ -47,6 +51,10 @@ LEAVE_OUT = "不设立，先不编组"
 IS_SAME = "是同一个人"
 IS_OTHER = "是另一个人"
 UNKNOWN_DATE = "不知何时"
+#: Question about members whom the roster has in another branch, with the same name and month of birth.
+WHETHER_MOVED = "这些人在名册里换了支部，要一起转接吗？"
+MOVE = "按名册日期转接"
+NOT_YET_MOVED = "先不转接"
 
 
 class Roster(NameRegister[KnownMember]):
@@ -57,7 +65,18 @@ class Roster(NameRegister[KnownMember]):
         self.day = day
         #: Sheets with a column for the branch. The name of such a sheet is not taken as a branch.
         self.sheets_with_branches = {row.sheet for row in rows if row.values.get("branch") is not None}
+        self.new_units = NewUnits(rows, self.units, self._stored_branch, today=today, needs_branch=True)
         remove_remarks(rows, lambda row: self._branch(row).units)
+        #: Members whom a row names in their own branch. No other row can move them.
+        self.staying_ids: set[int] = set()
+        stays = select(Fact.unit_id).where(Fact.superseded_at.is_(None)).distinct()
+        #: Branches that have or had members, and those to which the roster may move somebody.
+        self.begun_ids = set(db.session.scalars(stays))
+        #: Members who came to their branch on the roster's day or later. An older roster cannot move them.
+        later_stays = stays.where(Fact.kind == FactKind.AFFILIATION, Fact.since >= day)
+        self.later_ids = set(db.session.scalars(later_stays.with_only_columns(Fact.member_id)))
+        for row in rows:
+            self._note_namesakes(row)
         present_members = (member for member in self.members if member.standing in PRESENT)
         self.present_by_branch: dict[int, list[KnownMember]] = grouped_rows(
             (member.branch_id, member) for member in present_members
@@ -74,6 +93,16 @@ class Roster(NameRegister[KnownMember]):
         #: Names that occur in a branch with a month of birth. Another row with that name must have one too.
         self.names_with_birth = {_place_and_name(row) for row in rows if row.values.get("birth")}
 
+    def _note_namesakes(self, row: Row) -> None:
+        branch = self._branch(row).unit
+        if branch is None or row.is_left_out:
+            return
+        for member in self.namesakes(row):
+            if member.branch_id == branch.id:
+                self.staying_ids.add(member.id)
+            elif member.standing in PRESENT and member.birth and date_of(row, "birth"):
+                self.begun_ids.add(branch.id)
+
     def outcome(self, row: Row) -> RowOutcome:
         """Return the outcome of a row. It depends on the rows before, so call it in the order of the workbook."""
         match = self._branch(row)
@@ -81,7 +110,7 @@ class Roster(NameRegister[KnownMember]):
         if branch is None:
             if not match.answer_key:
                 return conflict(row, "没有写是哪个支部，请补上。")
-            return conflict(row, match.why_not("支部"), match.asks)
+            return conflict(row, why_no_unit(row, match, "支部"), match.asks)
         self.branch_ids.add(branch.id)
         if reason := self._why_refused(row):
             self.mentioned_ids.update(member.id for member in self.namesakes(row) if member.branch_id == branch.id)
@@ -89,7 +118,9 @@ class Roster(NameRegister[KnownMember]):
         self.earlier_names.add(_name_and_birth(row))
         group, asks = self._group(row, branch)
         outcome = self._match(row, branch, group)
-        return replace(outcome, asks=asks) if asks else outcome
+        if outcome.plan and (plans := self.new_units.plans_for(branch.id)):
+            outcome.plan["units"] = plans
+        return replace(outcome, asks=outcome.asks | asks) if asks else outcome
 
     def _why_refused(self, row: Row) -> str:
         """Return why a row is refused whoever it means; "" if it can be matched."""
@@ -133,6 +164,9 @@ class Roster(NameRegister[KnownMember]):
         return group
 
     def _branch(self, row: Row) -> FoundUnits:
+        return self.new_units.of_row(row)
+
+    def _stored_branch(self, row: Row) -> FoundUnits:
         """Return the branch of a row: by its cell, or by title, sheet or file if the list has no such column."""
         if name := str(row.values.get("branch") or ""):
             return self.units.find_for_row(row, name, IS_BRANCH)
@@ -176,7 +210,7 @@ class Roster(NameRegister[KnownMember]):
         if in_branch:
             return self._match_once(row, branch, group, member=in_branch[0])
         if namesakes:
-            return self._conflict_elsewhere(row, namesakes[0])
+            return self._match_elsewhere(row, branch, group, namesakes)
         likely_member = self._find_likely_member(row, branch)
         if likely_member is None:
             return self._compare(row, branch, group, member=None)
@@ -192,8 +226,41 @@ class Roster(NameRegister[KnownMember]):
         self.mentioned_ids.add(likely_member.id)
         return conflict(row, "系统里有一个人和这一行只差一处，请说明。", {question: [IS_SAME, IS_OTHER]})
 
+    def _match_elsewhere(
+        self, row: Row, branch: Unit, group: Unit | None, namesakes: Sequence[KnownMember]
+    ) -> RowOutcome:
+        """Ask whether a namesake in another branch has moved: together with others if the months of birth agree."""
+        movers = [member for member in namesakes if member.standing in PRESENT and member.id not in self.staying_ids]
+        if not movers:
+            return self._conflict_elsewhere(row, namesakes[0])
+        birth = date_of(row, "birth")
+        place = self.units.by_id[movers[0].branch_id].name
+        is_same_person = len(namesakes) == 1 and birth and movers[0].birth
+        if is_same_person and movers[0].id in self.later_ids:
+            self.mentioned_ids.add(movers[0].id)
+            return conflict(row, f"系统里这个人在{place}，到那里的日期不早于名册日期，没有转接。")
+        if is_same_person:
+            question = WHETHER_MOVED
+            choices = {MOVE: movers[0]}
+            others = [NOT_YET_MOVED]
+        else:
+            question = f"{branch.short_name}的{row.values['name']}（{birth or UNKNOWN_DATE}出生）是从别的支部转来的吗？"
+            choices = {f"是{self._member_text(member)}，{MOVE}": member for member in movers}
+            others = [IS_OTHER, NOT_YET_MOVED]
+        answer = row.answers.get(question, "")
+        if answer in choices:
+            return self._match_once(row, branch, group, member=choices[answer])
+        if answer == IS_OTHER:
+            return self._compare(row, branch, group, member=None)
+        self.mentioned_ids.update(member.id for member in movers)
+        asks = {} if answer == NOT_YET_MOVED else {question: [*choices, *others]}
+        return conflict(row, f"系统里这个人在{place}，没有转接。", asks)
+
+    def _member_text(self, member: KnownMember) -> str:
+        return f"{self.units.by_id[member.branch_id].short_name}的{member.name}（{member.birth or UNKNOWN_DATE}出生）"
+
     def _conflict_elsewhere(self, row: Row, member: KnownMember) -> RowOutcome:
-        """Return the conflict for a member of another branch, or one who left."""
+        """Return the conflict for a member whom the roster has in another branch too, or one who left."""
         self.mentioned_ids.add(member.id)
         branch = self.units.by_id.get(member.branch_id or 0)
         place = f"在{branch.name}" if branch and member.standing in PRESENT else member.standing.label
@@ -218,13 +285,21 @@ class Roster(NameRegister[KnownMember]):
 
     def _compare(self, row: Row, branch: Unit, group: Unit | None, *, member: KnownMember | None) -> RowOutcome:
         """Return the outcome for a known or a new member. The user has to agree to an estimated 转正."""
-        comparison = RowComparison(row, branch=branch, group=group, member=member, on=self.day)
+        since = self.day if member else self._first_day(row, branch)
+        comparison = RowComparison(row, branch=branch, group=group, member=member, on=self.day, since=since)
         if reason := comparison.why_refused():
             return conflict(row, reason)
         if comparison.estimate and row.answers.get(WHEN_CONFIRMED) != A_YEAR_LATER:
             asks = {} if WHEN_CONFIRMED in row.answers else {WHEN_CONFIRMED: [A_YEAR_LATER, NOT_YET_IN]}
             return conflict(row, NO_CONFIRMATION, asks)
         return comparison.outcome(self.units.by_id)
+
+    def _first_day(self, row: Row, branch: Unit) -> date:
+        """Return the first day of a new member: that of the roster, unless this is the first roster of the branch."""
+        first_day = row.answers.get(FIRST_DAY)
+        if not first_day or branch.id in self.begun_ids:
+            return self.day
+        return min(self.day, max(date.fromisoformat(first_day), branch.founded_on or date.min))
 
     def absent_outcomes(self) -> Iterator[RowOutcome]:
         """Yield an outcome for each member of the named branches whom no row mentions. Nobody is removed."""

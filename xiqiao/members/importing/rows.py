@@ -1,6 +1,6 @@
 """Turn the plans of an imported roster into members and facts: check them, write them, and undo an update.
 
-The keys of a plan are described at `import_changes.RowComparison._plan`.
+The keys of a plan are described at `changes.RowComparison._plan`.
 """
 
 from collections.abc import Sequence
@@ -15,14 +15,15 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, split_keys
 from xiqiao.members.facts import FactKind, contradictions, why_worse
+from xiqiao.members.importing.moves import move_member, why_not_move
 from xiqiao.members.importing.people import parse_date
 from xiqiao.members.models import Fact, Member, Sex
 from xiqiao.members.register.derived_columns import update_derived_columns
 from xiqiao.members.register.fact_actions import copy_of
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.probation import is_recently_confirmed
-from xiqiao.organisation.actions import create_unit
-from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.importing.new_units import found_units
+from xiqiao.organisation.models import UnitForm, UnitKind
 
 FACT_KIND_BY_KEY = {"joined": FactKind.JOINED, "confirmed": FactKind.CONFIRMED}
 
@@ -66,7 +67,7 @@ def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tup
     values = plan["new"]
     superseded = list[Fact]()
     new_facts = _dated_facts(plan)
-    if "group" in values:
+    if "group" in values and "moves_to" not in plan:  # a transfer comes first, and then the group
         new_facts += _regrouped(facts, values["group"], date.fromisoformat(plan["since"]))
     for fact in new_facts:
         old_fact = _current(facts, fact.kind)
@@ -121,7 +122,10 @@ def checked_outcome(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fa
     new_facts, superseded = corrections(facts, outcome.plan, today=date.max)  # no contradiction depends on the day
     birth = parse_date(outcome.plan["new"].get("birth")) or member.birth
     corrected_facts = [*(fact for fact in facts if fact not in superseded), *new_facts]
-    if reason := why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth)):
+    reason = why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth))
+    if not reason and "moves_to" in outcome.plan:
+        reason = why_not_move(facts, date.fromisoformat(outcome.plan["since"]))
+    if reason:
         return replace(outcome, action=Action.CONFLICT, changes={}, plan={}, reason=reason)
     return outcome
 
@@ -136,10 +140,7 @@ class RosterWriting:
         self.superseded: list[Fact] = []
         #: Data for undoing the import, in the order of the outcomes.
         self.traces: list[dict[str, Any]] = []
-        #: Groups that are founded with the roster, by their temporary negative ids.
-        self.groups = {
-            outcome.plan["founds"]["id"]: outcome.plan["founds"] for outcome in outcomes if "founds" in outcome.plan
-        }
+        self.plans = [outcome.plan for outcome in outcomes]
         people = detached_members(outcomes)
         for outcome in outcomes:
             plan = outcome.plan
@@ -177,7 +178,7 @@ class RosterWriting:
 
     def write(self) -> list[dict[str, Any]]:
         """Save the members and facts in the current transaction, and return the traces."""
-        group_ids = self._create_groups()
+        stored_ids = self._found_units()
         save = db.session().bulk_save_objects
         save(self.superseded)  # before the new facts: the database allows one open group for each member
         save(self.members, return_defaults=True, preserve_order=False)
@@ -189,26 +190,34 @@ class RosterWriting:
             {"id": member.id, "version": member.version, **trace}
             for member, trace in zip(self.members, self.traces, strict=True)
         ]
-        if group_ids:
-            traces[0]["founded"] = group_ids
+        for plan, trace in zip(self.plans, traces, strict=True):
+            if branch_id := plan.get("moves_to"):
+                group_id = plan["new"].get("group")
+                move_member(
+                    trace,
+                    branch_id=stored_ids.get(branch_id, branch_id),
+                    group_id=stored_ids.get(group_id, group_id),
+                    since=date.fromisoformat(plan["since"]),
+                    confirmed=self.confirmed,
+                )
+        if stored_ids:
+            traces[0]["founded"] = [*stored_ids.values()]
         return traces
 
-    def _create_groups(self) -> list[int]:
-        """Create the new groups, replace their temporary ids in facts and members, and return the real ids."""
-        stored_ids = dict[int | None, int]()
-        for temporary_id, group in self.groups.items():
-            unit = create_unit(
-                UnitKind.PARTY_GROUP,
-                name=group["name"],
-                short_name=group["short_name"],
-                parent=db.session.get_one(Unit, group["below"]),
-                by=self.confirmed.by,
-            )
-            stored_ids[temporary_id] = unit.id
+    def _found_units(self) -> dict[int, int]:
+        """Found the new units and groups, and replace their temporary ids in facts and members by the stored ones."""
+        as_group = {"kind": UnitKind.PARTY_GROUP.value, "form": UnitForm.GROUP.value}
+        units = [unit for plan in self.plans for unit in plan.get("units", ())]
+        groups = [plan["founds"] | as_group for plan in self.plans if "founds" in plan]
+        stored_ids = found_units([*units, *groups], self.confirmed)
         for member, fact in self.new_facts:
-            if fact.unit_id in stored_ids:
-                fact.unit_id = member.group_id = stored_ids[fact.unit_id]
-        return [*stored_ids.values()]
+            if stored_id := stored_ids.get(fact.unit_id or 0):
+                fact.unit_id = stored_id
+                if fact.kind is FactKind.GROUP:
+                    member.group_id = stored_id
+                else:
+                    member.branch_id = stored_id
+        return stored_ids
 
 
 def restore_facts(member: Member, facts: Sequence[Fact], trace: dict[str, Any], confirmed: Confirmed) -> list[Fact]:

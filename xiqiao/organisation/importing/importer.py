@@ -44,6 +44,7 @@ class UnitsImporter(ModelImporter):
     title = "单位和党小组"
     rule = "import_units"
     page_endpoint = "network.index"
+    may_leave_rows_out = True
     explanation = (
         "村、社区、党支部、党小组，前后不用排顺序。只有全称也可以，简称、类别和上级从全称看出来，看不出的会问。"
     )

@@ -14,8 +14,9 @@ from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells.model_columns import attributes_of, changes_between, values_of
 from xiqiao.imports.cells.names import is_within
-from xiqiao.imports.importers import DOUBT, TREE, Action, RowOutcome, conflict
+from xiqiao.imports.importers import ADDED_AS_PARENT, DOUBT, TREE, Action, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
+from xiqiao.imports.tables.texts import parent_question
 from xiqiao.organisation.actions import refuse_form
 from xiqiao.organisation.importing.base import Register
 from xiqiao.organisation.importing.derived_facts import (
@@ -66,8 +67,6 @@ CATEGORY = re.compile(
     r"|其[他它]|镇直|直属"  # others, or directly below the town
     r"|-+|—+"  # a dash for an empty cell
 )
-#: Key in `Row.values` that marks a row which `_with_parents` added.
-ADDED_AS_PARENT = "is_above"
 
 
 def _cell_text(row: Row, column: str) -> str:
@@ -176,7 +175,7 @@ class UnitRegister(Register):
     def _find_parent(self, row: Row) -> Unit | RowOutcome:
         """Return the parent from the row's cell or the unit's name; else a conflict that asks for it."""
         name = name_of(row)
-        question = f"“{name}”的上级是哪个单位？"
+        question = parent_question(name)
         word = str(row.values.get("parent") or row.answers.get(question) or "")
         if word:
             match = self.units.find(row.chosen_unit(word))
@@ -193,6 +192,8 @@ class UnitRegister(Register):
         if parent := unit_above(name, self.units):
             return parent
         town = self.units.town_unit
+        if town and town.short_name in name and is_unique_name and not re.search("村|社区", name):
+            return town
         kind = town and _kind_below(row, name, town)
         return town if town and kind and not why_not_below(kind, town.kind, town.form) else None
 

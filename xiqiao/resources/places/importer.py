@@ -1,5 +1,6 @@
 """Import of places: enter new ones and correct known ones."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
@@ -10,9 +11,11 @@ from xiqiao.core.display.formatting import first_five
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, also
 from xiqiao.imports.cells.model_columns import attributes_of, changes_between, column_of, values_of
-from xiqiao.imports.importers import RowOutcome, conflict
+from xiqiao.imports.importers import Confirmed, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
+from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import Register
+from xiqiao.organisation.importing.new_units import NewUnits, found_units, founded_units, why_no_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
@@ -105,9 +108,9 @@ class PlacesImporter(ResourcesImporter):
     kind = "places"
     title = "阵地和站点"
     rule = "import_places"
-    register = _PlaceRegister
+    brings_units = True
     page_endpoint = "place.index"
-    explanation = "党群服务站、党群服务中心、园区、党校和其他场所。所属单位要已经在系统里。"
+    explanation = "党群服务站、党群服务中心、园区、党校和其他场所。还没有的所属单位，可以一起设立。"
     columns = (
         column_of(Place, "name", read=cells.title(60),
                   aliases=also("阵地名称 站点名称 场所名称 阵地 站点 点位"),
@@ -140,6 +143,38 @@ class PlacesImporter(ResourcesImporter):
                   example="0757-86800000"),
         column_of(Place, "opened_on", example="2026-1-1"),
     )  # fmt: skip
+
+    def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
+        register = _PlaceRegister(today)
+        new_units = NewUnits(rows, register.units, register.units.of_row, today=today, needs_branch=False)
+        outcomes = []
+        for row in rows:
+            match = new_units.of_row(row)
+            if row.is_sound and match.unit:
+                outcome = register.outcome_at(match.unit, row)
+                if outcome.plan and (plans := new_units.plans_for(match.unit.id)):
+                    outcome.plan["units"] = plans
+                outcomes.append(outcome)
+            elif row.is_sound:
+                outcomes.append(conflict(row, why_no_unit(row, match), match.asks))
+            elif row.is_asked and row.values.get("unit") and not match.unit:  # all open questions are asked at once
+                row.asks |= match.asks
+        return outcomes
+
+    def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
+        stored_ids = found_units((plan for outcome in outcomes for plan in outcome.plan.get("units", ())), confirmed)
+        for outcome in outcomes:
+            if "units" in outcome.plan:
+                outcome.plan["new"]["unit_id"] = stored_ids[outcome.plan["new"]["unit_id"]]
+        traces = super().write(outcomes, confirmed)
+        if stored_ids:
+            traces[0]["founded"] = [*stored_ids.values()]
+        return traces
+
+    def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
+        super().undo(traces, confirmed)
+        for unit in founded_units(traces):
+            unmake_unit(unit)
 
     def instances(self) -> Select[Any]:
         return all_places()

@@ -1,0 +1,133 @@
+"""A roster or a list of stations brings the units that it names."""
+
+import re
+
+import pytest
+from sqlalchemy import func, select
+
+from tests.cast import member, one, unit
+from tests.imports.books import book
+from tests.imports.staged import answered_page, confirmed_page, uploaded
+from xiqiao.core.db import db
+from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place
+
+HEAD = ["姓名", "性别", "出生年月", "入党时间", "转正时间"]
+FACTS = ["男", "1960.03", "1985.07", "1986.07"]
+
+
+@pytest.fixture
+def lin(visitor):
+    return visitor("lin")
+
+
+@pytest.fixture
+def new_units(in_db):
+    """Return a function that lists the units that were founded since the test began."""
+    last_id = in_db(lambda: db.session.scalar(select(func.max(Unit.id))))
+
+    def lines():
+        units = db.session.scalars(select(Unit).where(Unit.id > last_id))
+        names = dict(db.session.execute(select(Unit.id, Unit.short_name)).all())
+        return sorted(f"{new.name} {new.kind.label} {new.form.label} {names[new.parent_id]}" for new in units)
+
+    return lambda: in_db(lines)
+
+
+def roster_of(*branches):
+    rows = ([f"田{chr(0x4E00 + 7 * number)}明", *FACTS, branch] for number, branch in enumerate(branches))
+    return book([[*HEAD, "所在支部"], *rows], "Sheet1")
+
+
+def test_one_answer_founds_the_branch_of_the_title_and_the_roll_back_takes_it_away(lin, in_db, new_units):
+    path = uploaded(lin, book([["西樵镇岩门村党支部党员花名册"], HEAD, ["田启明", *FACTS]], "Sheet"))
+    page = lin.open(path)
+    assert ("要一起设立吗" in page, "/imports/units/new" in page, new_units()) == (True, False, [])
+    assert re.search("1 人都读好了.*从.*1月1日起在支部.*岩门村", answered_page(lin, path).words)
+    confirmed_page(lin, path)
+    assert new_units() == ["西樵镇岩门村党支部 村党组织 党支部 西樵镇"]
+    assert in_db(lambda: member("田启明").branch.short_name) == "岩门村"
+    lin.fill_in(f"{path}/roll-back")
+    assert new_units() == []
+
+
+def test_parents_come_from_the_names_and_the_same_roster_finds_its_units_again(lin, new_units):
+    content = roster_of(
+        "岩门村第一党支部", "岩门村一支部", "岩门村第二党支部", "湖滨社区第一网格党支部", "樵东村东九经济社党支部",
+        "中心小学党支部", "离退休干部党支部", "农村商业银行党支部", "大湾村", "东一",
+    )  # fmt: skip
+    path = uploaded(lin, content)
+    assert "10 人都读好了" in answered_page(lin, path)
+    confirmed_page(lin, path)
+    assert new_units() == sorted(
+        [
+            "岩门村 村党组织 党总支 西樵镇",
+            "岩门村第一党支部 经济社党支部 党支部 岩门村",
+            "岩门村第二党支部 经济社党支部 党支部 岩门村",
+            "湖滨社区 社区党组织 党委 西樵镇",
+            "湖滨社区第一网格党支部 小区党支部 党支部 湖滨社区",
+            "樵东村东九经济社党支部 经济社党支部 党支部 樵东村",
+            "中心小学党支部 机关党支部 党支部 西樵镇",
+            "离退休干部党支部 机关党支部 党支部 西樵镇",
+            "农村商业银行党支部 两新组织党支部 党支部 西樵镇",
+            "大湾村 村党组织 党支部 西樵镇",
+        ]
+    )
+    assert "系统里都有了" in lin.open(uploaded(lin, content))
+
+
+def test_she_corrects_a_parent_names_an_existing_unit_or_leaves_one_out(lin, in_db, new_units):
+    path = uploaded(lin, roster_of("榕树党支部", "老祠堂党支部", "无名党支部", "河口党支部"))
+    page = answered_page(lin, path, parent_0="岩门村", unit_1="东一", without_2="y", parent_3="东二")
+    assert "不能按“东二”设立" in page
+    answered_page(lin, path, without_0="y", kind_1="两新组织党支部")
+    assert "导入了 3 人" in confirmed_page(lin, path)
+    assert new_units() == [
+        "岩门村 村党组织 党总支 西樵镇",
+        "榕树党支部 经济社党支部 党支部 岩门村",
+        "河口党支部 两新组织党支部 党支部 西樵镇",
+    ]
+
+
+def test_branches_of_one_name_in_two_villages_stay_apart(lin, new_units):
+    sheets = {
+        village: [[f"{village}党员名册"], [*HEAD, "所在支部", "党小组"], [name, *FACTS, "第一党支部", "第一小组"]]
+        for village, name in (("岩门村", "田启明"), ("坪上村", "龙海生"))
+    }
+    content = book(sheets["岩门村"], "岩门村", 坪上村=sheets["坪上村"])
+    path = uploaded(lin, content)
+    answered_page(lin, path)
+    answered_page(lin, path, unit_0="设立")
+    confirmed_page(lin, path)
+    branches = [line for line in new_units() if "经济社" in line]
+    assert branches == [f"{village}第一党支部 经济社党支部 党支部 {village}" for village in ("坪上村", "岩门村")]
+    assert len(new_units()) == 6
+    assert "系统里都有了" in lin.open(uploaded(lin, content))
+
+
+def test_a_roster_that_names_no_branch_takes_a_new_one_from_the_answer(lin, new_units):
+    path = uploaded(lin, book([HEAD, ["田启明", *FACTS]], "Sheet1"))
+    assert "要一起设立吗" in answered_page(lin, path, unit_0="岩门村党支部")
+    answered_page(lin, path)
+    confirmed_page(lin, path)
+    assert new_units() == ["岩门村党支部 村党组织 党支部 西樵镇"]
+
+
+def test_thirty_branches_take_one_answer(lin, new_units):
+    path = uploaded(
+        lin, roster_of(*(f"{place}湖村第{number}党支部" for place in "青白红金银" for number in "一二三四五六"))
+    )
+    assert "30 人都读好了" in answered_page(lin, path)
+    confirmed_page(lin, path)
+    assert len(new_units()) == 35
+
+
+def test_stations_bring_their_villages(lin, in_db, new_units):
+    rows = "村（社区） 站点名称|湖滨社区 湖滨社区党群服务中心|荷塘村 荷塘村党群服务中心|东一 榕树头党群服务站"
+    path = uploaded(lin, book(rows, "Sheet"), "places")
+    assert "3 个都读好了" in answered_page(lin, path)
+    assert "发起评定" in confirmed_page(lin, path)
+    assert new_units() == ["湖滨社区 社区党组织 党委 西樵镇", "荷塘村 村党组织 党总支 西樵镇"]
+    assert in_db(lambda: one(Place, name="荷塘村党群服务中心").unit_id == unit("荷塘村").id)
+    lin.fill_in(f"{path}/roll-back")
+    assert new_units() == []

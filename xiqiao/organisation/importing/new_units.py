@@ -1,0 +1,241 @@
+"""Units that a roster or a list of places names and that do not exist: propose, found and remove them.
+
+Their parents and kinds are derived from the names, as in a list of units. Nothing is founded without the user's answer.
+"""
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from xiqiao.core.db import db
+from xiqiao.imports.cells.names import likely_unit
+from xiqiao.imports.importers import Confirmed
+from xiqiao.imports.tables.rows import NewUnit, Row
+from xiqiao.imports.tables.texts import ANSWER_FOUND, founding_question, kind_question, parent_question
+from xiqiao.organisation.actions import create_unit
+from xiqiao.organisation.importing.derived_facts import GENERIC_NAME, is_higher_name, likely_kind, unit_above
+from xiqiao.organisation.importing.listed_units import ListedUnits, names_in
+from xiqiao.organisation.importing.matches import KINDS, UnitRegister
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, WITHIN_VILLAGES, Unit, UnitForm, UnitKind, ids_above
+from xiqiao.organisation.unit_names import FoundUnits, form_meant, is_group_name
+
+#: Village or community at the beginning of a longer name: 岩门村 in 岩门村第一党支部. 农村 and 村民 name none.
+VILLAGE_PREFIX = re.compile(r"(..+?(?:(?<!农)村(?!民)|社区)|[^农]村(?!民))(?=.)")
+KINDS_TO_CHOOSE = (*VILLAGES, *WITHIN_VILLAGES, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
+#: Most units that are proposed at once.
+MOST_PROPOSED = 200
+
+
+@dataclass(frozen=True)
+class _Wanted:
+    """Unit that some rows name."""
+
+    #: Key of the question which unit the name means.
+    question: str
+    name: str
+    #: Village or other higher unit in the title of the list; "" without one.
+    title_name: str
+
+
+class _Planner(UnitRegister):
+    """Index of the stored units and the proposed ones, which have negative ids."""
+
+    def __init__(self, today: date, *, needs_branch: bool) -> None:
+        super().__init__(today)
+        self.needs_branch = needs_branch
+        #: Core names of the villages with which the wanted names begin.
+        self.villages: set[str] = set()
+
+    def village_in(self, name: str) -> str:
+        match = VILLAGE_PREFIX.match(self.units.core(name))
+        return match[1] if match else ""
+
+    def plan(self, wanted: _Wanted, *, parent_name: str = "", kind_label: str = "") -> Unit | None:
+        """Return the proposed unit; None if no new unit of this name can hold the rows."""
+        name = wanted.name
+        parent = self._higher_unit(parent_name) if parent_name else self._likely_parent(wanted)
+        if parent is None or is_group_name(name):
+            return None
+        is_bare_branch = self.needs_branch and not form_meant(name) and self.units.core(name) not in self.villages
+        unit = self._planned(name, parent, kind=KINDS.get(kind_label), is_branch=is_bare_branch)
+        return unit if unit and unit.id < 0 and (unit.is_branch or not self.needs_branch) else None
+
+    def _likely_parent(self, wanted: _Wanted) -> Unit | None:
+        """Return the unit with which the name begins, else that of the title, else the town."""
+        name = wanted.name
+        town = self.units.town_unit
+        if parent := unit_above(name, self.units):
+            return parent
+        is_village = town is not None and likely_kind("", name, town) in VILLAGES
+        higher_name = "" if is_village else self.village_in(name) or wanted.title_name
+        return (self._higher_unit(higher_name) if higher_name else None) or town
+
+    def _higher_unit(self, name: str) -> Unit | None:
+        """Return the unit of this name if it can have branches. An unknown village, 党总支 or 党委 is proposed."""
+        town = self.units.town_unit
+        units = self.units.find(name).units
+        if not units and town and (likely_kind("", name, town) in VILLAGES or is_higher_name(name)):
+            units = tuple(filter(None, [self._planned(name, town)]))
+        return units[0] if len(units) == 1 and units[0].form not in (*BRANCH_FORMS, UnitForm.GROUP) else None
+
+    def _planned(self, name: str, parent: Unit, *, kind: str | None = None, is_branch: bool = False) -> Unit | None:
+        """Return the unit of this name below the parent, which is added to the index if it is new."""
+        row = Row("", 0, {"name": name})
+        if units := self._units_below(parent, row):
+            return units[0] if len(units) == 1 else None
+        row.values["kind"] = kind or (likely_kind("", name, parent) or UnitKind.ORGAN_BRANCH).value
+        row.values["form"] = UnitForm.BRANCH.value if is_branch else None
+        plan = self._create(row, parent).plan
+        return self.units.by_id[self.ids_by_full_name[plan["name"]]] if plan else None
+
+    def lineage(self, unit: Unit) -> list[Unit]:
+        """Return the units from the town down to this one."""
+        return [*(self.units.by_id[key] for key in ids_above(unit)), unit]
+
+
+class NewUnits:
+    """Units of the rows of one list, among them those that the user agreed to found.
+
+    `find` looks up the stored unit of a row. Rows with an unknown unit get a `new_unit` for the preview, and the
+    agreed units are added to `units`.
+    """
+
+    def __init__(
+        self,
+        rows: Sequence[Row],
+        units: ListedUnits,
+        find: Callable[[Row], FoundUnits],
+        *,
+        today: date,
+        needs_branch: bool,
+    ) -> None:
+        self._units = units
+        self._matches = {id(row): find(row) for row in rows}
+        rows_by_wanted: dict[_Wanted, list[Row]] = {}
+        for row in rows:
+            if not row.is_left_out and (wanted := self._wanted(row)):
+                rows_by_wanted.setdefault(wanted, []).append(row)
+        if not rows_by_wanted:
+            return
+        planner = _Planner(today, needs_branch=needs_branch)
+        planner.villages = {planner.village_in(wanted.name) for wanted in rows_by_wanted}
+        for wanted in rows_by_wanted:  # names that several villages have get their village in front
+            planner.parents_by_name.setdefault(wanted.name, []).append(wanted.title_name)
+        proposed_count = 0
+        for wanted in sorted(rows_by_wanted, key=lambda wanted: len(units.core(wanted.name))):  # parents first
+            its_rows = rows_by_wanted[wanted]
+            proposed_count += founding_question(wanted.question) not in its_rows[0].answers
+            if proposed_count <= MOST_PROPOSED:
+                self._propose(planner, wanted, its_rows)
+
+    def of_row(self, row: Row) -> FoundUnits:
+        return self._matches[id(row)]
+
+    def plans_for(self, unit_id: int) -> list[dict[str, Any]]:
+        """Return what `found_units` needs for this unit and the new ones above it; nothing for a stored unit."""
+        unit = self._units.by_id[unit_id]
+        lineage = [*(self._units.by_id[key] for key in ids_above(unit)), unit] if unit_id < 0 else []
+        return [_plan_of(unit) for unit in lineage if unit.id < 0]
+
+    def _wanted(self, row: Row) -> _Wanted | None:
+        """Return the unknown unit of a row. Its name is the user's answer, or else what the list says."""
+        match = self.of_row(row)
+        name = row.answers.get(match.answer_key) or match.word
+        if match.units or not name:
+            return None
+        first_word, *other_words = name.split() or [name]
+        if other_words and (form_meant(first_word) == BRANCH_FORMS or self._is_branch(first_word)):
+            return None  # a heading such as 其他人员, which was appended to the branch above it
+        is_generic = GENERIC_NAME.fullmatch(self._units.core(name))
+        if self._units.find(name).units and not is_generic:  # it exists, but cannot hold these rows
+            return None
+        title_unit = self._units.title_unit(row.list_names)
+        title_names = [title_unit.name] if title_unit else [word for text in row.list_names for word in names_in(text)]
+        higher_names = (word for word in title_names if form_meant(word) != BRANCH_FORMS and word != name)
+        return _Wanted(match.answer_key, name, title_name=next(higher_names, ""))
+
+    def _is_branch(self, name: str) -> bool:
+        return any(unit.is_branch for unit in self._units.find(name).units)
+
+    def _propose(self, planner: _Planner, wanted: _Wanted, rows: Sequence[Row]) -> None:
+        answers = rows[0].answers
+        parent_name = answers.get(parent_question(wanted.name), "")
+        kind_label = answers.get(kind_question(wanted.name), "")
+        unit = planner.plan(wanted, parent_name=parent_name, kind_label=kind_label)
+        refusal = ""
+        if unit is None and (parent_name or kind_label):
+            unit = planner.plan(wanted)
+            refusal = (
+                f"不能按“{'、'.join(filter(None, (parent_name, kind_label)))}”设立。"
+                "上级要是镇（街道）、村、社区、党总支或党委；经济社、小区党支部要在村、社区下面。"
+            )
+        if unit is None:
+            return
+        lineage = planner.lineage(unit)
+        is_agreed = not refusal and answers.get(founding_question(wanted.question)) == ANSWER_FOUND
+        is_likely_stored = likely_unit(wanted.question, self.of_row(rows[0]).asks[wanted.question]) and not is_agreed
+        proposal = NewUnit(
+            question=wanted.question,
+            name=wanted.name,
+            parent=lineage[-2].name,
+            kinds=[kind.label for kind in KINDS_TO_CHOOSE],
+            path=[] if is_likely_stored else [[place.short_name, _note(place)] for place in lineage],
+            is_agreed=is_agreed,
+            refusal=refusal,
+        )
+        for place in lineage if is_agreed else ():
+            if place.id not in self._units.by_id:
+                self._units.add(place)
+        for row in rows:
+            row.new_unit = proposal
+            if is_agreed:
+                self._matches[id(row)] = FoundUnits(wanted.name, (unit,))
+
+
+def why_no_unit(row: Row, match: FoundUnits, noun: str = "单位") -> str:
+    """Return why a row waits for its unit."""
+    if row.new_unit and not match.similar:
+        return f"还没有{noun}“{row.new_unit.name}”，请说明是否一起设立。"
+    return match.why_not(noun).replace("，或先导入单位", "")
+
+
+def _note(unit: Unit) -> str:
+    """Return the words beside a unit in the tree; none for a stored one."""
+    if unit.id > 0:
+        return ""
+    return unit.kind.label if unit.kind.label.endswith(unit.form.label) else f"{unit.kind.label}，{unit.form.label}"
+
+
+def _plan_of(unit: Unit) -> dict[str, Any]:
+    return {
+        "id": unit.id,
+        "below": unit.parent_id,
+        "kind": unit.kind.value,
+        "form": unit.form.value,
+        "name": unit.name,
+        "short_name": unit.short_name,
+    }
+
+
+def found_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[int, int]:
+    """Found the planned units, each once, and return their stored ids by their temporary ones. Parents come first."""
+    stored_ids: dict[int, int] = {}
+    for plan in plans:
+        if plan["id"] not in stored_ids:
+            stored_ids[plan["id"]] = create_unit(
+                UnitKind(plan["kind"]),
+                name=plan["name"],
+                short_name=plan["short_name"],
+                parent=db.session.get_one(Unit, stored_ids.get(plan["below"], plan["below"])),
+                form=UnitForm(plan["form"]),
+                by=confirmed.by,
+            ).id
+    return stored_ids
+
+
+def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
+    """Return the units that came with an import, each before its parent."""
+    unit_ids = [unit_id for trace in traces for unit_id in trace.get("founded", ())]
+    return [db.session.get_one(Unit, unit_id) for unit_id in sorted(unit_ids, reverse=True)]
