@@ -61,7 +61,7 @@ def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
     member = visitor("hebo")
     page = member.open("/more")
     assert re.fullmatch(
-        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 和查看答复 我的支部 东一 学习和阵地 使用说明 账号和个人信息.*",
+        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 查看答复 我的支部 东一 学习和阵地 使用说明 账号和个人信息.*",
         page.words,
     )
     for path in re.findall(r'<li><a href="([^"]+)">[^<]+<small>', page.html):
