@@ -20,6 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import Role
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.models import path_order
 
 
 def round_for(round_id: int, *rules: str) -> Round:
@@ -63,9 +64,8 @@ def participating_stations(round_: Round) -> Select[Station]:
 
 def judged_stations(round_: Round) -> Sequence[Station]:
     """Return the stations that take part (参评), by village, with their units and round loaded."""
-    return db.session.scalars(
-        participating_stations(round_).options(joinedload(Station.unit), joinedload(Station.round))
-    ).all()
+    query = participating_stations(round_).options(joinedload(Station.unit), joinedload(Station.round))
+    return sorted(db.session.scalars(query), key=lambda station: path_order(station.unit_path))
 
 
 def role_holders(roles: Iterable[str], on: date) -> Select[int]:

@@ -72,7 +72,10 @@ def star_text(star: Star, rules: RoundRules) -> str:
     conditions = []
     if rules.asks_threshold and star.threshold is not None:
         conditions.append(f"{points_text(star.threshold)} 分以上")
-    if rules.asks_quota:
+    if rules.asks_quota and star.percent is not None:
+        number = f"即 {star.quota} 个，" if star.quota else ""
+        conditions.append(f"名额为参评站点的 {star.percent}%（{number}小数舍去）")
+    elif rules.asks_quota:
         conditions.append(f"名额 {star.quota} 个" if star.quota is not None else "名额不限")
     return f"{STARS[star.level]}：{'，'.join(conditions)}"
 

@@ -82,7 +82,7 @@ BONUS_CAP = declare(
     group=GROUP,
     kind=POINTS,
     first=[First(5, SOURCE_COMMON_PRACTICE)],
-    explanation="一个站点加分项合计最多加几分。",
+    explanation="一个站点加分项合计最多加几分。考评表里有加分项的，发起时带入表里的合计。",
 )
 MALUS_CAP = declare(
     "appraisal.malus_cap",
@@ -90,7 +90,7 @@ MALUS_CAP = declare(
     group=GROUP,
     kind=POINTS,
     first=[First(5, SOURCE_COMMON_PRACTICE)],
-    explanation="一个站点减分项合计最多减几分。",
+    explanation="一个站点减分项合计最多减几分。考评表里有减分项的，发起时带入表里的合计。",
 )
 VETOES: Definition[list[str]] = declare(
     "appraisal.vetoes",

@@ -25,7 +25,7 @@ from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.rubric_files.importer import read_rubric
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
-from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
+from xiqiao.appraisal.rubrics.indicators import COLLECTABLE_KINDS, Gathering, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
 from xiqiao.appraisal.settings import USUAL_STAGE_DAYS
 from xiqiao.appraisal.shared_marks.actions import collect_mark
@@ -73,7 +73,7 @@ def answered_draft(line: DraftLine, category: Category) -> DraftLine:
     """Return the line with the answers that the office would give to the questions of the import."""
     if category is Category.STATION and line.number in SOURCES:
         line = replace(line, kind=IndicatorKind.AUTO, scale=replace(line.scale, source=SOURCES[line.number]))
-    return replace(line, gathering=Gathering.COLLECTED)  # only the kinds that can be collected keep this answer
+    return replace(line, gathering=Gathering.COLLECTED if line.kind in COLLECTABLE_KINDS else Gathering.PER_JUDGE)
 
 
 class RoundMaker:

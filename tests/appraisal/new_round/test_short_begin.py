@@ -165,17 +165,15 @@ def test_a_station_that_nobody_registered_is_registered_there_and_ticked(lin, in
 
 def test_a_bonus_of_the_table_is_asked_for_before_the_list_is_signed(lin, in_db, ticks):
     place = table_sent(lin, *TABLE, [4, "加分项", "获奖", "每次加1分", 5], ["合计", None, None, None, 105])
-    assert re.search("看来是合计.*评委不打，签字前登记", lin.open(place).words)
+    assert re.search("看来是合计.*评委不打", lin.open(place).words)
     lin.fill_in(place, **ticks)
     in_db(hand_in)
     lin.fill_in(ROUND, f"{ROUND}/advance")
+    assert "党建办录入 获奖" in lin.open(ROUND).words
+    grid = f"{ROUND}/figures"
+    checked = lin.fill_in(grid, status=200, act="check", **{"f1-4": "2"})
+    assert lin.submit(checked, grid).location == ROUND
     page = lin.open(ROUND)
-    assert "还没有登记" in page
-    (action,) = [form["action"] for form in page.document.forms if "adjustments/new" in form["action"]]
-    lin.submit(page, action, status=422, points="2")
-    assert lin.submit(page, action, station_id="1", points="2").location == ROUND
-    page = lin.open(ROUND)
-    assert "还没有登记" not in page
     assert "确认已签字" in page, "it is counted already"
     assert page.html.count("加分 2") == 2, "in the list and on the paper"
     (withdrawal,) = [form["action"] for form in page.document.forms if "/withdrawal" in form["action"]]

@@ -67,7 +67,7 @@ def checked(app, line, **typed):
 
 def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
     for line, typed, marking in (
-        ("加分项,获奖,每次加1分,6", {"figure": "7"}, "每次 7，最多 6。评委不打，签字前登记"),
+        ("加分项,获奖,每次加1分,6", {"figure": "7"}, "每次 7，最多 6。评委不打"),
         ("甲,门牌,每处扣1分,6", {"figure": "6", "cap": "6", "most": ""}, "每处扣 6"),
         ("甲,门牌,每处扣1分,6", {"cap": "5.5"}, "每处扣 1，最多 5.5"),
         ("甲,门牌,每处扣1分,6", {"figure": "7"}, ["第 1 项“门牌”满分 6 分，每次不能多于 6 分。"]),
@@ -82,7 +82,7 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
         ("甲,门牌,看现场,6", {"answer": "0", "figure": "7"}, ["第 1 项“门牌”满分 6 分，每次不能多于 6 分。"]),
         ("甲,门牌,每处扣3分,10", {"kind": "manual", "most": "2"}, "打 0 到 2 分"),
         ("甲,门牌,看现场,6,扣分", {"answer": "1", "cap": "4"}, "每处扣 1，最多 4"),
-        ("减分项,通报,看文件,6", {"answer": "1", "figure": "3"}, "每次 3，最多 6。评委不打，签字前登记"),
+        ("减分项,通报,看文件,6", {"answer": "1", "figure": "3"}, "每次 3，最多 6。评委不打"),
     ):
         assert checked(app, line, **typed) == marking, (line, typed)
 

@@ -12,7 +12,7 @@ from xiqiao.appraisal.judging.lines import SheetLine, sheet_lines
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.sheets.cards import IndicatorCard, blank_card, scaling_factor
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
-from xiqiao.appraisal.sheets.queries import judged_indicators, reopened_ids
+from xiqiao.appraisal.sheets.queries import reopened_ids, sheet_indicators
 from xiqiao.appraisal.sheets.seats import own_judges
 from xiqiao.appraisal.sheets.submissions import why_not_take_back
 from xiqiao.appraisal.sheets.tokens import token_for, token_of
@@ -57,7 +57,7 @@ def day_lines(account_id: int, only_round_id: int | None = None) -> list[DayLine
     seats = db.session.scalars(own_judges(account_id))
     judges = [judge for judge in seats if judge.is_active and only_round_id in (None, judge.round_id)]
     open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
-    indicators = {round_: judged_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
+    indicators = {round_: sheet_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
     visits = own_visits(account_id).items()
     visited_today = {station.id for visit, stations in visits if visit.event.day == today() for station in stations}
     station_ids = [line.station.id for _, line in open_lines]

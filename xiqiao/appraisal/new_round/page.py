@@ -9,6 +9,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.new_round.actions import Guest, adopt_table, begin_round, size_of_teams
 from xiqiao.appraisal.new_round.defaults import last_choice, offered_places, places_not_offered, proposed_round
 from xiqiao.appraisal.new_round.forms import BeginRoundForm
+from xiqiao.appraisal.new_round.limits import propose_limits, table_limits
 from xiqiao.appraisal.queries import appointable_accounts
 from xiqiao.appraisal.rounds.forms import form_values
 from xiqiao.appraisal.rounds.stages import Stage
@@ -46,6 +47,9 @@ class BeginPage:
         defaults = form_values(self.proposal) | {"applies": "category" in request.args} | last_choice(self.category)
         defaults |= {"category": self.category, "judges_each": self.team_size}
         self.form = cast(BeginRoundForm, table_form(BeginRoundForm, self.lines, data=defaults))
+        self.table_check = table_context(self.form, self.lines)
+        self.kept_lines = [*self.table_check.clear_lines, *self.table_check.unclear_lines]
+        self.proposed_limits = propose_limits(self.form, self.kept_lines, self.proposal.rules, request.form)
         self._offer_choices()
 
     def _offer_choices(self) -> None:
@@ -120,7 +124,9 @@ class BeginPage:
             address=self.url,
             smallest_panel=self.form.smallest_panel.data or self.proposal.rules.smallest_panel,
             most_stations=SUGGEST_TEAMS_ABOVE,
-            table_check=table_context(self.form, self.lines),
+            table_check=self.table_check,
+            table_limits=table_limits(self.kept_lines),
+            proposed_limits=self.proposed_limits,
             places=self.places,
             other_places=places_not_offered(self.category),
             categories={category.place_kind: category for category in Category},

@@ -63,9 +63,11 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
     objections = db.session.scalars(query).all()
     _record_reading(station, objections, shows_objectors=may_keep)
     explained = explained_star(station, objections, may_read_all=may_read_all)
-    # Indicators with full marks and no objection are listed apart, as `other_lines`.
+    # The judges' indicators with full marks and no objection are listed apart, as `other_lines`.
     main_lines = [
-        line for line in explained.lines if line.is_below_full or line.objections or open_at == f"i{line.indicator.id}"
+        line
+        for line in explained.lines
+        if line.is_below_full or line.indicator.is_by_office or line.objections or open_at == f"i{line.indicator.id}"
     ]
     main_lines.sort(key=lambda line: -line.weighted_loss)
     records = star_records(station.place_id)

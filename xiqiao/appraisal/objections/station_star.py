@@ -13,6 +13,7 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.notices.actions import read_stored
 from xiqiao.appraisal.notices.queries import latest_publication, published_amendments, unpublished_stars
 from xiqiao.appraisal.objections.indicator_lines import IndicatorLine, indicator_lines_of, marks_of
+from xiqiao.appraisal.objections.score_rows import ScoreRow, score_rows
 from xiqiao.appraisal.queries import round_for
 from xiqiao.appraisal.results.explanation import next_star_text, steps_of_stations
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Objection, PublicationKind, Result, ResultSet
@@ -64,6 +65,7 @@ class ExplainedStar:
     #: The computation is given either as template values or as the HTML that was published.
     steps: SimpleNamespace | None = None
     published_steps: Markup | None = None
+    score_rows: Sequence[ScoreRow] = ()
 
     @property
     def letters(self) -> list[str]:
@@ -109,6 +111,8 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
         lines=indicator_lines_of(result, results, objections, with_marks=may_read_all),
         steps=steps,
         published_steps=published_steps,
+        # Whoever gets the steps reads all reasons there.
+        score_rows=score_rows(result, with_all_reasons=bool(steps or published_steps)),
     )
 
 

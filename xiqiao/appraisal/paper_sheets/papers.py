@@ -6,7 +6,7 @@ from typing import NamedTuple
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.paper_sheets.actions import PaperSheet
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.queries import items_to_mark, judged_indicators
+from xiqiao.appraisal.sheets.queries import items_to_mark, sheet_indicators
 from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.db import db
@@ -35,7 +35,7 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
     """Return the sheets that this person may print: all, or those of one judge or station. Raises RuleBroken."""
     refuse(round_.why_not("没有评分表可以打印", unless=round_.switches.scores or round_.switches.corrects))
     judges = [judge for judge in judges_to_print(round_) if judge_id in (None, judge.id)]
-    indicators = judged_indicators(round_)
+    indicators = sheet_indicators(round_)
     ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
     sheets = []
     for judge in judges:

@@ -1,12 +1,14 @@
 """加分, 减分 and 一票否决 of the review meeting. They take effect in the next computation."""
 
+from collections.abc import Collection
 from datetime import datetime
 from decimal import Decimal
 
 from sqlalchemy import select
 
-from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind
+from xiqiao.appraisal.results.queries import adjustments_of
 from xiqiao.appraisal.results.review import refuse_unreviewable
 from xiqiao.appraisal.rubrics.entries import refuse_off_step
 from xiqiao.appraisal.rubrics.indicators import points_text
@@ -14,7 +16,9 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.lists import grouped_rows
 
 
 def make_adjustment(
@@ -27,13 +31,15 @@ def make_adjustment(
     indicator: Indicator | None = None,
     by: Person,
     at: datetime,
+    is_reason_shown: bool = False,
 ) -> Adjustment:
     """Register 加分, 减分 or 一票否决. Raises RuleBroken.
 
     `points` has no sign: the kind says whether it is added or deducted, and a veto ignores it. Under an `indicator`
-    of the rubric, the points must also keep to that indicator's steps and maximum.
+    of the rubric, the points must also keep to that indicator's steps and maximum. With `is_reason_shown`, the
+    station reads the reason on its 反馈单.
     """
-    refuse_unreviewable(station.round)
+    _refuse_closed(station.round, is_of_table=indicator is not None)
     if kind is AdjustmentKind.VETO:
         points = Decimal(0)
     elif not points:
@@ -47,6 +53,7 @@ def make_adjustment(
         points=points,
         reason=reason,
         minute=minute,
+        is_reason_shown=is_reason_shown,
         by_name=by.name,
         at=at,
     )
@@ -62,6 +69,27 @@ def make_adjustment(
         minute=minute,
     )
     return adjustment
+
+
+def _refuse_closed(round_: Round, *, is_of_table: bool) -> None:
+    """Refuse outside the review. The table's own lines can already be entered while judges score."""
+    if not (is_of_table and round_.switches.scores):
+        refuse_unreviewable(round_)
+
+
+def over_limit_text(round_: Round, station_ids: Collection[int]) -> str:
+    """Name those of the stations whose 加分 or 减分 exceed the round's limit; "" if all count in full."""
+    counted = [
+        adjustment
+        for adjustment in adjustments_of(round_.id)
+        if adjustment.station_id in station_ids and adjustment.withdrawn_at is None
+    ]
+    sentences = []
+    for kind, cap in ((AdjustmentKind.BONUS, round_.rules.bonus_cap), (AdjustmentKind.MALUS, round_.rules.malus_cap)):
+        points = grouped_rows((each.station, each.points) for each in counted if each.kind is kind)
+        if names := [station.name for station, parts in points.items() if sum(parts) > cap]:
+            sentences.append(f"{first_five(names)}的{kind.label}超过这一轮的上限，只计 {points_text(cap)} 分。")
+    return "".join(sentences)
 
 
 def _refuse_excess(points: Decimal, kind: AdjustmentKind, *, station: Station, indicator: Indicator) -> None:
@@ -82,7 +110,7 @@ def _refuse_excess(points: Decimal, kind: AdjustmentKind, *, station: Station, i
 
 def withdraw_adjustment(adjustment: Adjustment, reason: str, *, by: Person, at: datetime) -> None:
     """Mark an adjustment as withdrawn. Raises RuleBroken."""
-    refuse_unreviewable(adjustment.station.round)
+    _refuse_closed(adjustment.station.round, is_of_table=adjustment.indicator_id is not None)
     if adjustment.withdrawn_at is not None:
         raise RuleBroken("这一项已经撤销。")
     adjustment.withdrawn_reason = reason

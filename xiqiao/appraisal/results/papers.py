@@ -13,11 +13,14 @@ from xiqiao.core.display.formatting import moment
 from xiqiao.core.papers.blocks import Gap, Note, Paper, Signatures, Table
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.workbooks import Sheet, write_workbook
+from xiqiao.organisation.models import path_order
 
 
 def lines_by_station(results: ResultSet) -> list[ResultLine]:
     """Return the result rows sorted by unit, so that the order does not reveal the ranking."""
-    return sorted(lines_of(results), key=lambda line: (line.result.station.unit_path, line.result.station_id))
+    return sorted(
+        lines_of(results), key=lambda line: (path_order(line.result.station.unit_path), line.result.station_id)
+    )
 
 
 def counts_text(lines: Sequence[ResultLine]) -> str:

@@ -28,6 +28,11 @@ def refuse_unreviewable(round_: Round) -> None:
         raise RuleBroken(f"这一轮在“{round_.stage.label}”阶段，不能办理评审事项。")
 
 
+def proposed_minute(round_: Round) -> str:
+    """Return the minutes to propose for an adjustment: the latest ones, else before a 公示 the list to be signed."""
+    return latest_minute(round_) or (SIGNED_LIST if round_.stage in (Stage.SCORING, Stage.DELIBERATING) else "")
+
+
 def decisions_of(round_id: int) -> dict[int, Decision]:
     """Return the last decision for each station id."""
     query = select(Decision).join(Station).where(Station.round_id == round_id).order_by(Decision.number)

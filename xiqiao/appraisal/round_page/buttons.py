@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from flask import url_for
 
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.office_figures.queries import office_indicators
 from xiqiao.appraisal.panel.slips import is_scored_outside
 from xiqiao.appraisal.queries import own_judge
 from xiqiao.appraisal.results.models import AdjustmentKind
@@ -77,6 +78,8 @@ def _scoring_acts(round_: Round) -> Iterator[RoundAct]:
         yield act_on(round_, "纸质评分表", endpoint="paper.index")
     if can_mark and may("collect_marks", round_) and shared_indicators(round_):
         yield act_on(round_, "统一核查项", endpoint="shared_mark.index")
+    if (can_mark or round_.switches.shows_results) and may("enter_figures") and office_indicators(round_):
+        yield act_on(round_, "党建办录入", endpoint="office_figure.edit")
 
 
 def _result_acts(round_: Round) -> Iterator[RoundAct]:
@@ -89,7 +92,8 @@ def _result_acts(round_: Round) -> Iterator[RoundAct]:
     yield act_on(round_, "得分和评分底稿", endpoint="result.index")
     yield act_on(round_, "评委诊断", endpoint="result_diagnostic.show")
     if may("keep_review") and round_.switches.corrects:
-        for kind in AdjustmentKind:
+        kinds_in_grid = {indicator.kind.value for indicator in office_indicators(round_)}
+        for kind in (kind for kind in AdjustmentKind if kind.value not in kinds_in_grid):
             yield RoundAct(f"登记{kind.label}", url_for("review.adjust", round_id=round_.id, kind=kind.value))
 
 

@@ -30,6 +30,7 @@ REMEDIES = {
     "panel": ("查看评审组", "panel.show"),
     "teams": ("分配评委", "team.show"),
     "shared_marks": ("录入统一核查项", "shared_mark.index"),
+    "office_figures": ("党建办录入", "office_figure.edit"),
     "results": ("查看结果", "result.index"),
     "objections": ("答复异议", "objection.index"),
     "upheld": ("更正", "objection.index"),

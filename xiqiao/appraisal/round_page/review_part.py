@@ -1,12 +1,14 @@
 """Part of the page of a round after scoring: the list of stars, the review meeting, and the signatures."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.actions import notice_paper, phone_warnings
+from xiqiao.appraisal.office_figures.queries import office_indicators
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.explanation import next_star_text
+from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.papers import counts_text, lines_by_station, signed_list
 from xiqiao.appraisal.results.queries import adjustments_of, why_outdated
@@ -14,7 +16,7 @@ from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute
 from xiqiao.appraisal.results.ties import tied_groups
 from xiqiao.appraisal.round_page.findings import findings_of
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.actions import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.forms import SignedListForm, votes_form
@@ -37,6 +39,12 @@ def prepare_sign_form(form: SignedListForm, round_: Round) -> None:
     form.minute.flags.required = not is_signed_on_paper
 
 
+def are_stars_given(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) -> bool:
+    """Return whether each station has its star, and the list is signed or published."""
+    is_announced = round_.stage in PUBLISHED or (round_.is_signed and not has_outdated_signature(round_, results))
+    return is_announced and all(line.decision for line in lines)
+
+
 def review_values(
     round_: Round, results: ResultSet, *, sign_form: SignedListForm, vote_forms: Mapping[frozenset[int], Form]
 ) -> dict[str, Any]:
@@ -50,12 +58,11 @@ def review_values(
     may_keep_review = bool(stage_to_sign and may("keep_review", round_))
     minute = latest_minute(round_)
     ties = tied_groups(round_) if may_keep_review and are_results_current else []
-    # 加分, 减分 and 一票否决 are entered on this page only before the 公示.
+    # 一票否决 is entered on this page only before the 公示.
     indicators = indicators_of(round_) if is_deliberating else []
     lines = lines_by_station(results)
     # While stars are still to be decided or signed, the page has their list instead of the findings.
-    are_stars_given = round_.stage in PUBLISHED or (round_.is_signed and not has_outdated_signature(round_, results))
-    shows_findings = are_stars_given and are_results_current and all(line.decision for line in lines)
+    shows_findings = are_results_current and are_stars_given(round_, results, lines)
     return {
         "results": results,
         "findings": findings_of(round_, results, lines) if shows_findings else None,
@@ -65,7 +72,8 @@ def review_values(
         "is_deliberating": is_deliberating,
         "can_sign": may_keep_review and are_results_current and (is_deliberating or not step_blockers(round_, today())),
         "ties": [(group, vote_forms.get(group.station_ids) or votes_form(group, minute)) for group in ties],
-        "adjustment_indicators": [indicator for indicator in indicators if indicator.kind in ADJUSTMENT_KINDS],
+        "veto_indicators": [indicator for indicator in indicators if indicator.kind is IndicatorKind.VETO],
+        "grid_indicators": office_indicators(round_) if is_deliberating else [],
         "adjustments": adjustments_of(round_.id),
         "adjustment_minute": SIGNED_LIST,
         "paper": signed_list(round_, results) if is_deliberating and are_results_current else None,

@@ -10,6 +10,7 @@ from xiqiao.appraisal.panel.actions import draw_letters
 from xiqiao.appraisal.panel.recusals import propose_recusals
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.practice.models import Sample
+from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
@@ -40,6 +41,8 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
     old_stage = round_.stage
     round_.stage = next_stage
     round_.stage_since = at
+    if next_stage in (Stage.SCORING, Stage.DELIBERATING):  # stations can join and leave until scoring closes
+        _work_out_quotas(round_)
     round_.bump_version()
     db.session.flush()
     audit_log("round.advanced", by=by, about=round_.reference, old=old_stage.label, new=next_stage.label)
@@ -52,6 +55,11 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
     if next_stage in PUBLISHED:
         publish(round_, by=by, at=at)
     return next_stage
+
+
+def _work_out_quotas(round_: Round) -> None:
+    if any(star.percent is not None for star in round_.rules.stars):
+        round_.rules = round_.rules.for_stations(len(judged_stations(round_)))
 
 
 def go_back(round_: Round, *, drawn_from: int | None, by: Person, at: datetime) -> Stage:

@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import exists, func, select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
+from xiqiao.appraisal.office_figures.queries import missing_figures
 from xiqiao.appraisal.panel.models import Recusal
 from xiqiao.appraisal.panel.seats import understaffed_stations
 from xiqiao.appraisal.queries import is_undecided_recusal
@@ -93,6 +94,9 @@ def _blockers_before_closing(round_: Round) -> Iterator[Blocker]:
         yield Blocker(
             f"还差 {sum(progress.uncollected.values())} 个统一核查项：{uncollected_text}。", part="shared_marks"
         )
+    for indicator, stations in missing_figures(round_).items():
+        names = first_five(station.name for station in stations)
+        yield Blocker(f"“{indicator.title}”还没有录入（{names}）。", part="office_figures")
     if progress.undrawn:
         yield Blocker("系统数据还没有提取。", part="shared_marks")
     yield from _open_recusals(round_)

@@ -14,13 +14,44 @@ from xiqiao.appraisal.forms import points_field
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.rules import LEVELS, STARS, AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.core.fields import DayField, LinesField, choices, enum_field, number_field, text_field
+from xiqiao.core.fields import (
+    DayField,
+    LinesField,
+    ParsedField,
+    choices,
+    enum_field,
+    number_field,
+    text_field,
+    whole_number,
+)
 from xiqiao.core.forms import Form
+from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.cells.plan_dates import year_in
 
+MOST_QUOTA = 1000
 #: Numbers of the form's rows for tie-breaking steps.
 TIE_ROWS = (1, 2, 3, 4)
 TIE_CHOICES = choices([("", "不再比较"), *((step.value, step.label) for step in TieStep)])
+
+
+class Share(NamedTuple):
+    """Quota in per cent of the stations that take part."""
+
+    percent: int
+
+    def __str__(self) -> str:
+        return f"{self.percent}%"
+
+
+class QuotaField(ParsedField):
+    """Field for a number of stations (30), or their share (30%)."""
+
+    def parse(self, text: str) -> int | Share:
+        figure = plain_signs(text).strip()
+        number = whole_number(figure.removesuffix("%"))
+        if not 0 <= number <= (100 if figure.endswith("%") else MOST_QUOTA):
+            raise ValueError(f"请填 0 到 {MOST_QUOTA} 之间的整数。比例写成 30%，最多 100%。")
+        return Share(number) if figure.endswith("%") else number
 
 
 class StarRow(NamedTuple):
@@ -39,7 +70,8 @@ class RulesForm(Form):
     )
     since = DayField("考核期开始", [Optional()], description="空着就是这一年的1月1日")
     until = DayField("考核期结束", [Optional()], description="空着就是这一年的12月31日")
-    basis = enum_field("评星依据", Basis)
+    #: Only pages of earlier releases send it. Otherwise it follows from the thresholds and quotas that are filled in.
+    basis = enum_field("评星依据", Basis, validators=[Optional()])
     most = number_field("星级总数上限", least=1, most=1000)
     flows_down = BooleanField("高一级没有用完的名额给下一级")
     averaging = enum_field("怎样平均", Averaging)
@@ -83,13 +115,13 @@ class RulesForm(Form):
 
     def _rules(self) -> RoundRules:
         """Return the rules of the form, without levels that have neither threshold nor quota."""
-        stars = [
-            Star(level, threshold=self[f"threshold_{level}"].data, quota=self[f"quota_{level}"].data)
-            for level in LEVELS
-        ]
+        stars = [self._star(level) for level in LEVELS]
+        basis = Basis.THRESHOLD
+        if any(star.quota is not None for star in stars):
+            basis = Basis.BOTH if any(star.threshold is not None for star in stars) else Basis.QUOTA
         return RoundRules(
             stars=tuple(star for star in stars if star.threshold is not None or star.quota is not None),
-            basis=self.basis.data,
+            basis=self.basis.data or basis,
             most=self.most.data,
             flows_down=self.flows_down.data,
             averaging=self.averaging.data,
@@ -100,6 +132,14 @@ class RulesForm(Form):
             bonus_cap=self.bonus_cap.data,
             malus_cap=self.malus_cap.data,
         )
+
+    def _star(self, level: int) -> Star:
+        """Return the conditions of a level. A share has the quota 0 until the stations are known."""
+        threshold = self[f"threshold_{level}"].data
+        quota = self[f"quota_{level}"].data
+        if isinstance(quota, Share):
+            return Star(level, threshold=threshold, quota=0, percent=quota.percent)
+        return Star(level, threshold=threshold, quota=quota)
 
     def _ties(self) -> Iterator[Tie]:
         for step_field, numbers_field in self.tie_fields():
@@ -112,7 +152,7 @@ class RulesForm(Form):
 
 for _level in LEVELS:
     setattr(RulesForm, f"threshold_{_level}", points_field(f"{STARS[_level]}分数线"))
-    setattr(RulesForm, f"quota_{_level}", number_field(f"{STARS[_level]}名额", least=0, most=1000))
+    setattr(RulesForm, f"quota_{_level}", QuotaField(f"{STARS[_level]}名额", [Optional()]))
 for _row in TIE_ROWS:
     setattr(RulesForm, f"tie_{_row}", SelectField(f"第{_row}步", choices=TIE_CHOICES, default=""))
     setattr(RulesForm, f"numbers_{_row}", text_field(f"第{_row}步的指标序号", 100))
@@ -129,7 +169,6 @@ def form_values(round_: Round) -> dict[str, Any]:
         "applies": not round_.is_short,
         "since": None if is_whole_year else round_.since,
         "until": None if is_whole_year else round_.until,
-        "basis": rules.basis,
         "most": rules.most,
         "flows_down": rules.flows_down,
         "averaging": rules.averaging,
@@ -143,8 +182,8 @@ def form_values(round_: Round) -> dict[str, Any]:
     stars = {star.level: star for star in rules.stars}
     for level in LEVELS:
         star = stars.get(level, Star(level, threshold=None))
-        values[f"threshold_{level}"] = star.threshold
-        values[f"quota_{level}"] = star.quota
+        values[f"threshold_{level}"] = star.threshold if rules.asks_threshold else None
+        values[f"quota_{level}"] = star.quota if star.percent is None else Share(star.percent)
     for row, tie in zip_longest(TIE_ROWS, rules.ties):
         values[f"tie_{row}"] = tie.step.value if tie else ""
         values[f"numbers_{row}"] = "、".join(tie.numbers) if tie else ""

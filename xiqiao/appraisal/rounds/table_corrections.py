@@ -13,6 +13,7 @@ from sqlalchemy import exists, or_, select
 
 from xiqiao.appraisal.models import Inapplicable, Round, SelfMark, Station
 from xiqiao.appraisal.practice.models import Sample
+from xiqiao.appraisal.results.models import Adjustment
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
 from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
 from xiqiao.appraisal.rubrics.versions import make_rubric
@@ -31,12 +32,13 @@ FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=�
 def why_not_change_figures(round_: Round) -> str | None:
     """Return a refusal if the stage forbids corrections, or if anything depends on the figures of the table.
 
-    These are marks (drawn 系统数据 count as such), photographs, self-scores, indicators that are 不适用, and samples.
+    These are marks (also 系统数据 and the office's figures), photographs, self-scores, 不适用, and samples.
     """
     if refusal := why_not_reword(round_):
         return refusal
     stations = select(Station.id).where(Station.round_id == round_.id)
-    uses = [exists().where(table.station_id.in_(stations)) for table in (SharedMark, SelfMark, Inapplicable)]
+    tables = (SharedMark, Adjustment, SelfMark, Inapplicable)
+    uses = [exists().where(table.station_id.in_(stations)) for table in tables]
     uses.append(exists().where(Sample.round_id == round_.id))
     uses.append(exists().where(Photograph.sheet_id == ScoreSheet.id, ScoreSheet.station_id.in_(stations)))
     if is_marked(round_) or db.session.scalar(select(or_(*uses))):

@@ -46,7 +46,7 @@ def edit(round_id: int) -> Response:
 
     def save_table() -> None:
         # A page from before the first mark still sends figures. Refuse it, so that they are not dropped silently.
-        has_sent_figures = any(name.startswith("kind_") for name in request.form)
+        has_sent_figures = any(name.startswith(("kind_", "role_")) for name in request.form)
         if has_sent_figures:
             refuse(figures_refusal)
         if figures_refusal:

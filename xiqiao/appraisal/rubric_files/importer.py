@@ -9,6 +9,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from openpyxl.utils import get_column_letter
+
 from xiqiao.appraisal.rubric_files.columns import (
     COLUMNS,
     COLUMNS_WITH_DEDUCTIONS,
@@ -18,15 +20,20 @@ from xiqiao.appraisal.rubric_files.columns import (
 )
 from xiqiao.appraisal.rubric_files.full_points import fill_in_points
 from xiqiao.appraisal.rubric_files.table_reading import LONGEST_TITLE, TableReading, finding_text
+from xiqiao.appraisal.rubric_files.unread_words import NAME_KEYS, WORD, join_unread_words
+from xiqiao.appraisal.rubrics.criteria import has_criteria
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.imports.cells.columns import Column
 from xiqiao.imports.cells.readers import shown_text
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.formats.workbook import refuse_unsuitable_file, unpack
 from xiqiao.imports.headers.headings import ColumnHeading
+from xiqiao.imports.headers.matcher import HeaderMatcher
 from xiqiao.imports.tables.reader import read_workbook
 from xiqiao.imports.tables.rows import FindingLevel, Tables
+from xiqiao.imports.tables.sheet_table import SheetTable
 
 #: A rubric has a few dozen lines. A longer table must be some other list.
 MOST_LINES = 200
@@ -104,7 +111,9 @@ def read_sheets(
         raise RuleBroken("".join([*dict.fromkeys(reading.faults)][:MOST_FAULTS]), "file")
     if not reading.lines:
         raise RuleBroken("没有读到指标。", "file")
-    if all(line.lacks_points and not line.text for line in reading.lines):
+    has_text_column = any(heading.key == "text" for heading in tables.headings.values())
+    texts = [line.text for line in reading.lines if has_text_column or has_criteria(line.text)]
+    if all(line.lacks_points for line in reading.lines) and not any(texts):
         raise RuleBroken("表里没有分值，也没有评分标准，看来不是考评表。请换一份，或者加上“分值”一列再传。", "file")
     remarks = [finding for finding in tables.findings if finding.sheet == rows[0].sheet]
     remarks += [finding for row in rows for finding in row.findings if finding.level is not FindingLevel.ERROR]
@@ -116,10 +125,28 @@ def read_sheets(
 def _tables(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:
     """Read the sheets by the first layout that fits. If none fits, the result has headers but no rows."""
     columns = COLUMNS_WITH_DEDUCTIONS if has_deductions(sheets) else COLUMNS
-    tables = read_workbook(sheets, columns, answers, has_sections=True)
+    tables = _read_by(columns, sheets, answers)
     if tables.rows:
         return tables
     return _tables_without_points_column(sheets, answers) or tables
+
+
+def _read_by(columns: Sequence[Column], sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:
+    """Read the sheets by one layout. The words of its other columns join the criteria."""
+    tables = read_workbook(sheets, columns, answers, has_sections=True)
+    for sheet in sheets:
+        if rows := [row for row in tables.rows if row.sheet == sheet.name]:
+            table = SheetTable(sheet, HeaderMatcher(columns, answers), file="")
+            # Of two columns under one header, the one that is read stands for both.
+            tables.headings |= {heading.word: heading for heading in table.headings if heading.key}
+            cells = {f"{get_column_letter(index + 1)}{table.header.last}" for index in join_unread_words(table, rows)}
+            tables.findings = [
+                finding._replace(sentence="这一列并入评分标准。")
+                if finding.sheet == sheet.name and finding.cell in cells
+                else finding
+                for finding in tables.findings
+            ]
+    return tables
 
 
 def _tables_without_points_column(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables | None:
@@ -129,14 +156,14 @@ def _tables_without_points_column(sheets: Sequence[RawSheet], answers: Mapping[s
     """
     fallback = None
     for columns in LAYOUTS_WITHOUT_POINTS:
-        tables = read_workbook(sheets, columns, answers, has_sections=True)
+        tables = _read_by(columns, sheets, answers)
         fill_in_points(tables.rows)
         if any(row.values["most"] and row.values.get("heading") for row in tables.rows):
             return tables
         if tables.rows and fallback is None:
             fallback = tables
     if fallback is None:
-        fallback = read_workbook(sheets, LAYOUT_OF_NAMES, answers, has_sections=True)
+        fallback = _read_by(LAYOUT_OF_NAMES, sheets, answers)
         fill_in_points(fallback.rows)
     return fallback if fallback.rows else None
 
@@ -158,12 +185,20 @@ def _has_titles_as_headings(tables: Tables, sheets: Sequence[RawSheet]) -> bool:
     raise UnknownColumns(sentence, sheets, tables)
 
 
+def _without_left_criteria(headings: Sequence[ColumnHeading]) -> list[ColumnHeading]:
+    """Take the role from the column of criteria if no column names the lines, and it is left of all unknown ones."""
+    keys = [heading.key for heading in headings if heading.key or WORD.search(heading.samples)]
+    is_name = {"heading", "text", ""} <= {*keys} and not {*NAME_KEYS} & {*keys} and keys.index("text") < keys.index("")
+    return [heading._replace(key="") if is_name and heading.key == "text" else heading for heading in headings]
+
+
 def _doubtful_headings(tables: Tables) -> list[ColumnHeading]:
     """Return all column headers, with the unknown ones that have content marked as doubtful.
 
-    The missing columns are proposed for these in their usual order.
+    The missing columns are proposed for these in their usual order. If no column names the lines, the left one of two
+    columns of words is proposed for that, even if its header reads like criteria.
     """
-    headings = tables.headings.values()
+    headings = _without_left_criteria(list(tables.headings.values()))
     keys = {heading.key for heading in headings}
     unknown_headers = [heading.word for heading in headings if heading.samples and not heading.key]
     proposals = dict(zip(unknown_headers, (key for key in USUAL_KEYS if key not in keys), strict=False))

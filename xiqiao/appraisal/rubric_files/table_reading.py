@@ -7,15 +7,18 @@ from decimal import Decimal
 from itertools import takewhile
 
 from xiqiao.appraisal.rubric_files.columns import KINDS_BY_SPELLING
+from xiqiao.appraisal.rubric_files.full_points import points_in, without_points
 from xiqiao.appraisal.rubrics.criteria import has_criteria
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import (
     ADJUSTMENT_KINDS,
+    COLLECTABLE_KINDS,
     LIMIT_MEASURES,
     Gathering,
     IndicatorKind,
     scale_as_written,
 )
+from xiqiao.appraisal.rubrics.roles import with_role
 from xiqiao.core.display.formatting import shortened
 from xiqiao.imports.cells.columns import plain_header, spaceless
 from xiqiao.imports.tables.rows import FindingLevel, Row, RowFinding
@@ -36,6 +39,8 @@ SIGNATURE = re.compile(
     r"|(日期|时间):"  # a blank for a date
     r"|^\d*年\d*月\d*日?$"  # a date, perhaps without its figures
 )
+#: Space between two characters of a heading that was typed upright: 组 织 建 设.
+SPACE_IN_WORD = re.compile(r"(?<=[\u4e00-\u9fff])\s+(?=[\u4e00-\u9fff])")
 #: Text of a row with a sum.
 TOTAL = re.compile(r"[小合总共]计|[总满]分")
 
@@ -79,7 +84,7 @@ class TableReading:
             elif line := self._read_line(row):
                 self.lines.append(line)
         self._renumber_if_needed()
-        self.lines = [line.as_worded for line in self.lines]
+        self.lines = [_with_proposed_role(line.as_worded) for line in self.lines]
 
     def _title(self, row: Row) -> str:
         """Return the name of the indicator: 三级指标 if the table has them, else 二级指标."""
@@ -138,7 +143,7 @@ class TableReading:
     def _remember_headings(self, row: Row, *, section: str = "") -> None:
         """Remember the row's headings for the lines below. `section` is used if the row has no 一级指标."""
         if heading := row.values.get("heading") or section:
-            self.heading = str(heading)
+            self.heading = SPACE_IN_WORD.sub("", str(heading))
             self.subheading = ""
         if self.has_third_level and row.values.get("second"):
             self.subheading = self._fitted(str(row.values["second"]))
@@ -168,14 +173,16 @@ class TableReading:
             self.faults.append(f"第 {row.number} 行没有{'指标名称' if self.heading else '一级指标'}。")
             return None
         kind = self._kind(row)
+        most = str(values.get("most") or "0").lstrip("+-")  # the sign only tells the kind
         title, text = _title_and_criteria(title, criteria=str(values.get("text") or ""))
+        if points_in(title) in (None, Decimal(most)):
+            title = without_points(title) or title
         text = "\n".join(filter(None, [*dict.fromkeys(self.long_headings), text]))
         self.long_headings = []
         source = next((key for key, label in self.source_labels.items() if values.get("source") in (key, label)), "")
         if kind is IndicatorKind.AUTO and not source:
             kind = IndicatorKind.MANUAL
             self.notes.append(f"第 {row.number} 行没有写系统里有的数据来源，由评委看材料打分。")
-        most = str(values.get("most") or "0").lstrip("+-")  # the sign only tells the kind
         scale = scale_as_written({**values, "most": most, "source": source})
         return DraftLine(
             row=row.number,
@@ -212,6 +219,14 @@ class TableReading:
         if len(numbers) < len(self.lines) or any(len(number) > LONGEST_NUMBER for number in numbers):
             self.lines = [replace(line, number=str(number)) for number, line in enumerate(self.lines, 1)]
             self.notes.insert(0, "表里的序号有重复或者太长，已从 1 起重新编号。")
+
+
+def _with_proposed_role(line: DraftLine) -> DraftLine:
+    """Give the office a line that has one figure for all judges, unless it is a count or a survey on site."""
+    is_collected = line.gathering is Gathering.COLLECTED and line.kind in COLLECTABLE_KINDS
+    if line.gathering is Gathering.PER_JUDGE or is_collected or line.kind in (*ADJUSTMENT_KINDS, IndicatorKind.AUTO):
+        return line
+    return with_role(replace(line, gathering=Gathering.PER_JUDGE), Gathering.OFFICE.value)
 
 
 def _title_and_criteria(title: str, *, criteria: str) -> tuple[str, str]:

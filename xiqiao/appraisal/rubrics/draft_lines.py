@@ -8,7 +8,6 @@ from typing import Any
 from xiqiao.appraisal.rubrics.criteria import PROPOSED_STEP, PROPOSED_TIERS, WordingReading, normalised, read_wording
 from xiqiao.appraisal.rubrics.indicators import (
     ADJUSTMENT_KINDS,
-    COLLECTABLE_KINDS,
     LIMIT_MEASURES,
     MEASURES,
     OPTIONAL_MEASURES,
@@ -63,10 +62,19 @@ class DraftLine:
         return bool(self.scale.missing_measures(self.kind))
 
     @property
+    def is_marked(self) -> bool:
+        """Return whether the line is marked by its scale: by each judge, or by two people for all of them."""
+        return self.gathering is not Gathering.OFFICE and self.kind not in (*ADJUSTMENT_KINDS, IndicatorKind.AUTO)
+
+    @property
     def marking_text(self) -> str:
         """Describe how the line is marked, also if that is unclear (待确认) or not the task of the judges."""
-        text = "待确认" if self.kind is None or self.is_unclear else marking_text(self.kind, self.scale)
-        return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
+        if self.kind is None or self.is_unclear:
+            return "待确认"
+        if self.gathering is Gathering.OFFICE or (self.kind in ADJUSTMENT_KINDS and not self.scale.per):
+            return "评委不打"
+        text = marking_text(self.kind, self.scale)
+        return f"{text}。评委不打" if self.kind in ADJUSTMENT_KINDS else text
 
     @property
     def reading(self) -> WordingReading:
@@ -116,13 +124,12 @@ class DraftLine:
 
     @property
     def as_stored(self) -> "DraftLine":
-        """Return the line without the measures that its kind does not use, and 逐人打分 if it cannot be collected."""
+        """Return the line without the measures and the gathering that its kind does not use."""
         names = (*MEASURES[self.kind], *OPTIONAL_MEASURES.get(self.kind, ())) if self.kind else ()
         limits = self.scale.limits and frozenset(filter(self.scale.is_limit, self.scale.limits.intersection(names)))
         scale = Scale(self.scale.most, limits=limits, **{name: getattr(self.scale, name) for name in names})
-        return replace(
-            self, scale=scale, gathering=self.gathering if self.kind in COLLECTABLE_KINDS else Gathering.PER_JUDGE
-        )
+        has_no_gathering = self.kind in (*ADJUSTMENT_KINDS, IndicatorKind.AUTO)
+        return replace(self, scale=scale, gathering=Gathering.PER_JUDGE if has_no_gathering else self.gathering)
 
 
 def line_as_plain(line: DraftLine) -> dict[str, Any]:
@@ -177,7 +184,7 @@ def marking_text(kind: IndicatorKind, scale: Scale) -> str:
         case IndicatorKind.DEDUCT:
             return f"每处扣 {per}" + (f"，最多 {points_text(scale.most_off)}" if scale.cap else "")
         case IndicatorKind.COUNT | IndicatorKind.BONUS | IndicatorKind.MALUS:
-            return f"每次 {per}，最多 {most}"
+            return f"最多 {most}" if kind in ADJUSTMENT_KINDS and per == most else f"每次 {per}，最多 {most}"
         case IndicatorKind.MANUAL:
             return f"只打 {figures_text(scale.allowed)} 分" if scale.is_limit("only") else f"打 0 到 {most} 分"
         case IndicatorKind.YESNO:

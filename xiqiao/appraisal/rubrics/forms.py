@@ -14,9 +14,11 @@ from xiqiao.appraisal.rubrics.criteria import PROPOSED_STEP, PROPOSED_TIERS, Wor
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import PER_OCCURRENCE_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
-from xiqiao.appraisal.rubrics.versions import weight_of, weighted_by_points
+from xiqiao.appraisal.rubrics.roles import role_labels, role_of, with_role
+from xiqiao.appraisal.rubrics.versions import office_weight_of, scaled_around_office, weight_of, weighted_by_points
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
+from xiqiao.organisation.data_sources import source_labels
 
 #: Kinds that the form offers, labelled for judges. A line of any other kind keeps that kind.
 KIND_LABELS = {
@@ -38,6 +40,8 @@ class TableCheck(NamedTuple):
     #: Lines that are ticked for removal. They stay on the page, so that the tick can be taken back.
     removed_lines: list[DraftLine]
     weight: Decimal
+    #: Part of the weight that the office enters.
+    office_weight: Decimal = Decimal(0)
 
     @property
     def has_full_weight(self) -> bool:
@@ -62,15 +66,19 @@ def _with_points(line: DraftLine, points: str) -> DraftLine:
 def table_form(base: type[Form], lines: Sequence[DraftLine], *, may_remove: bool = True, **options: Any) -> Form:
     """Build a form of the class `base` with fields for the lines. `options` go to its constructor.
 
-    Each line has fields for corrections, and a question if its criteria are unclear. A line without points has only
-    a field for them. The names of a line's fields end in its row number.
+    Each line has a role, fields for corrections, and a question if its criteria are unclear. A line without points has
+    only its role and a field for them. The names of a line's fields end in its row number.
     """
-    fields: dict[str, Any] = {"is_scaled": BooleanField("就按这些分，折成 100 分")}
+    fields: dict[str, Any] = {"is_scaled": BooleanField("就按这些分，折成 100 分"), "is_rest_scaled": BooleanField()}
+    roles = role_labels(source_labels())
     defaults: dict[str, Any] = {}
     for line in lines:
         row = line.row
         if may_remove:
             fields[f"is_removed_{row}"] = BooleanField("删去这一项")
+        own_role = {role_of(line): roles.get(role_of(line), IndicatorKind.AUTO.label)}  # its source may be switched off
+        fields[f"role_{row}"] = SelectField("怎样计分", choices=choices((roles | own_role).items()))
+        defaults[f"role_{row}"] = role_of(line)
         if line.lacks_points:
             fields[f"most_{row}"] = _points_field(line.title)
             continue
@@ -80,8 +88,11 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], *, may_remove: bool
             fields[f"answer_{row}"] = RadioField(question, [Optional()], choices=choices(labels), validate_choice=False)
             if line.kind is None:  # the first answer is free scoring, which forbids nothing
                 defaults[f"answer_{row}"] = "0"
-        # A kind that the form does not offer is the line's only choice.
-        labels_by_kind = {line.kind: line.kind.label} if line.kind and line.kind not in KIND_LABELS else KIND_LABELS
+        labels_by_kind = KIND_LABELS
+        if line.kind is IndicatorKind.SURVEY:  # the form has no fields for its answers
+            labels_by_kind = {line.kind: line.kind.label}
+        elif line.kind and line.kind not in KIND_LABELS:  # the field is shown once the line is given to the judges
+            labels_by_kind = {line.kind: "按评分标准", **KIND_LABELS}
         kinds = [(kind.value, label) for kind, label in labels_by_kind.items()]
         if line.kind is None:
             kinds.insert(0, ("", "按上面选的"))
@@ -121,9 +132,20 @@ def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
     kept_lines = [line for line in lines if not _is_removed(form, line)]
     # A line that lacked its points has only the field for them, which `with_points` has read.
     new_lines = [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in kept_lines]
+    new_lines = [_with_chosen_role(form, line) for line in new_lines]
     # No flag tells scaled weights from those of the file, but scaled ones stay the same when scaled again.
     was_scaled = any(line.weight for line in lines) and weighted_by_points(lines) == list(lines)
-    return weighted_by_points(new_lines) if was_scaled else new_lines
+    new_lines = weighted_by_points(new_lines) if was_scaled else new_lines
+    return scaled_around_office(new_lines) if form.data.get("is_rest_scaled") else new_lines
+
+
+def _with_chosen_role(form: Form, line: DraftLine) -> DraftLine:
+    """Return the line in the role that was sent. Pages of earlier releases send none."""
+    name = f"role_{line.row}"
+    if name not in form or not form[name].raw_data:
+        return line
+    is_offered = any(option.data == form[name].data for option in form[name])
+    return with_role(line, form[name].data) if is_offered else line
 
 
 def _is_removed(form: Form, line: DraftLine) -> bool:
@@ -197,10 +219,12 @@ def table_context(form: Form, lines: Sequence[DraftLine]) -> TableCheck:
         lines = changed_lines(form, lines)
     except ValueError:  # the field of an invalid figure shows its error
         lines = [line for line in lines if line not in removed_lines]
+    unclear_lines = [line for line in lines if f"answer_{line.row}" in form and (line.is_marked or line.is_unclear)]
     return TableCheck(
-        unclear_lines=[line for line in lines if f"answer_{line.row}" in form],
-        clear_lines=[line for line in lines if f"answer_{line.row}" not in form and not line.lacks_points],
+        unclear_lines=unclear_lines,
+        clear_lines=[line for line in lines if line not in unclear_lines and not line.lacks_points],
         without_points=[line for line in lines if line.lacks_points],
         removed_lines=removed_lines,
         weight=weight_of(lines),
+        office_weight=office_weight_of(lines),
     )

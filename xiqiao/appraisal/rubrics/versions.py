@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, points_text, scale_as_plain
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, points_text, scale_as_plain
 from xiqiao.appraisal.rubrics.models import (
     FULL_WEIGHT,
     Category,
@@ -86,6 +86,8 @@ def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
     for line in lines:
         if fault := _line_fault(line):
             yield f"第 {line.number} 项“{line.title}”{fault}。"
+    if office_weight_of(lines) and not any(line.is_marked and line.gathering is Gathering.PER_JUDGE for line in lines):
+        yield "至少要有一项由评委打分。"
     weight = weight_of(lines)
     if lines and weight != FULL_WEIGHT:
         yield f"各项分值（权重）加起来是 {points_text(weight)}，应当正好 100。"
@@ -111,6 +113,11 @@ def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
     return sum((line.scale.most if line.weight is None else line.weight for line in judged), Decimal(0))
 
 
+def office_weight_of(lines: Sequence[DraftLine]) -> Decimal:
+    """Return the weight of the lines that the office enters."""
+    return weight_of([line for line in lines if line.gathering is Gathering.OFFICE])
+
+
 def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
     """Yield warnings that do not prevent a version: so far, only too much weight on 系统数据."""
     system_weight = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
@@ -125,13 +132,26 @@ def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[Draft
 
 def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
     """Scale the present weights so that they add up to 100. The points that judges give stay as they are."""
+    return _scaled_to(lines, FULL_WEIGHT)
+
+
+def scaled_around_office(lines: Sequence[DraftLine]) -> list[DraftLine]:
+    """Scale the other lines to what the office's lines leave of 100: 实地 70% beside 日常 30%."""
+    rest = FULL_WEIGHT - office_weight_of(lines)
+    if rest <= 0:
+        return list(lines)
+    others = iter(_scaled_to([line for line in lines if line.gathering is not Gathering.OFFICE], rest))
+    return [line if line.gathering is Gathering.OFFICE else next(others) for line in lines]
+
+
+def _scaled_to(lines: Sequence[DraftLine], total: Decimal) -> list[DraftLine]:
     weight = weight_of(lines)
-    if not weight or weight == FULL_WEIGHT:
+    if not weight or weight == total:
         return list(lines)
     old_weights = {index: weight_of([line]) for index, line in enumerate(lines) if line.kind not in ADJUSTMENT_KINDS}
-    weights = {index: half_up(Fraction(part * FULL_WEIGHT) / Fraction(weight)) for index, part in old_weights.items()}
+    weights = {index: half_up(Fraction(part * total) / Fraction(weight)) for index, part in old_weights.items()}
     largest = max(old_weights, key=lambda index: old_weights[index])
-    weights[largest] += FULL_WEIGHT - sum(weights.values())  # the rounding error
+    weights[largest] += total - sum(weights.values())  # the rounding error
     return [replace(line, weight=weights.get(index, line.weight)) for index, line in enumerate(lines)]
 
 

@@ -51,7 +51,7 @@ class SharedItem:
 
 
 def shared_indicators(round_: Round) -> list[Indicator]:
-    """Return the indicators with one mark for all judges."""
+    """Return the indicators with one mark on the sheets of all judges."""
     return [
         indicator
         for indicator in judged_indicators(round_)
@@ -107,6 +107,12 @@ RECUSED_ACCOUNTS = (
 def recused_accounts(station: Station) -> Select[int]:
     """Return the query for the account ids of judges who are recused at the station."""
     return RECUSED_ACCOUNTS.params(station=station.id)
+
+
+def recused_station_ids(round_: Round, by: Person) -> set[int]:
+    """Return the ids of the stations at which this person is recused as a judge of the round."""
+    upheld = select(Recusal.station_id).join(Recusal.judge).where(Recusal.state == RecusalState.UPHELD)
+    return set(db.session.scalars(upheld.where(Judge.round_id == round_.id, Judge.account_id == by.id)))
 
 
 def refuse_recused(station: Station, by: Person) -> None:

@@ -14,12 +14,12 @@ from xiqiao.appraisal.practice.models import PracticeMark
 from xiqiao.appraisal.results.scoring import half_up, total_of
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.entries import figures_in, normal_entry, points_of, split_other_points
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator, item_of
 from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, is_reason_missing
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark
-from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, last_marks, shared_marks
+from xiqiao.appraisal.sheets.queries import is_for_judges, last_marks, shared_marks, sheet_indicators
 from xiqiao.appraisal.sheets.reasons import suggested_reasons
 from xiqiao.core.db import db
 
@@ -186,7 +186,7 @@ def blank_card(
 
 def preview_card(line: DraftLine) -> IndicatorCard | None:
     """Return a line of a new table as judges will see it; None if they do not mark it, or it is not settled yet."""
-    if line.lacks_points or line.is_unclear or line.kind in ADJUSTMENT_KINDS:
+    if line.lacks_points or line.is_unclear or line.kind in ADJUSTMENT_KINDS or line.gathering is Gathering.OFFICE:
         return None
     return IndicatorCard(new_indicator(line.row, line.as_stored), MarkEntry())
 
@@ -205,7 +205,7 @@ def cards_of(
     query = select(Inapplicable).where(Inapplicable.station_id == sheet.station_id)
     inapplicable = {declaration.indicator_id: declaration for declaration in db.session.scalars(query)}
     cards = []
-    for indicator in judged_indicators(sheet.station.round):
+    for indicator in sheet_indicators(sheet.station.round):
         last_version = marks.get(indicator.id)
         refusal = refusals.get(indicator.id)
         stored_entry = MarkEntry()

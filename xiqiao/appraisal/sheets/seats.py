@@ -14,6 +14,7 @@ from xiqiao.appraisal.sheets.models import PaperEntry
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.organisation.models import path_order
 
 
 def own_judges(account_id: int) -> Select[Judge]:
@@ -37,8 +38,9 @@ def stations_with_panel() -> Select[Station]:
 def stations_to_score(judge: Judge) -> Sequence[Station]:
     """Return the stations that a judge scores, whether or not the judge is still on the panel."""
     query = select(Station).join(Station.round).join(Judge, Judge.round_id == Round.id)
-    query = query.where(Judge.id == judge.id, is_to_score()).order_by(Station.unit_path, Station.id)
-    return db.session.scalars(query.options(selectinload(Station.inapplicable))).all()
+    query = query.where(Judge.id == judge.id, is_to_score()).order_by(Station.id)
+    stations = db.session.scalars(query.options(selectinload(Station.inapplicable)))
+    return sorted(stations, key=lambda station: path_order(station.unit_path))
 
 
 def is_to_score() -> ColumnElement[bool]:

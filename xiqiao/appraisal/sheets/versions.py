@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet
-from xiqiao.appraisal.sheets.queries import current_marks, judged_indicators, photographs_on
+from xiqiao.appraisal.sheets.queries import current_marks, photographs_on, sheet_indicators
 from xiqiao.core.db import db
 
 
@@ -29,7 +29,7 @@ class SheetVersion:
 def versions_of(sheet: ScoreSheet) -> list[SheetVersion]:
     """Return all sheets of this judge for the station in their order."""
     query = select(ScoreSheet).where(ScoreSheet.judge_id == sheet.judge_id, ScoreSheet.station_id == sheet.station_id)
-    indicators = judged_indicators(sheet.station.round)
+    indicators = sheet_indicators(sheet.station.round)
     versions = list[SheetVersion]()
     old_marks = dict[int, Mark]()
     for version in db.session.scalars(query.order_by(ScoreSheet.number)).all():

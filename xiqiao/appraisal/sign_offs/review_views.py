@@ -6,17 +6,22 @@ from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from wtforms import HiddenField, RadioField, SelectField
 
-from xiqiao.appraisal.forms import minute_field, offer_choices, points_field
+from xiqiao.appraisal.forms import minute_field, offer_choices, points_field, shown_reason_field
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.queries import judged_stations, round_for
-from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
+from xiqiao.appraisal.results.adjustments import make_adjustment, over_limit_text, withdraw_adjustment
 from xiqiao.appraisal.results.computation import recomputing
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set
-from xiqiao.appraisal.results.review import SIGNED_LIST, decide_star, latest_minute, possible_stars, refuse_unreviewable
+from xiqiao.appraisal.results.review import (
+    decide_star,
+    latest_minute,
+    possible_stars,
+    proposed_minute,
+    refuse_unreviewable,
+)
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import indicators_of
@@ -36,7 +41,7 @@ class AdjustmentForm(Form):
     station_id = ChosenField("站点", coerce=int)
     indicator_id = SelectField("对应的指标项", coerce=int, default=NO_INDICATOR)
     points = points_field("分值", "请填写分值。")
-    reason = text_field("事由", 200, "请写明事由。")
+    reason = shown_reason_field("请写明事由。")
     minute = minute_field()
 
 
@@ -44,6 +49,8 @@ def _label_with_points(indicator: Indicator) -> str:
     per = indicator.scale.per
     if per is None:
         return indicator.name
+    if not indicator.scale.is_limit("per"):
+        return f"{indicator.name}（最多 {points_text(indicator.most)} 分）"
     return f"{indicator.name}（每次 {points_text(per)} 分，最多 {points_text(indicator.most)} 分）"
 
 
@@ -60,7 +67,7 @@ def adjustment_form(
     round_: Round, kind: AdjustmentKind, *, stations: Sequence[Station], indicators: Mapping[int, Indicator]
 ) -> AdjustmentForm:
     """Build the form for this kind. The query arguments `station_id` and `indicator_id` preselect its choices."""
-    minute = latest_minute(round_) or (SIGNED_LIST if round_.stage is Stage.DELIBERATING else "")
+    minute = proposed_minute(round_)
     indicator_id = request.args.get("indicator_id", NO_INDICATOR, type=int)
     station_id = request.args.get("station_id", type=int)
     form = AdjustmentForm(
@@ -101,12 +108,13 @@ def adjust(round_id: int) -> Response:
                 indicator=indicators.get(form.data.get("indicator_id", NO_INDICATOR)),
                 by=current_user,
                 at=at,
+                is_reason_shown=True,
             )
 
     return form_view(
         form,
         save_adjustment,
-        "已登记。",
+        lambda _: "已登记。" + over_limit_text(round_, [form.station_id.data]),
         (url_for("round.show", round_id=round_id), round_.title),
         heading=f"登记{kind.label}",
         submit="登记",

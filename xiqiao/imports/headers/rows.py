@@ -72,10 +72,8 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     row_texts = [texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
         # The row directly below a complete header may be its lower level. Any later row may begin a second table.
-        if best and is_best_complete and rows[last - 1][0] > best.last:
-            best_texts = {best.levels[index][-1] for index in best.columns}
-            if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:
-                break
+        if best and is_best_complete and rows[last - 1][0] > best.last and _repeats(best, row_texts[last], headers):
+            break
         for level_count in range(1, min(last + 1, LEVELS_MOST) + 1):
             first = last + 1 - level_count
             if any(_is_title(texts, row_texts[first : last + 1]) for texts in row_texts[first:last]):
@@ -93,6 +91,15 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
         return None
     are_most_filled = len(best.levels) * 2 > max(map(len, row_texts))
     return best if is_best_complete or len(best.columns) > 1 or are_most_filled else None
+
+
+def _repeats(header: Header, texts: Mapping[int, str], headers: HeaderMatcher) -> bool:
+    """Return whether a row repeats the header: its words apart from brackets, or three or more of its columns."""
+    words = {plain_header(header.levels[index][-1]) for index in header.columns}
+    if len(words) > 1 and words <= {*map(plain_header, texts.values())}:
+        return True
+    columns = headers.columns_of({index: (word,) for index, word in texts.items()})
+    return len(header.columns) > 2 and {*header.columns.values()} <= {*columns.values()}
 
 
 def texts_of_row(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int, str]:

@@ -1,0 +1,27 @@
+/* The page that begins a round: a line's new role renews the preview, and a quota in per cent shows its number. */
+(() => {
+  'use strict';
+
+  const xiqiao = window.xiqiao;
+
+  xiqiao.behaviour('renews-preview', (form) => {
+    form.addEventListener('change', (event) => {
+      if (event.target.closest('.line-role')) form.querySelector('.button[name=act][value=stay]').click();
+    });
+  });
+
+  xiqiao.behaviour('quota-share', (line) => {
+    const form = line.closest('form');
+    const field = form.elements[line.getAttribute('data-field')];
+    const show = () => {
+      const share = /^(\d{1,3})\s*[%％]$/.exec(field.value.trim());
+      const count = form.elements.applies.checked ? 0 : form.querySelectorAll('[name=places]:checked').length;
+      line.textContent = !share ? ''
+        : count ? `${count} 个站点的 ${share[1]}% 是 ${Math.floor(count * share[1] / 100)} 个，小数舍去。`
+          : '按参评的站点数算，小数舍去。';
+    };
+    form.addEventListener('input', show);
+    form.addEventListener('change', show);
+    show();
+  });
+})();

@@ -1,0 +1,80 @@
+"""Figures and rows as they come from Excel."""
+
+from decimal import Decimal
+
+import pytest
+
+from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.office_figures.figures import plain_figure, points_in
+from xiqiao.appraisal.office_figures.pasting import proposed_targets, read_paste
+from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
+from xiqiao.appraisal.rubrics.models import Indicator
+
+
+def line(number, title, most, kind=IndicatorKind.MANUAL):
+    gathering = Gathering.OFFICE if kind is IndicatorKind.MANUAL else Gathering.PER_JUDGE
+    return Indicator(id=number, heading="考核", title=title, most=Decimal(most), kind=kind, gathering=gathering)
+
+
+DAILY, SURVEY, MALUS = line(1, "日常考核", 30), line(2, "满意度测评", 20), line(3, "被通报", 10, IndicatorKind.MALUS)
+NAMES = ("东一经济社党群服务站", "东二经济社党群服务站", "新村服务站", "新村党群服务站")
+STATIONS = [Station(id=number, name=name) for number, name in enumerate(NAMES, 1)]
+
+
+@pytest.mark.parametrize(
+    ("text", "indicator", "points"),
+    [
+        ("２５．５分", DAILY, "25.5"),
+        ("85%", DAILY, "25.5"),
+        ("85.55%", DAILY, "25.67"),
+        ("86.3333333333333%", DAILY, "25.9"),
+        ("0", DAILY, "0"),
+        ("", DAILY, None),
+        ("—", DAILY, None),
+        ("-4", MALUS, "4"),
+        ("0", MALUS, None),
+    ],
+)
+def test_points_of_a_cell(text, indicator, points):
+    assert points_in(plain_figure(text), indicator) == (points and Decimal(points))
+
+
+@pytest.mark.parametrize(
+    ("text", "indicator", "words"),
+    [
+        ("30.01", DAILY, "最多 30 分，百分制的写成 30.01%"),
+        ("101%", DAILY, "百分制最多 100"),
+        ("-1", DAILY, "正数"),
+        ("#DIV/0!", DAILY, "请填数字"),
+        ("5%", MALUS, "不填百分数"),
+    ],
+)
+def test_a_wrong_cell_is_refused(text, indicator, words):
+    with pytest.raises(ValueError, match=words):
+        points_in(text, indicator)
+
+
+@pytest.mark.parametrize(
+    ("text", "unfilled", "targets"),
+    [
+        ("东一\t25\r\n东二经济社\t28\r\n", [DAILY, SURVEY], {1: "1"}),
+        ("东一 85\n东二，92", [DAILY, SURVEY], {1: "1%"}),
+        ("1\t樵东村\t东一服务站\t18", [SURVEY], {3: "2"}),
+        ('序号\t站点\t合计\t"满意度\n（%）"\t减分\n1\t东一\t99\t92.5%\t4', [], {3: "2%", 4: "3"}),
+        ("东一\t1\t2\t3\t4", [DAILY], {}),
+    ],
+)
+def test_columns_are_proposed_by_header_else_in_order(text, unfilled, targets):
+    paste = read_paste(text, STATIONS)
+    proposed = proposed_targets(paste.columns, [DAILY, SURVEY, MALUS], unfilled)
+    assert ({index: target.key for index, target in proposed.items()}, paste.left_out) == (targets, [])
+
+
+def test_a_name_that_is_unknown_ambiguous_or_repeated_is_left_out_and_named():
+    paste = read_paste("东一\t1\n东二\t2\n东二服务站\t3\n新村\t4\n新村服务站\t5\n东三\t6", STATIONS)
+    assert {station_id: row.figure(1) for station_id, row in paste.rows.items()} == {1: "1", 3: "5"}
+    assert paste.left_out == [
+        "新村：有几个站点叫这个名字",
+        "东三：这一轮没有这个站点",
+        "东二经济社党群服务站：贴了 2 行",
+    ]

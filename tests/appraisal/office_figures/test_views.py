@@ -1,0 +1,169 @@
+"""The office enters its part of the score in one grid, and the stations read it."""
+
+import json
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import select, update
+
+from tests.appraisal.office_figures.helpers import GRID, PARTS, begin, begin_page, paste
+from tests.appraisal.rounds.helpers import loaded, loaded_station, recused
+from tests.appraisal.short import hand_in
+from tests.log import logged
+from tests.meetings.papers.helpers import words_of
+from tests.tools.scripts import load_script
+from xiqiao.accounts.models import Account
+from xiqiao.appraisal.office_figures.queries import stored_figures
+from xiqiao.appraisal.results.models import Adjustment
+from xiqiao.appraisal.results.queries import results_of, valid_set
+from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
+from xiqiao.appraisal.sheets.queries import indicators_of
+from xiqiao.core.db import db
+
+ROUND = "/rounds/1"
+ADVANCE = "/rounds/1/advance"
+DAILY = "站点\t日常考核\n东一\t85\n东二\t100\n西一\t60"
+
+
+def figures():
+    return {key: figure.points for key, figure in stored_figures(loaded(1)).items()}
+
+
+def scores():
+    return {result.station_id: result.published for result in results_of(valid_set(loaded(1)).id)}
+
+
+@pytest.fixture
+def closed(lin, in_db):
+    """Scoring has closed with 88.5, 93 and 81 points."""
+    begin(lin, in_db)
+    paste(lin, DAILY)
+    in_db(hand_in)
+    lin.fill_in(ROUND, ADVANCE)
+
+
+def test_a_paste_is_shown_first_and_an_empty_cell_keeps_scoring_open(lin, visitor, in_db):
+    begin(lin, in_db)
+    in_db(hand_in)
+    unchecked = lin.fill_in(GRID, status=200, pasted="东一\t85\n东二\t0\n南九\t70")
+    for words in ("对上 2 个站点", "南九：这一轮没有这个站点", "贴的是“东一” 85% 计 25.5 分"):
+        assert words in unchecked.words
+    assert in_db(figures) == {}
+    lin.submit(unchecked, GRID, status=200, **{"column-1": "1%", "pasted": "东一\t85\n东二\t1"})
+    assert in_db(figures) == {}, "other rows than those that were shown"
+    lin.submit(unchecked, GRID, status=303)
+    assert in_db(figures) == {(1, 1): Decimal("25.5"), (2, 1): 0}
+    assert "“季度考核”还没有录入（西一服务站）" in lin.open(ROUND)
+    paste(lin, "东一\t\n东二\t20\n西一\t30")
+    assert in_db(figures) == {(2, 1): 20, (3, 1): 30}
+    lin.fill_in(GRID, **{"f1-1": "10"})
+    assert "结束评分并计算星级" in lin.open(ROUND), "加分 and 减分 may stay empty"
+    assert in_db(lambda: [len(logged(f"shared_mark.{act}")) for act in ("entered", "cleared")]) == [5, 1]
+    judge = visitor("judge-a")
+    judge.open(GRID, status=403)
+    sheet = judge.open("/sheets/1")
+    assert ("阵地" in sheet, "季度考核" in sheet) == (True, False)
+
+
+def test_one_wrong_cell_stores_nothing_and_an_old_page_undoes_nothing(lin, visitor, in_db):
+    begin(lin, in_db)
+    old_page = lin.open(GRID)
+    assert "最多 30 分" in lin.submit(old_page, GRID, status=422, **{"f1-1": "20", "f2-1": "31"})
+    assert in_db(figures) == {}
+    visitor("zhou").fill_in(GRID, **{"f1-1": "21", "f2-1": "22"})
+    warned = lin.submit(old_page, GRID, status=200, **{"f1-1": "20"})
+    assert "别人刚改为 21" in warned
+    lin.submit(warned, GRID, status=303)
+    assert in_db(figures) == {(1, 1): 20, (2, 1): 22}
+
+
+def test_a_recused_clerk_enters_nothing_for_that_station(lin, in_db):
+    begin(lin, in_db)
+    with in_db:
+        loaded(1).judges[0].account_id = db.session.scalar(select(Account.id).filter_by(login="zhou"))
+        db.session.flush()
+        station = loaded_station(1)
+        recused(loaded(1), station, "zhou")
+    lin.sign_in_as("zhou")
+    paste(lin, DAILY)
+    assert in_db(figures) == {(2, 1): 30, (3, 1): 18}
+
+
+def test_bonus_and_malus_count_up_to_the_tables_limits_and_are_recounted(lin, in_db, closed):
+    rows = "站点\t加分\t减分\n东一\t10\t\n东二\t\t-12"
+    checked = lin.fill_in(GRID, status=200, pasted=rows, act="check")
+    assert "请写明事由" in lin.submit(checked, GRID, status=422, reason="")
+    lin.submit(checked, GRID, status=303)
+    assert in_db(scores) == {1: Decimal("98.5"), 2: 81, 3: 81}
+    paste(lin, "站点\t加分\t季度考核\n东一\t5\t20", reason="区里更正了名单")
+    assert in_db(scores) == {1: 88, 2: 81, 3: 81}
+    assert "不能空着" in lin.fill_in(GRID, status=422, **{"f1-1": ""})
+    recount = load_script("recount")
+    ledger = in_db(lambda: valid_set(loaded(1)).ledger)
+    assert recount.first_difference(recount.Ledger(map(json.loads, ledger.splitlines()))) is None
+
+
+def test_an_entry_above_the_rounds_limit_is_answered_with_what_counts(lin, in_db):
+    begin(lin, in_db, bonus_cap="6")
+    assert "东一服务站的加分超过这一轮的上限，只计 6 分" in paste(lin, "站点\t加分\n东一\t10\n东二\t6")
+
+
+def test_the_station_reads_what_cost_it_the_star_but_no_earlier_reason(lin, visitor, in_db, closed):
+    lin.open("/rounds/1/feedback.docx", status=409)
+    paste(lin, "站点\t减分\n东一\t4", reason="只给评审会看的话")
+    in_db(lambda: db.session.execute(update(Adjustment).values(is_reason_shown=False)))
+    paste(lin, "站点\t加分\n东一\t5", reason="区里推广")
+    adjust = "/rounds/1/review/adjustments/new"
+    lin.fill_in(f"{adjust}?kind=veto", adjust, station_id=1, reason="仓库失火")
+    lin.fill_in(ROUND, "/rounds/1/signing")
+    page = visitor("feng").open("/stations/1/star").words
+    paper = words_of(lin.client.get("/rounds/1/feedback.docx").data)
+    for text in (page, paper):
+        for words in ("党建办录入", "88.50", "区里推广", "+5", "−4", "仓库失火", "不评星级", "89.50"):
+            assert words in text
+        assert "只给评审会看的话" not in text
+    assert paper.count("党建工作办公室") == 3
+    assert "只给评审会看的话" in lin.open("/stations/1/star")
+    report = words_of(lin.client.get("/rounds/1/report.docx").data)
+    assert "共 3 个站点参评，2 个评上星级" in report
+    assert "阵地 70 3 7" in report
+    assert "93" not in report, "no station's score"
+
+
+def test_the_office_gives_lines_their_roles_and_the_limit_follows(lin, in_db):
+    rows = (
+        PARTS[0][:4],
+        ["日常", "季度考核", "按平均分计", 30],
+        ["实地", "阵地", "视情况给分", 100],
+        ["加分项目", "创新", "推广的加5分", 10],
+    )
+    address, ticks = begin_page(lin, in_db, rows)
+    assert "140 分" in lin.open(address)
+    page = lin.fill_in(address, status=200, act="stay", role_2="office", role_4="bonus")
+    assert "党建办录入的占 30 分，其余折成 70 分" in page
+    assert page.form(address)["fields"]["bonus_cap"] == "10"
+    lin.submit(page, address, status=303, is_rest_scaled="y", most_4="12", **ticks)
+    with in_db:
+        assert [(line.kind, line.gathering, line.weight) for line in indicators_of(loaded(1))] == [
+            (IndicatorKind.MANUAL, Gathering.OFFICE, 30),
+            (IndicatorKind.MANUAL, Gathering.PER_JUDGE, 70),
+            (IndicatorKind.BONUS, Gathering.PER_JUDGE, 12),
+        ]
+        assert (loaded(1).rules.bonus_cap, loaded(1).rules.malus_cap) == (12, 5)
+
+
+def test_a_line_that_was_read_as_a_bonus_can_be_given_to_the_judges(lin, in_db):
+    begin(lin, in_db, role_4="per_judge", most_3="60", role_2="collected")
+    with in_db:
+        daily, _, former_bonus, *_ = indicators_of(loaded(1))
+        assert (daily.is_collected, former_bonus.gathering, former_bonus.weight) == (True, Gathering.PER_JUDGE, 10)
+        assert former_bonus.kind is not IndicatorKind.BONUS
+
+
+def test_a_quota_in_per_cent_is_rounded_down(lin, in_db):
+    begin(lin, in_db, quota_5="50％")
+    assert "五星：90 分以上，名额为参评站点的 50%（即 1 个，小数舍去）" in lin.open(ROUND)
+    paste(lin, "东一\t30\n东二\t29\n西一\t28")
+    in_db(hand_in)
+    lin.fill_in(ROUND, ADVANCE)
+    assert in_db(lambda: [result.computed_star for result in results_of(valid_set(loaded(1)).id)]) == [5, 4, 4]

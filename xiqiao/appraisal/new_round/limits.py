@@ -1,0 +1,35 @@
+"""Limits of 加分 and 减分 on the page that begins a round, which follow the table until the office types its own."""
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from wtforms import Form
+
+from xiqiao.appraisal.rounds.rules import RoundRules
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
+from xiqiao.appraisal.rubrics.roles import most_of_kind
+
+KINDS_BY_FIELD = {"bonus_cap": IndicatorKind.BONUS, "malus_cap": IndicatorKind.MALUS}
+
+
+def table_limits(lines: Sequence[DraftLine]) -> dict[str, Decimal]:
+    """Return the sum of the table's lines of each kind that it has, by the name of the limit's field."""
+    sums = {name: most_of_kind(lines, kind) for name, kind in KINDS_BY_FIELD.items()}
+    return {name: min(points, FULL_WEIGHT) for name, points in sums.items() if points}
+
+
+def propose_limits(
+    form: Form, lines: Sequence[DraftLine], defaults: RoundRules, sent: Mapping[str, str]
+) -> dict[str, str]:
+    """Put the table's limits, else the defaults, into the fields that still hold the last proposal.
+
+    Return the proposals, which the page sends back in hidden fields such as `proposed_bonus_cap`.
+    """
+    limits = {"bonus_cap": defaults.bonus_cap, "malus_cap": defaults.malus_cap} | table_limits(lines)
+    for name, limit in limits.items():
+        if name not in sent or sent[name].strip() == sent.get(f"proposed_{name}"):
+            form[name].data = limit
+            form[name].raw_data = [points_text(limit)]
+    return {f"proposed_{name}": points_text(limit) for name, limit in limits.items()}

@@ -1,0 +1,121 @@
+"""Store the changed cells of the office's grid, all of them or none."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
+from xiqiao.appraisal.results.computation import recomputing
+from xiqiao.appraisal.results.models import AdjustmentKind
+from xiqiao.appraisal.results.queries import adjustments_of
+from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.shared_marks.actions import refuse_recused, store_version
+from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
+from xiqiao.appraisal.texts import with_minute
+from xiqiao.audit.record import audit_log
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken, refuse, refuse_all
+from xiqiao.core.text.lists import grouped_rows
+
+
+@dataclass(frozen=True)
+class FigureChange:
+    """New text of a cell with its points; None empties the cell."""
+
+    station: Station
+    indicator: Indicator
+    text: str
+    points: Decimal | None
+
+
+def why_not_enter(round_: Round) -> str | None:
+    """Return a refusal unless the round is between the start of scoring and its decision."""
+    return round_.why_not("现在不能录入", unless=round_.switches.scores or round_.switches.corrects)
+
+
+def needs_reason(round_: Round, changes: Sequence[FigureChange]) -> bool:
+    """Return whether these changes need a reason and minutes: 加分 and 减分, and all after scoring has closed."""
+    return any(not (change.indicator.is_by_office and round_.switches.scores) for change in changes)
+
+
+def enter_figures(
+    round_: Round, changes: Sequence[FigureChange], *, reason: str, minute: str, by: Person, at: datetime
+) -> None:
+    """Store the changes, and recompute results that are not published yet. Raises RuleBroken."""
+    refuse(why_not_enter(round_))
+    if needs_reason(round_, changes):
+        refuse_all(_missing_grounds(reason, minute))
+    for station in dict.fromkeys(change.station for change in changes):
+        refuse_recused(station, by)
+    adjustments = grouped_rows(
+        ((adjustment.station_id, adjustment.indicator_id), adjustment)
+        for adjustment in adjustments_of(round_.id)
+        if adjustment.withdrawn_at is None
+    )
+    with recomputing(round_, reason, by=by, at=at):
+        for change in changes:
+            if change.indicator.is_by_office:
+                _store_mark(change, reason=reason, minute=minute, by=by, at=at)
+                continue
+            for adjustment in adjustments[change.station.id, change.indicator.id]:
+                withdraw_adjustment(adjustment, with_minute(reason, minute)[:200], by=by, at=at)
+            if change.points:
+                _store_adjustment(change, reason=reason, minute=minute, by=by, at=at)
+
+
+def _missing_grounds(reason: str, minute: str) -> Iterator[RuleBroken]:
+    if not reason:
+        yield RuleBroken("请写明事由。", "reason")
+    if not minute:
+        yield RuleBroken("请写明会议纪要编号。", "minute")
+
+
+def _store_adjustment(change: FigureChange, *, reason: str, minute: str, by: Person, at: datetime) -> None:
+    try:
+        make_adjustment(
+            change.station,
+            AdjustmentKind(change.indicator.kind.value),
+            points=change.points,
+            reason=reason,
+            minute=minute,
+            indicator=change.indicator,
+            by=by,
+            at=at,
+            is_reason_shown=True,
+        )
+    except RuleBroken as error:
+        raise RuleBroken(f"{change.station.name}的“{change.indicator.title}”：{error.sentence}") from error
+
+
+def _store_mark(change: FigureChange, *, reason: str, minute: str, by: Person, at: datetime) -> None:
+    """Store the next version of a figure. After scoring has closed it is a correction, and cannot be emptied."""
+    station = change.station
+    indicator = change.indicator
+    is_correction = not station.round.switches.scores
+    versions = select(SharedMark).filter_by(station_id=station.id, indicator_id=indicator.id)
+    last = db.session.scalars(versions.order_by(SharedMark.number.desc()).limit(1)).first()
+    if change.points is None:
+        if is_correction:
+            raise RuleBroken(f"评分已经结束，{station.name}的“{indicator.title}”不能空着。")
+        if last:
+            last.is_current = False
+        audit_log("shared_mark.cleared", by=by, about=station, indicator=indicator.name)
+        return
+    mark = SharedMark(origin=SharedOrigin.OFFICE, entry=change.text, points=change.points, by_name=by.name, at=at)
+    if is_correction:
+        mark.origin = SharedOrigin.CORRECTED
+        mark.note = reason
+        mark.minute = minute
+    store_version(mark, station, indicator, replaced=last)
+    if is_correction:
+        grounds = with_minute(reason, minute)
+        audit_log("shared_mark.corrected", by=by, about=station, indicator=indicator.name, reason=grounds)
+    else:
+        points = points_text(change.points)
+        audit_log("shared_mark.entered", by=by, about=station, indicator=indicator.name, points=points)

@@ -1,0 +1,163 @@
+"""The office's grid during one request: its stored figures, overlaid with what was typed and pasted."""
+
+import hashlib
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+
+from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.office_figures.actions import FigureChange
+from xiqiao.appraisal.office_figures.figures import plain_figure, points_in
+from xiqiao.appraisal.office_figures.pasting import Target, proposed_targets, read_paste
+from xiqiao.appraisal.office_figures.queries import StoredFigure, inapplicable_cells, office_indicators, stored_figures
+from xiqiao.appraisal.queries import judged_stations
+from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.shared_marks.actions import recused_station_ids
+from xiqiao.core.authority import Person
+from xiqiao.core.fields import clean_text
+
+
+@dataclass
+class FigureCell:
+    """Cell of the grid. Its field is called `name`; the field `name`-was has the text with which it was drawn."""
+
+    station: Station
+    indicator: Indicator
+    stored: StoredFigure
+    #: Text of the field. A pasted text counts in its place.
+    typed: str
+    pasted: str | None = None
+    #: 不适用 or 回避, if the cell takes no figure from this person.
+    closed_as: str = ""
+    #: Whether somebody else changed the cell after the page was drawn.
+    is_overtaken: bool = False
+    points: Decimal | None = None
+    error: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"f{self.station.id}-{self.indicator.id}"
+
+    @property
+    def text(self) -> str:
+        return self.typed if self.pasted is None else self.pasted
+
+    @property
+    def is_changed(self) -> bool:
+        return not self.error and self.points != self.stored.points
+
+
+class FigureGrid:
+    """Cells of all stations. `sent` has the posted fields, and is empty if the page was only opened."""
+
+    def __init__(self, round_: Round, sent: Mapping[str, str], *, by: Person) -> None:
+        self.round = round_
+        self.sent = sent
+        self.indicators = office_indicators(round_)
+        self.stations = judged_stations(round_)
+        self.stored = stored_figures(round_)
+        self.inapplicable = inapplicable_cells(round_)
+        self.recused_ids = recused_station_ids(round_, by)
+        #: Kept as it came, because cleaning would remove its tabs.
+        self.pasted_text = sent.get("pasted", "").replace("\0", "")
+        self.paste = read_paste(self.pasted_text, self.stations) if self.pasted_text.strip() else None
+        self.targets = self._targets()
+        self.rows = {
+            station: [self._cell(station, indicator) for indicator in self.indicators] for station in self.stations
+        }
+        self.cells = [cell for cells in self.rows.values() for cell in cells]
+
+    @property
+    def target_labels(self) -> dict[Target, str]:
+        """Return the choices for a pasted column."""
+        labels = {}
+        for indicator in self.indicators:
+            most = points_text(indicator.most)
+            if indicator.is_by_office:
+                labels[Target(indicator)] = f"{indicator.title}（满分 {most}）"
+                labels[Target(indicator, is_percent=True)] = f"{indicator.title}（百分制，折成 {most} 分）"
+            else:
+                labels[Target(indicator)] = f"{indicator.kind.label}：{indicator.title}"
+        return labels
+
+    @property
+    def layout(self) -> str:
+        """Return a fingerprint of the pasted columns. Choices for other columns do not apply to these."""
+        columns = self.paste.columns if self.paste else []
+        return _fingerprint([(column.position, column.header, column.figures[0]) for column in columns])
+
+    def _targets(self) -> dict[int, Target]:
+        """Return the line of each pasted column by its position: as the person chose it, else as proposed."""
+        if self.paste is None:
+            return {}
+        if self.sent.get("layout") == self.layout:
+            by_key = {target.key: target for target in self.target_labels}
+            keys = {column.position: self.sent.get(f"column-{column.position}", "") for column in self.paste.columns}
+            return {position: by_key[key] for position, key in keys.items() if key in by_key}
+        unfilled = [
+            indicator
+            for indicator in self.indicators
+            if not any((station_id, indicator.id) in self.stored for station_id in self.paste.rows)
+        ]
+        return proposed_targets(self.paste.columns, self.indicators, unfilled)
+
+    def _cell(self, station: Station, indicator: Indicator) -> FigureCell:
+        stored = self.stored.get((station.id, indicator.id), StoredFigure())
+        cell = FigureCell(station, indicator, stored, typed=stored.text, points=stored.points)
+        if (station.id, indicator.id) in self.inapplicable or station.id in self.recused_ids:
+            cell.closed_as = "回避" if station.id in self.recused_ids else "不适用"
+            return cell
+        drawn = self.sent.get(f"{cell.name}-was", "")
+        typed = plain_figure(clean_text(self.sent.get(cell.name, drawn)))
+        if typed != drawn:  # an untouched field must not undo what a colleague entered meanwhile
+            cell.typed = typed
+            cell.is_overtaken = drawn != stored.text
+        row = self.paste.rows.get(station.id) if self.paste else None
+        for position, target in self.targets.items():
+            if row and target.indicator is indicator:
+                cell.pasted = target.text_of(row.figure(position))
+        if cell.text != stored.text:
+            try:
+                cell.points = points_in(cell.text, indicator)
+            except ValueError as error:
+                cell.error = str(error)
+        if cell.is_changed and cell.points is None and indicator.is_by_office and not self.round.switches.scores:
+            cell.error = "评分已经结束，不能空着。"
+        return cell
+
+    @property
+    def changes(self) -> list[FigureChange]:
+        changed = [cell for cell in self.cells if cell.is_changed]
+        return [FigureChange(cell.station, cell.indicator, cell.text, cell.points) for cell in changed]
+
+    def faults(self) -> Iterator[str]:
+        """Yield a sentence for everything that prevents saving."""
+        if self.paste and not self.paste.rows:
+            yield "贴进来的没有一行对上站点。请把站点名称那一列一起复制。"
+        elif self.paste and not self.paste.columns:
+            yield "贴进来的没有分数。请把站点名称和分数一起复制。"
+        elif self.paste and not self.targets:
+            yield "请选贴进来的每一列是哪一项。"
+        for indicator, count in Counter(target.indicator for target in self.targets.values()).items():
+            if count > 1:
+                yield f"有 {count} 列都选了“{indicator.title}”，请只留一列。"
+        if count := sum(bool(cell.error) for cell in self.cells):
+            yield f"有 {count} 格不对，原因写在格子里。"
+
+    @property
+    def seal(self) -> str:
+        """Return a fingerprint of what a check shows: the changes, and the rows that were left out."""
+        changed = [(cell.name, cell.stored.text, cell.text) for cell in self.cells if cell.is_changed]
+        return _fingerprint([changed, self.paste.left_out if self.paste else []])
+
+    @property
+    def is_seen(self) -> bool:
+        """Return whether the person has seen what will be stored: typed it over the present figures, or checked it."""
+        needs_check = self.paste is not None or any(cell.is_overtaken for cell in self.cells)
+        return not needs_check or self.sent.get("seal") == self.seal
+
+
+def _fingerprint(content: object) -> str:
+    return hashlib.sha256(repr(content).encode()).hexdigest()[:16]

@@ -1,0 +1,76 @@
+"""Page on which the office types or pastes its figures for all stations."""
+
+from flask import Blueprint, Response, request
+
+from xiqiao.appraisal.forms import shown_reason_field
+from xiqiao.appraisal.office_figures.actions import enter_figures, needs_reason, why_not_enter
+from xiqiao.appraisal.office_figures.grid import FigureGrid
+from xiqiao.appraisal.queries import round_for
+from xiqiao.appraisal.results.adjustments import over_limit_text
+from xiqiao.appraisal.results.review import proposed_minute
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.core.authority import require_user
+from xiqiao.core.clock import now
+from xiqiao.core.display.formatting import shortened
+from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.fields import text_field
+from xiqiao.core.forms import Form
+from xiqiao.core.pages import flash_message, redirect_to, render_page
+
+
+class FiguresForm(Form):
+    """Grounds of all changes on the page. `FigureGrid` reads the cells and the pasted rows."""
+
+    reason = shown_reason_field()
+    minute = text_field("评审会会议纪要编号", 60)
+
+
+bp = Blueprint("office_figure", __name__)
+
+
+@bp.route("/rounds/<int:round_id>/figures", methods=["GET", "POST"])
+def edit(round_id: int) -> Response:
+    """Show the grid. Typed figures are saved at once; pasted rows are shown in it first."""
+    round_ = round_for(round_id, "enter_figures")
+    grid = FigureGrid(round_, request.form, by=require_user())
+    form = FiguresForm(data={"minute": proposed_minute(round_)})
+    changes = grid.changes
+
+    def save_figures() -> None:
+        refuse(why_not_enter(round_))
+        if not changes:
+            raise RuleBroken("没有改动。")
+        enter_figures(round_, changes, reason=form.reason.data, minute=form.minute.data, by=require_user(), at=now())
+
+    for fault in grid.faults():
+        form.refuse(RuleBroken(fault))
+    is_to_save = not form.errors and grid.is_seen and request.form.get("act") != "check"
+    if is_to_save and form.validate_and_run(save_figures):
+        flash_message(_saved_text(grid))
+        return redirect_to("round.show", round_id=round_id)
+    asks_reason = needs_reason(round_, changes)
+    if asks_reason and not form.reason.data and not any(change.indicator.is_by_office for change in changes):
+        form.reason.data = shortened("、".join(dict.fromkeys(change.indicator.title for change in changes)), 200)
+    if asks_reason:
+        form.reason.flags.required = form.minute.flags.required = True
+    return render_page(
+        "appraisal/office_figures/figures.html",
+        form.status,
+        round_=round_for(round_id),  # reloaded, since a refused action is rolled back
+        form=form,
+        grid=FigureGrid(round_, request.form, by=require_user()) if is_to_save and form.errors else grid,
+        asks_reason=asks_reason,
+        why_not=why_not_enter(round_),
+    )
+
+
+def _saved_text(grid: FigureGrid) -> str:
+    changes = grid.changes
+    left_out = len(grid.paste.left_out) if grid.paste else 0
+    sentences = [
+        f"已保存 {len(changes)} 格。",
+        f"有 {left_out} 处没有对上，没有录入。" if left_out else "",
+        over_limit_text(grid.round, {change.station.id for change in changes if not change.indicator.is_by_office}),
+        "重新计算以后才计入结果。" if grid.round.stage is Stage.NOTICE else "",
+    ]
+    return "".join(sentences)

@@ -1,0 +1,70 @@
+"""Words of a rubric file that stand in a column without a role. They join the criteria, so that judges read them."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from xiqiao.appraisal.rubric_files.table_reading import SIGNATURE
+from xiqiao.appraisal.rubrics.criteria import has_criteria
+from xiqiao.imports.cells.columns import plain_header, spaceless
+from xiqiao.imports.cells.readers import shown_text
+from xiqiao.imports.headers.headings import LINE_NUMBER, forbidden_word
+from xiqiao.imports.tables.rows import Row
+from xiqiao.imports.tables.sheet_table import SheetTable
+
+#: A letter other than the unit of points. A column without any, such as 得分, has no words.
+WORD = re.compile(r"[^\W\d分]")
+NAME_KEYS = ("second", "third")
+
+
+def join_unread_words(table: SheetTable, rows: Sequence[Row]) -> list[int]:
+    """Add the words of the columns without a role to the criteria of the table's rows. Return their indexes."""
+    cells_by_number = table.sheet.by_number
+    beside_names = _split_names(table, rows)
+    indexes = sorted({*_unread_indexes(table), *beside_names})
+    merged = {
+        (number, index): cell
+        for top, bottom, index, cell in table.sheet.merged_down(indexes, table.header.last)
+        for number in range(top + 1, min(bottom, max(cells_by_number)) + 1)
+    }
+    rows_by_number = {row.number: row for row in rows}
+    joined = set()
+    row = None
+    for number, cells in cells_by_number.items():
+        texts = {index: text for index, cell in enumerate(cells) if (text := shown_text(cell))}
+        if number in rows_by_number:
+            row = rows_by_number[number]
+            if row.values.get("most") and "most" not in row.continued:  # a line of its own shares a merged cell
+                texts |= {index: shown_text(merged[number, index]) for index in indexes if (number, index) in merged}
+        elif not texts.keys() <= {*indexes} or SIGNATURE.search(spaceless("".join(texts.values()))):
+            continue  # a total, a repeated header or a signature; any other row continues the one above
+        for index in indexes:
+            if row and WORD.search(text := texts.get(index, "")):
+                header = "" if index in beside_names or has_criteria(text) else table.header.text(index)
+                words = f"{plain_header(header)}：{text}" if header else text
+                row.values["text"] = "\n".join(filter(None, [str(row.values.get("text") or ""), words]))
+                joined.add(index)
+    return sorted(joined)
+
+
+def _unread_indexes(table: SheetTable) -> Iterator[int]:
+    """Yield the columns that are not read, unless the person chose that, or they have line numbers or private data."""
+    read = {*table.columns, *(index for group in table.joined_indexes.values() for index in group)}
+    for index in {*range(max(len(cells) for _, _, cells in table.sheet.rows))} - read:
+        header = table.header.text(index)
+        is_declined = table.headers.answers.get(spaceless(header)) == ""
+        if not (is_declined or forbidden_word(header) or LINE_NUMBER.fullmatch(plain_header(header))):
+            yield index
+
+
+def _split_names(table: SheetTable, rows: Sequence[Row]) -> list[int]:
+    """Name the rows by the left one of several columns under one header. Return the indexes of the others."""
+    others = []
+    cells_by_number = table.sheet.by_number
+    for index, group in table.joined_indexes.items():
+        key = table.columns[index].key
+        names = [shown_text(table.cell(row.number, index, cells_by_number[row.number])) for row in rows]
+        if key in NAME_KEYS and any(map(WORD.search, names)):
+            others += group
+            for row, name in zip(rows, names, strict=True):
+                row.values[key] = name or (row.values.get(key) if row.values.get("most") else None)
+    return others
