@@ -28,10 +28,13 @@ from xiqiao.demo import CAST, add_work, begin_story
 from xiqiao.demo.material import rows_of
 from xiqiao.matters.models import Matter
 from xiqiao.meetings.duties.queries import late_duties
-from xiqiao.meetings.models import Meeting, MeetingState, Source
-from xiqiao.meetings.queries import with_relations
+from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source
+from xiqiao.meetings.queries import load_meeting, with_relations
+from xiqiao.meetings.records.snapshot import content_in, content_of, is_unchanged
+from xiqiao.members.models import Member
 from xiqiao.operations.schema import migrate
-from xiqiao.organisation.models import first_level_of
+from xiqiao.organisation.models import Unit, first_level_of
+from xiqiao.organisation.queries import branches
 
 JOB = "/demonstration/job"
 #: 元旦, 春节, 七一, and 国庆 of a year whose holidays are not announced yet.
@@ -56,6 +59,8 @@ def check_story(settings):
         with app.app_context():
             migrate()
             begin_story(now())
+        check_waiting_page(Visitor(app))
+        with app.app_context():
             assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"
             check_stars()
             check_records()
@@ -67,6 +72,12 @@ def check_story(settings):
         check_member(people["hebo"], people["feng"])
         check_clerk(people["feng"])
         check_judge_and_office(people["gu"], people["zhou"])
+
+
+def check_waiting_page(visitor):
+    page = visitor.client.get("/sign-in")
+    assert (page.status_code, page.headers["Refresh"], "正在准备演示数据" in page.text) == (200, "2", True)
+    assert visitor.client.get(re.search(r'stylesheet" href="([^"]+)', page.text)[1]).mimetype == "text/css"
 
 
 def signed_in(app, login):
@@ -98,7 +109,15 @@ def check_records():
     from_events = [record for record in records if record.source is Source.HERE and record.sitting.event_id]
     assert len(from_events) >= 14
     assert today() - min(record.day for record in from_events) > timedelta(days=150)
-    assert not late_duties(["/"], today())
+    late = late_duties(["/"], today())
+    assert len({duty.debtor.unit_id for duty in late}) == 3, "a few branches are behind"
+    branch_ids = set(db.session.scalars(branches().with_only_columns(Unit.id)))
+    assert branch_ids <= set(db.session.scalars(select(Member.branch_id)))
+    assert branch_ids <= {record.unit_id for record in records if record.sitting.event_id}
+    versions = db.session.execute(select(MeetingVersion, Meeting).join(Meeting)).all()
+    for version, record in versions[-20:]:  # copies, which must be what finalising would have frozen
+        assert is_unchanged(version)
+        assert content_of(load_meeting(record.id)).items() <= content_in(version).items()
 
 
 def check_calendar():
@@ -111,14 +130,14 @@ def check_calendar():
 
 
 def check_desks(people):
-    """Nothing is overdue but one 微实事, and the office has a few tasks."""
+    """Nothing is overdue but one 微实事, and the office has a few tasks: in January also last year's 工作手册."""
     for login, visitor in people.items():
         words = visitor.open("/").words
         assert words.count("已逾期") <= any(line in words for line in ("井盖松了", "件事项待您办理")), (
             f"{login}: {words}"
         )
     office_desk = people["zhou"].open("/").words
-    assert int(re.search(r"有 (\d+) 项待办", office_desk)[1]) <= 5, office_desk
+    assert int(re.search(r"有 (\d+) 项待办", office_desk)[1]) <= 5 + ("工作手册" in office_desk), office_desk
 
 
 def check_member(member, clerk):

@@ -16,6 +16,7 @@ from sqlalchemy import func, select
 from xiqiao.accounts.cards.actions import valid_cards
 from xiqiao.appraisal.judging.day_lines import day_lines
 from xiqiao.appraisal.models import Round
+from xiqiao.calendar.models import Event
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import render_bare
@@ -27,6 +28,8 @@ from xiqiao.operations.installation import is_demo
 
 #: Headers by which a proxy on this computer shows that the request came from another.
 PROXY_HEADERS = ("Forwarded", "X-Forwarded-For", "X-Real-IP")
+#: Beginnings of paths that are no pages, and answer while the story is being made.
+WITHOUT_STORY = ("/assets/", "/healthz", "/readyz")
 
 
 def _open_sheet_url() -> str:
@@ -53,11 +56,12 @@ def _latest_round_url() -> str | None:
 
 
 class Hint(NamedTuple):
-    """Instructions on one page for a visitor who reads no Chinese. A link follows them if `url` returns one."""
+    """Instructions on one page, in English (`text`) and Chinese. A link follows them if `url` returns one."""
 
     text: str
     link_text: str = ""
     url: Callable[[], str | None] = lambda: None
+    chinese: str = ""
 
 
 @dataclass(frozen=True)
@@ -83,7 +87,12 @@ DOORS = (
         icon="评定",
         colour="amber",
         url=_open_sheet_url,
-        hints={"day.show": Hint("下一未评项 goes to the next open item. Mark each, then tap 提交 (submit).")},
+        hints={
+            "day.show": Hint(
+                "下一未评项 goes to the next open item. Mark each, then tap 提交 (submit).",
+                chinese="评完剩下的三项并提交，党建办就能定下这一轮补评的星级。",
+            )
+        },
     ),
     Door(
         "feng",
@@ -95,7 +104,8 @@ DOORS = (
         hints={
             "minutes.edit": Hint(
                 "Tap 记入表决 (enter the vote) and read 通过 (carried). "
-                "Then 没有其他表决 (no other votes) and 打印送签 (print)."
+                "Then 没有其他表决 (no other votes) and 打印送签 (print).",
+                chinese="按“记入表决”看是否通过，再按“没有其他表决”和“打印送签”。",
             )
         },
     ),
@@ -106,7 +116,14 @@ DOORS = (
         icon="日程",
         colour="rose",
         url=lambda: url_for("home.desk"),
-        hints={"home.desk": Hint("Tap 参加 (attend) or 请假 (be excused).", "个人卡 His card", _own_card_url)},
+        hints={
+            "home.desk": Hint(
+                "Tap 参加 (attend) or 请假 (be excused).",
+                "个人卡 His card",
+                _own_card_url,
+                chinese="按“参加”或“请假”，文书马上看得到。",
+            )
+        },
     ),
     Door(
         "zhou",
@@ -117,9 +134,15 @@ DOORS = (
         url=lambda: url_for("star.index"),
         hints={
             "star.index": Hint(
-                "Tap a station to see how its star was counted.", "最近一轮 Latest round", _latest_round_url
+                "Tap a station to see how its star was counted.",
+                "最近一轮 Latest round",
+                _latest_round_url,
+                chinese="点一个站，看星级怎样算出。评委交表、补评定级以后，91 个星级站会增加到 94 个。",
             ),
-            "round.show": Hint("When the judge has submitted, the red buttons close the round and sign its list."),
+            "round.show": Hint(
+                "When the judge has submitted, the red buttons close the round and sign its list.",
+                chinese="评委交表以后，按红色按钮结束评分、审定名单。",
+            ),
         },
     ),
 )
@@ -130,6 +153,7 @@ bp = Blueprint("entrance", __name__, url_prefix="/demonstration")
 def init_entrance(app: Flask) -> None:
     """Call this before the functions that read a session or a token are added to requests."""
     app.before_request(refuse_other_computers)
+    app.before_request(wait_for_story)
     app.context_processor(entrance_context)
     app.register_blueprint(bp)
 
@@ -144,6 +168,22 @@ def refuse_other_computers() -> Response | None:
         "advice": ["正式使用，请换一个数据文件夹，不带演示数据启动。For real use start another folder with DEMO=0."],
     }
     return render_bare("errors/bare.html", {"status": 403, "reference": "", "kept_texts": [], **text})
+
+
+def wait_for_story() -> Response | None:
+    """During the first start of a demonstration, answer each page with one that says so and reloads itself.
+
+    The story is written in one transaction, during which nobody could sign in.
+    """
+    extensions = current_app.extensions
+    if "has_story" in extensions or not is_demo() or request.path.startswith(WITHOUT_STORY):
+        return None
+    if db.session.scalar(select(Event.id).limit(1)) is not None:
+        extensions["has_story"] = True
+        return None
+    response = render_bare("entrance/waiting.html", {"status": 200})
+    response.headers["Refresh"] = "2"
+    return response
 
 
 def _is_from_this_computer() -> bool:

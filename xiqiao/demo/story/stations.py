@@ -27,7 +27,7 @@ CAST_VILLAGES = {"樵东村": "东", "樵西村": "西", "樵园社区": "樵园
 def make_stations(by: Account) -> None:
     """Add villages, cooperative branches and places until the town has its stations and centres.
 
-    The new branches have no members and are not enabled, so they owe no meetings.
+    The new branches are not enabled yet: `fill_branches` gives them members and meetings.
     """
     units = units_by_short_name()
     place_counts = Counter(db.session.scalars(select(Place.kind)))

@@ -6,6 +6,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.demo.calendar import call_for_artworks, make_lessons, request_lecture
+from xiqiao.demo.story.branches import fill_branches
 from xiqiao.demo.story.calendar import make_calendar
 from xiqiao.demo.story.days import first_recorded_day, working_day
 from xiqiao.demo.story.matters import make_matters
@@ -30,3 +31,4 @@ def tell_story(people: dict[str, Account], at: datetime) -> None:
         call_for_artworks(people, at, days_ahead=(working_day(today + timedelta(days=24)) - today).days)
         make_matters(people, at)
     make_stars(people, at)
+    fill_branches(people["zhou"], at)
