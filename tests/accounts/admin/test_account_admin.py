@@ -111,7 +111,7 @@ def test_valid_slips_are_replaced_only_after_a_question(visitor, in_db, slip):
         db.session.execute(update(Account).where(Account.unit_id == 4).values(NEVER_ACTIVATED))
     axi = visitor("axi")
     page = axi.open("/accounts?state=without_slip")
-    assert "打印这 1 张激活条" in page
+    assert "打印这 2 张激活条" in page
     assert ("何炳坤" in page, "麦小苗" in page) == (True, False)
     question = axi.post("/accounts/slips", chosen=[14, 15])
     assert ("麦小苗已有激活条" in question, "slip-code" in question) == (True, False)

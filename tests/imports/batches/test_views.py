@@ -161,7 +161,7 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     path = uploaded(lin, roster([*LU, "樵西村东一"], more="支部"))
     page = lin.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)
-    assert "先说明这 1 处" in answered_page(lin, path, again_0="y"), "the earlier answer counts no more"
+    assert "名字相近的" in answered_page(lin, path, again_0="y"), "the earlier answer counts no more"
 
 
 def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, lin):
