@@ -8,4 +8,4 @@ def begun(visitor, text="商量修路。", kind="支部党员大会", login="fen
 
 
 def answered(clerk):
-    return clerk.choose("place", "祠堂").choose("chair", "温家兴").press("0 人")
+    return clerk.choose("place", "祠堂").choose("chair", "温家兴").choose("recorder", "冯月好").press("0 人")

@@ -12,8 +12,9 @@ from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, wants_part
 from xiqiao.core.times.times_of_day import parse_minutes
 from xiqiao.meetings.editor.minutes_views import bp, minutes_page
-from xiqiao.meetings.models import CRITICISM, VOTES, YEAR, Meeting
+from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, Meeting
 from xiqiao.meetings.proposals import answers
+from xiqiao.meetings.proposals.subjects import LONGEST_ANSWERS
 from xiqiao.meetings.queries import kept_meeting, load_meeting
 
 #: Name in `Outline` and greatest length of the answers that are plain texts.
@@ -27,13 +28,28 @@ FACTS = {
 NEITHER = "neither"
 LISTED = "listed"
 ACCEPTED = "accepted"
+#: Empties the subject whose key is the value.
+NO_SUBJECT = "no_subject"
 LONGEST_NAME = 40
 
 
 class RecordAnswerForm(Form):
     question = RadioField(
         choices=choices(
-            (key, key) for key in (*FACTS, "day", "lecturer", YEAR, VOTES, CRITICISM, NEITHER, LISTED, ACCEPTED)
+            (key, key)
+            for key in (
+                *FACTS,
+                *LONGEST_ANSWERS,
+                NO_SUBJECT,
+                "day",
+                LECTURER,
+                YEAR,
+                VOTES,
+                CRITICISM,
+                NEITHER,
+                LISTED,
+                ACCEPTED,
+            )
         )
     )
     value = text_field("回答", 2000, "请先填写，再按“确定”。", rows=3)
@@ -65,8 +81,12 @@ def _store(meeting: Meeting, question: str, value: str, *, stamp: str) -> None:
     elif question == "day":
         for sentence in _store_time(meeting, value):
             flash_message(sentence)
-    elif question == "lecturer":
+    elif question == LECTURER:
         answers.answer_lecturer(meeting, _within(value, LONGEST_NAME), by=current_user, at=now())
+    elif question in LONGEST_ANSWERS:
+        answers.answer_subject(meeting, question, _within(value, LONGEST_ANSWERS[question]), by=current_user, at=now())
+    elif question == NO_SUBJECT and value in LONGEST_ANSWERS:
+        answers.answer_subject(meeting, value, "", by=current_user, at=now())
     elif question == YEAR:
         answers.answer_year(meeting, request.form.get("value", 0, type=int), by=current_user)
     elif question == LISTED:

@@ -17,7 +17,7 @@ from xiqiao.meetings.attendance.models import counts, unmarked
 from xiqiao.meetings.attendance.rolls import refresh_roll
 from xiqiao.meetings.autosave import FormAnswer, is_autosave_request, save_response
 from xiqiao.meetings.models import Meeting, refuse_settled
-from xiqiao.meetings.proposals.answers import take_former_defaults
+from xiqiao.meetings.proposals.former_forms import answer_as_before
 from xiqiao.meetings.queries import kept_meeting
 
 #: HTML id of the form of the 点名册.
@@ -47,7 +47,7 @@ def sheet(meeting_id: int) -> Response:
         answer = attendance_answer(meeting, FORM_ID, form, marks=())
         return save_response(answer, lambda: sheet_page(meeting, answer))
     if request.form.get("act") == "rest":  # the button of earlier releases
-        take_former_defaults(meeting)
+        answer_as_before(meeting)
     if is_autosave_request():
         answer = attendance_answer(meeting, FORM_ID, form, marks=form.marks(meeting), saved_at=now())
         return save_response(

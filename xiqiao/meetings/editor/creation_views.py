@@ -34,8 +34,8 @@ from xiqiao.meetings.attachments.actions import MOST_FILES, add_attachments
 from xiqiao.meetings.editor.event_records import readable_record
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import event_units_to_record_for
-from xiqiao.meetings.proposals.answers import take_former_defaults
 from xiqiao.meetings.proposals.differences import day_label, day_value, guess_key
+from xiqiao.meetings.proposals.former_forms import begin_as_before, is_guessing_form
 from xiqiao.meetings.proposals.questions import Offer
 from xiqiao.meetings.queries import load_meeting, recorded_event, sibling_records
 from xiqiao.meetings.reading import marks
@@ -153,8 +153,7 @@ def start(event_id: int) -> Response:
     if not can_start_at_once(event, units):
         return redirect_to("meeting.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, asks=True, by=current_user, at=now())
-    if "asked" not in request.form:  # the button of an earlier release
-        take_former_defaults(load_meeting(meeting.id))
+    begin_as_before(meeting)
     return show_new_record(meeting)
 
 
@@ -221,7 +220,7 @@ def _is_begun(form: StartForm, received: Sequence[Received], event: Event | None
     guesses = []
     if "begin" in request.form:
         form.take_day(request.form["begin"])
-    else:
+    elif is_guessing_form():
         guesses = form.fill_in_as_before(latest)
     return form.validate_and_run(lambda: _begin(form, photographs, event, guesses))
 
@@ -238,8 +237,7 @@ def _begin(form: StartForm, photographs: Sequence[Received], event: Event | None
         add_attachments(meeting, photographs, by=current_user, at=now())
     for unit_record in (meeting, *sibling_records(meeting)):
         unit_record.note_answers(*guesses)
-        if request.form.keys().isdisjoint({"asked", "begin"}):  # the form of an earlier release
-            take_former_defaults(load_meeting(unit_record.id))
+    begin_as_before(meeting)
     return meeting
 
 

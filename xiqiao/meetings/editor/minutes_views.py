@@ -19,7 +19,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import ClockField, DayField, FormattedField, not_blank, text_field
+from xiqiao.core.fields import ClockField, DayField, FormattedField, clean_text, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.http.idempotency import set_hidden_value
 from xiqiao.core.http.ids import ticked_ids
@@ -53,8 +53,10 @@ from xiqiao.meetings.autosave import (
 from xiqiao.meetings.editor.highlights import highlighted
 from xiqiao.meetings.models import CRITICISM, MINUTES, AgendaItem, Meeting, Sitting, refuse_settled
 from xiqiao.meetings.proposals.actions import Proposals
-from xiqiao.meetings.proposals.answers import note_criticism_answered, take_former_defaults
+from xiqiao.meetings.proposals.answers import note_criticism_answered
+from xiqiao.meetings.proposals.former_forms import answer_as_before, is_former_form, is_guessing_form
 from xiqiao.meetings.proposals.questions import QUESTIONS
+from xiqiao.meetings.proposals.subjects import subject_questions
 from xiqiao.meetings.queries import (
     EDITED_RELATIONS,
     kept_meeting,
@@ -214,6 +216,7 @@ def minutes_page(
 bp = Blueprint("minutes", __name__, url_prefix="/meetings/<int:meeting_id>")
 bp.add_app_template_global(absences_answer)
 bp.add_app_template_global(roll_ticks)
+bp.add_app_template_global(subject_questions)
 bp.add_app_template_global(event_list)
 bp.add_app_template_global(lambda: list(AbsenceReason), "absence_reasons")
 bp.add_app_template_global(lambda: QUESTIONS, "question_labels")
@@ -230,7 +233,7 @@ def mark_absent(meeting_id: int) -> Response:
         answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=())
         return save_response(answer, lambda: minutes_page(meeting, absences=answer))
     if request.form.get("act") == "rest":  # the button of earlier releases
-        take_former_defaults(meeting)
+        answer_as_before(meeting)
     redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
     if is_autosave_request():
         answer = attendance_answer(meeting, ABSENCES_FORM_ID, form, marks=ticked_marks(meeting, form), saved_at=now())
@@ -359,7 +362,7 @@ def save(meeting_id: int, item_id: int) -> Response:
         meeting = kept_meeting(meeting_id)  # a refusal has rolled back
         refused = replace(item_answer(readable_item(meeting, item_id), form), drawn_from=drawn_from)
         return save_response(refused, lambda: minutes_page(meeting, refused_item=refused))
-    if "asked" not in request.form and was_criticism_answered and not meeting.has_answered(CRITICISM):
+    if is_guessing_form() and was_criticism_answered and not meeting.has_answered(CRITICISM):
         note_criticism_answered(meeting)  # the form of earlier releases closes the text, and asks nothing
     # `write_item` may have ticked 含批评意见 by itself.
     has_new_criticism = item.is_criticism and not (form.is_criticism.data or item.is_minutes)
@@ -406,7 +409,8 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
     elif act == "undo":  # sent by pages of older releases
         raise RuleBroken("已经记入的，请在表决、任务、到会情况里更正或者撤回。")
     else:  # the button 记入
-        proposals.take(key, by=current_user, at=now())
+        subject = " ".join(clean_text(request.form.get("subject", "")).split())
+        proposals.take(key, by=current_user, at=now(), subject=subject or (None if is_former_form() else ""))
     if request.form.get("then") == "check":
         return redirect_to("transition.check", meeting_id=meeting_id)
     redirect = redirect_to("minutes.edit", meeting_id=meeting_id, _anchor="proposals")

@@ -5,7 +5,6 @@ the head and who signs. An office that has other forms can upload Word templates
 """
 
 import io
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -18,13 +17,14 @@ from xiqiao.calendar.replies.papers import sign_in_paper
 from xiqiao.core.papers.blocks import Block, Facts, Heading, Note, Paper, Picture, Pictures, Signatures
 from xiqiao.files.disk import is_content_lost, path_of
 from xiqiao.meetings.attachments.actions import MOST_PHOTOGRAPHS
+from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.assessments import grades_table
 from xiqiao.meetings.papers.blocks import meeting_blocks
-from xiqiao.meetings.reading.facts import LectureReading, read_lecture
+from xiqiao.meetings.reading.facts import LECTURE_ITEM, LectureReading, read_lecture
 from xiqiao.meetings.reading.formatted_text import without_marks
 from xiqiao.meetings.reading.text import Minutes, RollName
 from xiqiao.meetings.records.display import Record, RecordedKind
-from xiqiao.meetings.records.snapshot import Content
+from xiqiao.meetings.records.snapshot import PLAIN_SIGN_IN, Content
 from xiqiao.meetings.settings import LECTURE_APART
 from xiqiao.meetings.votes.models import TALLIES
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, ON_PERSONS
@@ -39,8 +39,6 @@ SUBJECTS = ("主题", "题目", "议题")
 SIGNERS = ("主持人", "授课人", "谈话人", "谈话对象", "监票人", "计票人", "记录人")
 #: Labels that are left out for 谈心谈话, which has no chair and no head count.
 OMITTED_FOR_TALKS = {"次数", "一并召开", "主持人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到"}
-#: Finds the 党课 among several agenda items by its title.
-LECTURE_TITLE = re.compile("党课|[讲授上微]课")
 #: A full-width space. Empty facts are dropped, so this keeps a line that is filled in by hand.
 BLANK_TO_FILL_IN = "　"
 #: Largest width and height of a picture in a Word file.
@@ -142,10 +140,14 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
     has_default_title = record.title == "、".join(record.kinds)
     own_title = "" if has_default_title else record.title
     subjects = "\n".join(record.subjects) or own_title
-    lecture_items = [item for item in record.agenda if LECTURE_TITLE.search(item["title"])]
+    minutes = next((item for item in record.agenda if item["title"] == MINUTES), {})
+    lecture_items = [item for item in record.agenda if LECTURE_ITEM.search(item["title"])]
     presented_items = lecture_items or record.agenda
     presenters = dict.fromkeys(item["presenter"] for item in presented_items if item["presenter"])
     pasted_lecture = LectureReading() if record.prints_whole_text else _pasted_lecture(record)
+    lecture_title = (
+        minutes.get("lecture_title") or pasted_lecture.title or "\n".join(item["title"] for item in lecture_items)
+    )
     members = [line["name"] for line in record.content["roll"] if line["was_there"] and line["name"] != record.chair]
     conversation_partners = [*members, *(name for name, _ in record.guests)]
     return {
@@ -153,16 +155,17 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
         "次数": _ordinal(record, kinds),
         "年度": f"{record.content['year']}年度" if record.content.get("year") else "",
         "一并召开": "、".join(kind.name for kind in record.sheet_kinds if kind not in kinds),
-        "主题": own_title or subjects,
+        "主题": minutes.get("subjects") or own_title or subjects,
         "议题": subjects,
-        "题目": pasted_lecture.title or "\n".join(item["title"] for item in lecture_items) or subjects,
+        "题目": lecture_title or (subjects if minutes.get("subjects") is None else own_title),
         "时间": record.time_text,
         "地点": record.place_text,
         "主持人": record.chair,
         "谈话人": record.chair,
         "记录人": record.recorder,
-        # Where nobody else is named, the chair is taken to have given the 党课.
-        "授课人": "、".join(presenters) or pasted_lecture.lecturer or record.chair,
+        "授课人": "、".join(presenters)
+        or pasted_lecture.lecturer
+        or record.content.get("default_lecturer", record.chair),
         "谈话对象": "、".join(conversation_partners),
         "列席": "\n".join(record.observers),
         "人数": record.figures_text.replace("；", "\n"),
@@ -275,8 +278,10 @@ def as_jpeg(digest: str, pixels: tuple[int, int] = PRINTED_PIXELS) -> bytes:
 
 def sign_in_sheet(record: Record, _mark: str = "") -> Paper:
     """Draw the 签到表 for the roll and the guests. It is printed before the meeting and carries no draft mark."""
+    kinds = "、".join(record.kinds)
+    is_plain = kinds == record.title and record.content["layout"] >= PLAIN_SIGN_IN
     facts = [
-        ("会议", f"{record.title}（{'、'.join(record.kinds)}）"),
+        ("会议", record.title if is_plain else f"{record.title}（{kinds}）"),
         ("单位", record.unit),
         ("时间", record.time_text),
         ("地点", record.place_text),

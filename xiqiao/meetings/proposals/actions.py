@@ -28,15 +28,19 @@ from xiqiao.meetings.proposals.votes import (
     unsaved_vote,
 )
 from xiqiao.meetings.queries import sibling_records
+from xiqiao.meetings.reading.pasted_headings import subject_offers
 from xiqiao.meetings.reading.tasks import LONGEST_TASK, TaskReading
 from xiqiao.meetings.reading.votes import VoteReading
 from xiqiao.meetings.tasks.actions import give_task, names_in
 from xiqiao.meetings.votes.actions import take_vote
+from xiqiao.meetings.votes.fields import LONGEST_SUBJECT
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.rules import DecisionRule, decisions_at
 
 #: Length of the column `Task.owner_name`.
 LONGEST_OWNERS = 40
+#: Subject of a vote for which nobody was asked, as on the cards of earlier releases.
+UNNAMED_SUBJECT = "见会议内容"
 JOINT_VOTE = "联合召开的会，各支部只计本支部党员的票数"
 
 
@@ -74,6 +78,9 @@ class Proposal:
     #: Label and key of the rule of a vote; "" for other proposals.
     rule_label: str = ""
     decision_key: str = ""
+    #: Initial value of the field 表决事项; None for a card without that field.
+    subject: str | None = None
+    subject_offers: tuple[str, ...] = ()
 
 
 class Proposals:
@@ -125,7 +132,7 @@ class Proposals:
             reading = mention.fact
             if isinstance(reading, VoteReading) and (reading.in_favour or reading.candidates):
                 new_vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)
-                vote = self._entered_vote(mention.key, new_vote)
+                vote = self._entered_votes.get(mention.key)
                 if vote and not has_same_figures(vote, new_vote):
                     yield reading.words, vote
 
@@ -149,39 +156,53 @@ class Proposals:
             return None
         return unsaved_vote(self.meeting, mention, mention.fact, rules=self._rules)
 
-    def _entered_vote(self, key: str, new_vote: Vote) -> Vote | None:
-        """Return the stored vote of this passage, or None. A vote that was entered from another passage is not it."""
-        answer = self._answers.get(key)
-        if answer and answer.vote_id:
-            return next((vote for vote in self.meeting.votes if vote.id == answer.vote_id), None)
-        # A reworded passage has another key, so the vote of a passage that is gone may belong to this one.
-        proposed_ids = {other.vote_id for other_key, other in self._answers.items() if other_key in self.mentions}
-        other_votes = (vote for vote in self.meeting.votes if vote.id not in proposed_ids)
-        return next((vote for vote in other_votes if is_same_vote(vote, new_vote)), None)
+    @cached_property
+    def _entered_votes(self) -> dict[str, Vote]:
+        """Map the keys of passages to their stored votes. One that was entered from a passage belongs to it alone."""
+        stored_votes = {vote.id: vote for vote in self.meeting.votes}
+        new_votes = {key: vote for key in self.mentions if (vote := self.vote_for_form(key))}
+        vote_ids = {key: self._answers[key].vote_id for key in new_votes if key in self._answers}
+        entered = {key: stored_votes.pop(vote_id) for key, vote_id in vote_ids.items() if vote_id in stored_votes}
+        # The others were typed by hand, or their passage was reworded. Passages that say most choose first.
+        keys = sorted(new_votes, key=lambda key: (not new_votes[key].subject, new_votes[key].in_favour is None))
+        free_ids = set(stored_votes)
+        for key in keys:
+            # A text may repeat a vote with its subject, but equal figures alone are another vote.
+            votes = (vote for vote in stored_votes.values() if new_votes[key].subject or vote.id in free_ids)
+            if key not in entered and (
+                vote := next((vote for vote in votes if is_same_vote(vote, new_votes[key])), None)
+            ):
+                entered[key] = vote
+                free_ids.discard(vote.id)
+        return entered
 
     def _vote_proposal(self, mention: Mention, reading: VoteReading) -> Proposal | None:
         vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)
-        if not vote.decision_key or self._entered_vote(mention.key, vote):
+        if not vote.decision_key or mention.key in self._entered_votes:
             return None
         decision_rule = self._rules[vote.decision_key]
         check = fill_in_and_check(self.meeting, vote, reading)
         seats = f"应选 {vote.seats} 人" if vote.seats and vote.candidates else ""
+        why_not = JOINT_VOTE if sibling_records(self.meeting) else check.why_not
+        asks_subject = not (why_not or reading.person)
         return Proposal(
             key=mention.key,
             kind="表决",
             passage=reading.words,
             content=figures_text(vote),
-            details="，".join(filter(None, (vote.subject, seats, check.result))),
-            why_not=JOINT_VOTE if sibling_records(self.meeting) else check.why_not,
+            details="，".join(filter(None, ("" if asks_subject else vote.subject, seats, check.result))),
+            why_not=why_not,
             rule_label=decision_rule.label,
             decision_key=vote.decision_key,
+            subject=vote.subject if asks_subject else None,
+            subject_offers=subject_offers(mention.item.text) if asks_subject else (),
         )
 
     def _task_proposal(self, key: str, reading: TaskReading) -> Proposal | None:
         answer = self._answers.get(key)
         if answer and answer.task_id:
             return None
-        # As in `_entered_vote`, the task of a passage that is gone may belong to this one.
+        # As in `_entered_votes`, the task of a passage that is gone may belong to this one.
         proposed_ids = {other.task_id for other_key, other in self._answers.items() if other_key in self.mentions}
         other_tasks = (task for task in self.meeting.tasks if task.id not in proposed_ids)
         if any(_is_same_task(task, reading) for task in other_tasks):
@@ -189,8 +210,11 @@ class Proposals:
         due = f"{brief_day(reading.due_on)}前" if reading.due_on else "没有读出期限，请记入后补填"
         return Proposal(key=key, kind="任务", passage=reading.words, content="、".join(reading.owners), details=due)
 
-    def take(self, key: str, *, by: Person, at: datetime) -> None:
-        """Enter the proposal (记入), unless it was entered already. Raises RuleBroken if its form has to be opened."""
+    def take(self, key: str, *, by: Person, at: datetime, subject: str | None = None) -> None:
+        """Enter the proposal (记入), unless it was entered already. Raises RuleBroken if its form has to be opened.
+
+        `subject` is the 表决事项 of a vote. It is None from a caller that does not ask for one.
+        """
         refuse_settled(self.meeting)
         key = self._todays_key(key)
         mention = self.mentions.get(key)
@@ -203,8 +227,10 @@ class Proposals:
             raise RuleBroken(f"{proposal.why_not}，请打开表决填写。")
         match mention.fact:
             case VoteReading() as reading:
-                vote = take_vote(self.meeting, unsaved_vote(self.meeting, mention, reading, rules=self._rules), by=by)
-                self._ensure_answer(key).vote_id = vote.id
+                vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)
+                if proposal.subject is not None:
+                    vote.subject = vote.subject or UNNAMED_SUBJECT if subject is None else _checked_subject(subject)
+                self.link(key, take_vote(self.meeting, vote, by=by))
             case TaskReading() as reading:
                 owners = "、".join(reading.owners)
                 if len(owners) > LONGEST_OWNERS:
@@ -212,6 +238,11 @@ class Proposals:
                 task = Task(text=shortened(reading.words, LONGEST_TASK), owner_name=owners, due_on=reading.due_on)
                 self._ensure_answer(key).task_id = give_task(self.meeting, mention.item, task, by=by, at=at).id
         db.session.flush()
+
+    def link(self, key: str, vote: Vote) -> None:
+        """Note that this vote was entered from the passage. A key that is no longer in the text is ignored."""
+        if self.vote_for_form(key):
+            self._ensure_answer(self._todays_key(key)).vote_id = vote.id
 
     def refuse(self, key: str) -> None:
         """Refuse the proposal (不要). A key whose passage is no longer in the text is ignored."""
@@ -227,6 +258,14 @@ class Proposals:
             self._answers[key] = ProposalAnswer(meeting_id=self.meeting.id, key=key)
             db.session.add(self._answers[key])
         return self._answers[key]
+
+
+def _checked_subject(subject: str) -> str:
+    if not subject:
+        raise RuleBroken("请先填写“表决事项”，再点“记入表决”。")
+    if len(subject) > LONGEST_SUBJECT:
+        raise RuleBroken(f"表决事项最多 {LONGEST_SUBJECT} 个字，没有记入。")
+    return subject
 
 
 def _is_same_task(task: Task, reading: TaskReading) -> bool:

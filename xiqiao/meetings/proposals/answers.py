@@ -10,11 +10,11 @@ from xiqiao.core.clock import at_minute
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
 from xiqiao.meetings.attendance.models import Presence
-from xiqiao.meetings.models import ALL_ANSWERED, CRITICISM, VOTES, Meeting, refuse_settled
+from xiqiao.meetings.models import ALL_ANSWERED, CRITICISM, VOTES, AgendaItem, Meeting, refuse_settled
 from xiqiao.meetings.policy import has_criticism, is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.actions import Proposals
 from xiqiao.meetings.proposals.differences import Comparison
-from xiqiao.meetings.proposals.questions import Questions, criticism_stamp
+from xiqiao.meetings.proposals.questions import Questions, criticism_stamp, lecture_item
 from xiqiao.meetings.queries import planned_place, sibling_records, usual_place
 from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import name_usual_chair, stored_outline
@@ -52,10 +52,23 @@ def answer_year(meeting: Meeting, year: int, *, by: Person | None) -> None:
 
 
 def answer_lecturer(meeting: Meeting, name: str, *, by: Person, at: datetime) -> None:
-    item = meeting.sitting.minutes
-    if item is None or (item.is_criticism and not verdict("read_criticism", by, meeting)):
-        raise RuleBroken("请在议题里填写汇报人。")
-    write_item(meeting, item, {"presenter": name}, drawn_from=item.version, by=by, at=at)
+    _write_answer(meeting, lecture_item(meeting), {"presenter": name}, by=by, at=at)
+
+
+def answer_subject(meeting: Meeting, key: str, text: str, *, by: Person, at: datetime) -> None:
+    """Store the answer to one of the `subject_questions`, without empty lines."""
+    lines = filter(None, map(str.strip, text.splitlines()))
+    _write_answer(meeting, meeting.sitting.minutes, {key: "\n".join(lines)}, by=by, at=at)
+
+
+def _write_answer(
+    meeting: Meeting, item: AgendaItem | None, values: dict[str, str], *, by: Person, at: datetime
+) -> None:
+    if item is None:
+        raise RuleBroken("没有这个问题，请刷新页面。")
+    if item.is_criticism and not verdict("read_criticism", by, meeting):
+        raise RuleBroken("原文只给本支部和党建办查看，这一项请他们回答。")
+    write_item(meeting, item, values, drawn_from=item.version, by=by, at=at)
 
 
 def mark_listed_present(meeting: Meeting, *, by: Person, at: datetime) -> None:

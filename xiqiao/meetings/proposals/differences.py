@@ -11,14 +11,14 @@ from xiqiao.meetings.attendance.models import counts
 from xiqiao.meetings.models import VOTES, YEAR, Meeting
 from xiqiao.meetings.policy import years_to_choose
 from xiqiao.meetings.proposals.actions import Proposal, Proposals
-from xiqiao.meetings.proposals.questions import QUESTIONS, RecordText
+from xiqiao.meetings.proposals.questions import QUESTIONS, RecordText, lecturer_of
 from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.proposals.votes import figures_text
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.votes import VoteReading
 from xiqiao.meetings.records.forms import form_values
 
-LABELS = QUESTIONS | {"kinds": "类别", "day": "时间", "lecturer": "授课人"}
+LABELS = QUESTIONS | {"kinds": "类别", "day": "时间"}
 #: A day without a year is looked for until this long after the meeting.
 HALF_YEAR = timedelta(days=183)
 #: 7:30 in the text agrees with 19:30 in the record.
@@ -122,8 +122,7 @@ def _of_place_and_people(meeting: Meeting, text: RecordText) -> Iterator[Differe
     if place and places and not any(other in place or place in other for other in places):
         other, passage = next(iter(places.items()))
         yield Difference("place", passage, place, (other, other))
-    minutes = meeting.sitting.minutes
-    lecturer = (minutes.presenter if minutes else "") or meeting.chair_name
+    lecturer = lecturer_of(meeting)
     for role, name in (("chair", meeting.chair_name), ("recorder", meeting.recorder_name), ("lecturer", lecturer)):
         people = text.people_in_role(role)
         if name and people and not any(marks.names_in(other, [name]) or other in name for other in people):

@@ -5,15 +5,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from xiqiao.core.authority import may
+from xiqiao.core.authority import may, require_user
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.attendance.roll_names import members_beside_roll
-from xiqiao.meetings.models import CRITICISM, VOTES, YEAR, AgendaItem, Meeting
+from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, AgendaItem, Meeting
 from xiqiao.meetings.policy import is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.queries import planned_place, sibling_records, usual_place
 from xiqiao.meetings.reading import marks
-from xiqiao.meetings.reading.facts import read_lecture
+from xiqiao.meetings.reading.facts import LECTURE_ITEM, read_lecture
 from xiqiao.meetings.reading.formatted_text import without_marks
 from xiqiao.meetings.reading.text import Minutes, RollName
 from xiqiao.meetings.records.creation import stored_outline, usual_chair
@@ -25,6 +25,7 @@ QUESTIONS = {
     "place": "地点",
     "chair": "主持人",
     "recorder": "记录人",
+    LECTURER: "授课人",
     "attendance": "出席情况",
     CRITICISM: "批评意见",
     VOTES: "表决",
@@ -49,6 +50,7 @@ def open_questions(meeting: Meeting) -> list[str]:
         "place": sitting.place or sitting.online,
         "chair": meeting.chair_name,
         "recorder": meeting.recorder_name,
+        LECTURER: lecturer_of(meeting) or not lecture_item(meeting) or meeting.has_answered(LECTURER),
         CRITICISM: meeting.has_answered(CRITICISM) or is_for_criticism(sitting.kinds),
         VOTES: meeting.has_answered(VOTES) or sitting.is_talk,
     }
@@ -107,6 +109,22 @@ def has_lecture(meeting: Meeting) -> bool:
     return any(kind.key == "party_lecture" for kind in meeting.sitting.kinds)
 
 
+def lecture_item(meeting: Meeting) -> AgendaItem | None:
+    """Return the item whose presenter is the lecturer: the one called 党课, else the minutes, else the first."""
+    items = [item for item in meeting.sitting.items if not item.is_follow_up] if has_lecture(meeting) else []
+    return min(
+        items,
+        key=lambda item: (not LECTURE_ITEM.search(item.title), not item.is_minutes, not item.presenter),
+        default=None,
+    )
+
+
+def lecturer_of(meeting: Meeting) -> str:
+    """Return the lecturer; "" while nobody is named, and for a meeting without a 党课."""
+    item = lecture_item(meeting)
+    return "" if item is None else item.presenter or (meeting.chair_name if meeting.has_answered(LECTURER) else "")
+
+
 class Questions:
     """Questions of a record as the current person sees them. Offers quote only what that person may read."""
 
@@ -118,7 +136,8 @@ class Questions:
         self.text = RecordText(meeting, items)
         self.is_closed = any(item.is_criticism for item in meeting.sitting.items)
         self.stays_closed = is_for_criticism(meeting.sitting.kinds)
-        self.has_lecture = has_lecture(meeting) and meeting.sitting.minutes is not None
+        self.has_lecture = lecture_item(meeting) is not None
+        self.lecturer = lecturer_of(meeting)
         self.criticism = [sentence for item in items for sentence in criticism_in(item)]
         self.stamp = criticism_stamp(meeting)
 
@@ -128,8 +147,21 @@ class Questions:
             years = years_to_choose(self.meeting.sitting.kinds, self.meeting.day)
             return [Offer(str(year), note) for year, note in zip(years, ("上一年度", "本年度"), strict=False)]
         found = marks.places_in(self.text.pasted) if question == "place" else self.text.people_in_role(question)
+        if question == LECTURER and not found:
+            found = self._other_people_named()
         offers = [Offer(value, words) for value, words in found.items()]
         return _distinct([*offers, *(Offer(*default, is_default=True) for default in self._defaults(question))])
+
+    def _other_people_named(self) -> dict[str, str]:
+        """Map the people of the roll whom the text names, but for chair, recorder and the absent, to their sentence."""
+        known = {*self.text.people_in_role("chair"), *self.text.people_in_role("recorder"), *self.text.away}
+        names = [name for name in self.text.names if name not in known]
+        people = dict[str, str]()
+        for sentence in self.text.pasted:
+            if not marks.CAME_LIST.search(sentence):
+                for name in marks.names_in_order(sentence, names):
+                    people.setdefault(name, sentence)
+        return dict(list(people.items())[: marks.MOST_OFFERS])
 
     def _defaults(self, question: str) -> Iterator[tuple[str, str]]:
         meeting = self.meeting
@@ -140,6 +172,10 @@ class Questions:
             if post := usual_chair(meeting.unit, stored_outline(meeting)):
                 yield post.member.name, post.kind.label
             yield from ((other.chair_name, f"{other.unit.short_name}的记录") for other in sibling_records(meeting))
+        elif question == "recorder":
+            yield require_user().name, "录入人"
+        elif question == LECTURER:
+            yield meeting.chair_name, "主持人"
 
     @property
     def guests(self) -> Offer | None:

@@ -23,8 +23,8 @@ DAY = re.compile(
 )
 CLOCK = rf"(?:早上|上午|中午|下午|晚上?)? ?(?<!{NUMBER}){NUMBER}{{1,3}}(?:[:：]\d\d|[点时](?:{NUMBER}{{1,3}}分?|半)?)"
 HOURS = re.compile(rf"({CLOCK})(?: ?[-—–－~～至到]{{1,2}} ?({CLOCK}))?")
-TIME_LABEL = re.compile(r"(?<!完成)(?<!截止)(?:时\s*间|日\s*期)\s*[:：]")
-PLACE = re.compile(r"地\s*点\s*[:：是在]\s*([^，,\s]{2,40})|[在于]([^，,\s在于]{2,24}?)(?:召开|举行|开展|开会)")
+TIME_LABEL = re.compile(r"(?<!完成)(?<!截止)(?:时间|日期)\s*[:：]")
+PLACE = re.compile(r"地点\s*[:：是在]\s*([^，,\s]{2,40})|[在于]([^，,\s在于]{2,24}?)(?:召开|举行|开展|开会)")
 ROLES = {"chair": re.compile("主持"), "recorder": re.compile("(?<!会议)记录")}
 #: A role with whoever follows its colon, who need not be on the roll.
 LABELLED = re.compile(r"[:：]\s*([^\s（(]{2,20})")
@@ -61,9 +61,11 @@ REASONS = {
     AbsenceReason.ILLNESS: re.compile("病|住院|手术|医院|医生|[痛疼伤]|身体|不舒服|卧床"),
     AbsenceReason.DUTY: re.compile("因公|公[出务事差]|出差|开会|培训|值班|工作"),
 }
+#: A label whose characters are set apart, as forms write them: 主 持 人：, 缺　席：.
+SPACED_LABEL = re.compile(r"(?<![一-龥])[一-龥](?:[^\S\t\n]+[一-龥]){1,5}[^\S\t\n]*(?=[:：\t])")
 #: A short cell of a table that names the value in the next cell.
 LABEL_CELL = re.compile(
-    r"(?<![^\t\n])([^\t\n:：]{0,4}(?:时 *间|日 *期|地 *点|主持|记录|[应实]到|[缺列出]席|请假|参[加会])[^\t\n:：]{0,5})"
+    r"(?<![^\t\n])([^\t\n:：]{0,4}(?:时间|日期|地点|主持|记录|[应实]到|[缺列出]席|请假|参[加会])[^\t\n:：]{0,5})"
     r"[:：]?\t"
 )
 #: A line that ends with a colon, and the short lines below it: a list with one name a line.
@@ -86,9 +88,14 @@ class AwayMark(NamedTuple):
     reason: AbsenceReason | None
 
 
+def with_plain_labels(text: str) -> str:
+    """Remove the spaces inside labels, so that no pattern has to allow for them."""
+    return SPACED_LABEL.sub(lambda label: "".join(label[0].split()), text)
+
+
 def sentences_in(text: str) -> list[str]:
     """Return the sentences of minutes. A label is joined with its value in the next cell or on the next lines."""
-    joined = LABEL_CELL.sub(lambda cell: f"{cell[1]}：", unformatted(text))
+    joined = LABEL_CELL.sub(lambda cell: f"{cell[1]}：", with_plain_labels(unformatted(text)))
     joined = LIST_BELOW_LABEL.sub(lambda lines: lines[0].strip().replace("\n", "，"), joined)
     return [sentence.strip()[:LONGEST_SENTENCE] for sentence in re.split("[。；;\n\t]", joined) if sentence.strip()]
 
@@ -142,6 +149,11 @@ def names_in(text: str, names: Sequence[str]) -> list[str]:
     return [name for name in names if _alone(name) in text.replace(" ", "").replace("　", "")]
 
 
+def names_in_order(text: str, names: Sequence[str]) -> list[str]:
+    """Like `names_in`, but in the order of the text: in 甲受乙委托主持, 甲 is the first."""
+    return sorted(names_in(text, names), key=lambda name: "".join(text.split()).find(_alone(name)))
+
+
 def _alone(name: str) -> str:
     return name.partition("（")[0]
 
@@ -152,7 +164,7 @@ def people_in_role(sentences: Sequence[str], role: str, names: Sequence[str]) ->
     for sentence in with_word(sentences, ROLES[role]):
         for clause in with_word(CLAUSE_END.split(sentence), ROLES[role]):
             outsiders = LABELLED.findall(clause) if ROLES[role].match(clause) else []
-            for name in names_in(clause, names) or outsiders:
+            for name in names_in_order(clause, names) or outsiders:
                 people.setdefault(name, clause.strip())
     return dict(list(people.items())[:MOST_OFFERS])
 

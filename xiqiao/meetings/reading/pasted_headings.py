@@ -1,11 +1,13 @@
-"""Headings in pasted minutes, which name the 议题."""
+"""Headings and titles in pasted minutes, which are offered as 议题."""
 
 import re
+from functools import lru_cache
 
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.text.characters import EMOJI
 from xiqiao.meetings.reading.formatted_text import without_marks
 
+MOST_SUBJECT_OFFERS = 10
 _NUMBER = "[一二三四五六七八九十]{1,3}"
 #: Heading in pasted minutes, after any emoji and spaces: 一、修水渠, 【议题二】修水渠, 议题3：修水渠.
 HEADING = re.compile(
@@ -27,3 +29,14 @@ def headings_in(text: str) -> list[str]:
     """Return the numbered headings of pasted minutes, without formal ones such as 会议时间."""
     headings = (HEADING_END.split(line)[0].strip() for line in HEADING.findall(without_marks(text)))
     return [shortened(heading, 100) for heading in headings if heading and not FORMAL_HEADING.fullmatch(heading)]
+
+
+def titles_in(text: str) -> list[str]:
+    """Return each title in 《》 once, with its brackets."""
+    return list(dict.fromkeys(re.findall("《[^《》\n]{2,60}》", without_marks(text))))
+
+
+@lru_cache(maxsize=8)
+def subject_offers(text: str) -> tuple[str, ...]:
+    """Return the first headings and titles, as offers for the subject of a vote. Each card of a page asks for them."""
+    return (*headings_in(text)[:MOST_SUBJECT_OFFERS], *titles_in(text)[:MOST_SUBJECT_OFFERS])

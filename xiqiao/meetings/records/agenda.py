@@ -31,6 +31,7 @@ def new_item(
     return AgendaItem(
         position=position,
         title=shortened(title, 100),
+        subjects="",
         followed=followed,
         is_criticism=is_for_criticism(kinds),
         changed_at=at,

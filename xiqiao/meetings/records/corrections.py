@@ -66,6 +66,8 @@ def change_facts(
     roll_changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
     meeting.chair_id = meeting.chair_id or member_id_on_roll(meeting, outline.chair_name)
     meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, outline.recorder_name)
+    if by is not None and meeting.recorder_id is None and outline.recorder_name == by.name:
+        meeting.recorder_id = by.member_id  # a village's clerk is not on the roll of the branch
     return roll_changes
 
 

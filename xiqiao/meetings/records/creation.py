@@ -102,8 +102,8 @@ def start_record(
 ) -> list[Meeting]:
     """Begin a record, with one Meeting for each unit, linked to `event` if there is one. Raises RuleBroken.
 
-    The acting person becomes the recorder of each unit for which they may record. With `asks`, chair, votes and
-    criticism are left for the recorder to answer; otherwise the record has its usual chair and counts as answered.
+    With `asks`, all questions are left for the recorder to answer. Otherwise the record counts as answered, with its
+    usual chair, and the acting person as the recorder of each unit for which they may record.
     """
     refuse_outline(outline, at)
     if event is not None:
@@ -112,10 +112,13 @@ def start_record(
     sitting.event_id = event.id if event else None
     sitting.items = first_items(sitting, outline.units, outline.headings, by=by, at=at)
     meetings = [_new_meeting(sitting, unit, outline, by=by, at=at) for unit in outline.units]
-    for meeting in meetings:
-        if not asks:
+    if not asks:
+        for item in sitting.items:
+            item.subjects = None
+        for meeting in meetings:
             meeting.note_answers(*ALL_ANSWERED)
             name_usual_chair(meeting)
+            name_as_recorder(meeting, by)
     db.session.add_all(meetings)
     db.session.flush()
     for meeting in meetings:
@@ -190,20 +193,24 @@ def refuse_second_record(event_id: int, units: Sequence[Unit]) -> None:
 
 
 def _new_meeting(sitting: Sitting, unit: Unit, outline: Outline, *, by: Person | None, at: datetime) -> Meeting:
-    recorder = by if by is not None and verdict("record_meeting_at", by, unit) else None
     meeting = Meeting(
         sitting=sitting,
         unit=unit,
         day=outline.day,
         answers=[],
-        recorder_id=recorder.member_id if recorder else None,
-        recorder_name=recorder.name if recorder else "",
         created_at=at,
         created_by_name=actor_name(by),
         attendance=attendance_lines(call_roll(unit, outline.kinds, outline.day), {}),
     )
     mark_from_event(meeting)
     return meeting
+
+
+def name_as_recorder(meeting: Meeting, person: Person | None) -> None:
+    """Make the person the recorder, if they may record for the unit."""
+    if person is not None and verdict("record_meeting_at", person, meeting.unit):
+        meeting.recorder_id = person.member_id
+        meeting.recorder_name = person.name
 
 
 def name_usual_chair(meeting: Meeting) -> None:

@@ -207,7 +207,7 @@ class Record:
 
     @property
     def subjects(self) -> list[str]:
-        """Return 议题: titles of items and subjects of other votes; for pasted minutes the headings in the text."""
+        """Return 议题: titles of items and subjects of other votes; for pasted minutes those that were chosen."""
         titles = list[str]()
         for topic in self.topics:
             if topic.is_minutes:
@@ -239,9 +239,10 @@ class Record:
         details: Content = self.content.get("confirmation", {})
         if not details:
             return ""
+        version = f"；更正后的第 {details['version']} 版" if details.get("version", 1) > 1 else ""
         if details["signed_on"]:
-            return f"{details['how']}（{day(date.fromisoformat(details['signed_on']))}），{details['by']}登记"
-        return f"{details['how']}：{details['by']}，{moment_in(details['at'])}"
+            return f"{details['how']}（{day(date.fromisoformat(details['signed_on']))}），{details['by']}登记{version}"
+        return f"{details['how']}：{details['by']}，{moment_in(details['at'])}{version}"
 
     @property
     def checked_text(self) -> str:
@@ -260,12 +261,19 @@ def attendance_text(expected: int | None, present: int | None) -> str:
     return "，".join(f"{label} {count} 人" for label, count in figures if count is not None)
 
 
+def chosen_subjects(item: Content) -> list[str]:
+    """Return the 议题 of pasted minutes. If nobody was asked for them, as in earlier releases, return the headings."""
+    return headings_in(item["text"]) if item.get("subjects") is None else str(item["subjects"]).splitlines()
+
+
 def _subjects_in(minutes: Topic) -> list[str]:
-    """Return the headings of pasted minutes, and the subjects of votes that they do not name.
+    """Return the subjects of pasted minutes, and the subjects of votes that they do not name.
 
     A vote on a person counts as named if a heading contains that person's name.
     """
-    headings = headings_in(minutes.item["text"]) if minutes.item else []
+    headings = (
+        chosen_subjects(minutes.item) or minutes.item.get("lecture_title", "").splitlines() if minutes.item else []
+    )
     text = "\n".join(headings)
     return headings + [
         vote["subject"] for vote in minutes.votes if (vote.get("person_name") or vote["subject"]) not in text

@@ -98,10 +98,10 @@ def write_item(
     # An item in version 1 was only added, so this is its first text.
     is_new_session = item.changed_by_name != by_name or at - item.changed_at > SAVE_LOG_INTERVAL or item.version == 1
     old_sentences = criticism_in(item)
-    old_words = item.text, item.points, item.decision
+    old_words = _closable_words(item)
     for name, value in values.items():
         setattr(item, name, value)
-    if old_words != (item.text, item.points, item.decision):
+    if old_words != _closable_words(item):
         item.writer_id = by.id if by and (item.writer_id == by.id or not any(old_words)) else None
     if set(criticism_in(item)).difference(old_sentences) and (item.is_minutes or not old_sentences):
         close_until_answered(meeting, item, by=by)
@@ -110,6 +110,11 @@ def write_item(
     item.bump_version()
     if is_new_session:
         audit_log("meeting.item_written", by=by, about=meeting, number=item.position)
+
+
+def _closable_words(item: AgendaItem) -> tuple[str | None, ...]:
+    """Return the texts of an item that outsiders do not get while it is closed."""
+    return item.text, item.points, item.decision, item.subjects, item.lecture_title
 
 
 def move_item(meeting: Meeting, item: AgendaItem, step: int) -> None:

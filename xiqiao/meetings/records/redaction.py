@@ -14,7 +14,7 @@ WITHHELD_FILE = "（只给本支部和党建办查看）"
 
 def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     """Return a copy without criticism and anything that may reveal it. `placeholder` replaces its text."""
-    blanks = {"text": placeholder, "points": "", "decision": ""}
+    blanks = {"text": placeholder, "points": "", "decision": "", "subjects": "", "lecture_title": ""}
     blanked_items = (item | blanks if item["is_criticism"] else item for item in content["agenda"])
     agenda = [_without_outcomes(item) for item in blanked_items]
     hidden_item_ids: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}

@@ -22,6 +22,8 @@ FACT_LABELS = {
     "kept_at": "纸质存放处", "year": "年度",
 }  # fmt: skip
 TASK_LABELS = {"text": "任务", "problem": "问题", "owner": "责任人", "due_on": "期限"}
+#: Texts that earlier layouts lack.
+LATER_TEXTS = ("introducers", "subjects", "lecture_title")
 
 
 class TextDifference(NamedTuple):
@@ -101,11 +103,11 @@ def _labelled_values(content: Content) -> Iterator[LabelledValue]:
 def _row_values(
     rows: list[Content], labels: dict[str, str], *, identified_by: str, heading: str
 ) -> Iterator[LabelledValue]:
-    """Yield the values of each row. Old layouts lack 入党介绍人 and some figures, which count as empty and as 0."""
+    """Yield the values of each row. Old layouts lack some texts and figures, which count as empty and as 0."""
     for number, row in enumerate(rows, 1):
         row_name = row.get("name", number)  # only assessments have names
         for field, label in labels.items():
-            value = row.get(field, "" if field == "introducers" else 0)
+            value = row.get(field, "" if field in LATER_TEXTS else 0)
             yield LabelledValue(
                 (heading, row[identified_by], field), f"{heading}{row_name}：{label}", _value_text(value)
             )

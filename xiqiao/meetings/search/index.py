@@ -206,7 +206,8 @@ def columns_text(row: Any, names: Sequence[str]) -> str:
 
 def item_text(item: Any) -> str:
     """Return the text of an agenda item, a model or a result row, without its title and its marks."""
-    return "\n".join(without_marks(part) for part in (item.presenter, item.text, item.points, item.decision) if part)
+    parts = item.presenter, item.subjects, item.lecture_title, item.text, item.points, item.decision
+    return "\n".join(without_marks(part) for part in parts if part)
 
 
 @event.listens_for(Session, "after_flush")

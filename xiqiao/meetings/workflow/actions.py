@@ -185,6 +185,7 @@ def _freeze(
         "confirmation": {
             "how": how_confirmed,
             "by": by_name,
+            "version": len(meeting.versions) + 1,
             "signed_on": signed_on.isoformat() if signed_on else None,
             "at": local(at).isoformat(timespec="minutes"),
         },

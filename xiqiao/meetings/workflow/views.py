@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 
-from flask import Blueprint, Response, abort, request, url_for
+from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 from wtforms import HiddenField
 
@@ -14,7 +14,7 @@ from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState, MeetingVersion
 from xiqiao.meetings.policy import has_criticism
-from xiqiao.meetings.proposals.answers import take_former_defaults
+from xiqiao.meetings.proposals.former_forms import answer_as_before
 from xiqiao.meetings.queries import can_chair_sign_in, kept_meeting, sibling_records, visible_meeting
 from xiqiao.meetings.records.display import Record, read_record
 from xiqiao.meetings.records.redaction import has_restricted_files, readable_content
@@ -58,8 +58,7 @@ bp.add_app_template_filter(retention_of)
 def submit(meeting_id: int) -> Response:
     """Submit the record to its chair for confirmation (提交), or lead to the check if it differs from its text."""
     meeting = kept_meeting(meeting_id)
-    if "asked" not in request.form and meeting.is_kept_here:  # the form of an earlier release
-        take_former_defaults(meeting)
+    answer_as_before(meeting)
     if _has_differences(meeting):
         return redirect_to("transition.check", meeting_id=meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())

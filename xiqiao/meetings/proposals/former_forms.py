@@ -1,0 +1,41 @@
+"""Forms of earlier releases, which asked less than today's. Only this module tells them apart.
+
+The macro `hidden_fields` marks each form of this release, so a new button never gets the defaults that are taken here.
+"""
+
+from flask import request
+from flask_login import current_user
+
+from xiqiao.meetings.models import LECTURER, Meeting, refuse_settled
+from xiqiao.meetings.proposals.answers import take_former_defaults
+from xiqiao.meetings.queries import load_meeting, sibling_records
+from xiqiao.meetings.records.creation import name_as_recorder
+
+
+def is_former_form() -> bool:
+    """Return whether the form of this request was drawn by an earlier release."""
+    return "form_edition" not in request.form
+
+
+def is_guessing_form() -> bool:
+    """Return whether the form is older than the questions. The first forms that knew them sent `asked` or `begin`."""
+    return is_former_form() and request.form.keys().isdisjoint({"asked", "begin"})
+
+
+def answer_as_before(meeting: Meeting) -> None:
+    """Take the defaults for all that the release of this form did not ask. Today's forms take none."""
+    if not is_former_form() or not meeting.is_kept_here:
+        return
+    refuse_settled(meeting)
+    if not meeting.recorder_name:
+        name_as_recorder(meeting, current_user)
+    meeting.note_answers(LECTURER)
+    if is_guessing_form():
+        take_former_defaults(meeting)
+
+
+def begin_as_before(meeting: Meeting) -> None:
+    """Like `answer_as_before`, for all records of a sitting that this request began."""
+    if is_former_form():
+        for unit_record in (meeting, *sibling_records(meeting)):
+            answer_as_before(load_meeting(unit_record.id))
