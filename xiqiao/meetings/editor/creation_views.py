@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Response, request, url_for
 from flask_login import current_user
-from werkzeug.datastructures import MultiDict
+from werkzeug.datastructures import FileStorage, MultiDict
 from wtforms import BooleanField, MultipleFileField, StringField
 from wtforms.validators import Length, Optional
 
@@ -26,11 +26,10 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial, swap_into
+from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page, render_partial, swap_into, wants_part
 from xiqiao.core.roles import LOCAL
-from xiqiao.files.settings import DOCX, IMAGES
-from xiqiao.files.uploads import Received, inspect_uploads
-from xiqiao.meetings.attachments.actions import MOST_FILES, add_attachments
+from xiqiao.meetings.attachments.actions import add_attachments, add_photographs
+from xiqiao.meetings.editor.chosen_files import ChosenFiles, keep_pictures, kept_pictures, read_chosen_files
 from xiqiao.meetings.editor.event_records import readable_record
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import event_units_to_record_for
@@ -40,7 +39,7 @@ from xiqiao.meetings.proposals.questions import Offer
 from xiqiao.meetings.queries import load_meeting, recorded_event, sibling_records
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.formatted_text import unformatted
-from xiqiao.meetings.reading.word_file import text_of_word_file
+from xiqiao.meetings.reading.word_file import LONGEST_TEXT
 from xiqiao.meetings.records.creation import can_start_at_once, outline_of, start_chosen_records, start_record
 from xiqiao.meetings.records.forms import (
     PLACE_LENGTH,
@@ -84,11 +83,11 @@ class StartForm(Form):
     group = party_group_field()
     text = FormattedField(
         "原文",
-        [Length(max=100_000, message="最多 100000 个字。")],
+        [Length(max=LONGEST_TEXT, message=f"最多 {LONGEST_TEXT} 个字。")],
         render_kw={"rows": 12, "autofocus": True, "placeholder": "把写好的记录粘贴在这里。还没有写的，可以不填。"},
     )
     file = MultipleFileField(
-        "Word 文件或记录本的照片", description="Word 文件（.docx）读成原文；照片作为记录的内容印出"
+        "Word 文件或记录本的照片", description="Word 文件（.docx）读成原文，里面的图片收作照片；记录本的照片照印"
     )
 
     def take_day(self, value: str) -> None:
@@ -120,25 +119,11 @@ class StartForm(Form):
                 guesses.append(guess_key(*sorted(self.kinds.data)))
         return guesses
 
-    def read_files(self, received: Sequence[Received]) -> list[Received]:
-        """Add the text of Word files to the pasted one, and return the photographs. Raises RuleBroken."""
-        photographs = []
-        for file in received:
-            if file.name.lower().endswith((".doc", ".wps")) and not file.inspected:
-                raise RuleBroken("请在 Word 或 WPS 里打开这份文件，复制全文粘贴到这里，或者另存为 .docx 再传。", "file")
-            if file.inspected is None:
-                raise RuleBroken(f"{file.name}：{file.fault}", "file")
-            if file.inspected.mime in IMAGES:
-                photographs.append(file)
-            elif file.inspected.mime == DOCX:
-                text = text_of_word_file(file.inspected.content)
-                if text not in (self.text.data or ""):
-                    self.text.process(MultiDict({"text": f"{self.text.data or ''}\n{text}".strip()}))
-            else:
-                raise RuleBroken(f"{file.name}：这里只收 Word（.docx）和照片，其他文件请稍后作为附件添加。", "file")
-            if file.inspected.warning:
-                flash_message(file.inspected.warning, "warning")
-        return photographs
+    def take_texts(self, texts: Sequence[str]) -> None:
+        """Add the texts of Word files to the pasted one, unless it has them already."""
+        for text in texts:
+            if text not in (self.text.data or ""):
+                self.text.process(MultiDict({"text": f"{self.text.data or ''}\n{text}".strip()}))
 
 
 @bp.post("/start/<int:event_id>")
@@ -179,7 +164,8 @@ def _permitted_units_and_event() -> tuple[list[Unit], Event | None]:
 def new() -> Response:
     """Ask for text, kind and day of a new record, and first for the unit if the person has several."""
     require("record_meetings")
-    received = inspect_uploads(request.files.getlist("file"), limit=MOST_FILES) if request.files else []
+    uploads = [upload for upload in request.files.getlist("file") if upload.filename]
+    chosen = _read_files(uploads)
     units, event = _permitted_units_and_event()  # no units if the address names none
     if request.method == "POST":
         form = StartForm()
@@ -196,25 +182,46 @@ def new() -> Response:
     offer_groups(form, units_even_if_ended(form.units.data or ()))
     since = _late_entry_since()
     latest = min(today(), eve(later(since, years=1))) if since else today()
-    if request.method == "POST" and _is_begun(form, received, event, latest):
+    if request.method == "POST" and _is_begun(form, chosen, event, latest):
         return show_new_record(form.action_result)
     days = _day_offers(form, event, latest)
     context: dict[str, Any] = {"form": form, "units": units, "event": event, "since": since, "days": days}
+    context["pictures"] = _picture_digests(form, chosen)
     whole_page = render_page("meetings/editor/new.html", form.status, **context)
     if is_target("days"):
         return render_partial("meetings/editor/_days.html", whole_page, **context)
-    if form.errors and received and not (form.file.errors or form.text.errors):  # the chosen photographs stay
+    if form.errors and uploads and not (form.file.errors or form.text.errors):  # the chosen photographs stay
         return swap_into(render_partial("meetings/editor/_begin.html", whole_page, form.status, **context), "#begin")
     return whole_page
 
 
-def _is_begun(form: StartForm, received: Sequence[Received], event: Event | None, latest: date) -> bool:
-    """Begin the record, unless the form is refused or only asks for the days of its text (`act=read`)."""
+def _read_files(uploads: Sequence[FileStorage]) -> ChosenFiles | RuleBroken:
+    """Read the uploads, or return their refusal. The form that shows it is made later, in a new transaction."""
     try:
-        photographs = form.read_files(received)
+        return read_chosen_files(uploads) if uploads else ChosenFiles()
     except RuleBroken as error:
-        form.refuse(error)
+        return error
+
+
+def _picture_digests(form: StartForm, chosen: ChosenFiles | RuleBroken) -> list[str]:
+    """Return the pictures of Word files that the page carries on. A refused request cannot store new ones."""
+    digests = request.form.getlist("picture")
+    if isinstance(chosen, ChosenFiles) and chosen.pictures:
+        if not form.errors:
+            digests += keep_pictures(chosen.pictures, by=current_user, at=now())
+        elif not wants_part() or form.text.errors:  # the whole page is drawn anew, without the chosen file
+            flash_message(f"Word 文件里的 {len(chosen.pictures)} 张图片还没有收，请再选一次这个文件。", "warning")
+    return list(dict.fromkeys(digests))
+
+
+def _is_begun(form: StartForm, chosen: ChosenFiles | RuleBroken, event: Event | None, latest: date) -> bool:
+    """Begin the record, unless the form is refused or only asks for the days of its text (`act=read`)."""
+    if isinstance(chosen, RuleBroken):
+        form.refuse(chosen)
         return False
+    form.take_texts(chosen.texts)
+    for warning in chosen.warnings:
+        flash_message(warning, "warning")
     if request.form.get("act") == "read":
         return False
     guesses = []
@@ -222,10 +229,10 @@ def _is_begun(form: StartForm, received: Sequence[Received], event: Event | None
         form.take_day(request.form["begin"])
     elif is_guessing_form():
         guesses = form.fill_in_as_before(latest)
-    return form.validate_and_run(lambda: _begin(form, photographs, event, guesses))
+    return form.validate_and_run(lambda: _begin(form, chosen, event, guesses))
 
 
-def _begin(form: StartForm, photographs: Sequence[Received], event: Event | None, guesses: Sequence[str]) -> Meeting:
+def _begin(form: StartForm, chosen: ChosenFiles, event: Event | None, guesses: Sequence[str]) -> Meeting:
     """Begin the record that the form describes, and store its text and photographs in it."""
     units = holding_units(form, units_even_if_ended(form.units.data or ()))
     outline = replace(full_outline_from(form, units), headings=[MINUTES])
@@ -233,12 +240,22 @@ def _begin(form: StartForm, photographs: Sequence[Received], event: Event | None
     meeting = load_meeting(meeting.id)
     if item := meeting.sitting.minutes:
         write_item(meeting, item, {"text": form.text.data}, drawn_from=item.version, by=current_user, at=now())
-    if photographs:
-        add_attachments(meeting, photographs, by=current_user, at=now())
+    _add_pictures(meeting, chosen, has_text=bool(form.text.data))
     for unit_record in (meeting, *sibling_records(meeting)):
         unit_record.note_answers(*guesses)
     begin_as_before(meeting)
     return meeting
+
+
+def _add_pictures(meeting: Meeting, chosen: ChosenFiles, *, has_text: bool) -> None:
+    """Add the chosen photographs and those of Word files. Without any text, these too are pages of the paper book."""
+    pictures = [*kept_pictures(request.form.getlist("picture"), current_user), *chosen.pictures]
+    for add, files in ((add_attachments, chosen.pages), (add_photographs if has_text else add_attachments, pictures)):
+        if files:
+            result = add(meeting, files, by=current_user, at=now())
+            for message in (*result.faults, *result.warnings):
+                if message not in chosen.warnings:
+                    flash_message(message, "warning")
 
 
 def _day_offers(form: StartForm, event: Event | None, latest: date) -> list[tuple[str, Offer]]:

@@ -1,10 +1,12 @@
-"""Text of a Word file, with the marks of `formatted_text` for bold words and tables."""
+"""Pictures and text of a Word file. The text has the marks of `formatted_text` for bold words and tables."""
 
 import io
+import re
+import zipfile
 from collections import Counter
 from collections.abc import Iterator
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from docx import Document
 from docx.oxml.ns import qn
@@ -15,17 +17,65 @@ from xiqiao.meetings.reading.formatted_text import JOINED_ABOVE, JOINED_LEFT, LI
 
 #: Levels of a list in Word.
 LEVELS = 9
+#: Most characters of minutes.
+LONGEST_TEXT = 100_000
+TOO_LONG = f"这份 Word 文件超过 {LONGEST_TEXT} 个字，没有读取。请只保留这一次会议的记录。"
+NO_TEXT = "这份 Word 文件里没有文字；里面是照片的，请直接上传照片。"
+RUN_TEXT = re.compile("<w:t(?: [^<>]*)?>([^<]*)")
+#: XPath of parts that Word does not show: it stores a text box twice, and keeps what was deleted in tracked changes.
+UNSEEN = 'ancestor::w:del or ancestor::w:moveFrom or ancestor::*[local-name()="Fallback"]'
+
+
+class WordPicture(NamedTuple):
+    """Picture of a document. One that is only linked has no content."""
+
+    suffix: str
+    content: bytes
+
+
+class WordContent(NamedTuple):
+    text: str
+    pictures: list[WordPicture]
+
+
+def read_word_file(content: bytes) -> WordContent:
+    """Return text and pictures of a .docx that passed the checks of an upload. Raises RuleBroken."""
+    try:
+        if _is_too_long(content):
+            raise RuleBroken(TOO_LONG, "file")
+        document = Document(io.BytesIO(content))
+        return WordContent("\n".join(WordText(document).lines()), list(_pictures(document)))
+    except RuleBroken:
+        raise
+    except Exception as error:  # the parsers raise all kinds of errors for a damaged file
+        raise RuleBroken("这份 Word 文件打不开，请在 Word 或 WPS 里复制全文，粘贴到这里。", "file") from error
 
 
 def text_of_word_file(content: bytes) -> str:
     """Return the text of a .docx that passed the checks of an upload. Raises RuleBroken if it has none."""
-    try:
-        text = "\n".join(WordText(Document(io.BytesIO(content))).lines())
-    except Exception as error:  # the parsers raise all kinds of errors for a damaged file
-        raise RuleBroken("这份 Word 文件打不开，请在 Word 或 WPS 里复制全文，粘贴到这里。", "file") from error
-    if not text:
-        raise RuleBroken("这份 Word 文件里没有文字；里面是照片的，请直接上传照片。", "file")
-    return text
+    if text := read_word_file(content).text:
+        return text
+    raise RuleBroken(NO_TEXT, "file")
+
+
+def _is_too_long(content: bytes) -> bool:
+    """Count the characters without parsing the document, and stop at the limit. A run across two pieces is missed."""
+    length = 0
+    with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open("word/document.xml") as part:
+        xml = io.TextIOWrapper(part, "utf-8", errors="ignore")
+        while length <= LONGEST_TEXT and (piece := xml.read(5 * LONGEST_TEXT)):
+            length += sum(map(len, RUN_TEXT.findall(piece)))
+    return length > LONGEST_TEXT
+
+
+def _pictures(document: Any) -> Iterator[WordPicture]:
+    """Yield the pictures of the body in their order, each once."""
+    elements = f'.//*[local-name()="blip" or local-name()="imagedata"][not({UNSEEN})]'
+    for key in dict.fromkeys(
+        document.element.body.xpath(f"{elements}/@r:embed | {elements}/@r:id | {elements}[not(@r:embed)]/@r:link")
+    ):
+        part = document.part.related_parts.get(key)
+        yield WordPicture(f".{part.partname.ext}", part.blob) if part else WordPicture("", b"")
 
 
 class WordText:
@@ -52,10 +102,7 @@ class WordText:
         return "｜".join(cells)
 
     def _paragraph(self, paragraph: Any) -> str:
-        # Word stores a text box twice, and keeps deleted words while changes are tracked.
-        runs = paragraph.xpath(
-            './/w:r[not(ancestor::w:del or ancestor::w:moveFrom or ancestor::*[local-name()="Fallback"])]'
-        )
+        runs = paragraph.xpath(f".//w:r[not({UNSEEN})]")
         parts = []
         for is_bold, group in groupby(
             runs, lambda run: bool(run.xpath('w:rPr/w:b[not(@w:val="0" or @w:val="false")]'))

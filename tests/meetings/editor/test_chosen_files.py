@@ -1,0 +1,63 @@
+"""Word files and photographs on 记录会议."""
+
+from io import BytesIO
+
+import pytest
+from docx import Document
+from PIL import Image
+
+from tests.files.samples import photograph
+from tests.meetings.conftest import loaded
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import begun
+from xiqiao.files import uploads
+from xiqiao.meetings.reading import word_file
+
+
+def word(text, *pictures):
+    document = Document()
+    document.add_paragraph(text)
+    for picture in pictures:
+        document.add_picture(BytesIO(picture))
+    document.save(content := BytesIO())
+    return [(BytesIO(content.getvalue()), "党日.docx")]
+
+
+def bitmap():
+    Image.new("RGB", (9, 9)).save(content := BytesIO(), "BMP")
+    return content.getvalue()
+
+
+def files(in_db):
+    return in_db(lambda: [(file.file.name, file.words) for file in loaded(1).files])
+
+
+def test_pictures_outlast_reading_and_a_refusal_and_one_that_cannot_be_taken_is_named(visitor, in_db):
+    file = word("见下图。", photograph("red"), bitmap(), photograph("green"))
+    feng = Clerk(visitor("feng"), "/meetings/new").press("读取原文", file=file)
+    assert "第 2 张图片读不出来" in feng.page
+    feng.press("开始记录", day="昨天").tick("主题党日").press("开始记录")
+    assert files(in_db) == [("党日 图1.jpg", ""), ("党日 图3.jpg", "")]
+    paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/record.docx").response.data))
+    assert len(paper.inline_shapes) == 2
+
+
+def test_a_file_of_pictures_alone_is_the_paper_book_and_begins_closed(visitor, in_db):
+    begun(visitor, "", file=word("", photograph("red")))
+    assert files(in_db) == [("党日 图1.jpg", None)]
+    visitor("ji").open("/meetings/1/files/1", 403)
+
+
+def test_the_pictures_of_another_account_are_not_taken(visitor, in_db):
+    wen = Clerk(visitor("wen"), "/meetings/new?unit=4").press("读取原文", file=word("见下图。", photograph("red")))
+    begun(visitor, picture=wen.tree.get_element_by_id("picture-1").get("value"))
+    assert files(in_db) == []
+
+
+@pytest.mark.parametrize("sentence", ["超过 100000 个字", "最多 60 张照片"])
+def test_too_much_is_refused_before_it_is_read(sentence, visitor, monkeypatch):
+    file = word("修" * 100_001) if "字" in sentence else [(BytesIO(photograph("red")), "页.jpg") for _ in range(61)]
+    monkeypatch.delattr(word_file, "Document")
+    monkeypatch.delattr(uploads, "clean_image")
+    feng = begun(visitor, "已写的", file=file)
+    assert (feng.page.status, sentence in feng.page, "已写的" in feng.page) == (422, True, True)

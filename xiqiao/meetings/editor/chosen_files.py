@@ -1,0 +1,99 @@
+"""The files that are chosen on 记录会议: photographs of the paper book, and Word files with text and pictures.
+
+A browser forgets the chosen file once its text has been read into the form. So its pictures are stored at once, and the
+form carries their codes until the record begins.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import PurePath
+
+from sqlalchemy import select
+from werkzeug.datastructures import FileStorage
+
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db, reading_aside
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.files.models import File
+from xiqiao.files.settings import DOCX, IMAGES
+from xiqiao.files.store import path_of, store_file
+from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads
+from xiqiao.meetings.attachments.actions import MOST_FILES
+from xiqiao.meetings.reading.word_file import NO_TEXT, WordPicture, read_word_file
+
+
+@dataclass
+class ChosenFiles:
+    texts: list[str] = field(default_factory=list)
+    #: Photographs that were chosen as files of their own.
+    pages: list[Received] = field(default_factory=list)
+    #: Pictures of the Word files.
+    pictures: list[Received] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+
+
+def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
+    """Read the uploads without the write lock; this ends the transaction. Raises RuleBroken."""
+    if len(uploads) > MOST_FILES:
+        raise RuleBroken(f"一份记录最多 {MOST_FILES} 张照片，现在选了 {len(uploads)} 个文件，都没有收。", "file")
+    chosen = ChosenFiles()
+    for file in inspect_uploads(uploads, limit=MOST_FILES):
+        if file.name.lower().endswith((".doc", ".wps")) and not file.inspected:
+            raise RuleBroken("请在 Word 或 WPS 里打开这份文件，复制全文粘贴到这里，或者另存为 .docx 再传。", "file")
+        if file.inspected is None:
+            raise RuleBroken(f"{file.name}：{file.fault}", "file")
+        if file.inspected.mime in IMAGES:
+            chosen.pages.append(file)
+        elif file.inspected.mime == DOCX:
+            with reading_aside():
+                _add_word_file(chosen, file.name, file.inspected.content)
+        else:
+            raise RuleBroken(f"{file.name}：这里只收 Word（.docx）和照片，其他文件请稍后作为附件添加。", "file")
+        if file.inspected.warning:
+            chosen.warnings.append(file.inspected.warning)
+    return chosen
+
+
+def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
+    text, pictures = read_word_file(content)
+    count = len(chosen.pictures) + len(pictures)
+    if count > MOST_FILES:
+        raise RuleBroken(f"{name}：有 {count} 张图片，一份记录最多 {MOST_FILES} 张。请删去一些再传。", "file")
+    results = [
+        _inspect_picture(picture, f"{PurePath(name).stem} 图{number}") for number, picture in enumerate(pictures, 1)
+    ]
+    if not (text or any(results)):
+        raise RuleBroken(NO_TEXT, "file")
+    chosen.texts.append(text)
+    chosen.pictures += filter(None, results)
+    if numbers := "、".join(str(number) for number, result in enumerate(results, 1) if result is None):
+        chosen.warnings.append(f"{name} 的第 {numbers} 张图片读不出来，没有收。需要的请另存为 jpg，再加到“照片”里。")
+
+
+def _inspect_picture(picture: WordPicture, stem: str) -> Received | None:
+    """Return the picture as an upload; None if it is damaged, only linked, or of a type that is not accepted."""
+    name = clean_file_name(stem + picture.suffix)
+    try:
+        inspected = inspect(picture.content, name)
+    except RuleBroken:
+        return None
+    return Received(name, inspected) if inspected.mime in IMAGES else None
+
+
+def keep_pictures(pictures: Sequence[Received], *, by: Person, at: datetime) -> list[str]:
+    """Store pictures until the record begins, and return their digests."""
+    return [store_file(file.inspected, file.name, by=by, at=at).digest for file in pictures if file.inspected]
+
+
+def kept_pictures(digests: Sequence[str], person: Person) -> list[Received]:
+    """Return those of these pictures that this person stored. Other digests are ignored."""
+    digests = digests[:MOST_FILES]
+    own_files = select(File).where(File.stored_by_id == person.id, File.digest.in_(digests), File.mime.in_(IMAGES))
+    files = {file.digest: file for file in db.session.scalars(own_files.order_by(File.id))}
+    return [_as_upload(files[digest]) for digest in dict.fromkeys(digests) if digest in files]
+
+
+def _as_upload(file: File) -> Received:
+    thumbnail = path_of(file.thumbnail_digest).read_bytes() if file.thumbnail_digest else None
+    return Received(file.name, Inspected(path_of(file.digest).read_bytes(), file.mime, thumbnail, warning=None))
