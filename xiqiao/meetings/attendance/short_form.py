@@ -1,6 +1,6 @@
 """Short form for 到会 on the page of the minutes, where the recorder ticks only the exceptions."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -50,6 +50,11 @@ def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
             absence = fields.absence.data
             note = fields.note.data
         yield Tick(line, is_ticked, means_present=_means_present(meeting, line), absence=absence, note=note)
+
+
+def suggested_first(ticks: Iterable[Tick], names: Sequence[str]) -> list[Tick]:
+    """Sort the people with these names to the front, in the order of the names."""
+    return sorted(ticks, key=lambda tick: names.index(tick.line.name) if tick.line.name in names else len(names))
 
 
 def _means_present(meeting: Meeting, line: Attendance) -> bool:

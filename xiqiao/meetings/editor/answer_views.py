@@ -24,9 +24,10 @@ FACTS = {
     "recorder": ("recorder_name", 40),
     "guests": ("observers", 2000),
 }
-#: Answers of one press: neither votes nor criticism, all who are listed came, and 记录无误.
+#: Answers of one press: neither votes nor criticism, all who are listed came, 同上次, and 记录无误.
 NEITHER = "neither"
 LISTED = "listed"
+AS_LAST_TIME = "as_last_time"
 ACCEPTED = "accepted"
 #: Empties the subject whose key is the value.
 NO_SUBJECT = "no_subject"
@@ -91,6 +92,8 @@ def _store(meeting: Meeting, question: str, value: str, *, stamp: str) -> None:
         answers.answer_year(meeting, request.form.get("value", 0, type=int), by=current_user)
     elif question == LISTED:
         answers.mark_listed_present(meeting, by=current_user, at=now())
+    elif question == AS_LAST_TIME:
+        answers.mark_as_last_time(meeting, value.split(), by=current_user, at=now())
     elif question == ACCEPTED:
         answers.accept_difference(meeting, value, by=current_user)
     if question in (CRITICISM, NEITHER):

@@ -39,6 +39,7 @@ from xiqiao.meetings.attendance.short_form import (
     ABSENCES_FORM_ID,
     absences_answer,
     roll_ticks,
+    suggested_first,
     ticked_marks,
     ticked_sheet,
 )
@@ -221,6 +222,7 @@ bp.add_app_template_global(event_list)
 bp.add_app_template_global(lambda: list(AbsenceReason), "absence_reasons")
 bp.add_app_template_global(lambda: QUESTIONS, "question_labels")
 bp.add_app_template_filter(highlighted)
+bp.add_app_template_filter(suggested_first)
 
 
 @bp.post("/absences")

@@ -1,5 +1,6 @@
 """Actions that store the recorder's answers to the questions of a record."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
@@ -8,8 +9,10 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import at_minute
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
+from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance, with_others_present
 from xiqiao.meetings.attendance.models import Presence
+from xiqiao.meetings.attendance.rolls import event_list
+from xiqiao.meetings.attendance.usual_absences import absent_as_last_time
 from xiqiao.meetings.models import ALL_ANSWERED, CRITICISM, VOTES, AgendaItem, Meeting, refuse_settled
 from xiqiao.meetings.policy import has_criticism, is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.actions import Proposals
@@ -76,6 +79,17 @@ def mark_listed_present(meeting: Meeting, *, by: Person, at: datetime) -> None:
     names = Questions(meeting).listed_names
     lines = [line for line in meeting.attendance if line.name in names and line.presence is None]
     mark_attendance(meeting, [AttendanceMark(line.member_id, Presence.PRESENT) for line in lines], by=by, at=at)
+
+
+def mark_as_last_time(meeting: Meeting, shown_ids: Collection[str], *, by: Person, at: datetime) -> None:
+    """Mark the usual absentees whom the page showed, and those on leave by the event. All unmarked others came."""
+    reasons = absent_as_last_time(meeting)
+    open_ids = {str(line.member_id) for line in meeting.attendance if line.presence is None}
+    if open_ids.intersection(shown_ids) != set(map(str, reasons)):
+        raise RuleBroken("缺席的名单刚刚变过，请刷新页面，看过再选。")
+    marks = [AttendanceMark(member_id, Presence.ABSENT, reason) for member_id, reason in reasons.items()]
+    marks += (AttendanceMark(key, Presence.ABSENT, note=note) for key, note in event_list(meeting).absent.items())
+    mark_attendance(meeting, with_others_present(meeting.attendance, marks), by=by, at=at)
 
 
 def answer_votes(meeting: Meeting) -> None:

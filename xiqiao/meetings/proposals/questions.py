@@ -6,8 +6,10 @@ from functools import cached_property
 from typing import NamedTuple
 
 from xiqiao.core.authority import may, require_user
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.attendance.roll_names import members_beside_roll
+from xiqiao.meetings.attendance.usual_absences import absent_as_last_time, away_by_register
 from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, AgendaItem, Meeting
 from xiqiao.meetings.policy import is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.text import key_of
@@ -197,7 +199,34 @@ class Questions:
         return marks.names_in("、".join(marks.came_lists(self.text.pasted)), self.text.names)
 
     def reason_for(self, name: str) -> AbsenceReason | None:
-        return self.text.away[name].reason if name in self.text.away else None
+        """Return the reason that the text suggests for an absence, else the last meeting, else the register."""
+        if name in self.text.away and (reason := self.text.away[name].reason):
+            return reason
+        return self._usual_reasons.get(name)
+
+    @cached_property
+    def _as_last_time(self) -> dict[int, AbsenceReason]:
+        return absent_as_last_time(self.meeting)
+
+    @cached_property
+    def _usual_reasons(self) -> dict[str, AbsenceReason]:
+        """Map the names of people who are likely to be absent to their reason, those who are 外出 first."""
+        lines = [line for line in self.meeting.attendance if line.is_expected and not self.meeting.sitting.is_for_some]
+        away_ids = away_by_register(self.meeting) if lines else set()
+        away = {line.name: AbsenceReason.WORK_AWAY for line in lines if line.member_id in away_ids}
+        return away | {line.name: reason for line in lines if (reason := self._as_last_time.get(line.member_id))}
+
+    @property
+    def usual_absentees(self) -> list[str]:
+        return list(self._usual_reasons)
+
+    @property
+    def as_last_time(self) -> Offer | None:
+        """Return the offer 同上次. Its value has the ids of the absent, and its note their names by reason."""
+        lines = (line for line in self.meeting.attendance if line.member_id in self._as_last_time)
+        names = grouped_rows((self._as_last_time[line.member_id].label, line.name) for line in lines)
+        note = "；".join(f"{reason}：{'、'.join(people)}" for reason, people in names.items())
+        return Offer(" ".join(map(str, self._as_last_time)), note, is_default=True) if names else None
 
     @property
     def absent_text(self) -> str:

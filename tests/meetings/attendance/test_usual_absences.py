@@ -1,0 +1,74 @@
+"""同上次: the usual absentees take one press."""
+
+from tests.calendar.conftest import published
+from tests.cast import member
+from tests.days import ago
+from tests.meetings.conftest import committed, loaded, started
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import begun
+from tests.members.people import enrol, enter
+from xiqiao.calendar.models import Arrival
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.meetings.attendance.models import AbsenceReason, Presence
+from xiqiao.members.facts import FactKind
+
+USUAL = {"关树根": AbsenceReason.AGE, "罗耀祥": AbsenceReason.WORK_AWAY}
+
+
+def last_meeting(absent, days_ago=30, **more):
+    meeting = started("东一", day=ago(days_ago), **more)
+    for line in meeting.attendance:
+        line.absence = absent.get(line.name)
+        line.presence = Presence.ABSENT if line.absence else Presence.PRESENT
+    committed(meeting)
+
+
+def absences(key):
+    return {line.name: line.absence for line in loaded(key).attendance if not line.was_there and line.is_expected}
+
+
+def test_the_second_meeting_of_fifty_with_the_same_twelve_absent_takes_nine_clicks(visitor, in_db):
+    names = [
+        f"{family}{given}"
+        for family in "赵钱孙吴郑"
+        for given in ["春兰", "夏莲", "秋菊", "冬梅", "志远", "国华", "建平", "永康"]
+    ]
+    absent = dict.fromkeys(names[:12], AbsenceReason.WORK_AWAY)
+    with in_db:
+        for name in names:
+            enrol(name, short="东一")
+        last_meeting(absent)
+    feng = Clerk(visitor("feng"), "/").press("记录会议").paste("地点：祠堂\n商量修路。").tick("支部党员大会")
+    feng.press("", "days").press("祠堂", "place").press("温家兴", "chair").press("冯月好", "recorder")
+    feng.press("同上次：缺席 12 人").press("都没有").press("提交主持人确认")
+    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 9)
+    assert in_db(lambda: absences(2)) == absent
+
+
+def test_only_standing_reasons_of_the_last_meeting_of_these_people_are_offered(visitor, in_db):
+    with in_db:
+        last_meeting({"何炳坤": AbsenceReason.AGE}, 60)
+        last_meeting(USUAL | {"潘秀珍": AbsenceReason.ILLNESS})
+        last_meeting({}, 9, kinds=("committee_meeting",))
+    feng = begun(visitor).absent("郭美玲", "公出").press("保存", "attendance").press("同上次：缺席 2 人")
+    assert "缺席 3 人" in feng.page
+    assert in_db(lambda: absences(4)) == USUAL | {"郭美玲": AbsenceReason.DUTY}
+
+
+def test_the_list_of_the_event_counts_before_the_last_meeting(visitor, in_db):
+    with in_db:
+        last_meeting(USUAL)
+        event_id = published("东一", ago(1), kinds=("members_meeting",)).id
+    feng = Clerk(visitor("feng"), f"/calendar/events/{event_id}").press("开始记录")
+    with in_db:
+        db.session.add(Arrival(event_id=event_id, member_id=member("关树根").id, at=now(), by_name="关树根"))
+    assert "名单刚刚变过" in feng.press("同上次：缺席 2 人").page
+    assert feng.open("/meetings/2/minutes").offers("attendance")[0].startswith("同上次：缺席 1 人 外出务工：罗耀祥。")
+
+
+def test_members_who_are_away_by_the_register_stand_first(visitor, in_db):
+    in_db(lambda: enter(member("郭美玲"), FactKind.AWAY, str(ago(40))))
+    labels = begun(visitor, "关树根因病请假。").tree.find_class("suggested")
+    assert labels[-1].text_content() == "关树根 因病"
+    assert "郭美玲 外出务工" in [label.text_content() for label in labels]

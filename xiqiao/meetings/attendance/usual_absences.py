@@ -1,0 +1,67 @@
+"""People who are likely to be absent again: those of the last meeting, and those whom the register has as 外出."""
+
+from sqlalchemy import select
+
+from xiqiao.calendar.models import Answer, Arrival, Kind, Reply, Whose
+from xiqiao.core.db import db
+from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
+from xiqiao.meetings.attendance.rolls import event_list, invited_circle
+from xiqiao.meetings.models import Meeting, MeetingState, Sitting
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Fact
+from xiqiao.members.register.dated_conditions import is_in_force_on
+
+#: Reasons that last beyond one meeting.
+STANDING_REASONS = (AbsenceReason.WORK_AWAY, AbsenceReason.AGE)
+
+
+def absent_as_last_time(meeting: Meeting) -> dict[int, AbsenceReason]:
+    """Map the ids of unmarked people to the standing reason for which they missed the last meeting.
+
+    The list of the event counts first: nobody is named of whom it says anything.
+    """
+    open_ids = {line.member_id for line in meeting.attendance if line.is_expected and line.presence is None}
+    if not open_ids or meeting.sitting.is_for_some:
+        return {}
+    listed = event_list(meeting)
+    if listed.arrived_count:
+        return {}
+    open_ids -= {*listed.absent, *_coming_ids(meeting)}
+    absences = select(Attendance.member_id, Attendance.absence).where(
+        Attendance.meeting_id == _last_meeting_id(meeting), Attendance.absence.in_(STANDING_REASONS)
+    )
+    rows = db.session.execute(absences.order_by(Attendance.position))
+    return {member_id: reason for member_id, reason in rows if reason and member_id in open_ids}
+
+
+def _coming_ids(meeting: Meeting) -> list[int]:
+    """Return the members who arrived at the event, or said that they would come."""
+    event_id = meeting.sitting.event_id
+    if event_id is None:
+        return []
+    arrived = select(Arrival.member_id).where(Arrival.event_id == event_id)
+    coming = select(Reply.member_id).where(Reply.event_id == event_id, Reply.answer == Answer.COMING)
+    return list(db.session.scalars(arrived.union(coming)))
+
+
+def _last_meeting_id(meeting: Meeting) -> int | None:
+    """Return the unit's last record whose attendance is complete, and to which these people were invited too."""
+    circles = {Whose.MEMBERS, invited_circle(meeting.sitting.kinds)}
+    records = select(Meeting.id).join(Meeting.sitting)
+    records = records.where(
+        Meeting.unit_id == meeting.unit_id,
+        Meeting.id != meeting.id,
+        Meeting.day <= meeting.day,
+        Meeting.state != MeetingState.VOID,
+        Sitting.kinds.any(Kind.whose.in_(circles)),
+        Meeting.attendance.any(Attendance.presence == Presence.PRESENT),
+        ~Meeting.attendance.any(Attendance.is_expected & Attendance.presence.is_(None)),
+    )
+    return db.session.scalar(records.order_by(Sitting.starts_at.desc(), Meeting.id.desc()).limit(1))
+
+
+def away_by_register(meeting: Meeting) -> set[int]:
+    """Return the ids of the people on the roll who are 外出 on the day of the meeting."""
+    member_ids = [line.member_id for line in meeting.attendance]
+    facts = select(Fact.member_id).where(Fact.member_id.in_(member_ids), is_in_force_on(meeting.day, FactKind.AWAY))
+    return set(db.session.scalars(facts))
