@@ -1,20 +1,25 @@
 """Papers that every record offers, with the links to their Word files and the mark of a draft."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
 from flask import url_for
 from flask_login import current_user
 
+from xiqiao.core.authority import may
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import moment
-from xiqiao.core.papers.blocks import Paper
+from xiqiao.core.papers.blocks import Note, Paper
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.papers.assessments import assessment_form_of_record, grades_paper
 from xiqiao.meetings.papers.record import record_papers, sign_in_sheet
-from xiqiao.meetings.papers.summary import summary_paper
+from xiqiao.meetings.papers.summary import has_decisions, sentences_to_tick, summary_paper
 from xiqiao.meetings.papers.votes import ballot_papers
+from xiqiao.meetings.policy import has_criticism
+from xiqiao.meetings.proposals.actions import Proposals
+from xiqiao.meetings.proposals.differences import Comparison
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.templates.actions import DocumentKind, templates_of_record
 
@@ -51,6 +56,35 @@ PAPERS = {
 def draft_line(meeting: Meeting) -> str:
     """Return the mark on papers of an open record: its state, and who printed it when. It is "" once settled."""
     return "" if meeting.is_settled else f"{meeting.state.label}，{moment(now())} {current_user.name}打印"
+
+
+def accepted_lines(meeting: Meeting, *, is_passed_on: bool = False) -> list[str]:
+    """Describe each 记录无误 of a draft, for a chair who signs on paper. Closed text is quoted only to its readers."""
+    if not (meeting.is_open and meeting.is_kept_here):
+        return []
+    is_quoted = not has_criticism(meeting) or (may("read_criticism", meeting) and not is_passed_on)
+    return [
+        f"请主持人留意：{difference.label}与原文不一致，已核对，认为记录无误。"
+        + (f"原文：{difference.passage}。记录：{difference.recorded}。" if is_quoted else "")
+        for difference in Comparison(meeting, Proposals(meeting)).accepted
+    ]
+
+
+def papers_to_sign(meeting: Meeting, record: Record, *, is_passed_on: bool = False) -> list[Paper]:
+    """Draw 会议记录. A draft has its mark, and its `accepted_lines` above the signatures of the first sheet."""
+    first, *others = record_papers(record.passed_on if is_passed_on else record, draft_line(meeting))
+    *blocks, signatures = first.blocks
+    notes = map(Note, accepted_lines(meeting, is_passed_on=is_passed_on))
+    return [replace(first, blocks=(*blocks, *notes, signatures)), *others]
+
+
+def summary_links(meeting: Meeting, record: Record) -> list[tuple[str, str]]:
+    """Return label and address of the ways to 会议纪要. That of pasted minutes needs its sentences ticked first."""
+    page = url_for("meeting_document.paper", meeting_id=meeting.id, key="minutes")
+    *templates, plain = word_links(meeting, "minutes")
+    if sentences_to_tick(record):
+        return [("打印会议纪要", page), *templates, (plain[0], page)]
+    return [("打印会议纪要", page), *templates, plain] if has_decisions(record) else []
 
 
 def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:

@@ -25,7 +25,14 @@ from xiqiao.core.roles import OFFICE
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.meetings.attendance.rolls import call_roll
-from xiqiao.meetings.documents.catalogue import PAPERS, draft_line, word_links
+from xiqiao.meetings.documents.catalogue import (
+    PAPERS,
+    accepted_lines,
+    draft_line,
+    papers_to_sign,
+    summary_links,
+    word_links,
+)
 from xiqiao.meetings.documents.final import final_document, final_version_using
 from xiqiao.meetings.duties.export import (
     MEETING_HEADERS,
@@ -38,8 +45,8 @@ from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.papers.assessments import assessment_form
 from xiqiao.meetings.papers.blocks import stored_item_blocks, vote_blocks
 from xiqiao.meetings.papers.platform_fields import platform_fields, whole_text
-from xiqiao.meetings.papers.record import first_sheet_blocks, record_papers
-from xiqiao.meetings.papers.summary import sentences_to_tick, summary_paper
+from xiqiao.meetings.papers.record import first_sheet_blocks
+from xiqiao.meetings.papers.summary import has_decisions, sentences_to_tick, summary_paper
 from xiqiao.meetings.papers.votes import (
     VOTE_PAPERS,
     election_ballot,
@@ -114,7 +121,8 @@ def index(meeting_id: int) -> Response:
         fields=platform_fields(record),
         whole_text=whole_text(record),
         record_files=word_links(meeting, "record"),
-        other_files=word_links(meeting, "minutes", "sign-in"),
+        summary_links=summary_links(meeting, record),
+        other_files=word_links(meeting, "sign-in"),
     )
 
 
@@ -139,8 +147,7 @@ def _print_page(meetings: Sequence[Meeting], back_url: str, *, is_passed_on: boo
     """Show the sheets of these records in their order. `is_passed_on` removes criticism for every reader."""
     papers = list[Paper]()
     for meeting in meetings:
-        record = read_record(meeting)
-        papers += record_papers(record.passed_on if is_passed_on else record, draft_line(meeting))
+        papers += papers_to_sign(meeting, read_record(meeting), is_passed_on=is_passed_on)
     advice = f"{len(meetings)} 份记录，{len(papers)} 张表。"
     return papers_page(
         form="",  # the page, not a file
@@ -200,7 +207,8 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
             if version := final_version_using(meeting, template):
                 return _frozen_word_file(meeting, version)
         if template:
-            content = document_from_template(template, record, draft_line=draft_line(meeting))
+            notes = accepted_lines(meeting) if record_paper.document_kind is DocumentKind.RECORD else []
+            content = document_from_template(template, record, draft_line="　".join([draft_line(meeting), *notes]))
             return as_download(content, f"{record.file_name(template.document.label)}.docx")
     return _built_in_paper(meeting, record, key=key, file_type=form)
 
@@ -212,7 +220,11 @@ def _built_in_paper(meeting: Meeting, record: Record, *, key: str, file_type: st
     record_paper = PAPERS[key]
     query = BallotQuery.read() if key == "ballot" else None
     ballots = query.ballots(record.unit, record.starts.date()) if query else []
-    papers = ballots or record_paper.draw(record, draft_line(meeting))
+    papers = (
+        papers_to_sign(meeting, record)
+        if key == "record"
+        else ballots or record_paper.draw(record, draft_line(meeting))
+    )
     if record_paper.is_logged:
         count = len(record.assessments)
         record_access("access.assessment_exported", by=current_user, about=meeting.reference, count=count)
@@ -235,6 +247,7 @@ def _summary_of_pasted(meeting: Meeting, record: Record, sentences: dict[str, st
     if file_type:
         return as_download(word_of([summary]), f"{record.file_name('会议纪要')}.docx")
     context: dict[str, Any] = {"meeting": meeting, "sentences": sentences, "ticked": ticked, "paper": summary}
+    context["is_empty"] = not has_decisions(record, ticked)
     return render_partial(
         "meetings/documents/_summary.html", render_page("meetings/documents/summary.html", **context), **context
     )

@@ -50,6 +50,13 @@ def summary_paper(record: Record, mark: str = "", *, ticked: Collection[str] = (
     return Paper(f"{record.title}纪要", blocks, mark, is_letter=True)
 
 
+def has_decisions(record: Record, ticked: Collection[str] = ()) -> bool:
+    """Return whether the 纪要 would have more than its opening and the names."""
+    record = record.passed_on
+    sentences = [sentence for key, sentence in sentences_to_tick(record).items() if key in ticked]
+    return any(not topic.is_minutes or [*_decision_blocks(record, topic, sentences)] for topic in record.topics)
+
+
 def _opening(record: Record) -> str:
     """Return the first paragraph: 2026年11月22日19:30–20:45，温家兴在东一党群服务站主持召开支部党员大会。"""
     kinds = "、".join(record.kinds) or "会议"
