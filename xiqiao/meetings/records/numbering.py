@@ -1,6 +1,6 @@
 """第几次: the numbers of records within a unit, a year and a kind."""
 
-from collections.abc import Iterable, Sequence, Set
+from collections.abc import Collection, Iterable, Iterator, Sequence, Set
 from datetime import date
 from itertools import count
 from typing import Any
@@ -11,7 +11,7 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.meetings.models import OPEN, SETTLED, Meeting, MeetingState, Sitting, sitting_to_kind
+from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, sitting_to_kind
 
 #: Stands for the id of the kind if a meeting has none.
 NO_KIND = 0
@@ -30,7 +30,8 @@ def numbers_of(meetings: Iterable[Meeting]) -> dict[int, int]:
 
     A record that was finalised keeps its number even if it is reopened, voided or moved, and no other record gets
     that number. Records that are kept elsewhere fill the gaps in the order of their days. Drafts follow the highest
-    number. A record that is entered after a later meeting was numbered gets none, though it is counted.
+    number. A new record gets none, though it is counted, if the order of days contradicts it: a later meeting has a
+    lower number, or an earlier one had this kind as its second kind.
     """
     meetings = list(meetings)
     if not meetings:
@@ -43,7 +44,26 @@ def numbers_of(meetings: Iterable[Meeting]) -> dict[int, int]:
     numbers = dict[int, int]()
     for series, records in records_by_series.items():
         numbers |= _assign_numbers(records, moved_numbers=set(moved_numbers[series]))
+    new_ids = [meeting.id for meeting in meetings if meeting.is_kept_here and not meeting.number]
+    for meeting_id in _after_second_kind(rows, new_ids):
+        numbers.pop(meeting_id, None)
     return {meeting.id: numbers[meeting.id] for meeting in meetings if meeting.id in numbers}
+
+
+def _after_second_kind(rows: Sequence[Row[Any]], meeting_ids: Collection[int]) -> Iterator[int]:
+    """Yield those of these records whose kind was held before in their year, under the number of another kind."""
+    settled = {row.id: row for row in rows if row.state in SETTLED}
+    if not (meeting_ids and settled):
+        return
+    kinds = select(Meeting.id, sitting_to_kind.c.kind_id).where(sitting_to_kind.c.sitting_id == Meeting.sitting_id)
+    second_kind_days = grouped_rows(
+        ((settled[key].unit_id, settled[key].year, kind_id), settled[key].day)
+        for key, kind_id in db.session.execute(kinds.where(Meeting.id.in_(settled)))
+        if kind_id != settled[key].kind_id
+    )
+    for row in rows:
+        if row.id in meeting_ids and any(day < row.day for day in second_kind_days[row.unit_id, row.year, row.kind_id]):
+            yield row.id
 
 
 def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
@@ -92,13 +112,14 @@ def _assign_numbers(records: Sequence[Row[Any]], moved_numbers: Set[int]) -> dic
             used_numbers.add(numbers[record.id])
     first_for_drafts = max(used_numbers, default=0) + 1
     numbers |= dict(zip(draft_ids, count(first_for_drafts), strict=False))
-    printed = [record for record in records if record.number and record.state is not MeetingState.VOID]
+    printed = [record for record in records if record.state in SETTLED or (record.number and record.state in OPEN)]
     return {
         record.id: numbers[record.id]
         for record in records
         if record.id in numbers
         and (
-            record.number or not any(other.day > record.day and other.number < numbers[record.id] for other in printed)
+            record.number
+            or not any(other.day > record.day and numbers[other.id] < numbers[record.id] for other in printed)
         )
     }
 

@@ -32,7 +32,7 @@ class AssessmentForm(Form):
     #: Fingerprint of the stored rows when the form was drawn.
     seen = HiddenField()
     #: Give 合格 to everybody for whom no grade was chosen.
-    others = BooleanField("没有选等次的，都评定为合格")
+    others = BooleanField("其余都合格", description="下面只选不是“合格”的人；没有选等次的，都评定为合格")
 
     @classmethod
     def for_meeting(cls, meeting: Meeting) -> "AssessmentForm":

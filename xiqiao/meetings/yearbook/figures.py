@@ -168,6 +168,8 @@ class KindLine(NamedTuple):
     owed: int
     #: Duties whose time is over, and that no record meets.
     late: Sequence[Duty]
+    #: Names of the units that owe such meetings.
+    debtors: Sequence[str] = ()
 
 
 def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
@@ -193,4 +195,5 @@ def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
                 held=len(days[key]),
                 owed=sum(duty.owed for duty in duties[key]),
                 late=[duty for duty in duties[key] if duty.state(today) is DutyState.LATE],
+                debtors=list(dict.fromkeys(duty.debtor.name for duty in duties[key])),
             )

@@ -30,6 +30,7 @@ from xiqiao.meetings.papers.record import content_blocks, facts_of, sheet_of
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.yearbook.content import Entry, Yearbook
+from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines
 from xiqiao.members.models import PostKind
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.members.rolls import RollStanding, sentence, totals
@@ -90,7 +91,7 @@ def lists_of(book: Yearbook) -> list[BookList]:
         BookList(
             "应开会议",
             {"会议": 30, "由谁召开": 34, "应开": 14, "已开": 14, "没有记录的时间": 64},
-            [*_duty_rows(book)],
+            [*_kind_rows(book)],
             left_aligned_columns=(0, 1, 4),
         ),
         BookList(
@@ -133,14 +134,16 @@ def _contents(book: Yearbook, body: Paper) -> Entries:
     before_records = takewhile(lambda block: block is not first_record, body.blocks)
     parts = [ListEntry((Run(block.text),)) for block in before_records if isinstance(block, Heading)]
     records = [
-        ListEntry((Run(f"{_record_heading(number, record)}（{_day_text(meeting, book.year)}）"),), depth=1)
+        ListEntry((Run(f"{_record_heading(number, record)}（{_day_text(meeting, book)}）"),), depth=1)
         for number, (meeting, record) in enumerate(book.entries, 1)
     ]
     return Entries((*parts, *records))
 
 
-def _day_text(meeting: Meeting, year: int) -> str:
-    return day(meeting.day).removeprefix(f"{year}年")
+def _day_text(meeting: Meeting, book: Yearbook) -> str:
+    """Return the day of a record, and its 党小组 if it has one: several groups may meet on one day."""
+    group = "" if meeting.unit_id == book.unit.id else f"，{meeting.unit.short_name}"
+    return day(meeting.day).removeprefix(f"{book.year}年") + group
 
 
 def _record_heading(number: int, record: Record) -> str:
@@ -188,16 +191,14 @@ def _plan_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
             yield [f"{month}月", days, title, first.theme.name, first.event.place_label if first.event else ""]
 
 
-def _duty_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
-    """Yield a row for each kind of meeting and each unit that owes it, with the periods that lack a record."""
-    duties_by_kind = grouped_rows(
-        ((book.board.name(duty.rule), duty.debtor.name), duty) for duty in book.board.duties if not duty.why_not
-    )
-    for (kind, debtor), duties in duties_by_kind.items():
-        required = sum(duty.rule.least for duty in duties)
-        held = sum(len(duty.met_by) for duty in duties)
-        lacking_text = "、".join(duty.period.label_in_year for duty in duties if duty.state(book.today).is_lacking)
-        yield [kind, debtor, required, held, lacking_text]
+def _kind_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
+    """Yield the kinds of meeting with the figures of the year's page, and the periods that lack a record."""
+    for line in kind_lines(YearFigures(book.unit, book.year, book.today), book.today):
+        periods = grouped_rows((duty.debtor.name, duty.period.label_in_year) for duty in line.late)
+        lacking = (
+            f"{f'{name}：' if len(line.debtors) > 1 else ''}{'、'.join(labels)}" for name, labels in periods.items()
+        )
+        yield [line.name, "、".join(line.debtors), line.owed, line.held, "；".join(lacking)]
 
 
 def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
