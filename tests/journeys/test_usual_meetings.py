@@ -68,6 +68,7 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng.page.keyboard.press("Enter")
     feng.waits_for(feng.page.locator("#ask-place.done"))
     answer(feng, "ask-chair", "温家兴")
+    answer(feng, "ask-recorder", "冯月好")
     feng.press("1 人")
     main.locator("#attendance").get_by_text("关树根", exact=True).click()
     main.get_by_role("group", name="关树根：").get_by_text("因病", exact=True).click()
@@ -115,10 +116,12 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
     feng.step("proposals")
     answer(feng, "ask-place", "活动安排的地点")
     answer(feng, "ask-chair", "温家兴")
+    answer(feng, "ask-recorder", "冯月好")
     feng.press("2 人")
     for name in ("关树根", "潘秀珍"):
         feng.page.locator("#attendance label.suggested", has_text=name).click()
     feng.waits_for(feng.page.locator("#attendance.done"))
+    feng.fill("表决事项", "晒谷场的改建方案")
     for left in (2, 1, 0):
         proposals.get_by_role("button", name="记入").first.click()
         expect(proposals).to_have_count(left)
@@ -134,7 +137,7 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
     assert house.ask(select(Task.owner_name).order_by(Task.id)) == ["冯月好", "罗耀祥"]
 
 
-def test_a_plain_meeting_takes_eight_clicks_and_no_typing(walker):
+def test_a_plain_meeting_takes_nine_clicks_and_no_typing(walker):
     feng = walker("feng").open("/")
     feng.follow("记录会议", within="#main")
     expect(feng.field("原文")).to_be_focused()
@@ -148,6 +151,7 @@ def test_a_plain_meeting_takes_eight_clicks_and_no_typing(walker):
     for question, words in (
         ("ask-place", "东一祠堂"),
         ("ask-chair", "温家兴"),
+        ("ask-recorder", "冯月好"),
         ("attendance", "0 人"),
         ("voting", "都没有"),
     ):
@@ -179,6 +183,7 @@ def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
     feng.step("questions")
     answer(feng, "ask-place", "祠堂")
     answer(feng, "ask-chair", "温家兴")
+    answer(feng, "ask-recorder", "冯月好")
     feng.page.get_by_text("勾选缺席人员").click()
     for name in names[:12]:
         feng.page.locator("#attendance label.suggested", has_text=name).click()

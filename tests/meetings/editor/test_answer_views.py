@@ -27,13 +27,13 @@ def is_read_outside(visitor, words):
     return words in visitor("ji").open("/meetings/1")
 
 
-def test_a_planned_event_takes_six_clicks_and_its_place_is_only_offered(visitor, in_db):
+def test_a_planned_event_takes_seven_clicks_and_its_place_is_only_offered(visitor, in_db):
     event = in_db(lambda: published("东一", ago(1), kinds=("members_meeting",), place_words="祠堂").id)
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
     assert (feng.offers("place")[0], feng.offers("chair")[0]) == ("祠堂 默认：活动安排的地点", "温家兴 默认：书记")
     feng.visitor.fill_in(PAGE, "/meetings/1/items/1", **{"item1-text": "商量修路。"})
     answered(feng.open(PAGE)).press("都没有").press("提交主持人确认")
-    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 6)
+    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 7)
 
 
 def test_hours_are_optional_but_an_end_needs_a_start(visitor, in_db):
@@ -139,7 +139,12 @@ def test_an_older_file_gets_one_sentence_and_the_text_stays(name, visitor):
 
 
 def test_the_lecturer_is_offered_and_compared_but_never_printed_unasked(visitor, in_db):
-    feng = answered(begun(visitor, "主讲人：党校王老师。", "党课")).press("都没有").press("提交主持人确认")
+    feng = (
+        answered(begun(visitor, "主讲人：党校王老师。", "党课"))
+        .press("温家兴", "lecturer")
+        .press("都没有")
+        .press("提交主持人确认")
+    )
     assert feng.differences == ["1. 授课人|主讲人：党校王老师|温家兴"]
     feng.press("改为党校王老师")
     assert "授课人：党校王老师" in in_db(lambda: text_of(first_sheet_blocks(Record(content_of(loaded(1))))))

@@ -51,25 +51,25 @@ ELECTION = {
     "candidates": "温家兴 8\n李丽华 8\n黄国权 5\n罗耀祥 3",
 }
 CASES = {
-    "day-in-title": Case("2026年6月29日", 8),
+    "day-in-title": Case("2026年6月29日", 9),
     "chair-with-title": Case("2026年10月17日", 9, chair="李丽华", recorder="罗耀祥"),
-    "life-meeting-of-last-year": Case("2027年1月6日", 9, kind="组织生活会"),
-    "text-corrected": Case("2026年8月14日", 9, absent={"关树根": "因病"}),
-    "absent-list": Case("2026年10月15日", 10, absent={"关树根": "因病", "罗耀祥": "外出务工"}),
-    "word-criticism": Case("2026年10月18日", 10, vote=("接收预备党员", ADMISSION)),
-    "place-of-other-meeting": Case("2026年10月16日", 11, false_objections=1),
-    "summary-decisions": Case("2026年10月20日", 10, false_objections=1),
+    "life-meeting-of-last-year": Case("2027年1月6日", 10, kind="组织生活会"),
+    "text-corrected": Case("2026年8月14日", 10, absent={"关树根": "因病"}),
+    "absent-list": Case("2026年10月15日", 11, absent={"关树根": "因病", "罗耀祥": "外出务工"}),
+    "word-criticism": Case("2026年10月18日", 11, vote=("接收预备党员", ADMISSION)),
+    "place-of-other-meeting": Case("2026年10月16日", 12, false_objections=1),
+    "summary-decisions": Case("2026年10月20日", 11, false_objections=1),
     "word-table": Case(
         "2026年9月21日",
-        12,
+        13,
         chair="李丽华",
         recorder="罗耀祥",
         absent={"关树根": "因病", "黄国权": "外出务工"},
         vote=("党员大会决议", RESOLUTION),
     ),
     # The text has nine ballots, but only eight of the roll may elect.
-    "election-unread": Case("2026年10月19日", 14, kind="换届选举", vote=("支部选举", ELECTION), false_objections=1),
-    "head-count": Case("2026年10月14日", 21, absent=SIX_ABSENT),
+    "election-unread": Case("2026年10月19日", 15, kind="换届选举", vote=("支部选举", ELECTION), false_objections=1),
+    "head-count": Case("2026年10月14日", 22, absent=SIX_ABSENT),
 }
 
 
@@ -122,7 +122,7 @@ def answer_votes(clerk, vote):
     if any(offer.startswith("没有 ") for offer in clerk.offers("proposals")):
         clerk.press("没有 ", "proposals")
     if vote and any(offer.startswith("记入表决") for offer in clerk.offers("voting")):
-        clerk.press("记入表决", "voting")
+        clerk.press("记入表决", "voting", subject=vote[1].get("subject", ""))
     elif vote:
         clerk.press(vote[0], "voting").press("保存表决", **vote[1])
         assert clerk.page.status == 200, [words_of(error) for error in clerk.tree.find_class("summary")]
@@ -138,8 +138,7 @@ def test_a_clerk_who_answers_by_her_text_reaches_the_right_record(name, has_patt
     if case.kind == "组织生活会":
         feng.press("2026年度", "year")
     feng.choose("place", case.place).choose("chair", case.chair)
-    if case.recorder != "冯月好":
-        feng.choose("recorder", case.recorder)
+    feng.choose("recorder", case.recorder)
     mark_absent(feng, case.absent)
     answer_votes(feng, case.vote)
     feng.press("提交主持人确认")
@@ -169,11 +168,16 @@ def test_a_clerk_who_answers_by_her_text_reaches_the_right_record(name, has_patt
 @pytest.mark.parametrize("name", CASES)
 def test_nothing_is_stored_unasked_and_the_red_button_alone_submits_nothing(name, visitor, in_db):
     feng = begun(visitor, name, CASES[name].day, CASES[name].kind)
-    feng.visitor.post("/meetings/1/confirmation/request", asked="y")
+    feng.visitor.post("/meetings/1/confirmation/request", form_edition="2")
     feng.visitor.post("/meetings/1/confirmation/paper", signed_on="今天")
     with in_db:
         meeting = loaded(1)
-        assert (meeting.state.value, meeting.sitting.place, meeting.chair_name) == ("draft", "", "")
+        assert (meeting.state.value, meeting.sitting.place, meeting.chair_name, meeting.recorder_name) == (
+            "draft",
+            "",
+            "",
+            "",
+        )
         assert ({line.presence for line in meeting.attendance}, meeting.votes) == ({None}, [])
 
 
@@ -196,7 +200,7 @@ def test_answers_of_habit_lead_to_the_check(name, labels, visitor):
         .tick("支部党员大会")
         .press("开始记录", day="2026-7-1")
     )
-    feng.choose("place", "党群服务站").choose("chair", "温家兴").press("0 人")
+    feng.choose("place", "党群服务站").choose("chair", "温家兴").choose("recorder", "冯月好").press("0 人")
     answer_votes(feng, None)
     for way in ("主持人已在纸质签字", "提交主持人确认"):
         feng.open("/meetings/1/minutes").press(way)
@@ -206,7 +210,7 @@ def test_answers_of_habit_lead_to_the_check(name, labels, visitor):
 
 def test_a_text_that_is_corrected_later_raises_both_differences_and_the_chair_sees_what_was_accepted(visitor, in_db):
     feng = begun(visitor, "text-corrected", "2026年8月14日").choose("place", "东一祠堂").choose("chair", "温家兴")
-    mark_absent(feng, {"关树根": "因病"})
+    mark_absent(feng.choose("recorder", "冯月好"), {"关树根": "因病"})
     text = minutes("text-corrected").replace("关树根", "潘秀珍").replace("14日", "15日")
     feng.press("都没有").press("保存", "items", **{"item1-text": text}).press("提交主持人确认")
     assert feng.differences == [
@@ -227,7 +231,7 @@ def test_each_branch_of_a_joint_meeting_counts_its_own_votes(has_patterns, visit
     units = in_db(lambda: [unit("东一").id, unit("东二").id])
     feng = begun(visitor, "joint-vote", "2026年12月21日", units=units)
     assert "表决只计本支部党员的票数" in feng.page
-    feng.choose("place", "樵东村委会").choose("chair", "温家兴")
+    feng.choose("place", "樵东村委会").choose("chair", "温家兴").choose("recorder", "冯月好")
     mark_absent(feng, {"关树根": "因病"})
     own_votes = {"subject": "两社共用水渠清淤方案", "method": "hands", "in_favour": "7", "against": "1"}
     feng.press("填写表决" if has_patterns else "党员大会决议", "voting").press("保存表决", **own_votes)

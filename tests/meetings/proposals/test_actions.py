@@ -40,7 +40,7 @@ def shown(text, key=1):
 def taken(text):
     """Take each proposal twice, as an impatient recorder does, and return the record."""
     for proposal in written(text).open * 2:
-        written(text).take(proposal.key, by=account("feng"), at=now())
+        written(text).take(proposal.key, by=account("feng"), at=now(), subject="村口停车场")
         assert log_entries()[-1].actor_name == "冯月好"
     assert shown(text) == []
     return loaded(1)
@@ -50,7 +50,7 @@ def test_votes_and_tasks_are_entered_once_also_if_two_have_the_same_words(meetin
     mark(meeting)
     text = VOTE + "停车线由罗耀祥、李丽华负责，明天前。"
     due_on = meeting.day + timedelta(days=1)
-    assert shown(text) == ["表决|赞成 7，反对 1，弃权 1|村口停车场，通过", f"任务|罗耀祥、李丽华|{brief_day(due_on)}前"]
+    assert shown(text) == ["表决|赞成 7，反对 1，弃权 1|通过", f"任务|罗耀祥、李丽华|{brief_day(due_on)}前"]
     meeting = taken(text * 2)
     assert [(vote.subject, vote.item_id) for vote in meeting.votes] == [("村口停车场", 1)] * 2
     tasks = [(task.owner_name, task.text, task.due_on, task.item_id) for task in meeting.tasks]
@@ -121,7 +121,7 @@ def test_a_vote_on_a_person_is_begun_as_such(meeting):
 def test_an_election_is_entered_with_what_each_got(meeting):
     mark(meeting)
     text = "选举委员，应选2名。发出8张，收回8张。温家兴8票，冯月好7票，罗耀祥1票。冯月好、温家兴当选。"
-    assert shown(text) == ["表决|温家兴 8，冯月好 7，罗耀祥 1|选举委员，应选 2 人，通过"]
+    assert shown(text) == ["表决|温家兴 8，冯月好 7，罗耀祥 1|应选 2 人，通过"]
     assert taken(text).votes[0].sentence.endswith("当选 2 人（温家兴、冯月好），通过。")
     assert list(written(text.replace("7票", "6票")).conflicts_with_votes())
 
@@ -131,7 +131,7 @@ def test_what_was_typed_by_hand_or_in_other_words_is_not_proposed(meeting):
     proposals = written(VOTE + TASK.replace("重画", "重新画"))
     (vote,) = proposals.open
     proposals.refuse(vote.key)
-    meeting.votes.append(a_vote(subject="村口停车场"))
+    meeting.votes.append(a_vote(in_favour=7, against=1, abstained=1))
     assert written(VOTE).refused == []
     assert [each.passage for each in written("讨论装灯，赞成9票。").open] == ["赞成9票"]
 

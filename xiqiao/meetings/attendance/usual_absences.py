@@ -40,7 +40,7 @@ def _coming_ids(meeting: Meeting) -> list[int]:
     if event_id is None:
         return []
     arrived = select(Arrival.member_id).where(Arrival.event_id == event_id)
-    coming = select(Reply.member_id).where(Reply.event_id == event_id, Reply.answer == Answer.COMING)
+    coming = select(Reply.member_id).where(Reply.event_id == event_id, Reply.answer == Answer.ATTEND)
     return list(db.session.scalars(arrived.union(coming)))
 
 

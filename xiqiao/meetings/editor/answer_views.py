@@ -31,26 +31,14 @@ AS_LAST_TIME = "as_last_time"
 ACCEPTED = "accepted"
 #: Empties the subject whose key is the value.
 NO_SUBJECT = "no_subject"
+ONE_PRESS = (NEITHER, LISTED, AS_LAST_TIME, ACCEPTED, NO_SUBJECT)
 LONGEST_NAME = 40
 
 
 class RecordAnswerForm(Form):
     question = RadioField(
         choices=choices(
-            (key, key)
-            for key in (
-                *FACTS,
-                *LONGEST_ANSWERS,
-                NO_SUBJECT,
-                "day",
-                LECTURER,
-                YEAR,
-                VOTES,
-                CRITICISM,
-                NEITHER,
-                LISTED,
-                ACCEPTED,
-            )
+            (key, key) for key in (*FACTS, *LONGEST_ANSWERS, *ONE_PRESS, "day", LECTURER, YEAR, VOTES, CRITICISM)
         )
     )
     value = text_field("回答", 2000, "请先填写，再按“确定”。", rows=3)

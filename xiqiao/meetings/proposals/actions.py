@@ -24,7 +24,7 @@ from xiqiao.meetings.proposals.votes import (
     figures_text,
     fill_in_and_check,
     has_same_figures,
-    is_same_vote,
+    match_votes,
     unsaved_vote,
 )
 from xiqiao.meetings.queries import sibling_records
@@ -163,18 +163,9 @@ class Proposals:
         new_votes = {key: vote for key in self.mentions if (vote := self.vote_for_form(key))}
         vote_ids = {key: self._answers[key].vote_id for key in new_votes if key in self._answers}
         entered = {key: stored_votes.pop(vote_id) for key, vote_id in vote_ids.items() if vote_id in stored_votes}
-        # The others were typed by hand, or their passage was reworded. Passages that say most choose first.
-        keys = sorted(new_votes, key=lambda key: (not new_votes[key].subject, new_votes[key].in_favour is None))
-        free_ids = set(stored_votes)
-        for key in keys:
-            # A text may repeat a vote with its subject, but equal figures alone are another vote.
-            votes = (vote for vote in stored_votes.values() if new_votes[key].subject or vote.id in free_ids)
-            if key not in entered and (
-                vote := next((vote for vote in votes if is_same_vote(vote, new_votes[key])), None)
-            ):
-                entered[key] = vote
-                free_ids.discard(vote.id)
-        return entered
+        # The others were typed by hand, or their passage was reworded.
+        texts = {key: self.mentions[key].item.text for key in new_votes if key not in entered}
+        return entered | match_votes({key: new_votes[key] for key in texts}, [*stored_votes.values()], texts)
 
     def _vote_proposal(self, mention: Mention, reading: VoteReading) -> Proposal | None:
         vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)

@@ -1,0 +1,96 @@
+"""Recorder, lecturer, topic and the subject of a vote count only once the recorder has given them."""
+
+from io import BytesIO
+
+from docx import Document
+
+from tests.cast import unit
+from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import answered, begun
+
+PAPER = "/meetings/1/documents/print"
+LECTURE = "温家兴主持。老党员何炳坤以《桑基鱼塘的来历》为题，给大家讲了四十分钟。"
+HEADINGS = "一、学习《党章》第一章\n二、商量修路"
+
+
+def head(clerk):
+    """Return the facts in the head of the printed record."""
+    cells = Clerk(clerk.visitor, PAPER).tree.xpath("//article//th")
+    return {cell.text_content(): " ".join(cell.getnext().text_content().split()) for cell in cells}
+
+
+def test_labels_with_spaces_are_read_and_the_recorder_is_asked(visitor):
+    feng = begun(visitor, "地　　点：文化室\n主 持 人：罗耀祥\n记 录 人：郭美玲\n缺　席：潘秀珍\n一、清淤。")
+    firsts = [feng.offers(question)[0].split()[0] for question in ("place", "chair", "recorder")]
+    assert (firsts, "记录人" in feng.offers("missing")) == (["文化室", "罗耀祥", "郭美玲"], True)
+    answered(feng).press("都没有").press("提交主持人确认")
+    assert [line.split("|")[0].split()[1] for line in feng.differences] == ["地点", "主持人", "记录人", "出席情况"]
+
+
+def test_whoever_chairs_for_another_is_offered_first(visitor):
+    for chair, other in (("罗耀祥", "温家兴"), ("温家兴", "罗耀祥")):
+        assert begun(visitor, f"{chair}受{other}委托主持。", is_another="y").offers("chair")[0].startswith(chair)
+
+
+def test_lecturer_and_title_are_asked_and_printed(visitor):
+    feng = answered(begun(visitor, LECTURE, "党课")).press("都没有")
+    assert (feng.offers("missing"), head(feng).keys() & {"授课人", "题目"}) == (["授课人"], set())
+    feng.press("何炳坤", "lecturer").press("《桑基鱼塘的来历》", "lecture_title")
+    assert (head(feng)["授课人"], head(feng)["题目"]) == ("何炳坤", "《桑基鱼塘的来历》")
+
+
+def test_headings_are_only_offered_and_are_closed_with_their_text(visitor):
+    feng = begun(visitor, HEADINGS)
+    assert "议题" not in head(feng)
+    assert head(feng.press("学习《党章》第一章；商量修路", "subjects"))["议题"] == "学习《党章》第一章 商量修路"
+    assert "议题" not in head(feng.press("不写议题"))
+    feng.press("确定", "subjects", value="何炳坤的账").press("有对个人的批评意见")
+    assert "何炳坤的账" not in visitor("ji").open(PAPER)
+    visitor("liang").post("/meetings/1/answers", status=409, question="subjects", value="别的")
+
+
+def test_a_card_asks_for_the_subject_of_its_vote(visitor, in_db):
+    feng = answered(begun(visitor, "讨论过程及表决结果：举手表决，赞成9票。")).press("记入表决")
+    assert ("请先填写“表决事项”" in feng.page, in_db(lambda: loaded(1).votes)) == (True, [])
+    feng.open("/meetings/1/minutes").press("记入表决", subject="修路方案")
+    assert head(feng)["议题"] == "修路方案"
+
+
+def test_each_vote_without_figures_leaves_with_its_own_form(visitor):
+    feng = answered(begun(visitor, f"讨论修路，一致通过。{'大家又谈了很久。' * 5}讨论装灯，一致通过。"))
+    for left, subject in ((1, "道路"), (0, "路灯")):
+        feng.press("填写表决").press("保存表决", subject=subject, method="hands", in_favour="9")
+        assert len(feng.tree.find_class("take")) == left
+
+
+def test_the_first_forms_with_questions_still_lead_to_a_final_record(visitor, in_db):
+    feng = visitor("feng")
+    values = in_db(lambda: {"units": unit("东一").id, "kinds": kinds_of("party_lecture")[0].id})
+    feng.post("/meetings/new", status=303, **values, asked="y", begin="", day="昨天", text="学习党章。")
+    assert in_db(lambda: loaded(1).chair_name) == ""
+    for question, value in (("place", "祠堂"), ("chair", "温家兴"), ("votes", "y")):
+        feng.post("/meetings/1/answers", status=303, question=question, value=value)
+    feng.post("/meetings/1/absences", status=303, act="absent:0", shown="")
+    clerk = Clerk(feng, "/meetings/1/minutes").press("没有 ", "criticism")
+    feng.post("/meetings/1/confirmation/request", status=303, asked="y")
+    clerk.press("主持人已在纸质签字").press("登记签字并定稿")
+    assert (head(clerk)["记录人"], head(clerk)["授课人"], in_db(lambda: loaded(1).is_settled)) == (
+        "冯月好",
+        "温家兴",
+        True,
+    )
+
+
+def test_the_draft_for_signing_has_the_accepted_differences(visitor):
+    feng = answered(begun(visitor, "潘秀珍因病请假。")).press("都没有").press("提交主持人确认").press("记录无误")
+    line = "认为记录无误。原文：潘秀珍因病请假。记录：应到 10 人"
+    paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/record.docx").response.data))
+    assert (line in feng.visitor.open(PAPER), any(line in each.text for each in paper.paragraphs)) == (True, True)
+    feng.press("主持人已在纸质签字").press("登记签字并定稿")
+    assert "记录无误" not in feng.visitor.open(PAPER)
+
+
+def test_the_summary_of_pasted_minutes_is_reached_through_its_sentences(visitor):
+    feng = begun(visitor, "会议决定，请老人吃饭。").open("/meetings/1/documents").press("会议纪要（Word）")
+    assert ("写入纪要的句子" in feng.page, feng.offers("summary")) == (True, [])
