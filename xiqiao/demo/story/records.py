@@ -26,7 +26,7 @@ from xiqiao.meetings.editor.event_records import link_event
 from xiqiao.meetings.external.actions import record_brief
 from xiqiao.meetings.models import CRITICISM, MINUTES, Meeting
 from xiqiao.meetings.queries import load_meeting
-from xiqiao.meetings.records.creation import Outline, name_usual_chair, start_record
+from xiqiao.meetings.records.creation import Outline, name_as_recorder, name_usual_chair, start_record
 from xiqiao.meetings.yearbook.actions import branches_to_remind, submit_yearbook
 from xiqiao.meetings.yearbook.content import Yearbook
 from xiqiao.meetings.yearbook.papers import yearbook_papers
@@ -141,6 +141,7 @@ def begin_draft(maker: RecordMaker, day: date) -> None:
     (draft,) = start_record(outline, asks=True, by=maker.recorder, at=maker.day_after(day))
     draft = load_meeting(draft.id)
     name_usual_chair(draft)
+    name_as_recorder(draft, maker.recorder)
     marks = [
         AttendanceMark(line.member_id, Presence.ABSENT, ABSENT[line.name])
         if line.name in ABSENT

@@ -1,7 +1,7 @@
 """the subjects of pasted minutes, and the title of their lecture
 
-Revision ID: 0092
-Revises: 0091
+Revision ID: 0093
+Revises: 0092
 """
 
 import json
@@ -9,8 +9,8 @@ import json
 import sqlalchemy as sa
 from alembic import op
 
-revision = '0092'
-down_revision = '0091'
+revision = '0093'
+down_revision = '0092'
 branch_labels = None
 depends_on = None
 
