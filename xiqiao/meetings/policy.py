@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, time
 from operator import attrgetter
 
-from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
+from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select, update
 from sqlalchemy.orm import aliased
 
 from xiqiao.calendar.models import Event, Kind, Part
@@ -134,6 +134,14 @@ def is_sole_writer(person: Person) -> ColumnElement[bool]:
         ~files.where(File.stored_by_id != person.id),
         ~versions.correlate(Meeting),
     )
+
+
+def forget_other_writers(meeting: Meeting, by: Person | None) -> None:
+    """Note that this person added closed words, such as 不同意见, which the writer of the items does not know."""
+    if not meeting.is_open:
+        return
+    closed_items = update(AgendaItem).where(AgendaItem.sitting_id == meeting.sitting_id, AgendaItem.is_criticism)
+    db.session.execute(closed_items.where(AgendaItem.writer_id != (by.id if by else None)).values(writer_id=None))
 
 
 @built_once

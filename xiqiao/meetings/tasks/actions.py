@@ -26,10 +26,9 @@ from xiqiao.meetings.models import (
     Task,
     TaskNote,
     TaskOwner,
-    forget_other_writers,
     refuse_settled,
 )
-from xiqiao.meetings.policy import is_criticism_at, is_from_criticism
+from xiqiao.meetings.policy import forget_other_writers, is_criticism_at, is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks

@@ -6,7 +6,8 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.models import Meeting, forget_other_writers, refuse_settled
+from xiqiao.meetings.models import Meeting, refuse_settled
+from xiqiao.meetings.policy import forget_other_writers
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.results import fill_in_result
 from xiqiao.meetings.votes.rules import early_text
