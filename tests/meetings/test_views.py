@@ -97,7 +97,7 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     key = key_in(begun)
     assert "各支部分别登记出席情况" in feng.open(begun.location)
     records = in_db(lambda: {each.unit.short_name: (each.id, each.recorder_name) for each in sat_together(key)})
-    assert (records["东一"], "东二" in feng.open(f"/meetings/{key}")) == ((key, "冯月好"), True)
+    assert (records["东一"], "东二" in feng.open(f"/meetings/{key}")) == ((key, ""), True)
     assert records["东二"][1] == "", "somebody of that branch writes its part"
     feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
 

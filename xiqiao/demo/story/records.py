@@ -25,6 +25,8 @@ from xiqiao.meetings.duties.queries import late_duties
 from xiqiao.meetings.editor.event_records import link_event
 from xiqiao.meetings.external.actions import record_brief
 from xiqiao.meetings.models import CRITICISM, MINUTES, Meeting
+from xiqiao.meetings.proposals.answers import answer_subject
+from xiqiao.meetings.proposals.subjects import SUBJECTS
 from xiqiao.meetings.queries import load_meeting
 from xiqiao.meetings.records.creation import Outline, name_as_recorder, name_usual_chair, start_record
 from xiqiao.meetings.yearbook.actions import branches_to_remind, submit_yearbook
@@ -142,6 +144,7 @@ def begin_draft(maker: RecordMaker, day: date) -> None:
     draft = load_meeting(draft.id)
     name_usual_chair(draft)
     name_as_recorder(draft, maker.recorder)
+    answer_subject(draft, SUBJECTS, "祠堂前地坪改造方案", by=maker.recorder, at=maker.day_after(day))
     marks = [
         AttendanceMark(line.member_id, Presence.ABSENT, ABSENT[line.name])
         if line.name in ABSENT

@@ -18,7 +18,7 @@ from xiqiao.core.db import JsonText, Model, db
 from xiqiao.core.display.formatting import brief_day, shortened
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.names import bare_name
-from xiqiao.meetings.models import Meeting, Task, refuse_settled
+from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.proposals.text import Mention, mentions_in
 from xiqiao.meetings.proposals.votes import (
     figures_text,
@@ -185,7 +185,7 @@ class Proposals:
             why_not=why_not,
             rule_label=decision_rule.label,
             decision_key=vote.decision_key,
-            subject=vote.subject if asks_subject else None,
+            subject=vote.subject or _only_subject(mention.item) if asks_subject else None,
             subject_offers=subject_offers(mention.item.text) if asks_subject else (),
         )
 
@@ -220,7 +220,7 @@ class Proposals:
             case VoteReading() as reading:
                 vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)
                 if proposal.subject is not None:
-                    vote.subject = vote.subject or UNNAMED_SUBJECT if subject is None else _checked_subject(subject)
+                    vote.subject = proposal.subject or UNNAMED_SUBJECT if subject is None else _checked_subject(subject)
                 self.link(key, take_vote(self.meeting, vote, by=by))
             case TaskReading() as reading:
                 owners = "、".join(reading.owners)
@@ -249,6 +249,12 @@ class Proposals:
             self._answers[key] = ProposalAnswer(meeting_id=self.meeting.id, key=key)
             db.session.add(self._answers[key])
         return self._answers[key]
+
+
+def _only_subject(item: AgendaItem) -> str:
+    """Return the 议题 that the recorder gave the minutes, if there is just one."""
+    subjects = (item.subjects or "").splitlines()
+    return subjects[0] if len(subjects) == 1 else ""
 
 
 def _checked_subject(subject: str) -> str:
