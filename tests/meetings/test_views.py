@@ -217,10 +217,10 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
         f"支部党员大会记录\n时间：{held.month}月{held.day}日晚上8点至9点半\n地点：东一祠堂\n主持人：何炳坤\n记录人：罗耀祥\n列席人员：陈志强\n"
         "关树根住院请假，其余同志都到会。\n李丽华批评黄国权。"
     )
-    again = feng.submit(page, action, status=422, text="党课上关树根请假。")
+    again = feng.submit(page, action, status=422, text="党课上关树根请假。", form_edition=None)
     assert all(words in again for words in ("请选择或者填写日期。", "请选择会议类别。", "关树根请假。"))
     in_db(lambda: task_given("东一", day=held - timedelta(days=9)))
-    begun = feng.submit(page, action, status=303, text=minutes)
+    begun = feng.submit(page, action, status=303, text=minutes, form_edition=None)
     assert "李丽华批评" not in visitor("liang").open("/search?words=批评黄国权"), "liang works for the village"
     shown = feng.open(begun.location)
     for words in (
@@ -234,10 +234,14 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
 def test_pasted_minutes_take_the_year_of_the_missed_duty_and_yield_to_typed_facts(visitor, in_db):
     feng, year = visitor("feng"), today().year - 2
     yearly = f"/meetings/new?unit={unit_id(in_db, '东一')}&since={year}-01-01"
-    begun = feng.fill_in(yearly, text="组织生活会记录\n时间：12月20日晚上8点")
+    begun = feng.fill_in(yearly, text="组织生活会记录\n时间：12月20日晚上8点", form_edition=None)
     assert f"{year}年12月20日" in feng.open(begun.location)
     begun = feng.fill_in(
-        yearly, starts="19:30", kinds=kind_id(in_db, "party_day"), text="党课记录\n12月21日，9:00散会。"
+        yearly,
+        starts="19:30",
+        kinds=kind_id(in_db, "party_day"),
+        text="党课记录\n12月21日，9:00散会。",
+        form_edition=None,
     )
     assert in_db(lambda: loaded(key_in(begun)).sitting.title) == "主题党日", "a ticked kind goes before the text"
     assert 'value="19:30"' in feng.open(begun.location)

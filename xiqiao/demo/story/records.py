@@ -144,7 +144,7 @@ def begin_draft(maker: RecordMaker, day: date) -> None:
     draft = load_meeting(draft.id)
     name_usual_chair(draft)
     name_as_recorder(draft, maker.recorder)
-    answer_subject(draft, SUBJECTS, "祠堂前地坪改造方案", by=maker.recorder, at=maker.day_after(day))
+    answer_subject(draft, SUBJECTS, "祠堂前地坪改造", by=maker.recorder, at=maker.day_after(day))
     marks = [
         AttendanceMark(line.member_id, Presence.ABSENT, ABSENT[line.name])
         if line.name in ABSENT
