@@ -1,7 +1,7 @@
 """the subjects of pasted minutes, and the title of their lecture
 
-Revision ID: 0093
-Revises: 0092
+Revision ID: 0096
+Revises: 0095
 """
 
 import json
@@ -9,8 +9,8 @@ import json
 import sqlalchemy as sa
 from alembic import op
 
-revision = '0093'
-down_revision = '0092'
+revision = '0096'
+down_revision = '0095'
 branch_labels = None
 depends_on = None
 
