@@ -27,7 +27,7 @@ make_suggestion              o    o   o    o  o   o   o     o  o     o   o   o  
 read_suggestion@by-feng      .    o   o    .  .   .   .     .  .     .   .   o    .  .    .
 answer_suggestion@by-feng    .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 answer_suggestion@by-zhou    .    o   .    .  .   .   .     .  .     .   .   .    .  .    .
-open_imports                 .    o   o    .  o   .   .     .  .     .   .   .    .  .    .
+open_imports                 .    o   o    .  o   .   .     .  .     o   o   o    .  .    .
 import_accounts              .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
 read_system                  .    .   .    .  o   .   o     .  .     .   .   .    .  .    .
 read_town                    o    o   o    .  .   .   .     .  .     .   .   .    .  .    .

@@ -52,7 +52,7 @@ def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walk
         key = published("东一", SOON, title="走访老党员", wants_reply=True).id
         names = [member.name for member in expected_people(loaded(key))]
     feng = walker("feng", size="360x740").open(f"/calendar/events/{key}")
-    feng.follow("发布通知")
+    feng.follow("全文和图片")
     feng.arrives("活动通知")
     feng.press("保存为图片")
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)
@@ -60,7 +60,7 @@ def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walk
         f"{name}\n{number}. " for number, name in enumerate(names, 2)
     )
     feng.follow("登记接龙")
-    feng.arrives("回复情况")
+    feng.arrives("回复和签到")
     feng.field("粘贴接龙").fill(chain)
     feng.press("核对接龙")
     feng.arrives("核对接龙")

@@ -13,6 +13,9 @@ from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, OFFICE, by_unit, serves
 
+#: Roles that import the plan of their own unit.
+PLAN_IMPORTERS = ("secretary", "recorder")
+
 by_roles("read_calendar", "查看主题党日日历：所有登录人员。")
 
 
@@ -100,4 +103,9 @@ by_roles("keep_themes", "增改主题和类别：党建办。", OFFICE, "主题�
 by_roles("keep_guide", "编写月度指引：党建办。", OFFICE, "月度指引由党建办编写。")
 by_roles("read_days", "查看节假日和农历：所有登录人员。")
 by_roles("import_days", "导入节假日安排：党建办主任，与修改这条规则相同。", ["manager"], "节假日安排由党建办主任导入。")
-by_roles("import_events", "批量导入活动计划：党建办。", OFFICE, "上级的活动计划由党建办导入。")
+by_roles(
+    "import_events",
+    "批量导入活动计划：党建办；书记、文书只导入、查看、撤回本支部的。",
+    (*OFFICE, *PLAN_IMPORTERS),
+    "活动计划由党建办和支部的书记、文书导入。",
+)

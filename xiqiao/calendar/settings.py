@@ -106,3 +106,5 @@ MOST_PLANNED_PER_NIGHT = timedelta(days=92)
 GUIDE_AHEAD = timedelta(days=7)
 #: How long after the deadline of 作品征集 the desk reminds people to choose works.
 ARTWORK_REMINDER_LENGTH = timedelta(days=30)
+#: How long before its start the pages treat an event as begun.
+BEGUN_AHEAD = timedelta(hours=1)

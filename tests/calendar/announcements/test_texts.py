@@ -12,6 +12,7 @@ from sqlalchemy import delete
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import activity
 from tests.calendar.conftest import (
+    AUGUST,
     at,
     drawn_up,
     edit,
@@ -137,8 +138,8 @@ def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visito
     words = feng.open(f"/calendar/events/{key}/text").words
     assert re.findall(r"【改期】党课 .*?第(\d+)号", words) == ["20", "19", "18", "17", "16"]
     assert (
-        f"第16号 【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员 原因：第20号 东一、东二"
-        in words
+        f"第16号 【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员"
+        f" 原定：{short_day(DAY)} 14:30 原因：第20号 东一、东二" in words
     )
     assert (
         quote("通知 党课 2026-12-05.docx")
@@ -154,7 +155,7 @@ def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_
         return events_of(series)[0]
 
     def facts(event):
-        return re.findall("(?:本月主题|地点|联系人)：(.*)", event_text(event))
+        return re.findall("(?:月主题|地点|联系人)：(.*)", event_text(event))
 
     guide = save_guide(2026, 9, {"topic": "走访老党员"}, drawn_from=None, by=account("zhou"))
     event = notice("各支部党群服务站")
@@ -168,13 +169,15 @@ def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_
     edit(event, place_words="祠堂", contact="冯月好", contact_phone="13800001012")
     assert facts(event)[1:] == ["祠堂", "冯月好 13800001012"]
     assert facts(notice("镇礼堂"))[1] == "镇礼堂"
-    assert "本月主题" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
+    assert "月主题：" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
 
 
-def test_the_reminder_the_sheet_and_the_record_name_the_branchs_own_place_too(repeat, visitor):
-    series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站")
+def test_the_reminder_the_sheet_and_the_record_name_the_branchs_own_place_too(repeat, visitor, monkeypatch):
+    series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站", wants_reply=True)
     event = events_of(series)[0]
-    assert "东一经济社党群服务站。还没回复的" in visitor("feng").open(f"/calendar/events/{event.id}/replies")
+    with monkeypatch.context() as before:
+        before.setattr("xiqiao.calendar.replies.views.now", lambda: at(AUGUST))
+        assert "东一经济社党群服务站。还没回复的" in visitor("feng").open(f"/calendar/events/{event.id}/replies")
     assert "地点 东一经济社党群服务站" in visitor("feng").open(f"/calendar/events/{event.id}/sign-in-sheet").words
     event = loaded(event.id)
     (meeting,) = start_record(outline_of(event, [event.unit]), event=event, by=account("feng"), at=event.ends_at)

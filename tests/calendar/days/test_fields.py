@@ -63,15 +63,15 @@ def test_a_day_says_what_the_same_people_have_then(repeat, facts):
     published("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
     plan_event(drawn_up("东一", DAY, title="草稿", theme="传红色经典"))
     own_event = published("东一", DAY, title="党课")
-    assert facts(DAY, "东一", who="zhou", except_id=own_event.id) == {"人": "都有空"}
+    assert facts(DAY, "东一", who="zhou", except_id=own_event.id) == {"人员": "都有空"}
     for name, text in (("樵东村", "14:30–16:00 党课"), ("西樵镇", "09:00–10:00 西樵镇大会，另有 1 项")):
         published(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
-        assert facts(DAY, "东一") == {"人": f"!09:00–10:00 樵东村大会；{text}"}
+        assert facts(DAY, "东一") == {"人员": f"!09:00–10:00 樵东村大会；{text}"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
     repeat("樵东村", units=["东一", "东二"], since=date(2030, 6, 1), place=one(Place, id=1))
     assert facts(date(2030, 7, 5), "樵东村", place_id=1) == {
-        "人": "!14:30–16:00（暂定） 每月主题党日，东一、东二",
-        "地": "!14:30–16:00（暂定） 每月主题党日；14:30–16:00（暂定） 每月主题党日",
+        "人员": "!14:30–16:00（暂定） 每月主题党日，东一、东二",
+        "地点": "!14:30–16:00（暂定） 每月主题党日；14:30–16:00（暂定） 每月主题党日",
     }
 
 
@@ -121,21 +121,21 @@ def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visit
     long_event = published("东一", DAY - ONE_DAY, starts="9:00", ends="15:00", **booked).id
     feng = visitor("feng")
     for asked, signs in (
-        ("starts=13:00&place_id=1", "地"),
+        ("starts=13:00&place_id=1", "地点"),
         ("starts=12:30&place_id=1", ""),
         ("starts=13:00&ends=14:00&place_id=1", ""),
-        ("starts=15:00&ends=01:00&lecturer_id=1", "讲"),
-        (f"topic=1:党史&unit_id={own}", "人讲"),
-        (f"unit={own}&place_id=1", "人地"),
+        ("starts=15:00&ends=01:00&lecturer_id=1", "讲师"),
+        (f"topic=1:党史&unit_id={own}", "人员讲师"),
+        (f"unit={own}&place_id=1", "人员地点"),
         (f"unit={own}&audience=invited", ""),
-        (f"unit={other}&unit_id={other}&audience=units&audience_units={own}", "人"),
+        (f"unit={other}&unit_id={other}&audience=units&audience_units={own}", "人员"),
         (f"unit={other}", ""),  # not hers to plan for
         (f"event={itself}", ""),
-        (f"starts=9:00&event={long_event}", "人地讲"),  # 改期 keeps the length
+        (f"starts=9:00&event={long_event}", "人员地点讲师"),  # 改期 keeps the length
         (f"event={long_event}&audience_units={10**20}&place_id=&lecturer_id=", ""),
     ):
         page = feng.open(f"/calendar/days/pick?day={DAY}&{asked}")
-        assert "".join(re.findall(r'clash"><i>(.)</i>14:30', page.html)) == signs, asked
+        assert "".join(re.findall(r'clash"><i>(..)</i>14:30', page.html)) == signs, asked
     assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
@@ -144,33 +144,33 @@ def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_m
     event = published("樵西村", DAY, title="只请几位", **guests)
     cancel_event(published("樵西村", DAY, **guests), "停办")
     plan_event(drawn_up("樵西村", DAY, **guests))
-    assert facts(DAY, "东一", except_id=event.id) == {"人": "都有空"}
-    assert facts(DAY, "东一") == {"人": "!有 3 人没空"}
-    assert facts(DAY, "东一", who="zhou") == {"人": "!14:30–16:00 只请几位，3 人去"}
-    assert facts(DAY, "西樵镇", who="zhou") == {"人": "都有空"}, "three of a town are no reason"
+    assert facts(DAY, "东一", except_id=event.id) == {"人员": "都有空"}
+    assert facts(DAY, "东一") == {"人员": "!有 3 人没空"}
+    assert facts(DAY, "东一", who="zhou") == {"人员": "!14:30–16:00 只请几位，3 人去"}
+    assert facts(DAY, "西樵镇", who="zhou") == {"人员": "都有空"}, "three of a town are no reason"
     published("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **guests)
-    assert facts(DAY, "东一") == {"人": "!09:00–16:00 直联，3 人去；有 3 人没空"}
+    assert facts(DAY, "东一") == {"人员": "!09:00–16:00 直联，3 人去；有 3 人没空"}
     for ends in ("40:00", "24:30"):
         published("樵西村", DAY, ends=ends, **guests)
-    assert facts(DAY + ONE_DAY, "东一") == {"人": "!有 3 人没空"}
+    assert facts(DAY + ONE_DAY, "东一") == {"人员": "!有 3 人没空"}
 
 
 def test_hall_and_lecturer_are_free_at_other_hours(facts):
     event = published("西一", DAY, title="读书会", place=one(Place, id=1), lecturer=one(Lecturer, id=1))
     taken = "!14:30–16:00 读书会"
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
-        assert facts(DAY, place_id=1, lecturer_id=1, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
-    assert facts(DAY, place_id=2, lecturer_id=1) == {"地": "空着", "讲": taken}
-    assert facts(DAY, place_id=1, lecturer_id=2) == {"地": taken, "讲": "有空"}
+        assert facts(DAY, place_id=1, lecturer_id=1, minutes=minutes) == {"地点": "空着", "讲师": "有空"}, minutes
+    assert facts(DAY, place_id=2, lecturer_id=1) == {"地点": "空着", "讲师": taken}
+    assert facts(DAY, place_id=1, lecturer_id=2) == {"地点": taken, "讲师": "有空"}
     event.audience = Audience.INVITED
-    assert facts(DAY, place_id=1) == {"地": "!14:30–16:00 已有安排"}
+    assert facts(DAY, place_id=1) == {"地点": "!14:30–16:00 已有安排"}
     cancel_event(event, "停办")
     published("西一", DAY, place=event.place, starts="20:00", ends="24:30")
-    assert facts(DAY, place_id=1, minutes=(540, 660)) == facts(DAY + ONE_DAY, place_id=1) == {"地": "空着"}
+    assert facts(DAY, place_id=1, minutes=(540, 660)) == facts(DAY + ONE_DAY, place_id=1) == {"地点": "空着"}
     training = published("西一", DAY - ONE_DAY, place=event.place, ends="40:00")
-    assert facts(DAY, place_id=1, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
+    assert facts(DAY, place_id=1, minutes=(0, 60))["地点"].startswith("!14:30至"), "it takes its days whole"
     training.is_provisional = True
-    assert facts(DAY, place_id=1) == {"地": "!20:00至3月16日 周六 00:30 十二月主题党日"}
+    assert facts(DAY, place_id=1) == {"地点": "!20:00至3月16日 周六 00:30 十二月主题党日"}
 
 
 class Form(QueryForm):

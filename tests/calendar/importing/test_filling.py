@@ -63,7 +63,7 @@ def test_the_towns_themes_show_on_the_party_days_and_replace_a_guide_only_on_req
     assert (january.topic, january.acts, january.published_at, guide_of(2027, 2)) == ("旧主题", "", None, None)
 
 
-def test_rows_of_a_branch_with_a_day_or_of_a_month_without_a_party_day_stay_events():
+def test_rows_with_a_day_or_of_a_month_without_a_party_day_stay_events():
     batch = plan("2022年主题党日计划\n月份,活动主题\n3月,学雷锋")
     assert "时间" in staged_rows(batch)[0].changed
     batch = confirmed(
@@ -72,7 +72,7 @@ def test_rows_of_a_branch_with_a_day_or_of_a_month_without_a_party_day_stay_even
 3月,学雷锋,党建办、宣传办,
 3月,专题党课,各党支部,
 4月,主题党日,,清明祭英烈
-5月,义诊,东一,
+5月20日,义诊,东一,
 7月1日,庆七一,,""")
     )
     assert [guide_of(YEAR, month).topic for month in (3, 4)] == ["学雷锋；专题党课", "清明祭英烈"]

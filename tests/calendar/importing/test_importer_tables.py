@@ -176,12 +176,12 @@ def test_a_table_with_cells_of_excel_becomes_planned_events(rows_in):
 
 #: Cell; its events, if it has several.
 MEETINGS = """
-1.支委会 2.主题党日 | 支委会 | 主题党日
-1、召开支委会，研究计划；2、主题党日：植树 | 召开支委会，研究计划 | 主题党日：植树
-①党课②支部党员大会 | 党课 | 支部党员大会
-（一）支委会（二）清洁家园 | 支委会 | 清洁家园
-一、支委会；二、主题党日 | 支委会 | 主题党日
-1.支委会 2.庆七一、重温入党誓词 | 支委会 | 庆七一、重温入党誓词
+1.支委会 2.主题党日
+1、召开支委会，研究计划；2、主题党日：植树
+①党课②支部党员大会
+（一）支委会（二）清洁家园
+一、支委会；二、主题党日
+1.支委会 2.庆七一、重温入党誓词
 支委会 党小组会 | 支委会 | 党小组会
 支委会、主题党日（参观樵园、植树） | 支委会 | 主题党日（参观樵园、植树）
 1.学习文件 2.讨论转正
@@ -194,7 +194,7 @@ MEETINGS = """
 """
 
 
-def test_several_things_in_one_cell_are_as_many_events_but_an_agenda_is_one():
+def test_only_a_cell_of_names_of_meetings_is_split():
     for cell, *titles in cases(MEETINGS):
         assert split_meetings(cell) == (titles or [cell])
 

@@ -20,7 +20,9 @@ from tests.calendar.conftest import (
 from tests.calendar.pages.conftest import NEW, SOON, offered
 from tests.cast import member, one, unit
 from tests.visitor import links_on
+from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import event_time_text, time_text
+from xiqiao.calendar.days.working_days import is_working_day
 from xiqiao.calendar.events.queries import hall_of
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.actions import MonthlyGuide
@@ -48,7 +50,7 @@ def event_said(ids, **more):
 
 
 def event_at(answer):
-    return loaded(int(answer.location.rsplit("/")[-1]))
+    return loaded(int(answer.location.removesuffix("/text").rsplit("/")[-1]))
 
 
 def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all(visitor, ids):
@@ -65,11 +67,13 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
 
 
 def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids):
+    days = (today() + count * ONE_DAY for count in range(7, 30))
+    working_day = next(day for day in days if is_working_day(day, known_days()))
     for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", None, "3 4 5", "6")):
         page = visitor("wen").open(path := NEW.format(ids[unit_key]))
         assert list(map(page.form(path)["fields"].get, ("contact", "day", "wants_reply", "audience_units"))) == [
             "温家兴",
-            str(today() + 7 * ONE_DAY),
+            str(working_day),
             wants_reply,
             str(ids[unit_key]),
         ]
@@ -147,6 +151,8 @@ def test_an_event_on_a_route_is_planned_from_its_page_and_takes_over_what_is_tau
 def test_a_kind_gives_name_and_theme_and_an_event_lasts_two_hours(visitor, ids):
     event = event_at(visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, title="", theme_id=0, ends="")))
     assert (event.title, event.theme.name, time_text(event)) == ("主题党日", "主题党日", "14:30–16:30")
+    talk = visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, kinds=14, theme_id=0))
+    assert event_at(talk).theme.name == "三会一课"
 
 
 #: What can be wrong at once, and what is said of it.
@@ -156,7 +162,6 @@ BAD = [
     ({"starts": "18:00", "ends": "6:01", "kinds": None, "title": ""}, "到第二天才结束的 请填写名称"),
     ({"kinds": None}, "请至少选一个类别"),
     ({"kinds": None, "theme_id": 0, "day": "", "starts": ""}, "请至少选一个类别 请填写日期 请填写开始时间"),
-    ({"kinds": 14, "theme_id": 0, "starts": ""}, "请选择主题"),
     ({"audience": "invited", "invitees": "没有这人", "starts": ""}, "名册里没有"),
     ({"co_named": "火星支部、樵西村", "starts": ""}, "没有找到支部“火星支部” “樵西村”"),
     (
@@ -227,7 +232,7 @@ def test_an_event_can_be_recorded_from_an_hour_before_and_is_worth_telling_until
         ("13:29", "复制到微信群"),
         ("13:30", "复制到微信群 开始记录"),
         ("15:59", "复制到微信群 开始记录"),
-        ("16:00", "开始记录 已结束"),
+        ("16:00", "已结束 开始记录"),
     ):
         path = f"/calendar/events/{plan_event(drawn_up(day=SOON)).id}"
         monkeypatch.setattr(event_views, "now", partial(at, SOON, clock))

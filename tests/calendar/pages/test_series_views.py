@@ -58,7 +58,7 @@ def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(vis
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
     assert list(map(wen.open(path).form(path)["fields"].get, ("since", "units", "on_day", "is_published"))) == [
         str(today()),
-        str(ids["village"]),
+        None,
         "5",
         "y",
     ]
@@ -91,7 +91,7 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
         ({"since": "2026-9-6", "until": "2026-10-4"}, "没有日期"),
         (
             {"on_day": "", "since": "", "units": None, "window_days": 32, "starts": "", "invitees": "没有这人"},
-            "请填写几日|请填写开始日期|请选择由哪些单位举行|应在 0 到 31 之间|请填写开始时间|名册里没有",
+            "请填写几日|请填写开始日期|应在 0 到 31 之间|请填写开始时间|名册里没有",
         ),
         ({"on_day": 32, "month": 13}, "应在 1 到 31 之间|应在 1 到 12 之间"),
         ({"repeat": "quarterly", "month": 4}, "请填写几月（1 到 3）"),

@@ -53,7 +53,7 @@ def test_news_reaches_down_from_the_unit_that_is_meant(bell):
 def test_another_place_and_a_restoration_are_changes(bell):
     edit(event := published(), place_words="村委会二楼")
     (notice,) = bell()
-    assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "内容变更", False)
+    assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "地点已改", True)
     assert "东一党群服务站 → 村委会二楼" in notice.detail
     cancel_event(event, "台风")
     restore_event(event, "台风已过")

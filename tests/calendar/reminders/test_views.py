@@ -88,7 +88,7 @@ def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(vis
         person.submit(desk, url, answer="excused", reason="住院", status=303).location
     )
     desk = person.open("/")
-    assert "请假</span>" in desk.html.split("下一次活动")[1].split("</a>")[0]
+    assert "已回复：请假" in desk.words
     assert url not in desk
 
 

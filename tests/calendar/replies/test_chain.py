@@ -1,14 +1,17 @@
 """A 接龙 that is pasted from the group: what is proposed, entered, and taken back."""
 
 import re
+from datetime import date
 
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import loaded, published
 from tests.conftest import cases
+from tests.days import ago
 from tests.members.people import enrol
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.replies.actions import summary_of
 from xiqiao.calendar.replies.chain import read_chain
+from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.replies.participants import expected_people
 
 ROLL = {1: "李明", 2: "李明华", 3: "何秀英", 4: "何秀英", 5: "王芳"}
@@ -24,6 +27,11 @@ LINES = """
 6. 王芳 不参加 | 5
 6. 王芳 不请假 | 5
 7. 王芳芳 请假 | 5
+7. 一组 王芳 有事请假 | 5请假有事
+7. 王芳 身体不适，请假 | 5请假身体不适
+7. 王芳 ✗ | 5
+7. 王芳🙅 | 5
+7. 有事向王芳请假 | 5
 8. 李明、王芳 | 1参加 5参加
 9. 李明代王芳请假 | 1 5
 10. 何秀英 | 34参加
@@ -57,7 +65,7 @@ def test_one_press_enters_the_chain_but_no_change_of_an_own_reply_and_can_be_tak
     key, feng = event.id, visitor("feng")
     path, text = f"/calendar/events/{key}", event_text(event) + "罗耀祥\n2. 李丽华 请假 带孙\n3. 黄国权\n4. 阿坤"
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text=text)
-    assert ("待核对（2）" in page, "已识别（2）" in page, "回复请假）" in page) == (True, True, True)
+    assert re.search("罗耀祥.*李丽华.*黄国权 （本人已回复请假）.*阿坤", page.words)
     assert replies(key) == {"黄国权": "请假住院"}
     feng.submit(page, f"{path}/chain", status=303, **{"member-3": member("何炳坤").id})
     assert replies(key) == {"罗耀祥": "参加", "何炳坤": "参加", "李丽华": "请假带孙", "黄国权": "请假住院"}
@@ -86,3 +94,44 @@ def test_namesakes_whom_the_chain_leaves_are_told_apart_where_they_are_ticked(vi
     for part in ("replies", "arrivals"):
         notes = re.findall(r"(\w+) <small>([\d-]+)生", feng.open(f"{path}/{part}").html)
         assert sorted(notes) == [("何健", "1966-01"), ("何健", "1991-02")]
+
+
+def test_nothing_is_proposed_as_attending_below_a_heading_about_leave():
+    for heading in (
+        "请假：",
+        "二、请假人员",
+        "【请假】",
+        "1月主题党日，不能参加的请在下面接龙",
+        "来不了的：",
+        "请假（2人）",
+    ):
+        lines = read_chain(f"1. 李明\n{heading}\n1. 王芳\n2. 李明华 准时\n参加：\n何秀英", ROLL)
+        states = [(bool(line.answer), line.is_doubtful) for line in lines if not line.is_remark]
+        assert states == [(True, False), (False, True), (False, True), (True, False)], heading
+    for sentence in ("有关要求：请回复参加或请假", '不能来的加"请假"', "例 张三 请假"):
+        assert proposed(f"{sentence}\n1. 王芳") == " 5参加", sentence
+
+
+def test_another_time_in_the_text_is_noticed():
+    day, hours = date(2027, 1, 5), (14 * 60 + 30, 16 * 60 + 30)
+    others = ("时间：2027年2月14日（周日）14:30–16:30", "时间：2027年1月5日（周二）19:00–20:00", "时间：2026-01-05")
+    for text in (*others, "1月5日上午开会", "12月主题党日，请回复"):
+        assert other_time_line(f"#接龙\n{text}\n1. 王芳", day, hours) == text
+    same = ("1月5日下午两点半", "1月5日2:30", "12月主题党日\n时间：2027年1月5日 14:00–16:00\n原定：12月5日")
+    for text in (*same, "请1月3日前接龙", "1. 王芳 1月3日出差", ""):
+        assert other_time_line(text, day, hours) == "", text
+
+
+def test_one_button_sets_the_other_named_lines_but_none_in_doubt_also_after_the_event(visitor):
+    key, feng = published(day=ago(1), wants_reply=True).id, visitor("feng")
+    path = f"/calendar/events/{key}"
+    text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
+    page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text=text)
+    assert "其余 2 人选参加" in page
+    page = feng.submit(page, f"{path}/chain", status=200, act="rest")
+    assert replies(key) == {}
+    feng.submit(page, f"{path}/chain", status=303)
+    assert replies(key) == {"关树根": "参加", "李丽华": "参加"}
+    page = feng.post(f"{path}/chain", status=200, text="时间：2020年1月5日\n1. 冯月好")
+    assert ("不是这次活动的时间" in page, "人选参加" in page) == (True, False)
+    assert "没有要登记的回复" in feng.submit(page, f"{path}/chain", status=422, act=None)

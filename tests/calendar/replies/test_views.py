@@ -94,7 +94,8 @@ def test_the_recorder_answers_for_people_after_the_close_and_sees_who_has_not_an
     visitor("wen").fill_in(path, chosen=ticks("何炳坤"), act="attend")
     words = feng.open(path).words
     assert "1 参加 2 请假 7 未回复" in words
-    assert "参加 何炳坤 温家兴代回复 请假 罗耀祥 年事已高，冯月好代回复 潘秀珍" in words
+    assert "何炳坤 参加（温家兴代回复）" in words
+    assert "罗耀祥 请假（年事已高，冯月好代回复）" in words
 
 
 def test_the_recorder_sees_what_was_answered_since_the_page_was_drawn_before_writing_over_it(visitor):
@@ -187,7 +188,7 @@ def test_the_recorder_of_each_branch_answers_and_ticks_for_its_own_people_only(v
         feng.post(path, status=303, chosen=[own, other], act=act)
     assert (list(replies(shared)), came(shared)) == ([own], {"何炳坤"})
     visitor("wen").post(path, chosen=other, act="arrive", status=303)
-    assert "已到 1 人" in feng.open(path)
+    assert " 1 已到" in feng.open(path).words
 
 
 def test_a_meeting_of_invited_people_does_not_exist_for_another_village(visitor):
@@ -240,7 +241,7 @@ def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_bac
     feng.post(path, chosen=ticks("何炳坤", "罗耀祥"), act="arrive")
     arrive(event, member("谭永福"), by=None, at=now())
     page = feng.open(path)
-    assert ("已登记 2 人到场。" in page, "已到 3 人" in page) == (True, True)
+    assert ("已登记 2 人到场。" in page, " 3 已到" in page.words) == (True, True)
     feng.post(path, chosen=ticks("罗耀祥", "潘秀珍", "谭永福"), act="undo")
     assert "已撤销 2 人的到场。" in feng.open(path)
     assert came(event) == {"何炳坤"}

@@ -52,6 +52,7 @@ def show(code: str) -> Response:
         facts=local_facts(events),
         today=today(),
         changed_ids={notice.event.id for notice in changes},
+        new_place_ids={notice.event.id for notice in changes if notice.has_new_place},
         is_closed=is_closed,
         closed_title=CLOSED_TITLE,
     )

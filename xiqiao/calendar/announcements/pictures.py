@@ -12,10 +12,13 @@ from xiqiao.calendar.announcements.texts import (
     is_chain,
     notice_facts,
     notice_heading,
+    topic_label,
 )
 from xiqiao.calendar.days.texts import month_day, period_text, time_text, weekday
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
+
+TITLE_MARKS = {EventState.CANCELLED: "【已取消】", EventState.MOVED: "【改期】"}
 
 
 def notice_picture(event: Event, url: str) -> dict[str, Any]:
@@ -28,8 +31,8 @@ def notice_picture(event: Event, url: str) -> dict[str, Any]:
     return {
         "owner": holders_text(event),
         "corner": f"{event.day.year}年 {notice_heading(event)}",
-        "title": f"【已取消】{event.title}" if event.state is EventState.CANCELLED else event.title,
-        "topic": facts.pop("本月主题", ""),
+        "title": TITLE_MARKS.get(event.state, "") + event.title,
+        "topic": facts.pop(topic_label(event), ""),
         "day": period_text(event.day, event.last_day) if is_open else month_day(event.day),
         "weekday": "" if is_open else weekday(event.day),
         "hours": "日子待定" if is_open else time_text(event),

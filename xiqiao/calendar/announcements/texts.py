@@ -14,6 +14,7 @@ from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.local_facts import LocalFacts, local_facts_of
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
+from xiqiao.core.clock import local as local_time
 from xiqiao.core.display.formatting import day, numeral
 from xiqiao.core.http.features import is_on
 from xiqiao.core.papers.blocks import Block, Gap, Paper, Run, Signed, Text, paragraph
@@ -40,7 +41,15 @@ def notice_heading(event: Event) -> str:
 def notice_facts(event: Event) -> list[tuple[str, str]]:
     """Return label and text of the facts in the notice for the group."""
     reason = [("原因", event.reason)] if event.state in (EventState.CANCELLED, EventState.MOVED) else []
+    if event.state is EventState.MOVED and event.told_starts_at:
+        told = local_time(event.told_starts_at)
+        hours = "" if event.is_whole_day else f" {told:%H:%M}"
+        reason.insert(0, ("原定", short_day(told.date()) + hours))
     return _facts(event, reply=_reply_text(event)) + reason
+
+
+def topic_label(event: Event) -> str:
+    return f"{event.day.month}月主题"
 
 
 def holders_text(event: Event) -> str:
@@ -49,12 +58,12 @@ def holders_text(event: Event) -> str:
 
 def is_chain(event: Event) -> bool:
     """Return whether the notice asks people to reply in the group."""
-    return event.wants_reply and event.audience is not Audience.OPEN and event.state in PUBLISHED_STATES
+    return event.asks_for_reply and event.state in PUBLISHED_STATES
 
 
 def _reply_text(event: Event) -> str:
     """Return the request to sign up or reply, with its deadline; "" if nobody is asked."""
-    if not (event.wants_reply or event.reply_until) or event.state not in PUBLISHED_STATES:
+    if not (event.wants_reply or event.reply_until) or event.state not in PUBLISHED_STATES or event.has_open_day:
         return ""
     deadline = f"，到{short_day(last_day_until(event.reply_until))}为止" if event.reply_until else ""
     return ("请报名" if event.audience is Audience.OPEN else "请回复参加或请假") + deadline
@@ -68,7 +77,7 @@ def _facts(event: Event, *, reply: str) -> list[tuple[str, str]]:
     place = "，".join(filter(None, (*place_names, online)))
     until = event.artworks_until if event.state in PUBLISHED_STATES and is_on("artworks") else None
     facts = (
-        ("本月主题", local.topic),
+        (topic_label(event), local.topic),
         ("时间", event_time_text(event)),
         ("地点", place),
         ("参加人员", audience_text(event)),

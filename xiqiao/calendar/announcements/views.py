@@ -4,7 +4,7 @@ from flask import Blueprint, Response, abort, current_app, url_for
 from flask_login import current_user
 from sqlalchemy import select
 
-from xiqiao.calendar.agenda.criteria import owner_text
+from xiqiao.calendar.agenda.criteria import Scope, owner_text
 from xiqiao.calendar.agenda.filters import CalendarQuery, day_or_404
 from xiqiao.calendar.agenda.lines import Circle
 from xiqiao.calendar.agenda.queries import lines
@@ -51,13 +51,18 @@ def poster_url(event: Event) -> str:
     return "" if event.audience is Audience.INVITED else outward_url("announcement_poster.show_poster", uid=event.uid)
 
 
+def notice_url(event: Event) -> str:
+    """Return the address for the notice of an event; "" unless the group can open it."""
+    return poster_url(event) if current_app.config["PUBLIC_URL"] else ""
+
+
 bp = Blueprint("announcement", __name__, url_prefix="/calendar")
 
 
 @bp.get("/events/<int:event_id>/text")
 def of_event(event_id: int) -> Response:
     event = published_event(event_id)
-    url = poster_url(event) if current_app.config["PUBLIC_URL"] else ""  # the group cannot open the intranet
+    url = notice_url(event)
     changes = [(change, change_text(event, change, url)) for change in changes_of(event.id)[:CHANGES_SHOWN]]
     return render_page(
         "calendar/announcements/text.html",
@@ -90,7 +95,7 @@ def poster(event_id: int) -> Response:
 def sheet(event_id: int, form: str) -> Response:
     """Return the 签到表 with the names filled in. `form` is the file format."""
     event = event_with_own_lists(event_id)
-    back_link = (url_for("reply.index", event_id=event_id), "回复情况")
+    back_link = (url_for("reply.index", event_id=event_id), "回复和签到")
     name = f"签到表 {event.title[:30]} {event.day}"
     labels = {"docx": "签到表（Word）"}
     paper = own_sign_in_sheet(event, local_place_label(event))
@@ -107,7 +112,8 @@ def of_month(year: int, month: int) -> Response:
     public_lines = [line for line in lines(criteria) if line.circle is not Circle.INVITED]  # it goes to group chats
     event_ids = [line.event_id for line in public_lines]
     facts = local_facts(db.session.scalars(select(Event).where(Event.id.in_(event_ids))).all())
-    owner = owner_text(viewer, form.chosen_scope)
+    is_own = form.chosen_scope is Scope.MINE and viewer.branches  # 我的 means nothing to the group
+    owner = owner_text(viewer, Scope.BRANCH if is_own else form.chosen_scope)
     back_link = (url_for("calendar.month", year=year, month=month, **form.link_arguments()), f"{month}月")
     return render_page(
         "calendar/announcements/text.html",

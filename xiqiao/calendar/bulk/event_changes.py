@@ -187,7 +187,8 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     if event.state is not EventState.DRAFT:
         refuse_all(publication_errors(event))  # its place may have closed since
         change, sentence = _notice_of_undo(act.kind, event)
-        tell_change(event, change, sentence, by=by, at=at, old_day=old_day if old_day != event.day else None)
+        left_day = old_day if old_day != event.day else None
+        tell_change(event, change, sentence, by=by, at=at, old_day=left_day, has_new_place=act.kind is ActKind.PLACE)
     audit_log("event.put_back", by=by, about=event, when=event_time_text(event), acts=act.title)
     promote(event, at)
     return _later_change_text(event) if changed_since else ""

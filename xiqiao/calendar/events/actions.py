@@ -176,7 +176,9 @@ def _announce_edit(
     if texts:
         time_text = "" if "time" in changes else f"{event_time_text(event)}，"
         sentence = f"{time_text}{'；'.join(texts)}{_closing_text(reason, _note_on_change(event, change, old_hours))}"
-        tell_change(event, change, sentence, by=by, at=at, old_day=None if change is Change.EDITED else old_hours.day)
+        old_day = None if change is Change.EDITED else old_hours.day
+        has_new_place = not changes.keys().isdisjoint(("place", "place_words", "online"))
+        tell_change(event, change, sentence, by=by, at=at, old_day=old_day, has_new_place=has_new_place)
 
 
 def _refuse_for_sign_ups(event: Event, plan: Plan) -> None:
@@ -431,7 +433,14 @@ def _touch(event: Event, at: datetime) -> None:
 
 
 def tell_change(
-    event: Event, change: Change, sentence: str, *, by: Person | None, at: datetime, old_day: date | None = None
+    event: Event,
+    change: Change,
+    sentence: str,
+    *,
+    by: Person | None,
+    at: datetime,
+    old_day: date | None = None,
+    has_new_place: bool = False,
 ) -> None:
     """Store a change, which reminders, copied texts and channels then announce. Pass `old_day` after a move."""
     if change is not Change.PUBLISHED:
@@ -444,6 +453,7 @@ def tell_change(
         sentence=sentence,
         at=at,
         old_day=old_day,
+        has_new_place=has_new_place,
         by_name=actor_name(by),
         by_id=by.id if by else None,
     )

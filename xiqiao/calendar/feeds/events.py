@@ -6,7 +6,7 @@ from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Event, EventState
 
 
-def as_feed_event(event: Event, url: str = "", hall: str = "") -> FeedEvent:
+def as_feed_event(event: Event, url: str = "", hall: str = "", topic: str = "") -> FeedEvent:
     """Convert an event for calendar programs, without its participants and the contact's phone.
 
     `url` is its public page, if it has one. `hall` replaces its place. An event without a fixed day is put on the last
@@ -27,15 +27,16 @@ def as_feed_event(event: Event, url: str = "", hall: str = "") -> FeedEvent:
         sequence=event.sequence,
         status=status,
         place=hall or event.place_label,
-        description=_description(event),
+        description=_description(event, topic),
         contact=event.contact,
-        categories=(event.theme.name, *(kind.name for kind in event.kinds)),
+        categories=tuple(dict.fromkeys((event.theme.name, *(kind.name for kind in event.kinds)))),
         url=url,
     )
 
 
-def _description(event: Event) -> str:
+def _description(event: Event, topic: str) -> str:
     lines = (
+        f"{event.day.month}月主题：{topic}" if topic else "",
         f"承办：{event.unit.short_name}",
         event.provisional_reason if event.is_provisional else "",
         f"线路：{event.route.name}" if event.route else "",

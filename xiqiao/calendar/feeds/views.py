@@ -7,7 +7,6 @@ from flask_login import current_user
 from wtforms import SelectField
 
 from xiqiao.calendar.announcements.views import poster_url, published_event
-from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.queries import units_at
 from xiqiao.calendar.feeds.actions import (
     Feed,
@@ -22,6 +21,7 @@ from xiqiao.calendar.feeds.actions import (
 )
 from xiqiao.calendar.feeds.events import as_feed_event
 from xiqiao.calendar.feeds.ical import MEDIA_TYPE, FeedEvent, render_event, render_feed, version_of
+from xiqiao.calendar.guides.local_facts import local_facts
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.themes.queries import themes
 from xiqiao.calendar.viewers import viewer_of
@@ -66,8 +66,8 @@ def event_file(event_id: int) -> Response:
 
 
 def _feed_events(events: Sequence[Event]) -> list[FeedEvent]:
-    halls = own_halls(events)
-    return [as_feed_event(event, poster_url(event), halls.get(event.id, "")) for event in events]
+    facts = local_facts(events)
+    return [as_feed_event(event, poster_url(event), facts[event.id].hall, facts[event.id].topic) for event in events]
 
 
 def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> Response:

@@ -14,7 +14,7 @@ MEETING = (
     r"|党小组会(议)?|党课|主题党日(活动)?|组织生活会|民主(生活会|评议(党员)?)|三会一课"  # the rest of 组织生活
     r"|志愿服务(活动)?|理论学习|集中学习|中心组学习)"  # volunteering and study
 )
-#: Number before each of several events in a cell: 1., 2、, （一）, ①. It does not match in 3.5公里, 第2次 or 庆七一、.
+#: Number before each of several items in a cell: 1., 2、, （一）, ①. It does not match in 3.5公里, 第2次 or 庆七一、.
 NUMBERING = re.compile(
     r"(?<![\d.])"  # not within a number
     r"(?:[(（]?\d{1,2}[)）]"  # (1) or 1)
@@ -23,8 +23,6 @@ NUMBERING = re.compile(
     r"|(?<!\w)[一二三四五六七八九十]{1,2}、)"  # 一、, unless it ends a word
     r"|[①-⑳]"
 )
-#: Numbered items that begin with such a verb are the agenda of one meeting: 1.学习文件 2.讨论转正.
-AGENDA = re.compile(r"(集体|传达)?(学习|传达|讨论|研究|审议|听取|通报|汇报|部署|表决|选举)")
 #: A cancellation that is denied: 未取消, 没有取消, 不予取消.
 NOT_CANCELLED = re.compile(r"[未不没无][有被曾予再需会]?取消")
 
@@ -36,11 +34,7 @@ def read_state(cell: Any) -> cells.Value:
 
 
 def split_meetings(text: str) -> Sequence[str]:
-    """Split a cell with several meetings (支委会、主题党日), but no agenda or description."""
-    numbered = [part.strip(" \n\t;；。，,、") for part in NUMBERING.split(text)]
-    is_numbered_list = len(numbered) > 2 and not numbered[0]  # two numbers or more, and no text before the first
-    if is_numbered_list and not AGENDA.match(numbered[1]):
-        return [part for part in numbered if part]
+    """Split a cell that consists of names of meetings alone (支委会、主题党日). Any other stays whole."""
     # Split at separators outside brackets. Each part must name a meeting, perhaps with a remark in brackets.
     parts = [part for part in re.split(r"[、，,;；/+\s]+(?![^(（]*[)）])", text) if part]
     are_meetings = all(re.fullmatch(rf"{MEETING}([(（][^()（）]*[)）])?", part) for part in parts)

@@ -6,22 +6,26 @@ from typing import Any
 from sqlalchemy import or_
 
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.policy import PLAN_IMPORTERS
 from xiqiao.calendar.queries import WHOLE_EVENTS, visible_events
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.organisation.queries import town
+from xiqiao.core.roles import OFFICE
+from xiqiao.organisation.queries import ids_inside, town
 
 
 def lines_of_plan(year: int, by: Person) -> list[dict[str, Any]]:
     """Return the rows of the download: a year's single events that the town holds or that were imported.
 
-    Cancelled events are left out, and so are events that `by` may not see.
+    Cancelled events are left out, and so are events that `by` may not see. A branch gets its own events.
     """
     is_of_plan = or_(Event.unit == town(), Event.batch_id.is_not(None))
+    if holds_any(by, PLAN_IMPORTERS) and not holds_any(by, OFFICE):
+        is_of_plan = Event.unit_id.in_(ids_inside(by.reach(*PLAN_IMPORTERS)))
     events = visible_events(viewer_of(by)).where(
         is_of_plan,
         Event.day.between(date(year, 1, 1), date(year, 12, 31)),

@@ -1,6 +1,6 @@
 """Import of a plan (活动计划) as drafts, from a table or an .ics file, and the link to publish them afterwards."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime
 from typing import Any
@@ -11,6 +11,14 @@ from sqlalchemy import Select, select
 from xiqiao.calendar.events.plan import fill_event, new_event
 from xiqiao.calendar.guides.actions import MonthlyGuide
 from xiqiao.calendar.importing.cells import MEETING, read_state, split_meetings
+from xiqiao.calendar.importing.contents import (
+    CONTENT,
+    changed_contents,
+    may_fill,
+    undo_content,
+    with_contents,
+    write_content,
+)
 from xiqiao.calendar.importing.days import UNREADABLE_DAY, planned_days, split_days
 from xiqiao.calendar.importing.export import lines_of_plan
 from xiqiao.calendar.importing.guides import GUIDE, changed_guides, undo_guide, with_guides, write_guide
@@ -26,8 +34,10 @@ from xiqiao.calendar.importing.rows import DAY, END, LAST_DAY, MOST_CHARACTERS, 
 from xiqiao.calendar.importing.series_offers import likely_plan_year, year_of_row
 from xiqiao.calendar.importing.times import hours_or_words
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState, Kind, Theme
-from xiqiao.core.authority import Person
+from xiqiao.calendar.policy import PLAN_IMPORTERS
+from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
+from xiqiao.core.roles import OFFICE
 from xiqiao.imports.batches.next_steps import NextStep, steps_after
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
@@ -81,17 +91,22 @@ def ask_unread_day(row: Row, today: date) -> None:
     row.asks[question] = []
 
 
+def _is_of_event(values: dict[str, Any]) -> bool:
+    """Return whether the plan or trace of a row is that of a whole event."""
+    return GUIDE not in values and CONTENT not in values
+
+
 class EventsImporter(ListImporter):
     kind = "events"
     title = "活动计划"
     rule = "import_events"
     explanation = (
         "活动计划，表格或日历文件（.ics）都可以。活动导入后是草稿，再次导入只更新没有动过的草稿。"
-        "每月的党日主题写进月度指引；每月、每季度都办的，排成系列活动。没写联系人的，先填导入的人。"
+        "镇里每月的党日主题写进月度指引；支部那个月已有同类活动的，只添内容；每月、每季度都办的，排成系列活动。没写联系人的，先填导入的人。"
     )
     #: A calendar file yields the same keys, and also `uid`.
     columns = (
-        Column("title", "标题", cells.text(120), also("活动名称 活动 名称 活动主题"), is_required=True,
+        Column("title", "标题", cells.paragraphs(2000), also("活动名称 活动 名称 活动主题"), is_required=True,
                example="主题党日", replaced_by="content", spare_headers=TITLE_HEADERS, split=split_meetings,
                doubtful_headers="(活动|工作|任务|内容|事项|会议|学习|培训)$"),
         Column("day", DAY, planned_days, also("活动日期 开始日期 时间安排"), is_required=True, is_telling=True,
@@ -121,6 +136,9 @@ class EventsImporter(ListImporter):
     def likely_year(self, today: date) -> int:
         return likely_plan_year(today)
 
+    def own_unit_ids(self, person: Person) -> Collection[int] | None:
+        return None if holds_any(person, OFFICE) else person.own_units(*PLAN_IMPORTERS)
+
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         return lines_of_plan(day.year, by)
 
@@ -145,6 +163,8 @@ class EventsImporter(ListImporter):
         plans = [outcome.plan for outcome in row_outcomes if outcome.action is Action.NEW]
         existing = match_by_uid(plans)
         existing |= match_by_title([plan for plan in plans if plan["uid"] not in existing], list(existing.values()))
+        filled_uids = {plan["uid"] for plan in plans if may_fill(plan, register)}
+        existing = {uid: event for uid, event in existing.items() if event.batch_id or uid not in filled_uids}
         # An import sets `changed_at` to its confirmation time, so any other time means a change by hand.
         confirmation_times = select(Batch.confirmed_at).where(Batch.kind == self.kind, Batch.confirmed_at.is_not(None))
         import_times = set(db.session.scalars(confirmation_times))
@@ -154,15 +174,21 @@ class EventsImporter(ListImporter):
             else outcome
             for outcome in row_outcomes
         ]
-        return [*with_guides(outcomes, register), *absent_events(list(existing.values()))]
+        outcomes = with_contents(outcomes, register, [event.id for event in existing.values()])
+        own_unit_ids = {plan["unit_id"] for plan in plans} if any(row.unit_ids for row in rows) else None
+        absent = absent_events(list(existing.values()), own_unit_ids)
+        return [*with_guides(outcomes, register), *absent]
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        event_traces = iter(
-            self._write_events([outcome for outcome in outcomes if GUIDE not in outcome.plan], confirmed)
-        )
-        return [
-            write_guide(outcome, confirmed) if GUIDE in outcome.plan else next(event_traces) for outcome in outcomes
-        ]
+        whole_events = [outcome for outcome in outcomes if _is_of_event(outcome.plan)]
+        event_traces = iter(self._write_events(whole_events, confirmed))
+
+        def trace_of(outcome: RowOutcome) -> dict[str, Any]:
+            if GUIDE in outcome.plan:
+                return write_guide(outcome, confirmed)
+            return write_content(outcome, confirmed.at) if CONTENT in outcome.plan else next(event_traces)
+
+        return list(map(trace_of, outcomes))
 
     def _write_events(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
         """Add and update the drafts. Return a trace for each, with the `old` values of an updated one for `undo`."""
@@ -197,7 +223,8 @@ class EventsImporter(ListImporter):
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         """Return a sentence about the published events of the batch, and one for each other changed event."""
         guide_sentences = changed_guides([trace for trace in traces if GUIDE in trace])
-        traces = [trace for trace in traces if GUIDE not in trace]
+        content_sentences = changed_contents([trace for trace in traces if CONTENT in trace])
+        traces = [trace for trace in traces if _is_of_event(trace)]
         events = load_events_by(Event.id, [trace["id"] for trace in traces])
         published = {key for key, event in events.items() if event.state in PUBLISHED_STATES}
         # Publishing and taking it back raise the version but leave `changed_at`, and such a draft counts as unchanged.
@@ -205,15 +232,18 @@ class EventsImporter(ListImporter):
         change_times = {(draft.id, draft.changed_at.isoformat()) for draft in drafts}
         changed_traces = [trace for trace in traces if (trace["id"], trace.get("changed_at")) not in change_times]
         sentences = find_changes([trace for trace in changed_traces if trace["id"] not in published], events)
-        sentences += guide_sentences
+        sentences += guide_sentences + content_sentences
         return [f"{len(published)} 项已经发布，请先在“批量操作记录”撤回发布。", *sentences] if published else sentences
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         register = PlanRegister()
-        events = load_events_by(Event.id, [trace["id"] for trace in traces if GUIDE not in trace])
+        events = load_events_by(Event.id, [trace["id"] for trace in traces if _is_of_event(trace)])
         for trace in traces:
             if GUIDE in trace:
                 undo_guide(trace)
+                continue
+            if CONTENT in trace:
+                undo_content(trace, confirmed.at)
                 continue
             event = events[trace["id"]]
             if old := trace.get("old"):

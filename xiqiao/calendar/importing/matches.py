@@ -5,7 +5,7 @@ also has `is_named`, which says for `theme_id` and `kind_id` whether the column 
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
@@ -108,11 +108,16 @@ def earlier_version_ids(matched: Sequence[Event]) -> set[int]:
     return {batch_id for batch_id, size in db.session.execute(sizes) if batch_id and counts[batch_id] * 2 >= size}
 
 
-def absent_events(matched: Sequence[Event]) -> list[RowOutcome]:
-    """Return outcomes for the events of earlier versions that this plan no longer has. They stay as they are."""
+def absent_events(matched: Sequence[Event], unit_ids: Collection[int] | None = None) -> list[RowOutcome]:
+    """Return outcomes for the events of earlier versions that this plan no longer has. They stay as they are.
+
+    `unit_ids` limits them to these units.
+    """
     of_plan = Event.batch_id.in_(earlier_version_ids(matched))
     is_unmatched = Event.id.not_in([event.id for event in matched])
     absent = select(Event).where(of_plan, is_unmatched, Event.state != EventState.CANCELLED).order_by(Event.starts_at)
+    if unit_ids is not None:
+        absent = absent.where(Event.unit_id.in_(unit_ids))
     return [
         RowOutcome(
             Action.ABSENT,

@@ -10,6 +10,7 @@ from xiqiao.calendar.days.labels import sign_of
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.events.plan import Plan, asks_for_replies, fill_event, refuse_plan
 from xiqiao.calendar.events.texts import audience_text
+from xiqiao.calendar.importing.cells import NUMBERING
 from xiqiao.calendar.importing.days import ONE_OF, OWN_WORDS, REPEATED, ends_of
 from xiqiao.calendar.importing.series_offers import series_outcome
 from xiqiao.calendar.importing.times import EventTimes, normalise_row, times_of
@@ -17,6 +18,7 @@ from xiqiao.calendar.models import PARTY_DAY, Audience, Event, Kind, Theme
 from xiqiao.calendar.themes.queries import kind_finder, kinds, themes, usual_theme
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.http.ids import code_for
 from xiqiao.core.text.characters import folded
@@ -120,12 +122,18 @@ class PlanRegister:
             if unit is None and _is_office(texts["organiser"]):
                 unit = self.town
         else:  # the heading of the list or the name of the sheet may name the unit
-            unit = self.units.title_unit(row.list_names) or self.units.find(row.sheet).unit or self.town
+            unit = self.units.title_unit(row.list_names) or self.units.find(row.sheet).unit or self._usual_unit(row)
+        if row.unit_ids and not (unit_match and unit is None) and not self._is_own(unit, row):
+            return conflict(row, "只能导入本支部的活动。请在“承办单位”一列或者标题里写明本支部。")
+        if row.unit_ids and texts["uid"]:  # the uid in a calendar file may be that of another unit's event
+            texts["uid"] += f"|{unit.id if unit else ''}"
         if unit is None:
             reason = unit_match.why_not("承办单位") if unit_match else "还没有登记镇党委，请先导入单位。"
             return conflict(row, f"{reason}镇里承办的可以不填。", unit_match.asks if unit_match else {})
-        if len(texts["title"]) > MOST_CHARACTERS["title"]:
-            return conflict(row, f"标题最多 {MOST_CHARACTERS['title']} 个字。")
+        one_line = " ".join(texts["title"].split())
+        if len(one_line) > MOST_CHARACTERS["title"] or NUMBERING.match(one_line):  # an agenda in place of a title
+            texts["content"] = "\n".join(filter(None, (texts["title"], texts["content"])))
+        texts["title"] = shortened(one_line, MOST_CHARACTERS["title"])
         if REPEATED.search(texts["day"].partition(OWN_WORDS)[0]):
             kinds = self._read_theme_column(texts["theme"])[1] or [self._guess_kind(texts["title"], row.list_names)]
             return series_outcome(row, {**texts, **_text_values(texts)}, unit=unit, kind=kinds[0], today=today)
@@ -153,6 +161,17 @@ class PlanRegister:
         if doubt := _year_doubt_text(day, today) or holiday_doubt:
             changes = {DOUBT: ("", doubt)} | changes
         return RowOutcome(Action.NEW, values["title"], row, changes=changes, plan=values)
+
+    def _usual_unit(self, row: Row) -> Unit | None:
+        """Return the unit of a row that names none: the only one of the branch's clerk, else the town."""
+        return self.units.by_id.get(row.unit_ids[0]) if len(row.unit_ids) == 1 else self.town
+
+    def _is_own(self, unit: Unit | None, row: Row) -> bool:
+        """Return whether the unit is within those to which the list is limited. The town's own plan never is."""
+        own_units = filter(None, map(self.units.by_id.get, row.unit_ids))
+        if unit is None or unit.kind in (UnitKind.TOWN, UnitKind.PARTY_OFFICE):
+            return False
+        return any(own_unit.contains(unit) for own_unit in own_units)
 
     def _uid_by_kind(self, uid: str, kind_id: int) -> str:
         """Return another uid if an earlier row has this one for another kind, as 学习 in two columns of a month."""

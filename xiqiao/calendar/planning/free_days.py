@@ -31,11 +31,11 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Characters that say what a fact is about.
-DAY_OFF = "休"
-PEOPLE = "人"
-PLACE = "地"
-LECTURER = "讲"
+#: Words that say what a fact is about.
+DAY_OFF = "假期"
+PEOPLE = "人员"
+PLACE = "地点"
+LECTURER = "讲师"
 #: Texts of facts without a clash.
 FREE_TEXTS = {PEOPLE: "都有空", PLACE: "空着", LECTURER: "有空"}
 #: Most clashes of one kind that are described for a day. The others are counted.

@@ -3,15 +3,17 @@
 Everybody who sees the event may read its 附件.
 """
 
-from datetime import timedelta
+from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any
 
-from flask import Blueprint, Response, request
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.calendar.days.fields import store_confirmed_day_off
+from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import near_day_text
+from xiqiao.calendar.days.working_days import is_working_day
 from xiqiao.calendar.events import actions
 from xiqiao.calendar.events.bookings import bookings_of, clashes
 from xiqiao.calendar.events.fields import blank_values
@@ -19,7 +21,7 @@ from xiqiao.calendar.events.queries import planner_of
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.actions import published_guide
 from xiqiao.calendar.links import link_to
-from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.models import PARTY_DAY, Event, EventState
 from xiqiao.calendar.photographs.actions import photographs_of
 from xiqiao.calendar.planning.day_picker import is_month_turned, picker_of
 from xiqiao.calendar.planning.forms import (
@@ -35,12 +37,15 @@ from xiqiao.calendar.planning.forms import (
     plan_from,
     refuse_unseen_change,
 )
+from xiqiao.calendar.planning.steps import steps_of
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
 from xiqiao.calendar.replies.actions import excuse_of_lecturer
 from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, store_answer
 from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.replies.views import own_member
+from xiqiao.calendar.settings import BEGUN_AHEAD
+from xiqiao.calendar.themes.queries import kinds
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
@@ -48,13 +53,11 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, redirect_to, render_page
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
-
-#: How long before its start the page treats an event as begun.
-BEGUN_AHEAD = timedelta(hours=1)
+from xiqiao.resources.queries import all_routes
 
 bp = Blueprint("event", __name__, url_prefix="/calendar/events")
 bp.add_app_template_global(bookings_of)  # for the page of a place or a lecturer
@@ -98,14 +101,33 @@ def event_page(event: Event, form: Form) -> Response:
         now=now(),
         excused=excuse_of_lecturer(event),
         own=own_reply(event, member, now()),
+        own_steps=steps_of(event, now()),
     )
 
 
 def _route_values() -> dict[str, Any]:
     """Return form values for the route that `?route=` names."""
     route_id = id_of(request.args.get("route", ""))
-    route = db.session.get(Route, route_id) if route_id else None
-    return {"route_id": route.id, "title": route.name} if route else {}
+    route = db.session.scalar(all_routes().where(Route.id == route_id)) if route_id else None
+    if route is None:
+        return {}
+    first_place_id = route.stops[0].place_id if route.stops else 0
+    kind_ids = [kind.id for kind in kinds() if kind.key == PARTY_DAY]
+    return {"route_id": route.id, "title": route.name, "place_id": first_place_id, "kinds": kind_ids}
+
+
+def _proposed_day() -> date:
+    """Return the first working day that is at least a week ahead."""
+    day = today() + timedelta(days=7)
+    while not is_working_day(day, known_days()):
+        day += timedelta(days=1)
+    return day
+
+
+def _url_after_change(event: Event) -> str:
+    """Return the notice for the group, unless the event is a draft or over."""
+    is_news = event.state is not EventState.DRAFT and event.ends_at > now()
+    return url_for("announcement.of_event" if is_news else "event.show", event_id=event.id)
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -114,7 +136,7 @@ def new() -> Response:
     unit = unit_to_plan_for()
     if unit is None:
         return unit_choice_page("event.new")
-    form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **_route_values(), day=today() + timedelta(days=7)))
+    form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **_route_values(), day=_proposed_day()))
     fill_event_choices(form, unit)
     if not is_month_turned() and form.validate_and_run(
         lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
@@ -138,8 +160,11 @@ def edit(event_id: int) -> Response:
         form.fix_open_day(event)
     elif event.day_part and form.starts.data is not None:
         form.is_whole_day.data = False
+    old_time_and_place = (event.hours, event.place_label)
     if not is_month_turned() and form.validate_and_run(lambda: _save(form, event), values):
         flash_message("已保存。")
+        if (event.hours, event.place_label) != old_time_and_place:
+            return redirect_to_path(_url_after_change(event))
         return redirect_to("event.show", event_id=event.id)
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
@@ -182,7 +207,7 @@ def move(event_id: int) -> Response:
     back_link = link_to(event)
     if not is_month_turned() and form.validate_and_run(lambda: _move(form, event)):
         flash_message(f"已{verb}。")
-        return redirect_to("event.show", event_id=event_id)
+        return redirect_to_path(_url_after_change(event))
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return render_page(
         "calendar/planning/move.html",
@@ -219,6 +244,7 @@ def cancel(event_id: int) -> Response:
         act,
         "已取消。日历里仍看得到，写着原因。",
         link_to(event),
+        then=_url_after_change(event),
         intro=f"{event.title}，{near_day_text(event)}。取消后仍留在日历里，写着原因；参加的人会看到。",
         heading="取消活动",
         submit="取消这次活动",

@@ -55,6 +55,7 @@ class Notice:
     #: For a change, the event's old or new day, whichever comes next. Other notices sort last by this day.
     day: date = date.max
     count: int = 1
+    has_new_place: bool = False
 
 
 def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
@@ -71,13 +72,16 @@ def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
 
 
 def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
-    """Return cancellations and moves of the last two weeks for the personal card, the soonest first."""
+    """Return cancellations, moves and new places of the last two weeks for the personal card, the soonest first."""
     changes = merged_changes(changes_for(viewer, since=at - CHANGE_SHOWN_ON_CARD, until=at), at)
     return last_of_each_event(
-        _change_notice(change, count, at)
-        for change, count in changes
-        if change.what in (Change.CANCELLED, Change.MOVED)
+        _change_notice(change, count, at) for change, count in changes if _changes_the_way(change)
     )
+
+
+def _changes_the_way(change: EventChange) -> bool:
+    """Return whether somebody who misses this change would come in vain."""
+    return change.what in (Change.CANCELLED, Change.MOVED) or change.has_new_place
 
 
 def last_of_each_event(notices: Iterable[Notice]) -> list[Notice]:
@@ -86,7 +90,14 @@ def last_of_each_event(notices: Iterable[Notice]) -> list[Notice]:
     Pass the notices newest first.
     """
     groups = grouped_rows((notice.event.id, notice) for notice in notices).values()
-    last_notices = [replace(group[0], day=min(notice.day for notice in group)) for group in groups]
+    last_notices = [
+        replace(
+            group[0],
+            day=min(notice.day for notice in group),
+            has_new_place=any(notice.has_new_place for notice in group),
+        )
+        for group in groups
+    ]
     return sorted(last_notices, key=lambda notice: notice.day)
 
 
@@ -115,13 +126,14 @@ def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
     days = (first.old_day or first.event.day, first.event.day)
     return Notice(
         kind=NOTICE_KINDS[first.what],
-        heading=HEADINGS.get(first.what, first.what.label),
+        heading=HEADINGS.get(first.what, "地点已改" if first.has_new_place else first.what.label),
         event=first.event,
         detail=change_sentence(first, count),
         at=first.at,
-        is_pressing=first.what in (Change.CANCELLED, Change.MOVED) and at - first.at < PRESSING_FOR,
+        is_pressing=_changes_the_way(first) and at - first.at < PRESSING_FOR,
         day=min((day for day in days if day >= today), default=today),
         count=count,
+        has_new_place=first.has_new_place,
     )
 
 
@@ -176,7 +188,11 @@ def _coming_events(viewer: Viewer) -> Rows:
     at: BindParameter[datetime] = bindparam("at")
     deadline = func.coalesce(Event.reply_until, Event.starts_at)
     is_reply_due = and_(
-        Event.wants_reply, Event.audience != Audience.OPEN, deadline > at, deadline <= bindparam("ahead")
+        Event.wants_reply,
+        ~Event.is_without_day(),
+        Event.audience != Audience.OPEN,
+        deadline > at,
+        deadline <= bindparam("ahead"),
     )
     current_sign_up = aliased(SignUp)  # aliases, since `is_own` has a subquery on the table itself
     any_sign_up = aliased(SignUp)

@@ -35,16 +35,19 @@ def reply(
     by_name: str = "",
     at: datetime,
     is_on_behalf: bool = False,
+    is_copied: bool = False,
 ) -> Reply:
     """Store 参加 or 请假. Raises RuleBroken after the deadline, or if the member is not asked.
 
     The branch may enter a reply on a member's behalf until the event begins. The lecturer may reply until then too,
     even if the event asks for no replies. For a reply by 个人卡, `by` is None and `by_name` names the card.
+    A reply that `is_copied` from the group was given earlier, and may be entered until the record is final.
     """
     is_lecturer = event.lecturer is not None and event.lecturer.member_id == member.id
-    if not is_lecturer and (not event.wants_reply or event.audience is Audience.OPEN):
+    if not is_lecturer and not event.asks_for_reply:
         raise RuleBroken("这次活动不用回复。")
-    refuse_late(event, at, is_on_behalf=is_on_behalf or is_lecturer)
+    if not (is_copied and event.state in PUBLISHED_STATES):
+        refuse_late(event, at, is_on_behalf=is_on_behalf or is_lecturer)
     if not is_lecturer and not may_answer(event, member):
         raise RuleBroken(f"这次活动没有通知{member.name}。")
     reason = reason if answer is Answer.EXCUSED else ""

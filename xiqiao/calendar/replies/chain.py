@@ -15,6 +15,18 @@ CHINESE = re.compile(r"[\u3400-\u9fff\U00020000-\U0003ffff]+")
 #: Words beside a name that say no more than the name alone.
 ATTENDING = ("", "参加", "收到", "准时参加", "收到参加")
 LONGEST_REASON = 100
+#: Words and signs with which a line may mean that somebody does not come.
+DOUBT = re.compile(r"[不没无未假缺否✗✘✕✖×❌❎🙅🚫👎?？]|(?<![a-z])(x+|no)(?![a-z])", re.IGNORECASE)
+#: 请假 that is denied, or that is asked for or from somebody else.
+NO_OWN_LEAVE = re.compile(r"([不没未无][用有再需要]{0,2}|取消|撤销|[代替帮].*|[向找跟] .*)请假|请假(取消|撤销)")
+#: One more character between a name and 请假, which may belong to a longer name.
+LONGER_NAME = re.compile(r"[^\W也要需想已先病]\W*请假")
+ABSENCE = re.compile(r"请假|缺席|[不没无未]\w{0,2}(参加|来|到|出席)|[来去加到]不了")
+#: Instruction for one list of both answers, as in our own notice.
+BOTH_ANSWERS = re.compile(r"参加(或者?|还是|/)请假|(?<!参)(加|注明|备注|写明)\W*请假")
+#: Headings that consist of the answer alone, perhaps with names after a colon.
+LEAVE_HEADING = re.compile(r"\W*(请假|缺席|不能?参加)(人员|名单|党员|的)*(\W*$|\W*\d+人|\W*:)")
+ATTENDING_HEADING = re.compile(r"\W*(参加|到会|出席)(人员|名单|党员|的)*\W*")
 
 
 @dataclass(frozen=True)
@@ -28,6 +40,10 @@ class ChainLine:
     answer: Answer | None = None
     #: What stands beside the name and 请假.
     reason: str = ""
+    #: A heading, an example or another line that is nobody's answer.
+    is_remark: bool = False
+    #: Whether the line may mean something other than 参加, so that it is never set to that together with others.
+    is_doubtful: bool = False
 
 
 def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = ()) -> list[ChainLine]:
@@ -39,39 +55,65 @@ def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = 
     ids_by_name = grouped_rows((_plain(name).partition("(")[0], key) for key, name in names.items())
     any_name = re.compile("|".join(map(re.escape, sorted(ids_by_name, key=len, reverse=True))) or "(?!)")
     unit_names = sorted(unit_names, key=len, reverse=True)
+    text_lines = [line.strip() for line in text.rpartition(CHAIN_PROMPT)[2].splitlines()]
+    list_start = next((place for place, line in enumerate(text_lines) if numbering_of(line)), 0)
     lines = []
-    for line in map(str.strip, text.rpartition(CHAIN_PROMPT)[2].splitlines()):
-        numbering = NUMBERING.match(line)
-        words = _plain(line[numbering.end() :] if numbering else line)
-        if not words or words == "#接龙":
+    is_below_leave = False
+    for place, line in enumerate(text_lines):
+        numbering = numbering_of(line)
+        words = _plain(line[numbering.end() :] if numbering else line).removeprefix("#接龙")
+        if not words:
             continue
-        named = list(dict.fromkeys(any_name.findall(words)))
+        is_example = line.startswith("例")  # WeChat puts one above the first name
+        named = [] if is_example else list(dict.fromkeys(any_name.findall(words)))
+        is_heading = _is_leave_heading(words, is_entry=bool(named or numbering or is_example))
+        is_other_heading = bool(ATTENDING_HEADING.fullmatch(words))
+        is_below_leave = is_heading or (is_below_leave and not is_other_heading)
+        if not named and (is_heading or is_other_heading or is_example or place < list_start):
+            lines.append(ChainLine(line, is_remark=True))
+            continue
         before, *after = any_name.split(words) if named else ("", words)
         for unit_name in unit_names:
             before = before.replace(unit_name, "")
         answer, reason = _answer_in(before, " ".join(after), is_of_one=len(named) <= 1)
-        if line.startswith("例"):  # the example that WeChat puts above the first name
-            answer = None
-        lines += [ChainLine(line, tuple(ids_by_name[name]), answer, reason) for name in named]
         if not named:
-            lines.append(ChainLine(line, answer=Answer.EXCUSED if "请假" in words else Answer.ATTEND))
+            answer, reason = Answer.EXCUSED if "请假" in words else Answer.ATTEND, ""
+        is_doubtful = is_below_leave or bool(DOUBT.search("".join((before, *after))))
+        is_doubtful |= place < list_start and answer is None  # 联系人：王芳
+        if is_doubtful and answer is Answer.ATTEND:
+            answer = None
+        people = [tuple(ids_by_name[name]) for name in named] or [()]
+        lines += [ChainLine(line, ids, answer, reason, is_doubtful=is_doubtful) for ids in people]
     last_places = {line.member_ids: place for place, line in enumerate(lines)}
     return [
-        replace(line, answer=None) if len(line.member_ids) == 1 and last_places[line.member_ids] != place else line
+        replace(line, answer=None, is_doubtful=True)
+        if len(line.member_ids) == 1 and last_places[line.member_ids] != place
+        else line
         for place, line in enumerate(lines)
     ]
+
+
+def numbering_of(line: str) -> re.Match[str] | None:
+    """Return the number before an entry of the list. A date at the start of a line is none."""
+    return None if re.match(r"\d+([年月日号点]|[-/.:：]\d)", line) else NUMBERING.match(line)
 
 
 def _plain(text: str) -> str:
     return plain_name(plain_signs(text)).strip()
 
 
+def _is_leave_heading(words: str, *, is_entry: bool) -> bool:
+    """Return whether the names below this line may be those who do not come."""
+    is_about_absence = not is_entry and ABSENCE.search(words) and not BOTH_ANSWERS.search(words)
+    return bool(is_about_absence or LEAVE_HEADING.match(words))
+
+
 def _answer_in(before: str, after: str, *, is_of_one: bool) -> tuple[Answer | None, str]:
     """Return the answer in the words around a name, and the reason of a leave."""
     after = after.removeprefix("同志")
-    if "".join(CHINESE.findall(before + after)) in ATTENDING and not re.search("[xX×❌?]", after):
+    if "".join(CHINESE.findall(before + after)) in ATTENDING:
         return Answer.ATTEND, ""
+    words = f"{before} {after}"
+    is_leave = is_of_one and "请假" in words and not NO_OWN_LEAVE.search(words) and not LONGER_NAME.match(after)
     reason = after.replace("请假", "", 1).strip(" ,.;:、。()-")[:LONGEST_REASON]
-    # Anything else between name and 请假 may belong to a longer name, or deny it.
-    is_leave = re.match(r"\W*(请假|因(?!.*[不没]).*请假)", after) and not CHINESE.search(before) and is_of_one
     return Answer.EXCUSED if is_leave else None, reason

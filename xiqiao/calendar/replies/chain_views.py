@@ -1,7 +1,7 @@
 """Page on which a pasted 接龙 is checked line by line, and entered with one press."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -10,10 +10,11 @@ from xiqiao.audit.undo import undoable
 from xiqiao.calendar.models import Answer, Event, Part, Reply
 from xiqiao.calendar.replies.actions import refuse_unseen_replies, reply, summary_of
 from xiqiao.calendar.replies.chain import ChainLine, read_chain
+from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.replies.forms import ChainForm, refuse_answer_to_old_time
 from xiqiao.calendar.replies.participants import own_expected_people
 from xiqiao.calendar.replies.views import event_with_own_lists
-from xiqiao.core.clock import now
+from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -35,6 +36,15 @@ class ChainRow:
     people: Sequence[Member]
     member: Member | None
     answer: Answer | None
+    #: Whether the button 其余都参加 sets this row.
+    is_rest: bool = False
+
+
+def _other_time(event: Event, text: str) -> str:
+    """Return the line of the text that states another time than the event's; else ""."""
+    starts = minute_of(event.starts_at)
+    ends = starts + int((event.ends_at - event.starts_at).total_seconds()) // 60
+    return other_time_line(text, event.day, (starts, ends))
 
 
 def _rows(event: Event, people: Sequence[Member], text: str, present: Mapping[int, Reply]) -> list[ChainRow]:
@@ -44,18 +54,24 @@ def _rows(event: Event, people: Sequence[Member], text: str, present: Mapping[in
     lines = read_chain(text, {member.id: member.name for member in people}, unit_names)
     if len(lines) > MOST_LINES:
         raise RuleBroken(f"一次最多 {MOST_LINES} 行，请分几次粘贴。", "text")
+    if _other_time(event, text):
+        lines = [replace(line, answer=None, is_doubtful=True) for line in lines]
     named_ids = {key for line in lines for key in line.member_ids}
     unnamed = [member for member in people if member.id not in named_ids]
     rows = []
     for number, line in enumerate(lines):
         offered = [by_id[key] for key in line.member_ids] or (unnamed if len(unnamed) <= MOST_OFFERED else [])
+        offered = [] if line.is_remark else offered
         member = offered[0] if len(line.member_ids) == 1 else None
         answer = None if member and member.id in present and present[member.id].answer != line.answer else line.answer
         if "seen" in request.form:
             chosen = by_id.get(id_of(request.form.get(f"member-{number}", "")) or 0)
             member = chosen if chosen in offered else None
             answer = next((answer for answer in Answer if answer.value == request.form.get(f"answer-{number}")), None)
-        rows.append(ChainRow(line, offered, member, answer))
+        is_rest = member is not None and answer is None and not line.is_doubtful and member.id not in present
+        if is_rest and request.form.get("act") == "rest":
+            answer, is_rest = Answer.ATTEND, False
+        rows.append(ChainRow(line, offered, member, answer, is_rest))
     return rows
 
 
@@ -75,13 +91,16 @@ def _enter(event: Event, rows: Sequence[ChainRow], present: Mapping[int, Reply])
         refuse_unseen_replies(summary_of(event, members), answer, drawn_at=request.form["seen"], by=current_user)
     for member, (answer, reason) in chosen.items():
         if member.id not in present or present[member.id].answer is not answer:
-            reply(event, member, answer, reason=reason, by=current_user, at=now(), is_on_behalf=True)
+            reply(event, member, answer, reason=reason, by=current_user, at=now(), is_on_behalf=True, is_copied=True)
     return len(chosen)
 
 
 @bp.post("/chain")
 def enter(event_id: int) -> Response:
-    """Show the lines of a pasted 接龙. With the field `seen` of that page, enter what is chosen there."""
+    """Show the lines of a pasted 接龙. With the field `seen` of that page, enter what is chosen there.
+
+    `act=rest` enters nothing: it shows the page again with the other named lines set to 参加.
+    """
     event = event_with_own_lists(event_id)
     form = ChainForm()
     rows: list[ChainRow] = []
@@ -90,14 +109,17 @@ def enter(event_id: int) -> Response:
         people = own_expected_people(event)
         present = _present_replies(event, people)
         rows.extend(_rows(event, people, form.text.data, present))
-        if not rows:
+        if all(row.line.is_remark for row in rows):
+            rows.clear()
             raise RuleBroken("通知下面还没有人接龙。", "text")
-        if "seen" not in request.form:
+        if "seen" not in request.form or request.form.get("act") == "rest":
             return 0
         return undoable("接龙登记", lambda: _enter(event, rows, present), by=current_user, about=event.reference)
 
     if form.validate_and_run(read_and_enter) and form.action_result:
-        flash_message(f"已登记 {form.action_result} 人的回复。")
+        left_count = sum(not (row.line.is_remark or (row.member and row.answer)) for row in rows)
+        left_text = f"还有 {left_count} 行没有登记。" if left_count else ""
+        flash_message(f"已登记 {form.action_result} 人的回复。{left_text}")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since a refusal rolls the action back
     people = own_expected_people(event)
@@ -107,6 +129,7 @@ def enter(event_id: int) -> Response:
         event=event,
         form=form,
         rows=rows,
+        other_time=_other_time(event, form.text.data or ""),
         labels=dict(zip((member.id for member in people), names_of(people).splitlines(), strict=True)),
         present=_present_replies(event, people),
         drawn_at=now().isoformat(),

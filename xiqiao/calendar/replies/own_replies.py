@@ -45,7 +45,7 @@ class OwnReply:
 
 def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | None:
     """Return the person's own reply. None if they are not asked for one."""
-    is_asked = event.audience is Audience.OPEN or event.wants_reply
+    is_asked = event.audience is Audience.OPEN or event.asks_for_reply
     if member is None or event.state is EventState.DRAFT or not is_asked or not may_answer(event, member):
         return None
     return replace(own_replies([event], member.id, at)[event.id], queue_length=queue_length(event))
@@ -64,7 +64,7 @@ def own_replies(events: Sequence[Event], member_id: int, at: datetime) -> dict[i
     return {
         event.id: _own_reply(event, _latest(event, rows[event.id]), at)
         for event in events
-        if event.audience is Audience.OPEN or event.wants_reply
+        if event.audience is Audience.OPEN or event.asks_for_reply
     }
 
 

@@ -9,11 +9,12 @@ from flask_login import current_user
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.links import link_to
-from xiqiao.calendar.models import Answer, Audience, Event, SignUp
+from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, SignUp
 from xiqiao.calendar.queries import editable_event, event_for, read_event
 from xiqiao.calendar.replies import actions as replies
 from xiqiao.calendar.replies import sign_ups
 from xiqiao.calendar.replies.arrivals import arrive, arrive_at_door, door_code, is_door_code, undo_arrival
+from xiqiao.calendar.replies.attendance_list import own_attendance_list
 from xiqiao.calendar.replies.forms import (
     AnswerForm,
     ChainForm,
@@ -21,14 +22,14 @@ from xiqiao.calendar.replies.forms import (
     sign_up_confirmation,
 )
 from xiqiao.calendar.replies.participants import (
-    namesake_notes,
     own_expected_people,
     own_listed_people,
     people_on_own_lists,
     people_who_came,
 )
+from xiqiao.calendar.settings import BEGUN_AHEAD
 from xiqiao.core.authority import may, require_user
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
@@ -71,21 +72,26 @@ def index(event_id: int) -> Response:
     event = event_with_own_lists(event_id)
     if event.audience is Audience.OPEN:
         return sign_ups_page(event, NamesForm(formdata=None))
-    return replies_page(event, own_summary(event), RepliesForm())
+    return list_page(event, RepliesForm())
 
 
-def replies_page(
-    event: Event, summary: replies.ReplySummary, form: RepliesForm, phones: dict[int, str] | None = None
-) -> Response:
-    """Return the page of replies. Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`."""
+def list_page(event: Event, form: Form, phones: dict[int, str] | None = None, door_url: str = "") -> Response:
+    """Return the list of replies and arrivals; with `door_url` for arrivals alone, with the code for the door.
+
+    Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`.
+    """
+    takes_replies = event.asks_for_reply and event.state in PUBLISHED_STATES and not door_url
     return render_page(
         "calendar/replies/replies.html",
         form.status,
         event=event,
-        summary=summary,
-        notes=namesake_notes([*summary.silent, *(row.member for row in (*summary.attending, *summary.excused))]),
+        attendance=own_attendance_list(event),
         form=form,
-        chain_form=ChainForm(formdata=None) if event.wants_reply and event.is_coming(now()) else None,
+        chain_form=ChainForm(formdata=None) if takes_replies else None,
+        is_replying=takes_replies and event.is_coming(now()),
+        is_arriving=bool(door_url) or event.day <= today(),
+        has_begun=event.starts_at - BEGUN_AHEAD <= now(),
+        door_url=door_url,
         phones=phones,
         drawn_at=now().isoformat(),
         ticked=ticked_ids(),
@@ -156,7 +162,7 @@ def read_phones(event_id: int) -> Response:
     summary = own_summary(event)
     phones = {member.id: member.phone for member in summary.silent if member.phone and may("read_phone", member)}
     audit_log("event.phones_read", by=current_user, about=event, count=len(phones))
-    return replies_page(event, summary, RepliesForm(), phones=phones)
+    return list_page(event, RepliesForm(), phones=phones)
 
 
 def ticked_members(people: Sequence[Member]) -> list[Member]:
@@ -169,7 +175,9 @@ def ticked_members(people: Sequence[Member]) -> list[Member]:
 
 @bp.post("/replies")
 def answer_for(event_id: int) -> Response:
-    """Enter replies of people who telephoned, also in place of earlier ones."""
+    """Enter replies of people who telephoned, also in place of earlier ones. The list sends its arrivals here too."""
+    if request.form.get("act") in ("arrive", "undo"):
+        return tick_arrivals(event_id)
     event = event_with_own_lists(event_id)
     form = RepliesForm()
 
@@ -190,7 +198,7 @@ def answer_for(event_id: int) -> Response:
         flash_message(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
-    return replies_page(event, own_summary(event), form)
+    return list_page(event, form)
 
 
 @bp.post("/promotion")
@@ -210,19 +218,8 @@ def arrivals(event_id: int) -> Response:
 
 
 def arrivals_page(event: Event, form: Form) -> Response:
-    people = own_listed_people(event)
-    arrived_members = [member for member in people_who_came(event) if member in people]
-    url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
-    return render_page(
-        "calendar/replies/arrivals.html",
-        form.status,
-        event=event,
-        people=people,
-        notes=namesake_notes(people),
-        arrived_members=arrived_members,
-        url=url,
-        form=form,
-    )
+    door_url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
+    return list_page(event, form, door_url=door_url)
 
 
 @bp.post("/arrivals")
@@ -244,7 +241,9 @@ def tick_arrivals(event_id: int) -> Response:
 
     if form.validate_and_run(tick_all):
         flash_message(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
-        return redirect_to("reply.arrivals", event_id=event_id)
+        return redirect_to(
+            "reply.arrivals" if request.endpoint == "reply.tick_arrivals" else "reply.index", event_id=event_id
+        )
     return arrivals_page(event_with_own_lists(event_id), form)
 
 

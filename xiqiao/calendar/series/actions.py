@@ -2,14 +2,14 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.bulk.actions import store_act
 from xiqiao.calendar.bulk.models import Act, ActKind
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.series import Series, add_series, checked_dates
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import OPEN_STATES, Event
 from xiqiao.calendar.series.rewriting import Rewriting, is_to_come, units_waiting
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import ONE_DAY
@@ -70,6 +70,18 @@ def change_following(
         "series.changed", by=by, about=series, since=day(since), rhythm=replacement.rhythm.as_text(), reason=reason
     )
     return replacement
+
+
+def ask_for_replies(series: Series, *, by: Person, at: datetime) -> int:
+    """Let the series and its coming events ask for replies. Return the number of events that did not yet."""
+    series.wants_reply = True
+    series.bump_version()
+    is_coming = (Event.series_id == series.id, Event.starts_at > at, Event.state.in_(OPEN_STATES))
+    silent = update(Event).where(*is_coming, ~Event.wants_reply)
+    changed = silent.values(wants_reply=True, version=Event.version + 1, changed_at=at).returning(Event.id)
+    count = len(db.session.scalars(changed).all())
+    audit_log("series.changed", by=by, about=series, since=day(at), rhythm=series.rhythm.as_text(), reason="请大家回复")
+    return count
 
 
 def end_series(series: Series, since: date, reason: str, *, by: Person, at: datetime, today: date) -> Act:

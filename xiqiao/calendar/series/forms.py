@@ -1,6 +1,6 @@
 """Form of a series, and its conversion from and to `Series`."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
@@ -11,6 +11,7 @@ from xiqiao.calendar.days.time_spans import adjusted_end
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.fields import (
     PlannedForm,
+    blank_values,
     common_plan,
     fill_planned_choices,
     planned_form_values,
@@ -18,8 +19,9 @@ from xiqiao.calendar.events.fields import (
 )
 from xiqiao.calendar.events.queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.events.series import Series, SeriesPreview, new_series
-from xiqiao.calendar.models import Audience
+from xiqiao.calendar.models import PARTY_DAY, Audience
 from xiqiao.calendar.settings import USUAL_MINUTES
+from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.exceptions import RuleBroken, refusals
@@ -65,12 +67,14 @@ class SeriesForm(PlannedForm):
     seen = HiddenField(validators=[Length(max=64)], default="")
     #: Preview of the events, if the form is complete.
     preview: SeriesPreview | None = None
+    #: Units that hold the series of the preview.
+    holder_names: Sequence[str] = ()
     #: Series that is changed; None for a new one.
     old_series: Series | None = None
 
     def missing_answers(self) -> Iterator[RuleBroken]:
         yield from super().missing_answers()
-        if not self.units.data:
+        if not self.units.data and self.old_series is not None:
             yield RuleBroken("请选择由哪些单位举行。", "units")
         if not self.repeat.errors:
             yield from refusals(self.rhythm)
@@ -123,6 +127,8 @@ def fill_series_choices(form: SeriesForm, unit: Unit, series: Series | None = No
     listed_branches = branches_of_unit if len(branches_of_unit) <= MOST_NAMED else []
     chosen_units = series.units if series and len(series.units) <= MOST_NAMED else []
     all_branches = [(ALL_BELOW, f"下级全部党支部（{len(branches_of_unit)} 个）")] if branches_of_unit else []
+    if branches_of_unit and series is None:
+        form.units.description = f"不选的，主题党日由下级全部党支部各自举行，其他活动由{unit.short_name}举行"
     offered_units = dict.fromkeys([unit, *listed_branches, *chosen_units])
     form.units.choices = choices([*all_branches, *((holder.id, holder.short_name) for holder in offered_units)])
 
@@ -135,6 +141,10 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
     if form.old_series is not None:
         form.ends.data = form.ends_minute
         form.ends.raw_data = None  # else the page would show the value that was sent
+    if not form.units.data:
+        is_party_day = kind_of(PARTY_DAY).id in (form.kinds.data or ())
+        is_for_members = form.chosen_audience() is Audience.UNITS
+        form.units.data = [ALL_BELOW if is_party_day and is_for_members and branches_below(unit) else unit.id]
     branches_of_unit = branches_below(unit) if ALL_BELOW in (form.units.data or ()) else []
     if branches_of_unit:  # its members attend in their branches, so the unit itself gets no event
         form.units.data = [unit_id for unit_id in form.units.data if unit_id != unit.id]
@@ -152,6 +162,11 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
         units=units,
         window_days=form.window_days.data or 0,
     )
+
+
+def blank_series_values(unit: Unit) -> dict[str, Any]:
+    """Return the initial data of the form. Above a branch the holders are left open, to follow the kind."""
+    return blank_values(unit) | {"units": [unit.id] if unit.is_branch else [], "wants_reply": True}
 
 
 def series_values(series: Series) -> dict[str, Any]:

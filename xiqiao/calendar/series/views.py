@@ -5,11 +5,16 @@ from types import SimpleNamespace
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
-from xiqiao.calendar.events.fields import blank_values
 from xiqiao.calendar.events.series import Series, coming_days, preview_of, refusing_events, series_inside, series_or_404
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
-from xiqiao.calendar.series.actions import change_following, end_series, plan_series
-from xiqiao.calendar.series.forms import SeriesForm, fill_series_choices, series_from, series_values
+from xiqiao.calendar.series.actions import ask_for_replies, change_following, end_series, plan_series
+from xiqiao.calendar.series.forms import (
+    SeriesForm,
+    blank_series_values,
+    fill_series_choices,
+    series_from,
+    series_values,
+)
 from xiqiao.calendar.series.rewriting import units_waiting
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
@@ -68,7 +73,7 @@ def new() -> Response:
     unit = unit_to_plan_for()
     if unit is None:
         return unit_choice_page("series.new")
-    form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
+    form = SeriesForm.drawn(SimpleNamespace(**blank_series_values(unit), since=today(), on_day=5))
     fill_series_choices(form, unit)
     if form.validate_and_run(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
@@ -88,6 +93,13 @@ def change(series_id: int) -> Response:
         flash_message("已调整。以前的活动不变。")
         return redirect_to("series.show", series_id=form.action_result.id)
     return render_page("calendar/series/series_edit.html", form.status, form=form, series=series)
+
+
+@bp.post("/<int:series_id>/replies")
+def ask(series_id: int) -> Response:
+    count = ask_for_replies(_editable_series(series_id), by=current_user, at=now())
+    flash_message(f"以后的 {count} 次活动都请大家回复。")
+    return redirect_to("series.show", series_id=series_id)
 
 
 @bp.route("/<int:series_id>/end", methods=["GET", "POST"])
@@ -122,6 +134,7 @@ def _preview_or_save(form: SeriesForm, unit: Unit) -> Series | None:
     series = series_from(form, unit)
     form.preview = preview_of(series, today(), replaced=form.old_series)
     days = [occurrence.actual.day.isoformat() for occurrence in form.preview.dates]
+    form.holder_names = [holder.short_name for holder in series.units]
     unit_ids = [holder.id for holder in series.units]
     digest = digest_of(f"{days}{unit_ids}{form.preview.event_count}".encode())
     if form.seen.data != digest:

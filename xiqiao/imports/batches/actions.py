@@ -45,6 +45,7 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
         name=" ".join(str(clean_text(name)).split())[-120:] or "未命名.xlsx",
         digest=hashlib.sha256(content).hexdigest(),
         day=day,
+        limited_to=" ".join(map(str, sorted(importer.own_unit_ids(by) or ()))),
         by_id=by.id,
         by_name=by.name,
         received_at=at,

@@ -39,7 +39,7 @@ BATCHES_SEARCHED = 40
 
 def _imported_batches(kind: str) -> Sequence[Batch]:
     """Return the latest imported lists of this kind, newest first."""
-    query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED)
+    query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED, Batch.limited_to == "")
     return db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)).all()
 
 
@@ -77,7 +77,9 @@ def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
     Names that occur nowhere in these rows are dropped, so that the preview does not list them.
     """
     is_read = Batch.state.in_([BatchState.READY, BatchState.CONFIRMED])
-    query = select(Batch.answers).where(is_read).order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)
+    query = (
+        select(Batch.answers).where(is_read, Batch.limited_to == "").order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)
+    )
     units = dict[str, str]()
     for answers in reversed(db.session.scalars(query).all()):
         units |= {word: name for word, name in answers.get("units", {}).items() if name}

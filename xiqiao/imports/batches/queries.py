@@ -1,8 +1,8 @@
 """Queries about batches and their rows, and who may see them."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
-from sqlalchemy import ColumnElement, Select, and_, exists, or_, select
+from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
 from sqlalchemy.orm import aliased
 
 from xiqiao.core.authority import No, Person, Verdict, rule, verdict
@@ -22,9 +22,20 @@ def may_open_imports(person: Person) -> Verdict:
 
 
 def visible_batches(person: Person) -> Select[Batch]:
-    """Select the batches of the kinds that the person may import."""
-    kinds = [importer.kind for importer in offered_importers().values() if verdict(importer.rule, person)]
-    return select(Batch).where(Batch.kind.in_(kinds)).order_by(Batch.id.desc())
+    """Select the batches of the kinds that the person may import; for a branch only those limited to its units."""
+    conditions: list[ColumnElement[bool]] = [false()]
+    for importer in offered_importers().values():
+        if verdict(importer.rule, person):
+            conditions.append(and_(Batch.kind == importer.kind, _is_within(importer.own_unit_ids(person))))
+    return select(Batch).where(or_(*conditions)).order_by(Batch.id.desc())
+
+
+def _is_within(unit_ids: Collection[int] | None) -> ColumnElement[bool]:
+    """SQL: batches that are limited to some of these units; all batches for None."""
+    if unit_ids is None:
+        return true()
+    limits = db.session.scalars(select(Batch.limited_to).where(Batch.limited_to != "").distinct())
+    return Batch.limited_to.in_([limit for limit in limits if set(map(int, limit.split())) <= set(unit_ids)])
 
 
 def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:

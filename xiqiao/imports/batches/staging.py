@@ -108,6 +108,7 @@ def rows_as_staged(batch: Batch) -> list[Row]:
             answers=batch.given_answers,
             earlier_units=batch.earlier_units,
             staged_id=row.id,
+            unit_ids=batch.unit_ids,
             list_names=names_of_list(batch, row.sheet),
         )
         for row in db.session.scalars(staged_rows(batch).where(StagedRow.number > 0))  # 0: only in the register
@@ -116,6 +117,8 @@ def rows_as_staged(batch: Batch) -> list[Row]:
 
 def compare_rows(batch: Batch, rows: Sequence[Row], present_day: date) -> list[RowOutcome]:
     """Compare the rows with the present register. Return the outcomes in the order of the rows."""
+    for row in rows:
+        row.unit_ids = batch.unit_ids
     outcomes = importers()[batch.kind].compare(rows, batch.day, present_day)
     errors = [
         RowOutcome(Action.ERROR, row.title, row, target_id=row.target_id, asks=_row_questions(row))

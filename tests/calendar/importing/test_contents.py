@@ -1,0 +1,76 @@
+"""A branch's plan fills the events that it has, and its clerk imports nothing for others."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from tests.batches import actions, confirmed, rolled_back
+from tests.calendar.conftest import events_of, loaded
+from tests.cast import member, one, person, unit
+from tests.imports.staged import read_now, reasons, taken_in
+from xiqiao.calendar.events.actions import publish_event
+from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.replies.own_replies import own_reply
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.imports.batches.actions import receive
+from xiqiao.imports.batches.queries import visible_batches
+from xiqiao.imports.importers import Action, importers
+
+#: A year that the demonstration has not planned.
+YEAR = today().year + 3
+MATRIX = f"""东一党支部{YEAR}年“三会一课”计划
+月份,支委会,党课,主题党日
+1月,"1.政治学习
+2.研究1月工作",/,迎新春 送温暖
+2月,"1.政治学习
+2.研究2月工作",书记讲：乡村振兴,开好局 起好步
+"""
+
+pytestmark = pytest.mark.usefixtures("context")
+
+
+def plan_of_clerk(text):
+    return read_now(receive(text.encode(), "计划.csv", importers()["events"], today(), by=person("feng"), at=now()))
+
+
+def new_events(batch):
+    return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == batch.id)).all()]
+
+
+def test_rows_without_a_day_fill_the_events_of_their_months_once_and_can_be_taken_back(repeat):
+    months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
+    keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
+
+    def contents():
+        return [event.content for key in keys for event in events_of(one(Series, id=key))]
+
+    batch = confirmed(plan_of_clerk(MATRIX))
+    assert contents() == ["迎新春 送温暖", "开好局 起好步", "1.政治学习\n2.研究1月工作", "1.政治学习\n2.研究2月工作"]
+    assert [event.title for event in new_events(batch)] == ["书记讲：乡村振兴"]
+    assert set(actions(plan_of_clerk(MATRIX))) == {Action.SAME}
+    rolled_back(batch)
+    assert (contents(), new_events(batch)) == ([""] * 4, [])
+
+
+def test_a_row_with_the_events_day_fills_it_and_one_with_another_day_is_new(repeat):
+    (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
+    batch = plan_of_clerk(f"标题,日期,内容\n主题党日,{event.day},学党章\n主题党日,{YEAR}-1-20,植树")
+    assert actions(batch) == [Action.UPDATE, Action.NEW]
+
+
+def test_nobody_is_asked_to_reply_before_there_is_a_day():
+    (event,) = new_events(confirmed(plan_of_clerk(f"标题,日期\n党课,{YEAR}年6月")))
+    publish_event(event, by=None, at=now())
+    assert (event.unit, event.wants_reply, own_reply(event, member("李丽华"), now())) == (unit("东一"), True, None)
+
+
+def test_a_clerk_writes_and_sees_only_the_plans_of_her_branch():
+    taken_in("标题,日期\n党课,2027-6-8".encode(), "计划.csv", "events")
+    own = plan_of_clerk(f"标题,日期,承办单位\n党课,2027-6-8,西一\n主题党日,2027年6月,党建办\n党课,{YEAR}-6-9,东一")
+    assert actions(own) == [Action.CONFLICT, Action.CONFLICT, Action.NEW]
+    assert "只能导入本支部的活动" in reasons(own)
+    counts = {login: len(db.session.scalars(visible_batches(person(login))).all()) for login in ("feng", "jie", "lin")}
+    assert counts == {"feng": 1, "jie": 0, "lin": 2}

@@ -1,0 +1,81 @@
+"""A party day from its series to its list, with every field as it is proposed."""
+
+import re
+
+from tests.calendar.answers import came, excuse
+from tests.calendar.conftest import edit, events_of, loaded, published, put_off, run_jobs, week_without_holiday
+from tests.cast import member, one, unit
+from tests.days import ago, soon
+from xiqiao.calendar.announcements.pictures import notice_picture
+from xiqiao.calendar.events.queries import branches_below
+from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.reminders.queries import moves_and_cancellations
+from xiqiao.calendar.themes.queries import kind_of
+from xiqiao.calendar.viewers import viewer_of_member
+from xiqiao.core.clock import now, today
+from xiqiao.organisation.queries import town
+
+
+def red_buttons(page):
+    return re.findall(r'class="button primary"[^>]*>([^<]+)', page.html.partition('id="main"')[2])
+
+
+def test_the_offices_party_day_is_proposed_for_all_branches_and_asks_for_replies(visitor):
+    office, path = visitor("zhou"), f"/calendar/series/new?unit={town().id}"
+    values = {"kinds": kind_of("party_day").id, "starts": "14:30", "title": "党日", "until": str(soon(40))}
+    page = office.fill_in(path, status=200, **values)
+    assert "由下级全部党支部各自举行；请大家回复参加或请假。" in page.words
+    office.submit(page, path, status=303)
+    run_jobs()
+    series = one(Series, title="党日")
+    assert (set(series.units), series.wants_reply) == (set(branches_below(town())), True)
+    page = office.fill_in(path, status=200, **values | {"kinds": kind_of("talk").id, "wants_reply": None})
+    assert f"由{town().short_name}举行；不请大家回复" in page.words
+
+
+def test_one_press_lets_the_coming_events_of_a_silent_series_ask(visitor, repeat):
+    key = repeat(since=soon(1), until=soon(70)).id
+    office, path = visitor("zhou"), f"/calendar/series/{key}"
+    office.fill_in(path, f"{path}/replies")
+    assert {event.wants_reply for event in events_of(one(Series, id=key))} == {True}
+    assert "没有请大家回复" not in office.open(path)
+
+
+def test_only_the_step_that_is_due_has_a_red_button(visitor):
+    key, feng = published(wants_reply=True).id, visitor("feng")
+    path = f"/calendar/events/{key}"
+    assert red_buttons(feng.open(path)) == ["复制通知"]
+    feng.fill_in(f"{path}/replies", chosen=member("李丽华").id, act="excused")
+    page = feng.open(path)
+    assert (red_buttons(page), "参加 0， 请假 1，" in page.words) == (["粘贴接龙"], True)
+    assert red_buttons(feng.open(f"/calendar/events/{published(day=ago(1)).id}")) == ["开始记录"]
+
+
+def test_a_members_one_row_has_the_reply_and_then_the_arrival(visitor):
+    event = published(day=today(), wants_reply=True)
+    excuse(event, "李丽华", "住院", is_on_behalf=True, is_copied=True)
+    key, feng = event.id, visitor("feng")
+    feng.fill_in(f"/calendar/events/{key}/replies", chosen=member("李丽华").id, act="arrive")
+    assert came(loaded(key)) == {"李丽华"}
+    assert "李丽华 请假（住院），已到" in feng.open(f"/calendar/events/{key}/replies").words
+
+
+def test_a_change_ends_on_the_notice_and_is_marked(visitor):
+    event = published()
+    key = event.id
+    edit(event, place_words="祠堂")
+    notices = moves_and_cancellations(viewer_of_member(member("李丽华").id), now())
+    (notice,) = [notice for notice in notices if notice.event.id == key]
+    assert (notice.heading, notice.is_pressing) == ("地点已改", True)
+    assert "地点已改" in visitor("hebo").open("/")
+    put_off(loaded(key), soon(9))
+    assert notice_picture(loaded(key), "")["title"].startswith("【改期】")
+    answer = visitor("feng").fill_in(f"/calendar/events/{key}/cancellation", reason="台风")
+    assert answer.location == f"/calendar/events/{key}/text"
+
+
+def test_names_and_places_are_refused_under_an_audience_that_would_drop_them(visitor):
+    path = f"/calendar/events/new?unit={unit('东一').id}"
+    values = {"kinds": kind_of("talk").id, "day": str(week_without_holiday(7)), "starts": "9:00"}
+    page = visitor("feng").fill_in(path, status=422, invitees="李丽华", capacity="1", **values)
+    assert ("请改成“受邀人员”" in page, "可以限名额" in page) == (True, True)

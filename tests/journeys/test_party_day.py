@@ -1,0 +1,46 @@
+"""A branch of 30 on a phone with large letters, from the notice to the attendance in the record."""
+
+from tests.calendar.conftest import loaded, published
+from tests.cast import unit
+from tests.days import ago, soon
+from tests.members.people import enrol
+from xiqiao.calendar.replies.participants import expected_people
+from xiqiao.core.db import db
+
+
+def test_the_record_has_as_present_those_who_were_ticked(walker, house):
+    with house.app.app_context():
+        coming, past = (published("东一", day, title="主题党日", wants_reply=True).id for day in (soon(9), ago(1)))
+        for letter in "一二三四五六七八九十甲乙丙丁戊己庚辛壬癸"[: 30 - len(expected_people(loaded(past)))]:
+            enrol(f"陈家{letter}", short=unit("东一").short_name)
+        db.session.commit()
+        names = [member.name for member in expected_people(loaded(past))]
+    chain = "\n".join(f"{number}. {name}{' 请假' * (number > 27)}" for number, name in enumerate(names, 1))
+    feng = walker("feng", size="360x740").open(f"/calendar/events/{coming}")
+    with feng.page.expect_navigation():
+        feng.press("大字", within="footer")
+    feng.step("notice")
+    feng.press("复制通知")
+    feng.sees("已复制")
+    feng.open(f"/calendar/events/{past}/replies").page.get_by_text("补贴接龙").click()
+    feng.field("粘贴接龙").fill(chain.replace("2. ", "2. 一组 ", 1))
+    feng.press("核对接龙")
+    feng.arrives("核对接龙")
+    feng.step("chain")
+    feng.press("其余 1 人选参加")
+    feng.sees_not("其余 1 人选参加")
+    feng.press("登记回复")
+    feng.sees("已登记 30 人的回复。")
+    feng.page.get_by_text("全选").click()
+    for name in names[26:]:
+        feng.page.locator(".one-each label", has_text=name).click()
+    feng.press("到场")
+    feng.sees("已登记 26 人到场。")
+    feng.step("list")
+    feng.press("开始记录")
+    feng.sees(f"26 人已登记到场；没有登记的：{names[26]}。")
+    feng.look("record")
+    feng.press("缺席 4 人，其余 26 人到会")
+    feng.sees_not("26 人已登记到场")
+    assert "实到 26 人，缺席 4 人" in feng.page.locator("#absent-line").text_content()
+    feng.open(f"/calendar/events/{past}").step("after")

@@ -1,0 +1,44 @@
+"""The organiser's four steps on the page of an event: 通知, 回复, 签到 and 记录."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.announcements.views import notice_url
+from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
+from xiqiao.calendar.settings import BEGUN_AHEAD
+from xiqiao.core.authority import may
+
+Step = Literal["notice", "replies", "arrivals", "record"]
+
+
+@dataclass(frozen=True)
+class EventSteps:
+    notice_text: str
+    attendance: AttendanceList
+    due: Step | None
+
+
+def steps_of(event: Event, at: datetime) -> EventSteps | None:
+    """Return the steps of a published event; None for people who do not keep its lists."""
+    if event.state is EventState.DRAFT or not may("keep_replies", event):
+        return None
+    attendance = own_attendance_list(event)
+    return EventSteps(event_text(event, notice_url(event)), attendance, _due_step(event, attendance, at))
+
+
+def _due_step(event: Event, attendance: AttendanceList, at: datetime) -> Step | None:
+    if event.state is EventState.CANCELLED:
+        return "notice" if at < event.ends_at else None
+    if event.state is EventState.HELD or event.has_open_day:
+        return None
+    if event.starts_at - BEGUN_AHEAD <= at:
+        return "record" if attendance.arrived_ids or event.ends_at <= at else "arrivals"
+    # The group is out of sight. A single member may reply unasked, but not several, and the branch enters none.
+    replies = [*attendance.replies.attending, *attendance.replies.excused]
+    is_notice_sent = len(replies) > 2 or any(row.entered_by for row in replies)
+    if not is_notice_sent:
+        return "notice"
+    return "replies" if attendance.replies.silent else "arrivals"
