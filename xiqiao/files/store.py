@@ -22,11 +22,7 @@ from xiqiao.files.uploads import Inspected
 
 LOST = "这个文件已丢失或损坏，打不开。请告诉系统管理员；手里还有原件的，可以重新上传。"
 #: Shown in place of a lost picture. Small pictures are cropped, so the words stand in the middle.
-LOST_PICTURE = (
-    '<svg xmlns="http://www.w3.org/2000/svg" width="320" height="240" viewBox="0 0 320 240">'
-    '<rect width="320" height="240" fill="#eee"/><g font-size="56" text-anchor="middle" fill="#333">'
-    '<text x="160" y="108">图片</text><text x="160" y="172">已丢失</text></g></svg>'
-)
+LOST_PICTURE = Path(__file__).with_name("lost.png")
 
 
 def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> File:
@@ -108,7 +104,7 @@ def send(file: File, *, thumbnail: bool = False) -> Response:
     A lost image is answered by a picture that says so, and any other lost file raises RuleBroken.
     """
     if file.is_image and file.is_lost:  # a whole thumbnail would hide the loss
-        abort(Response(LOST_PICTURE, 410, mimetype="image/svg+xml"))
+        abort(Response(LOST_PICTURE.read_bytes(), 410, mimetype="image/png"))
     small_content = whole_content(file.thumbnail_digest) if thumbnail and file.thumbnail_digest else None
     response = make_response(small_content or read_content(file.digest))
     response.mimetype = file.mime

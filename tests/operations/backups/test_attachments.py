@@ -11,7 +11,7 @@ from tests.meetings.conftest import started
 from tests.operations.backups.helpers import damage, mounted_disk, stored_file
 from xiqiao.core.db import db
 from xiqiao.files.disk import is_intact, path_of
-from xiqiao.files.store import LOST, store_content
+from xiqiao.files.store import LOST, LOST_PICTURE, store_content
 from xiqiao.meetings.papers.record import as_jpeg
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.attachments import RECORDS
@@ -90,10 +90,10 @@ def test_a_record_says_which_of_its_attachments_are_lost(in_db, visitor, setting
     assert "已丢失" in feng.open(f"/meetings/{meeting_id}/files")
     assert LOST in feng.open(f"/meetings/{meeting_id}/files/1", 409)
     picture = feng.client.get(f"/meetings/{meeting_id}/files/2?small=y")
-    assert (picture.status_code, picture.mimetype, "已丢失" in picture.text) == (410, "image/svg+xml", True)
+    assert (picture.status_code, picture.data) == (410, LOST_PICTURE.read_bytes())
 
 
-def test_a_word_file_gets_a_blank_for_a_lost_picture(context):
+def test_a_word_file_gets_a_stand_in_for_a_lost_picture(context):
     assert Image.open(io.BytesIO(as_jpeg("0" * 64, (40, 30)))).size == (40, 30)
 
 

@@ -16,6 +16,7 @@ from PIL import Image
 from xiqiao.calendar.replies.papers import sign_in_paper
 from xiqiao.core.papers.blocks import Block, Facts, Heading, Note, Paper, Picture, Pictures, Signatures
 from xiqiao.files.disk import is_content_lost, path_of
+from xiqiao.files.store import LOST_PICTURE
 from xiqiao.meetings.attachments.actions import MOST_PHOTOGRAPHS
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.assessments import grades_table
@@ -259,15 +260,12 @@ def photograph_papers(record: Record, mark: str = "") -> list[Paper]:
 
 def _picture(file: Content, caption: str, pixels: tuple[int, int]) -> Picture:
     address = partial(url_for, "attachment_photograph.read_photograph", digest=file["sha256"])
-    if is_content_lost(file["sha256"]):
-        caption += "（图片已丢失）"
     return Picture(caption, address, partial(as_jpeg, file["sha256"], pixels))
 
 
 def as_jpeg(digest: str, pixels: tuple[int, int] = PRINTED_PIXELS) -> bytes:
-    """Return the picture as JPEG, no larger than it is printed. A lost one is a grey area."""
-    is_lost = is_content_lost(digest)
-    image = Image.new("RGBA", pixels, "lightgrey") if is_lost else Image.open(path_of(digest)).convert("RGBA")
+    """Return the picture as JPEG, no larger than it is printed. In place of a lost one, a picture says so."""
+    image = Image.open(LOST_PICTURE if is_content_lost(digest) else path_of(digest)).convert("RGBA")
     image.thumbnail(pixels)
     on_white = Image.new("RGB", image.size, "white")  # JPEG has no transparency
     on_white.paste(image, mask=image)

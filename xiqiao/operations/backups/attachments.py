@@ -149,7 +149,8 @@ def records_text(connection: Connection, digests: Collection[str]) -> str:
     unclaimed_ids = set(file_ids)
     for name, file_column in _columns_with_files(connection):
         kind, number_column = RECORDS.get(name, ("附件", file_column))
-        rows = select(column(file_column), column(number_column).label("number")).select_from(table(name))
+        columns = table(name, column(file_column), column(number_column)).c
+        rows = select(columns[file_column], columns[number_column].label("number"))
         for file_id, number in connection.execute(rows):
             if file_id in file_ids:
                 numbers[kind].add(number)
