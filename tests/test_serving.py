@@ -22,10 +22,8 @@ from xiqiao.core.http import connections, threads
 
 
 def small(environ, start_response):
-    """Says how long a body was and who asked; `/slow` takes a while, and `/held` waits until it is released."""
+    """Says how long a body was and who asked; `/held` waits until it is released."""
     body = environ["wsgi.input"].read()
-    if environ["PATH_INFO"] == "/slow":
-        time.sleep(1)
     if environ["PATH_INFO"] == "/held":
         folder = Path(os.environ["HELD_IN"])
         (folder / f"held-{threading.get_ident()}").touch()
@@ -136,14 +134,17 @@ def test_what_a_proxy_says_of_the_visitor_reaches_the_program(port):
     connection.close()
 
 
-def test_what_was_begun_is_answered_when_the_server_is_told_to_stop(tmp_path):
+def test_what_was_begun_is_answered_when_the_server_is_told_to_stop(tmp_path, monkeypatch):
+    monkeypatch.setenv("HELD_IN", str(tmp_path))
     with served(tmp_path) as (port, started):
         connection = http.client.HTTPConnection("127.0.0.1", int(port), timeout=30)
-        connection.request("GET", "/slow")
-        time.sleep(0.3)
+        connection.request("GET", "/held")
+        until(lambda: any(tmp_path.glob("held-*")))
         for _ in range(2):  # Ctrl-C reaches every process of the terminal, and people press it again
             os.killpg(started.pid, signal.SIGINT)
             os.killpg(started.pid, signal.SIGTERM)
+        time.sleep(0.5)  # the signals arrive
+        (tmp_path / "released").touch()
         assert connection.getresponse().status == 200
         connection.close()
         started.join(30)
