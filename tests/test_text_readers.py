@@ -70,6 +70,7 @@ def minutes_of(text: str) -> Minutes:
 def read_marks(text: str) -> None:
     sentences = marks.sentences_in(text)
     marks.meeting_days_in(sentences, DAY)
+    marks.names_in_order(text, NAMES)
     marks.places_in(sentences)
     marks.people_in_role(sentences, "chair", NAMES)
     marks.away_in(sentences, NAMES)
@@ -96,9 +97,11 @@ PLANNED_DAYS = [
 READERS = {
     "minutes: marks": Reader([read_marks], [FACTS, VOTES]),
     "minutes: formatting": Reader([formatted_text.blocks_of, formatted_text.unformatted], [OUTLINE]),
-    "minutes: headings": Reader([pasted_headings.headings_in], [OUTLINE]),
+    "minutes: headings": Reader(
+        [pasted_headings.headings_in, pasted_headings.titles_in, pasted_headings.subject_offers], [OUTLINE]
+    ),
     "minutes: votes": Reader([lambda text: [*read_votes(minutes_of(text))]], [VOTES]),
-    "minutes: tasks": Reader([lambda text: [*read_tasks(minutes_of(text))]], [TASKS]),
+    "minutes: tasks": Reader([lambda text: [*read_tasks(minutes_of(text))]], [TASKS, "由\uf06c\ue000负责"]),
     "minutes: lecture": Reader([lambda text: read_lecture(minutes_of(text))], [TASKS]),
     "chain": Reader(
         [lambda text: read_chain(text, dict(enumerate(NAMES)), ["东一"])],
