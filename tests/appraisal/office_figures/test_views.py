@@ -92,8 +92,8 @@ def test_a_recused_clerk_enters_nothing_for_that_station(lin, in_db):
 def test_bonus_and_malus_count_up_to_the_tables_limits_and_are_recounted(lin, in_db, closed):
     rows = "站点\t加分\t减分\n东一\t10\t\n东二\t\t-12"
     checked = lin.fill_in(GRID, status=200, pasted=rows, act="check")
-    assert "请写明事由" in lin.submit(checked, GRID, status=422, reason="")
-    lin.submit(checked, GRID, status=303)
+    assert "请写明事由" in lin.submit(checked, GRID, status=422)
+    lin.submit(checked, GRID, status=303, reason="区里的通报")
     assert in_db(scores) == {1: Decimal("98.5"), 2: 81, 3: 81}
     paste(lin, "站点\t加分\t季度考核\n东一\t5\t20", reason="区里更正了名单")
     assert in_db(scores) == {1: 88, 2: 81, 3: 81}
@@ -126,7 +126,7 @@ def test_the_station_reads_what_cost_it_the_star_but_no_earlier_reason(lin, visi
     assert "只给评审会看的话" in lin.open("/stations/1/star")
     report = words_of(lin.client.get("/rounds/1/report.docx").data)
     assert "共 3 个站点参评，2 个评上星级" in report
-    assert "阵地 70 3 7" in report
+    assert "阵地\n70\n3\n7\n" in report
     assert "93" not in report, "no station's score"
 
 

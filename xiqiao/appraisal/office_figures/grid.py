@@ -9,7 +9,7 @@ from decimal import Decimal
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.office_figures.actions import FigureChange
 from xiqiao.appraisal.office_figures.figures import plain_figure, points_in
-from xiqiao.appraisal.office_figures.pasting import Target, proposed_targets, read_paste
+from xiqiao.appraisal.office_figures.pasting import ColumnTarget, proposed_targets, read_paste
 from xiqiao.appraisal.office_figures.queries import StoredFigure, inapplicable_cells, office_indicators, stored_figures
 from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.rubrics.indicators import points_text
@@ -70,16 +70,16 @@ class FigureGrid:
         self.cells = [cell for cells in self.rows.values() for cell in cells]
 
     @property
-    def target_labels(self) -> dict[Target, str]:
+    def target_labels(self) -> dict[ColumnTarget, str]:
         """Return the choices for a pasted column."""
         labels = {}
         for indicator in self.indicators:
             most = points_text(indicator.most)
             if indicator.is_by_office:
-                labels[Target(indicator)] = f"{indicator.title}（满分 {most}）"
-                labels[Target(indicator, is_percent=True)] = f"{indicator.title}（百分制，折成 {most} 分）"
+                labels[ColumnTarget(indicator)] = f"{indicator.title}（满分 {most}）"
+                labels[ColumnTarget(indicator, is_percent=True)] = f"{indicator.title}（百分制，折成 {most} 分）"
             else:
-                labels[Target(indicator)] = f"{indicator.kind.label}：{indicator.title}"
+                labels[ColumnTarget(indicator)] = f"{indicator.kind.label}：{indicator.title}"
         return labels
 
     @property
@@ -88,7 +88,7 @@ class FigureGrid:
         columns = self.paste.columns if self.paste else []
         return _fingerprint([(column.position, column.header, column.figures[0]) for column in columns])
 
-    def _targets(self) -> dict[int, Target]:
+    def _targets(self) -> dict[int, ColumnTarget]:
         """Return the line of each pasted column by its position: as the person chose it, else as proposed."""
         if self.paste is None:
             return {}

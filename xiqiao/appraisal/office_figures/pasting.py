@@ -36,7 +36,7 @@ class PastedColumn(NamedTuple):
     figures: Sequence[str]
 
 
-class Target(NamedTuple):
+class ColumnTarget(NamedTuple):
     """Line that a pasted column fills, and whether its figures are out of 100."""
 
     indicator: Indicator
@@ -129,11 +129,11 @@ def _columns(rows: Sequence[PastedRow], headers: Sequence[str], name_index: int)
 
 def proposed_targets(
     columns: Sequence[PastedColumn], indicators: Sequence[Indicator], unfilled: Collection[Indicator]
-) -> dict[int, Target]:
+) -> dict[int, ColumnTarget]:
     """Propose a line for the pasted columns, by their position.
 
-    Headers decide if any of them names a line. Otherwise the columns fill the lines in order: all lines if their
-    numbers agree, else the `unfilled` ones, else the first ones. With more columns than lines nothing is proposed.
+    Headers decide if any of them names a line. Otherwise the columns fill in order the `unfilled` lines 党建办录入,
+    else all of those, and only then 加分 and 减分 too. With more columns than lines nothing is proposed.
     """
     chosen: dict[int, Indicator] = {}
     for column in columns:
@@ -141,11 +141,12 @@ def proposed_targets(
         if len(named) == 1 and named[0] not in chosen.values():
             chosen[column.position] = named[0]
     if not chosen and len(columns) <= len(indicators):
-        open_lines = [indicator for indicator in indicators if indicator in unfilled]
-        lines = open_lines if len(columns) <= len(open_lines) else indicators
+        parts = [indicator for indicator in indicators if indicator.is_by_office]
+        open_parts = [indicator for indicator in parts if indicator in unfilled]
+        lines = next(lines for lines in (open_parts, parts, indicators) if len(columns) <= len(lines))
         chosen = {column.position: line for column, line in zip(columns, lines, strict=False)}
     return {
-        column.position: Target(chosen[column.position], _looks_like_percent(column, chosen[column.position]))
+        column.position: ColumnTarget(chosen[column.position], _looks_like_percent(column, chosen[column.position]))
         for column in columns
         if column.position in chosen
     }

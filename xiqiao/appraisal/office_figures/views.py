@@ -11,7 +11,6 @@ from xiqiao.appraisal.results.review import proposed_minute
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.authority import require_user
 from xiqiao.core.clock import now
-from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import Form
@@ -49,8 +48,7 @@ def edit(round_id: int) -> Response:
         flash_message(_saved_text(grid))
         return redirect_to("round.show", round_id=round_id)
     asks_reason = needs_reason(round_, changes)
-    if asks_reason and not form.reason.data and not any(change.indicator.is_by_office for change in changes):
-        form.reason.data = shortened("、".join(dict.fromkeys(change.indicator.title for change in changes)), 200)
+    form.reason.data = form.reason.data or _proposed_reason(grid)
     if asks_reason:
         form.reason.flags.required = form.minute.flags.required = True
     return render_page(
@@ -62,6 +60,12 @@ def edit(round_id: int) -> Response:
         asks_reason=asks_reason,
         why_not=why_not_enter(round_),
     )
+
+
+def _proposed_reason(grid: FigureGrid) -> str:
+    """Return the title of a line of 加分 or 减分, if no other line needs the reason."""
+    lines = [*{change.indicator for change in grid.changes if needs_reason(grid.round, [change])}]
+    return lines[0].title if len(lines) == 1 and not lines[0].is_by_office else ""
 
 
 def _saved_text(grid: FigureGrid) -> str:

@@ -112,7 +112,7 @@ def _feedback_blocks(round_: Round, results: ResultSet, line: ResultLine) -> Ite
         rows.append((f"未扣分的 {len(full)} 项", points, points, "", ""))
     rows += [(row.label, "", row.figure, "", row.remark) for row in score_rows(result, with_all_reasons=False)]
     rows.append(("总分", "", score, "", result.derivation["how"]))
-    yield Table(("指标", "满分", "得分", "扣分", "说明"), rows, widths=(48, 16, 24, 16, 62), left=(0, 4), size=12)
+    yield Table(("指标", "满分", "得分", "扣分", "说明"), rows, widths=(46, 15, 24, 15, 56), left=(0, 4), size=12)
     if result.derivation["inapplicable"] or any(
         each.indicator.weight != each.indicator.most for each in indicator_lines
     ):
