@@ -74,3 +74,7 @@ def test_a_branch_has_a_clerk_if_a_role_there_or_above_covers_it(app):
         db.session.execute(update(Grant).values(role="recorder", unit_id=unit("樵东村").id))
         missing = {name for name, _ in step().missing}
         assert (unit("东一").name in missing, unit("西一").name in missing) == (False, True)
+
+
+def test_the_office_can_choose_a_branch_in_a_village_for_its_first_record(visitor, in_db):
+    assert f'/meetings/new?unit={in_db(lambda: unit("东一").id)}"' in visitor("lin").open("/meetings/new").html

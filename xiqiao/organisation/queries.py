@@ -9,7 +9,7 @@ from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from xiqiao.core.db import db
 from xiqiao.core.search.keys import unit_key_has_words
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, first_level_of, ids_above
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, first_level_of, ids_above, path_order
 
 #: The aliases are shared, since SQLAlchemy takes longer to build one than the rest of a statement.
 _DIRECT = aliased(Unit)
@@ -121,6 +121,14 @@ def village_names() -> dict[str, str]:
 def branches() -> Select[Unit]:
     """Select the present units where members' 组织关系 can be."""
     return all_units().where(Unit.form.in_(BRANCH_FORMS), Unit.is_functional.is_(False))
+
+
+def with_branches(units: Sequence[Unit]) -> list[Unit]:
+    """Return the units and all branches below them, each after its parent."""
+    lower_branches = [
+        branch for branch in db.session.scalars(branches()) if any(unit.contains(branch) for unit in units)
+    ]
+    return sorted({*units, *lower_branches}, key=lambda unit: path_order(unit.path))
 
 
 def town() -> Unit | None:

@@ -55,6 +55,7 @@ from xiqiao.meetings.unit_choice import units_page
 from xiqiao.meetings.unit_queries import existing_units_at, units_even_if_ended
 from xiqiao.meetings.views import bp
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import with_branches
 
 #: A text states its day outright with this label in its first sentences, and its kind before such an end of its title.
 OWN_TIME = re.compile(rf"(?:会议|活动)?{marks.TIME_LABEL.pattern}")
@@ -173,7 +174,7 @@ def new() -> Response:
         if not units and "choose" not in request.args:  # the link 换单位 lists all units
             units = list(existing_units_at(current_user.reach(*LOCAL)))
         if len(units) != 1 and event is None:
-            all_units = units_to_plan_for(viewer_of(current_user))
+            all_units = with_branches(units_to_plan_for(viewer_of(current_user)))
             back = url_for("meeting.index"), "会议记录"
             return units_page(heading="选择会议单位", units=all_units, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
