@@ -201,8 +201,8 @@ def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
     lacking = board.lacking(SPRING.until)
     rows = branch_rows(board, lacking, SPRING.until, reminded=[duty.key for duty in lacking[:-1]])
     assert [astuple(row) for row in rows] == [
-        (2, "东二", "/9/", {"党小组会": ("", ""), "党员大会": ("", "第2季度"), "life": ("", "全年")}, True),
-        (1, "东一", "/9/", {"党小组会": ("", "6月"), "党员大会": ("", ""), "life": ("", "全年")}, False),
+        (2, "东二", "/9/", {"党小组会": ("", ""), "党员大会": ("", "第2季度"), "life": ("", "全年")}, True, []),
+        (1, "东一", "/9/", {"党小组会": ("", "6月"), "党员大会": ("", ""), "life": ("", "全年")}, False, ["党员大会"]),
     ]
 
 
