@@ -24,7 +24,7 @@ def test_each_chinese_manual_is_a_page_and_its_links_arrive(visitor):
 
 
 def test_no_manual_shows_marks_of_markdown():
-    """The library needs an empty line before a list or table, and four spaces before a list within a list."""
+    """The library needs an empty line before a table."""
     for manual in manuals().values():
         text = re.sub(r"<code.*?</code>", "", str(manual.html), flags=re.DOTALL)
         assert not re.findall(r"^\s*(?:[-|]|\d+\.) .*|\*\*.*|\]\(.*|```.*", text, re.MULTILINE), manual.name
@@ -50,4 +50,12 @@ def test_links_html_and_line_breaks_are_fitted_to_a_page():
     assert (manual.title, manual.sections) == ("题目", [("第一步，先看", "第一步先看")])
     assert manual.html.endswith(
         '<p>见<a href="other#恢复">那一页</a>和<span>配置</span>（见安装包里的 english.txt），填 &lt;b&gt;地址&lt;/b&gt;。</p>'
+    )
+
+
+def test_commands_and_paragraphs_within_a_list_are_drawn_as_code_hosts_draw_them():
+    text = "# 题目\n\n步骤：\n1. 安装\n\n       sh install.sh\n\n   再启动\n2. 打开\n\n完"
+    assert str(read_manual("this", text, linked_names=[]).html).replace("\n", "") == (
+        "<p>步骤：</p><ol><li><p>安装</p><pre><code>sh install.sh</code></pre><p>再启动</p></li>"
+        "<li><p>打开</p></li></ol><p>完</p>"
     )

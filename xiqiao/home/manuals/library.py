@@ -5,7 +5,7 @@ the program, so a process reads them once. HTML in them is shown as text.
 """
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
@@ -22,6 +22,8 @@ LANGUAGE = "zh-CN"
 SUFFIX = f".{LANGUAGE}.md"
 #: The manuals of the main jobs are listed first, that of the server last, and any other between them.
 ORDER = {"meetings": -3, "calendar": -2, "appraisal": -1, "operations": 1}
+#: Marker of a list item, with its space.
+LIST_MARKER = re.compile(r"(?:\d+\.|-) ")
 #: Line break between two Chinese characters, which browsers would draw as a space.
 CHINESE_LINE_BREAK = re.compile(r"(?<=[^\x00-\x7f])\n *(?=[^\x00-\x7f])")
 
@@ -59,9 +61,33 @@ def read_manual(name: str, text: str, *, linked_names: Collection[str]) -> Manua
     converter.preprocessors.deregister("html_block")
     converter.inlinePatterns.deregister("html")
     converter.treeprocessors.register(_FitToPage(linked_names), "fit_to_page", priority=1)  # after the inline patterns
-    html = Markup(converter.convert(body))  # noqa: S704  # our own file, and its HTML is escaped
+    source = "\n".join(_with_deep_list_indents(body))
+    html = Markup(converter.convert(source))  # noqa: S704  # our own file, and its HTML is escaped
     sections = [Section(Markup(entry["name"]).unescape(), entry["id"]) for entry in converter.toc_tokens]  # noqa: S704
     return Manual(name=name, title=title.lstrip("# "), sections=sections, html=html)
+
+
+def _with_deep_list_indents(text: str) -> Iterator[str]:
+    """Yield the lines with lists as the library needs them.
+
+    Code hosts take all that is indented to the text of an item as part of it. The library needs four spaces for that,
+    and an empty line before the next item if this one has several blocks.
+    """
+    indent = ""
+    has_blocks = False
+    for line in text.splitlines():
+        if marker := LIST_MARKER.match(line):
+            if has_blocks or not indent:
+                yield ""
+            indent = " " * marker.end()
+            has_blocks = False
+        elif not line:
+            has_blocks = True
+        elif indent and line.startswith(indent):
+            line = "    " + line.removeprefix(indent)
+        elif has_blocks:
+            indent = ""
+        yield line
 
 
 def _anchor(heading: str, _separator: str) -> str:
