@@ -82,12 +82,12 @@ def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(vi
 /print 打印会议记录
 /record.docx 会议记录… 第1版.docx: 支部党员大会会议记录
 /minutes 会议纪要
-/sign-in 签到表
-/assessment 空白测评表
-/ballot 空白选票
 /minutes.docx 会议纪要….docx: 十一月党员大会纪要
+/sign-in 签到表
 /sign-in.docx 签到表….docx: 签
+/assessment 空白测评表
 /assessment.docx 空白测评表….docx: 民主评议党员测评表
+/ballot 空白选票
 /ballot.docx 空白选票….docx: 表
 /assessment-summary 民主评议党员汇总表
 /assessment-summary.docx 民主评议党员汇总表….docx: 民主评议党员汇总表
