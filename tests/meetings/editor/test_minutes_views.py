@@ -48,7 +48,7 @@ def test_hints_are_drawn_anew_for_new_words_after_another_writer_and_once_a_minu
 
     liang = visitor("liang")
     assert "不宜让支部以外看到的批评意见吗" in saved(liang, text="互评")
-    assert "hx-swap-oob" in saved(liang, text="学习")
+    assert "hx-swap-oob" in saved(liang, text="学习", is_criticism=None)
     answer = saved(liang, text="由罗耀祥负责换旧电线。")
     assert ("记入任务" in answer, "，有 1 处" in answer) == (True, True), "screen readers hear it too"
     assert "hx-swap-oob" in saved(liang, text="学习")
@@ -108,7 +108,7 @@ def test_criticism_is_written_and_read_by_few(visitor, feng):
     for path in (FIRST, f"{FIRST}/move", f"{FIRST}/removal"):
         liang.post(path, status=403)
     liang.fill_in(MINUTES, SECOND, **typed(2, points="互相批评"))
-    assert "互相批评" in liang.open(RECORD), "nothing is hidden from its own writer"
+    assert ["互相批评" in person.open(RECORD) for person in (feng, liang)] == [True, False], "she wrote only a part"
 
 
 def test_pasted_criticism_is_ticked_at_once_and_can_be_unticked(visitor, feng, stored):

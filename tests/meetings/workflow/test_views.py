@@ -94,7 +94,7 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
     assert "打印签字，和" not in feng.open(RECORD), "the last version is signed"
     with in_db:
         meeting = loaded(1)
-        assert record_of(meeting, reads_criticism=True).confirmation.endswith("冯月好登记")
+        assert record_of(meeting, reads_criticism=True).confirmation.endswith("冯月好登记；更正后的第 2 版")
         reopen(meeting, "又写错")
         meeting.sitting.place = "村委会"
     assert "地点 东一祠堂 村委会" in feng.open(VERSIONS).words

@@ -15,9 +15,10 @@ from werkzeug.datastructures import FileStorage
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.files.disk import path_of
 from xiqiao.files.models import File
 from xiqiao.files.settings import DOCX, IMAGES
-from xiqiao.files.store import path_of, store_file
+from xiqiao.files.store import store_file
 from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads
 from xiqiao.meetings.attachments.actions import MOST_FILES
 from xiqiao.meetings.reading.word_file import NO_TEXT, WordPicture, read_word_file
