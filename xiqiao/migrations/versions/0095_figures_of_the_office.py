@@ -16,10 +16,21 @@ GATHERINGS = ('per_judge', 'collected')
 ORIGINS = ('collected', 'data', 'corrected')
 
 
+def triggers_of(table):
+    """Return the statements of the table's triggers on SQLite, which drops them when it rebuilds the table."""
+    if op.get_bind().dialect.name != 'sqlite':
+        return []
+    query = sa.text("SELECT sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = :table")
+    return op.get_bind().scalars(query, {'table': table}).all()
+
+
 def allow(table, constraint, column, values):
+    triggers = triggers_of(table)
     with op.batch_alter_table(table, reflect_kwargs={'resolve_fks': False}) as batch_op:
         batch_op.drop_constraint(op.f(constraint), type_='check')
         batch_op.create_check_constraint(op.f(constraint), f'{column} IN {values}')
+    for statement in triggers:
+        op.get_bind().exec_driver_sql(statement)
 
 
 def upgrade():
