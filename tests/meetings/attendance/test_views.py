@@ -51,7 +51,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(feng, marks, 
     assert answer.location == f"{MINUTES}#attendance"
     page = feng.open(MINUTES)
     assert ("已保存。" in page, "meeting:1:sheet" in page) == (True, True), "the draft on the device may go"
-    assert checked(page) == ["m5", "m5-work_away"]
+    assert checked(page) == ["m9-work_away", "m5", "m5-work_away"]
     assert page.form(ABSENCES)["fields"]["m5-note"] == "在深圳"
     feng.submit(page, ABSENCES, **of(GUAN, note="在佛山"))
     assert marks() == {GUAN: f"缺席，外出务工，在佛山，{day(held)}补课，看录像", HE: "线上，19:50 到，19:51 离开"}
@@ -76,7 +76,7 @@ def test_an_impossible_mark_is_refused_beside_the_person_and_nothing_is_lost(fen
         assert words in feng.fill_in(SHEET, status=422, htmx=True, **fields, **of(GUAN, note="有事"))
     assert "😀有事" in feng.fill_in(SHEET, status=422, act="save", **fields, **of(GUAN, note="😀有事"))
     page = feng.fill_in(MINUTES, ABSENCES, status=422, ticked=HE, **of(HE, absence="duty", note="因" * 101))
-    assert (checked(page), page.form(ABSENCES)["fields"]["m3-note"]) == (["m3", "m3-duty"], "因" * 101)
+    assert (checked(page), page.form(ABSENCES)["fields"]["m3-note"]) == (["m9-work_away", "m3", "m3-duty"], "因" * 101)
     assert marks() == {}
 
 
