@@ -11,8 +11,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import eve, parse_day
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.matters.projects.import_cells import parse_milestones
-from xiqiao.matters.projects.parsing import parse_milestone
+from xiqiao.matters.projects.import_cells import parse_milestones, parse_period
+from xiqiao.matters.projects.parsing import parse_milestone, parse_plan
 from xiqiao.matters.projects.rules import ProjectSnapshot, ProjectState
 from xiqiao.operations.schema import MIGRATIONS
 
@@ -48,6 +48,23 @@ def test_a_listed_project_that_began_last_year_has_its_december_there():
     period = {"since": date(2026, 11, 1), "until": date(2027, 3, 31)}
     milestones = parse_milestones("12月 设计；2月 施工", **period, year=2027, today=date(2027, 1, 5))
     assert [on for on, _, _ in milestones] == ["2026-12-31", "2027-02-28"]
+
+
+@pytest.mark.parametrize("typed_on", [date(2026, 12, 27), date(2027, 1, 5)])
+def test_a_list_that_is_made_around_new_year_plans_the_new_year(typed_on):
+    since, until = parse_period("2027年12月31日", 2026, typed_on)
+    milestones = parse_milestones("3月 设计；10月30日 竣工", since=since, until=until, year=2026, today=typed_on)
+    assert [on for on, _, _ in milestones] == ["2027-03-31", "2027-10-30"]
+    assert parse_period("2027年12月31日", 2026, date(2026, 7, 1))[0] == date(2026, 1, 1)
+
+
+def test_a_line_whose_order_contradicts_its_year_is_asked_for_the_year():
+    start = date(2026, 12, 27)
+    period = {"since": start, "until": date(2027, 12, 31)}
+    with pytest.raises(ValueError, match="2026年12月31日，比上一行还早"):
+        parse_plan(["3月 设计", "12月 验收"], start, **period)
+    for lines in (["3月 设计", "2026年12月 立项"], ["10月 竣工", "3月 设计"]):
+        assert len(parse_plan(lines, start, **period)) == 2
 
 
 def test_the_form_reads_the_plan_from_its_start_and_the_design_does_not_finish_it(visitor, in_db):

@@ -25,7 +25,7 @@ from xiqiao.matters.handling.forms import StepForm, day_done, themes_for
 from xiqiao.matters.holders import units_to_make_responsible
 from xiqiao.matters.models import Matter, Satisfaction, Step
 from xiqiao.matters.projects.actions import Milestones, plan_project
-from xiqiao.matters.projects.parsing import amount_of, parse_milestone
+from xiqiao.matters.projects.parsing import amount_of, parse_plan
 from xiqiao.matters.projects.rules import LABELS, PROJECT_READERS, ProjectState, money, sheet_now
 from xiqiao.matters.steps import is_milestone, open_steps
 from xiqiao.matters.workflow.accepting import set_title
@@ -128,7 +128,7 @@ class PlanForm(StepForm):
 
     def milestones(self) -> Milestones:
         """Parse the milestones. Raises ValueError with a message for the user."""
-        return [parse_milestone(line, today(), since=self.ends_on.since) for line in self.lines.data]
+        return parse_plan(self.lines.data, today(), since=self.ends_on.since, until=self.ends_on.data)
 
     def validate_lines(self, _field: LinesField) -> None:
         try:

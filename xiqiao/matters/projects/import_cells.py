@@ -24,6 +24,8 @@ FINISHED = re.compile(
 #: Separator between the start and the end of a period. A hyphen also stands within dates, so it counts only before a
 #: year or a month (3-11月), or after 月 or 日.
 RANGE = re.compile(r"至|到|—+|–|[~～〜]|(?<=\d)[-－](?=\d{4}|\d\d?月)|(?<=[月日])[-－]")
+#: Months in which the list of a new year is made.
+NEW_YEAR_MONTHS = (12, 1, 2, 3)
 #: Words for the whole year of the list.
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
 #: 年底, perhaps with its year.
@@ -75,7 +77,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
     """Return the first and last day of a period, or None if it cannot be parsed.
 
     An empty text means the whole `year` of the list. A deadline alone begins on 1 January of that year, or on its
-    own day if that is earlier.
+    own day if that is earlier. Around New Year, one in the new year begins with that year: its list is being made.
     """
     since = date(year, 1, 1)
     parts = [part.strip() for part in RANGE.split(text) if part.strip()]
@@ -89,7 +91,8 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
             since = PartialDate.parse(year_prefix + parts[0]).first
         until = _last_day(parts[-1], since.year, today)
         if len(parts) == 1:
-            return min(since, until), until
+            is_of_new_year = today.month in NEW_YEAR_MONTHS and until.year == today.year + (today.month == 12)
+            return date(until.year, 1, 1) if is_of_new_year else min(since, until), until
         if until < since and year_prefix:  # 11月至3月 ends in the year of the list
             since = PartialDate.parse(f"{year - 1}年{parts[0]}").first
         elif until < since:  # 2026年11月至3月 ends in the next year

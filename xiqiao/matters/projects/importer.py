@@ -237,6 +237,9 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
         "进度": (texts["progress"], "已完成" if plan["is_done"] else "接着推进"),
         "完成时限": (texts["ends_on"], day_text(last)),
     }
+    if plan["milestones"]:
+        days = (f"{day_text(date.fromisoformat(on))} {name}" for on, name, _ in plan["milestones"])
+        changes["里程碑"] = (texts["milestones"], "；".join(days))
     if plan["measures"] != texts["measures"]:  # milestones that could not be parsed were appended
         changes[LABELS["measures"]] = (texts["measures"], plan["measures"])
     if period is None:

@@ -4,10 +4,12 @@ They raise ValueError with advice for the user if the unit of an amount, or the 
 """
 
 import re
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 
-from xiqiao.core.dates import parse_day
+from xiqiao.core.dates import later, parse_day
+from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.characters import plain_signs
 from xiqiao.matters.projects.rules import TEN_THOUSAND
 
@@ -84,3 +86,18 @@ def parse_milestone(
         return parse_day(f"{year}年{day}" if year else day, today, is_planned=True, since=since), match["name"]
     except ValueError:
         raise ValueError(advice) from None
+
+
+def parse_plan(lines: Iterable[str], today: date, *, since: date, until: date | None) -> list[tuple[date, str]]:
+    """Parse the milestones of a project that runs from `since` to `until`.
+
+    A line without a year is refused if it falls before the line above, although the next year would fit the plan too.
+    """
+    milestones: list[tuple[date, str]] = []
+    for line in lines:
+        on, name = parse_milestone(line, today, since=since)
+        is_out_of_order = bool(milestones) and on < milestones[-1][0]
+        if is_out_of_order and until and later(on, years=1) <= until and not line[:4].isdigit():
+            raise ValueError(f"“{line[:20]}”会算作{day_text(on)}，比上一行还早。请在这一行写上年份。")
+        milestones.append((on, name))
+    return milestones
