@@ -22,6 +22,7 @@ read_rules                   o    o   o    o  o   o   o     o  o     o   o   o  
 change_rule@office-rule      .    o   .    .  .   .   .     .  .     .   .   .    .  .    .
 change_rule@security-rule    .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
 open_desk                    o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
+read_manuals                 o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 search                       o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 make_suggestion              o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 read_suggestion@by-feng      .    o   o    .  .   .   .     .  .     .   .   o    .  .    .

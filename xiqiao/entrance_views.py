@@ -181,7 +181,12 @@ def wait_for_story() -> Response | None:
     if db.session.scalar(select(Event.id).limit(1)) is not None:
         extensions["has_story"] = True
         return None
-    response = render_bare("entrance/waiting.html", {"status": 200})
+    text = {
+        "heading": "正在准备演示数据",
+        "sentence": "只有第一次启动要等，一般不到一分钟。准备好以后，这一页会自己刷新。",
+        "advice": ["The demonstration is being made. This page reloads itself when it is ready."],
+    }
+    response = render_bare("errors/bare.html", {"status": 200, "reference": "", "kept_texts": [], **text})
     response.headers["Refresh"] = "2"
     return response
 

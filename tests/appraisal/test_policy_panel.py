@@ -8,6 +8,7 @@ from xiqiao.core.db import db
 TABLE = """
                           chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
 list_rounds               o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
+enter_figures             .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_rounds               .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_rubrics              .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_slips                .    o   o    .  .   .   .     .  .     .   .   .    .  .    .

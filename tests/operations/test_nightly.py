@@ -26,7 +26,7 @@ from xiqiao.operations import nightly as night
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.doctor import DoctorFinding
 from xiqiao.operations.faults import BackupFault
-from xiqiao.operations.night_faults import night_faults
+from xiqiao.operations.job_status import night_faults
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
 
 NIGHTS = {

@@ -9,8 +9,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.backups.room import shortage_text
-from xiqiao.operations.job_status import JOB_NAMES, open_failures
-from xiqiao.operations.night_faults import night_faults
+from xiqiao.operations.job_status import JOB_NAMES, night_faults, open_failures
 
 
 def _system_items(_person: Person) -> Iterator[TodoItem]:

@@ -1,12 +1,14 @@
-"""Queries and actions for the jobs and messages on the page 系统状态."""
+"""Queries and actions for the jobs, messages and faults of the night on the page 系统状态."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from datetime import datetime
 
-from sqlalchemy import select
+from sqlalchemy import String, Text, delete, select
+from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db
+from xiqiao.core.db import Model, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.models import UNDELIVERED, Job, JobState, Outbox
 from xiqiao.jobs.queue import failed_jobs
@@ -58,3 +60,21 @@ def dismiss_failure(job_id: int, *, by: Person) -> None:
         raise RuleBroken("这个任务没有失败，或者已经处理过了。")
     audit_log("job.dismissed", by=by, kind=JOB_NAMES.get(job.kind, job.kind), fault=job.fault or "")
     db.session.delete(job)
+
+
+class NightFault(Model):
+    """Fault of the last night. Its sentence may hold paths and commands of the server."""
+
+    subject: Mapped[str] = mapped_column(String(20))
+    sentence: Mapped[str] = mapped_column(Text)
+    found_at: Mapped[datetime]
+
+
+def night_faults() -> Sequence[NightFault]:
+    return db.session.scalars(select(NightFault).order_by(NightFault.id)).all()
+
+
+def replace_night_faults(faults: Iterable[tuple[str, str]], *, at: datetime) -> None:
+    """Replace the stored faults by these pairs of subject and sentence."""
+    db.session.execute(delete(NightFault))
+    db.session.add_all(NightFault(subject=subject, sentence=sentence, found_at=at) for subject, sentence in faults)

@@ -19,9 +19,9 @@ from xiqiao.operations.job_status import (
     find_message,
     latest_jobs,
     latest_messages,
+    night_faults,
     open_failures,
 )
-from xiqiao.operations.night_faults import night_faults
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_LISTED
 from xiqiao.organisation.town_names import town_names

@@ -44,6 +44,7 @@ class RoundStopForm(EditForm):
 
 
 bp = Blueprint("round", __name__, url_prefix="/rounds")
+bp.add_app_template_global(steps_of, "steps_of_round")
 
 
 @bp.get("")
@@ -51,7 +52,7 @@ def index() -> Response:
     require("list_rounds")
     rounds = db.session.scalars(newest_rounds()).all()
     finished = [round_ for round_ in rounds if round_.is_finished]
-    running = [(round_, steps_of(round_)) for round_ in rounds if round_ not in finished]
+    running = [round_ for round_ in rounds if round_ not in finished]
     label = in_force(APPRAISAL_LABEL)
     return render_page(
         "appraisal/round_page/rounds.html", running=running, finished=finished, label=label, today=today()

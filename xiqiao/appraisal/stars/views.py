@@ -11,7 +11,6 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.appraisal.models import ChangeKind, StarChange
 from xiqiao.appraisal.queries import newest_rounds, station_for
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.stars.actions import CHOSEN_LEVEL_CHANGES, change_star, confirm_change, present_record
 from xiqiao.appraisal.stars.lists import past_stars_in, past_years, town_table
 from xiqiao.appraisal.stars.picture import star_picture
@@ -71,7 +70,7 @@ def index() -> Response:
     rounds = db.session.scalars(newest_rounds()).all()
     return render_page(
         "appraisal/stars/stars.html",
-        running=[(round_, steps_of(round_)) for round_ in rounds if not round_.is_finished],
+        running=[round_ for round_ in rounds if not round_.is_finished],
         picture=star_picture(today()),
         today=today(),
     )

@@ -101,7 +101,7 @@ def correct(member_id: int, fact_id: int) -> Response:
     member = member_for("keep_member", member_id)
     fact = find_or_404(facts_of(member.id), fact_id)
     form = FactCorrectionForm(obj=fact)
-    if not form.is_submitted():
+    if not form.since.raw_data:
         form.since.data = first_day(fact)
     _prepare_fields(form, fact.kind, member)
     if "unit_id" in form and fact.unit:  # offer the stored unit too, even if it ended or left the branch

@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.file_owners import own_backup_paths, owner_fault
 from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
 from xiqiao.operations.backups.attachments import (
-    Source,
+    AttachmentSource,
     add_attachment,
     find_sources,
     has_links,
@@ -102,7 +102,7 @@ def wanted_digests() -> set[str]:
         return registered_digests(connection) | stored_digests(settings().files_folder)
 
 
-def make_room(sources: Sequence[Source]) -> bool:
+def make_room(sources: Sequence[AttachmentSource]) -> bool:
     """Remove old backups if the new one needs their room, and return whether any went. Raises BackupFault."""
     octets = octets_needed(sources)
     old_backups = backups_to_remove(list_backups(), octets, sources)
@@ -112,7 +112,7 @@ def make_room(sources: Sequence[Source]) -> bool:
     return bool(old_backups)
 
 
-def write_backup(part: Path, sources: Sequence[Source] = (), *, has_made_room: bool = False) -> Backup:
+def write_backup(part: Path, sources: Sequence[AttachmentSource] = (), *, has_made_room: bool = False) -> Backup:
     """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
     manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     if manifest["head"] is None:

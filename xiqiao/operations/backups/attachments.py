@@ -46,7 +46,7 @@ NO_RECORD = "已从记录里去掉的附件"
 
 
 @dataclass(frozen=True)
-class Source:
+class AttachmentSource:
     """Whole copy of an attachment, from which a new backup takes it."""
 
     path: Path
@@ -84,7 +84,7 @@ def registered_digests(connection: Connection) -> set[str]:
     return {digest for row in rows for digest in row if digest}
 
 
-def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[Source]:
+def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[AttachmentSource]:
     """Return a whole copy of each attachment that has one, if possible one that a new backup can link."""
     root = settings().backups
     live = settings().files_folder
@@ -94,7 +94,7 @@ def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[Sour
         linkable += earlier
     others = [files for files in (live, *earlier) if files not in linkable]
     paths = (first_whole(digest, [*linkable, *others]) for digest in digests)
-    return [Source(path, path.parent.parent in linkable) for path in paths if path]
+    return [AttachmentSource(path, path.parent.parent in linkable) for path in paths if path]
 
 
 def add_attachment(source: Path, files: Path) -> None:

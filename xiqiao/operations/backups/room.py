@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from xiqiao.operations.backups.attachments import Source
+from xiqiao.operations.backups.attachments import AttachmentSource
 from xiqiao.operations.backups.checks import database_fault, is_restorable
 from xiqiao.operations.backups.databases import octets_of_copy
 from xiqiao.operations.backups.manifest import Backup
@@ -22,7 +22,7 @@ ENTRY_OCTETS = 512
 SECTOR = 512
 
 
-def octets_needed(sources: Sequence[Source]) -> int:
+def octets_needed(sources: Sequence[AttachmentSource]) -> int:
     """Return the bytes that a new backup takes. Each copy and each folder takes whole blocks."""
     block = os.statvfs(settings().backups).f_frsize if hasattr(os, "statvfs") else ASSUMED_BLOCK
     blocks = sum(source.path.stat().st_size // block + 1 for source in sources if not source.is_linkable)
@@ -30,7 +30,7 @@ def octets_needed(sources: Sequence[Source]) -> int:
     return octets_of_copy() + blocks * block + len(sources) * ENTRY_OCTETS
 
 
-def backups_to_remove(backups: Sequence[Backup], octets: int, sources: Sequence[Source]) -> list[Backup]:
+def backups_to_remove(backups: Sequence[Backup], octets: int, sources: Sequence[AttachmentSource]) -> list[Backup]:
     """Return the fewest old backups whose removal leaves room for `octets`; none if all of them would not do.
 
     `backups` are the newest first. An attachment frees its room only with its last link.
