@@ -44,13 +44,13 @@ def edit(round_id: int) -> Response:
     for fault in grid.faults():
         form.refuse(RuleBroken(fault))
     is_to_save = not form.errors and grid.is_seen and request.form.get("act") != "check"
+    asks_reason = needs_reason(round_, changes)
+    if asks_reason:
+        form.needs(reason="请写明事由。", minute="请写明会议纪要编号。")
     if is_to_save and form.validate_and_run(save_figures):
         flash_message(_saved_text(grid))
         return redirect_to("round.show", round_id=round_id)
-    asks_reason = needs_reason(round_, changes)
     form.reason.data = form.reason.data or _proposed_reason(grid)
-    if asks_reason:
-        form.reason.flags.required = form.minute.flags.required = True
     return render_page(
         "appraisal/office_figures/figures.html",
         form.status,
