@@ -47,6 +47,22 @@ def proposed(text):
     )
 
 
+def test_no_name_attends_below_any_heading_but_that_of_a_group_or_of_those_who_come():
+    for heading, answer in (
+        ("病假：", None),
+        ("❌：", None),
+        ("外出务工：", None),
+        ("二组：", "参加"),
+        ("参加：", "参加"),
+    ):
+        line = read_chain(f"1. 李明\n{heading}\n1. 王芳", ROLL)[-1]
+        assert (line.answer and line.answer.label, line.is_doubtful) == (answer, answer is None), heading
+
+
+def test_the_person_to_ask_for_leave_gets_no_leave():
+    assert read_chain("主题党日，如需请假请联系王芳\n1. 李明", ROLL)[0].answer is None
+
+
 def test_only_a_plain_line_proposes_an_answer():
     for line, expected in cases(LINES):
         assert proposed(line) == expected, line

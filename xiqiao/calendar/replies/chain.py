@@ -67,7 +67,10 @@ def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = 
         is_example = line.startswith("例")  # WeChat puts one above the first name
         named = [] if is_example else list(dict.fromkeys(any_name.findall(words)))
         is_heading = _is_leave_heading(words, is_entry=bool(named or numbering or is_example))
+        if not (named or numbering or is_example):
+            is_heading = is_heading or _is_unknown_heading(words, is_within_list=place > list_start)
         is_other_heading = bool(ATTENDING_HEADING.fullmatch(words))
+        is_heading = is_heading and not is_other_heading
         is_below_leave = is_heading or (is_below_leave and not is_other_heading)
         if not named and (is_heading or is_other_heading or is_example or place < list_start):
             lines.append(ChainLine(line, is_remark=True))
@@ -78,6 +81,8 @@ def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = 
         answer, reason = _answer_in(before, " ".join(after), is_of_one=len(named) <= 1)
         if not named:
             answer, reason = Answer.EXCUSED if "请假" in words else Answer.ATTEND, ""
+        if place < list_start and named and before.strip() and not is_heading:  # 如需请假请联系王芳
+            answer, reason = None, ""
         is_doubtful = is_below_leave or bool(DOUBT.search("".join((before, *after))))
         is_doubtful |= place < list_start and answer is None  # 联系人：王芳
         if is_doubtful and answer is Answer.ATTEND:
@@ -106,6 +111,13 @@ def _is_leave_heading(words: str, *, is_entry: bool) -> bool:
     """Return whether the names below this line may be those who do not come."""
     is_about_absence = not is_entry and ABSENCE.search(words) and not BOTH_ANSWERS.search(words)
     return bool(is_about_absence or LEAVE_HEADING.match(words))
+
+
+def _is_unknown_heading(words: str, *, is_within_list: bool) -> bool:
+    """Return whether a line without a name is a heading such as 病假： or 外出：. That of a 党小组 is none."""
+    if not words.endswith(":") or "组" in words or BOTH_ANSWERS.search(words):
+        return False
+    return is_within_list or bool(DOUBT.search(words))
 
 
 def _answer_in(before: str, after: str, *, is_of_one: bool) -> tuple[Answer | None, str]:
