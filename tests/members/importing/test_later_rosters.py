@@ -109,6 +109,23 @@ def test_a_namesake_without_a_month_of_birth_is_asked_about_singly_and_missing_p
         assert [namesake.branch_id for namesake in namesakes] == [unit("东一").id, unit("东二").id]
 
 
+def test_a_namesake_with_another_month_of_birth_but_the_same_joining_is_asked_about_singly(lin, in_db):
+    path = uploaded(lin, roster(HUANG.format("东二").replace("1990.02", "1990.03")))
+    choice = f"是东一的黄国权（1990年2月14日出生），{MOVE}"
+    assert choice in lin.open(path)
+    answered_page(lin, path, unit_0=choice)
+    confirmed_page(lin, path)
+    assert in_db(lambda: member("黄国权").branch_id == unit("东二").id)
+
+
+def test_a_kept_answer_holds_where_all_rows_say_the_same(lin):
+    head, comer = f"{HEAD} 是否流入党员", "田启明 男 1960.03 东二 1985.07 1986.07 是"
+    path = uploaded(lin, roster(f"{NEWCOMER.format('东二')} 否", comer, head=head))
+    answered_page(lin, path, unit_0=ONLY_NO)
+    confirmed_page(lin, path)
+    assert "是否流入党员写着“是”" in lin.open(uploaded(lin, roster(comer, head=head)))
+
+
 def test_nobody_moves_who_is_listed_in_the_old_branch_too_or_before_the_stay_began(lin):
     assert MOVE not in lin.open(uploaded(lin, roster(HUANG.format("东二"), HUANG.format("东一"))))
     path = uploaded(lin, roster(HUANG.format("东二")), day="2014-7-1")

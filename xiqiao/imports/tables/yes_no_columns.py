@@ -34,7 +34,7 @@ def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str], of_me
             _settle_come_in(its_rows, header, answer)
             continue
         counts = Counter(_answer_that_keeps(row.yes_no_words[header]) for row in its_rows)
-        if len(counts) < 2 or answer == ALL_ROWS:
+        if answer == ALL_ROWS or (len(counts) < 2 and not answer):
             continue
         # Rows with 否 wait too where they are the exception, as under 是否在本村.
         kept = answer or (ONLY_NO if 2 * counts[ONLY_NO] >= len(its_rows) else None)

@@ -212,6 +212,8 @@ class Roster(NameRegister[KnownMember]):
         if namesakes:
             return self._match_elsewhere(row, branch, group, namesakes)
         likely_member = self._find_likely_member(row, branch)
+        if likely_member is None and (movers := self._likely_movers(row)):
+            return self._match_elsewhere(row, branch, group, movers)
         if likely_member is None:
             return self._compare(row, branch, group, member=None)
         stored_dates = f"{likely_member.birth or UNKNOWN_DATE}出生，{likely_member.joined or UNKNOWN_DATE}入党"
@@ -235,7 +237,7 @@ class Roster(NameRegister[KnownMember]):
             return self._conflict_elsewhere(row, namesakes[0])
         birth = date_of(row, "birth")
         place = self.units.by_id[movers[0].branch_id].name
-        is_same_person = len(namesakes) == 1 and birth and movers[0].birth
+        is_same_person = len(namesakes) == 1 and birth and movers[0].birth and may_be_same_month(movers[0].birth, birth)
         if is_same_person and movers[0].id in self.later_ids:
             self.mentioned_ids.add(movers[0].id)
             return conflict(row, f"系统里这个人在{place}，到那里的日期不早于名册日期，没有转接。")
@@ -274,6 +276,15 @@ class Roster(NameRegister[KnownMember]):
             if not is_named and _is_likely(member, row):
                 return member
         return None
+
+    def _likely_movers(self, row: Row) -> list[KnownMember]:
+        """Return namesakes in other branches who may be meant, with a mistake in the month of birth."""
+        return [
+            member
+            for member in self.by_name[name_alone(row.values["name"])]
+            if member.standing in PRESENT and member.id not in self.staying_ids | self.mentioned_ids
+            if _is_likely(member, row)
+        ]
 
     def _match_once(self, row: Row, branch: Unit, group: Unit | None, member: KnownMember) -> RowOutcome:
         """Return the outcome for a member of this branch, whom no other row may take."""
