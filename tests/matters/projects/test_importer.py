@@ -154,8 +154,8 @@ def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
 
 
-def test_a_list_is_of_last_year_until_march():
-    assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
+def test_a_list_is_of_this_year_from_january_on():
+    assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (1, 12)] == [2026, 2026]
 
 
 #: A list as a township wrote it; the departments of the town are no units of the Party.

@@ -83,6 +83,12 @@ def test_the_form_reads_the_plan_from_its_start_and_the_design_does_not_finish_i
     assert day(date(year, 12, 20)) in lin.open("/projects")
 
 
+def test_a_changed_plan_asks_for_the_year_of_a_day_that_would_be_past(lin, in_db):
+    path, year = f"/matters/{in_db(lambda: planned().id)}/plan", today().year - 2
+    page = lin.fill_in(path, status=422, starts_on=f"{year}-1-1", ends_on="11月30日", lines="3月 设计", reason="顺延")
+    assert all(f"会算作{year}年{on}，已经过了" in page for on in ("11月30日", "3月31日"))
+
+
 def planned_by_a_release():
     """Return a project whose only milestone, 完成设计, is before its last day."""
     project = planned()

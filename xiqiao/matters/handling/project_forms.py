@@ -1,6 +1,7 @@
 """Forms of projects: proposal, 筛选, 定责 with its milestones, progress and 评价."""
 
 from dataclasses import asdict, replace
+from datetime import date
 from decimal import Decimal
 from typing import Any, Self
 
@@ -9,6 +10,7 @@ from wtforms.validators import Optional
 
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import (
     DayField,
     DeadlineField,
@@ -132,9 +134,20 @@ class PlanForm(StepForm):
 
     def validate_lines(self, _field: LinesField) -> None:
         try:
-            self.milestones()
+            milestones = self.milestones()
         except ValueError as error:
             raise ValidationError(str(error)) from error
+        for line, (on, _) in zip(self.lines.data, milestones, strict=True):
+            self._ask_year_of_past_day(line, on)
+
+    def validate_ends_on(self, field: DeadlineField) -> None:
+        if field.raw_data and field.data:
+            self._ask_year_of_past_day(field.raw_data[0].strip(), field.data)
+
+    def _ask_year_of_past_day(self, text: str, on: date) -> None:
+        """Refuse a day without a year that a changed plan would get in the past, since its start is long ago."""
+        if "reason" in self and on < today() and str(on.year) not in text:
+            raise ValidationError(f"“{text[:20]}”会算作{day(on)}，已经过了。请写上年份。")
 
     def save_plan(self, matter: Matter) -> None:
         """Store the plan, or change it."""

@@ -44,8 +44,6 @@ from xiqiao.organisation.unit_names import FoundUnits, normalised_name
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
 #: Separator of several responsible units: punctuation, or “and” or a space after the last character of a unit's name.
 BETWEEN_UNITS = re.compile(r"[、，,;；/\n]|(?<=[村区部会委办局所站司])[和及与\s]+")
-#: The list of a new year is made in this month or later.
-FIRST_MONTH_OF_NEW_LIST = 4
 #: Keys of the columns that `money_below` reads.
 MONEY_COLUMNS = ("planned", "spent")
 
@@ -101,7 +99,7 @@ class ProjectsImporter(ModelImporter):
     )  # fmt: skip
 
     def likely_year(self, today: date) -> int:
-        return today.year if today.month >= FIRST_MONTH_OF_NEW_LIST else today.year - 1
+        return today.year
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         """Return the list of that year, with unfinished projects of former years."""
