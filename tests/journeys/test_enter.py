@@ -16,7 +16,7 @@ def test_enter_after_a_reason_answers_for_nobody(walker, house, scripts):
     with house.app.app_context():
         event = published("东一", today() + timedelta(days=5), title="主题党日", wants_reply=True).id
     feng = walker("feng", java_script_enabled=scripts).open(f"/calendar/events/{event}/replies")
-    feng.page.locator("#main").get_by_text("李丽华", exact=True).click()
+    feng.page.locator("#main").locator("label", has_text="李丽华").click()
     type_over(feng.page.locator("#main").get_by_label("请假原因"), "住院")
     feng.page.keyboard.press("Enter")
     feng.page.wait_for_timeout(300)
