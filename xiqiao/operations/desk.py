@@ -1,4 +1,4 @@
-"""Items of the system administrator's desk: faults of the night, failed jobs, and too few backups."""
+"""Items of the system administrator's desk: faults of the night, and too few backups."""
 
 from collections.abc import Iterator
 
@@ -9,13 +9,12 @@ from xiqiao.core.clock import today
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.backups.room import shortage_text
-from xiqiao.operations.job_status import JOB_NAMES, night_faults, open_failures
+from xiqiao.operations.job_status import night_faults
 
 
 def _system_items(_person: Person) -> Iterator[TodoItem]:
     details = {
         "夜间检查发现问题": "、".join(dict.fromkeys(fault.subject for fault in night_faults())),
-        "后台任务没有完成": "、".join(dict.fromkeys(JOB_NAMES.get(job.kind, job.kind) for job in open_failures())),
         "备份留得不够": shortage_text(list_backups()),
     }
     for title, detail in details.items():
