@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from flask_migrate import downgrade, upgrade
 
-from tests.days import soon
+from tests.days import soon, stop_clock
 from tests.matters.telling import chosen, done, enter, load, planned, snapshot_today
-from xiqiao.core.clock import today
+from xiqiao.core.clock import at_hour, today
 from xiqiao.core.dates import eve, parse_day
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
@@ -87,6 +87,20 @@ def test_a_changed_plan_asks_for_the_year_of_a_day_that_would_be_past(lin, in_db
     path, year = f"/matters/{in_db(lambda: planned().id)}/plan", today().year - 2
     page = lin.fill_in(path, status=422, starts_on=f"{year}-1-1", ends_on="11月30日", lines="3月 设计", reason="顺延")
     assert all(f"会算作{year}年{on}，已经过了" in page for on in ("11月30日", "3月31日"))
+
+
+@pytest.mark.parametrize("typed_on", [date(2026, 12, 27), date(2027, 1, 5), date(2027, 7, 1)], ids=str)
+def test_a_plan_for_2027_has_its_days_there_whenever_it_is_typed(typed_on):
+    plan = parse_plan(["3月 设计", "10月30日 竣工"], typed_on, since=typed_on, until=date(2027, 12, 31))
+    assert plan == [(date(2027, 3, 31), "设计"), (date(2027, 10, 30), "竣工")]
+
+
+def test_a_start_in_spring_that_is_typed_in_july_is_asked_for_its_year(visitor, in_db, monkeypatch):
+    year = today().year + 1
+    stop_clock(monkeypatch, at_hour(date(year, 7, 1), 10))
+    key = in_db(lambda: chosen().id)
+    page = enter(visitor("lin"), key, status=422, goal="80 个车位", starts_on="3月1日", ends_on="11月30日")
+    assert f"会算作{year + 1}年3月1日" in page
 
 
 def planned_by_a_release():

@@ -9,6 +9,7 @@ from wtforms import BooleanField, SelectField, ValidationError
 from wtforms.validators import Optional
 
 from xiqiao.core.clock import today
+from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.fields import (
@@ -34,6 +35,9 @@ from xiqiao.matters.workflow.accepting import set_title
 from xiqiao.matters.workflow.actions import finish_step, refuse_stale_edit
 from xiqiao.matters.workflow.days import refuse_turn
 from xiqiao.organisation.models import Unit
+
+#: Months from which on a start in the next year needs its year.
+FAR_MONTHS = 4
 
 
 class ProjectTitleForm(StepForm):
@@ -139,6 +143,13 @@ class PlanForm(StepForm):
             raise ValidationError(str(error)) from error
         for line, (on, _) in zip(self.lines.data, milestones, strict=True):
             self._ask_year_of_past_day(line, on)
+
+    def validate_starts_on(self, field: DayField) -> None:
+        """Ask for the year of a start that would be far in the next one: the project may be running already."""
+        on = field.data
+        is_far = on and on.year > today().year and on > later(today(), months=FAR_MONTHS)
+        if is_far and field.raw_data and str(on.year) not in field.raw_data[0]:
+            raise ValidationError(f"“{field.raw_data[0][:20]}”会算作{day(on)}。请写上年份。")
 
     def validate_ends_on(self, field: DeadlineField) -> None:
         if field.raw_data and field.data:

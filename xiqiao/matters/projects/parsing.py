@@ -91,11 +91,14 @@ def parse_milestone(
 def parse_plan(lines: Iterable[str], today: date, *, since: date, until: date | None) -> list[tuple[date, str]]:
     """Parse the milestones of a project that runs from `since` to `until`.
 
+    A day that the start would put into the year after the end is in the last year: the plan is entered late.
     A line without a year is refused if it falls before the line above, although the next year would fit the plan too.
     """
     milestones: list[tuple[date, str]] = []
     for line in lines:
         on, name = parse_milestone(line, today, since=since)
+        if until and on.year == until.year + 1 and not line[:4].isdigit():
+            on, name = parse_milestone(line, today, until.year)
         is_out_of_order = bool(milestones) and on < milestones[-1][0]
         if is_out_of_order and until and later(on, years=1) <= until and not line[:4].isdigit():
             raise ValueError(f"“{line[:20]}”会算作{day_text(on)}，比上一行还早。请在这一行写上年份。")
