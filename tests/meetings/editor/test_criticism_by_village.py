@@ -55,6 +55,14 @@ def test_her_photographs_of_the_book_are_closed_to_others(by_village, visitor):
     liang.press("有对个人的批评意见").visitor.open("/meetings/1/files/1")
 
 
+def test_photographs_beside_a_text_are_printed_and_closed_until_the_answer(by_village, visitor, in_db):
+    liang = by_village("支部党员大会记录，见照片", file=[(BytesIO(photograph("red")), "记录本.jpg")])
+    assert in_db(lambda: [file.words for file in loaded(1).files]) == [""]
+    visitor("ji").open("/meetings/1/files/1", 403)
+    liang.press("没有", "criticism")
+    visitor("ji").open("/meetings/1/files/1")
+
+
 @pytest.mark.parametrize("addition", ["text", "file", "problem"])
 def test_closed_words_of_somebody_else_end_her_reading(addition, by_village, visitor, in_db):
     liang = by_village()

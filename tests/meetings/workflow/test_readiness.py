@@ -86,6 +86,15 @@ def test_criticism_that_others_would_read_is_pointed_out_at_a_life_meeting(start
     assert [hint.partition("：")[2] for hint in hints(meeting)] == ["学习。"]
 
 
+def test_an_absent_lecturer_or_recorder_is_pointed_out(start):
+    meeting = start("东一", headings=["党课"])
+    meeting.sitting.items[-1].presenter = "何炳坤"
+    meeting.recorder_name = "冯月好"
+    for name in ("何炳坤", "冯月好"):
+        line_of(meeting, name).presence = Presence.ABSENT
+    assert {"授课人或汇报人何炳坤记为缺席，请核对。", "记录人冯月好记为缺席，请核对。"} <= set(hints(meeting))
+
+
 def test_an_absent_chair_too_few_people_a_doubtful_vote_and_a_late_entry_are_pointed_out(start):
     meeting = start("东一", kinds=("committee_meeting",), day=ago(40))
     line_of(meeting, "温家兴").presence = Presence.ABSENT

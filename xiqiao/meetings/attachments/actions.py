@@ -148,10 +148,11 @@ def add_files(
 def add_attachments(
     meeting: Meeting, received: Sequence[Received], *, phone_upload: PhoneUpload | None = None, by: Person, at: datetime
 ) -> UploadResult:
-    """Like `add_files`, but pages of the paper book are closed until the recorder has answered about criticism."""
+    """Like `add_files`, but pictures are closed until the recorder has answered about criticism."""
     result = add_files(meeting, received, phone_upload=phone_upload, by=by, at=at)
     minutes = meeting.sitting.minutes
-    if minutes and meeting.book_pages and not meeting.has_answered(CRITICISM):
+    has_pictures = any(record_file.file.is_image for record_file in meeting.files)
+    if minutes and has_pictures and not meeting.has_answered(CRITICISM):
         close_until_answered(meeting, minutes, by=by)
     return result
 
@@ -166,7 +167,7 @@ def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Perso
     A picture that the record already has is a duplicate. If it is a plain attachment, it stays one.
     """
     old_files = {*meeting.files}
-    result = add_files(meeting, received, by=by, at=at)
+    result = add_attachments(meeting, received, by=by, at=at)
     room = max(0, MOST_PHOTOGRAPHS - len(photographs_of(meeting)))
     new_files = [file for file in meeting.files if file not in old_files]
     for file in new_files[:room]:

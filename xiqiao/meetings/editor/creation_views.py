@@ -249,14 +249,14 @@ def _begin(form: StartForm, chosen: ChosenFiles, event: Event | None, guesses: S
 
 
 def _add_pictures(meeting: Meeting, chosen: ChosenFiles, *, has_text: bool) -> None:
-    """Add the chosen photographs and those of Word files. Without any text, these too are pages of the paper book."""
+    """Add the chosen photographs and those of Word files. Without any text, they are pages of the paper book."""
     pictures = [*kept_pictures(request.form.getlist("picture"), current_user), *chosen.pictures]
-    for add, files in ((add_attachments, chosen.pages), (add_photographs if has_text else add_attachments, pictures)):
-        if files:
-            result = add(meeting, files, by=current_user, at=now())
-            for message in (*result.faults, *result.warnings):
-                if message not in chosen.warnings:
-                    flash_message(message, "warning")
+    if files := [*chosen.pages, *pictures]:
+        add = add_photographs if has_text else add_attachments
+        result = add(meeting, files, by=current_user, at=now())
+        for message in (*result.faults, *result.warnings):
+            if message not in chosen.warnings:
+                flash_message(message, "warning")
 
 
 def _day_offers(form: StartForm, event: Event | None, latest: date) -> list[tuple[str, Offer]]:

@@ -88,6 +88,11 @@ def hints(meeting: Meeting) -> Iterator[str]:
     """Yield hints about probable mistakes. They do not prevent 定稿."""
     if any(line.member_id == meeting.chair_id and line.presence is Presence.ABSENT for line in meeting.attendance):
         yield f"主持人{meeting.chair_name}记为缺席，请核对。"
+    absent_names = {line.name for line in meeting.attendance if line.presence is Presence.ABSENT}
+    presenters = {item.presenter: "授课人或汇报人" for item in meeting.sitting.items}
+    for name, role in (presenters | {meeting.recorder_name: "记录人"}).items():
+        if name in absent_names and name != meeting.chair_name:
+            yield f"{role}{name}记为缺席，请核对。"
     yield from shortfalls(meeting)
     is_branch_or_group = meeting.unit.form in (*BRANCH_FORMS, UnitForm.GROUP)
     if groups_that_meet([meeting.unit], meeting.sitting.kinds):
