@@ -62,6 +62,7 @@ def test_a_wrong_cell_is_refused(text, indicator, words):
         ("1\t樵东村\t东一服务站\t18", [SURVEY], {3: "2"}),
         ('序号\t站点\t合计\t"满意度\n（%）"\t减分\n1\t东一\t99\t92.5%\t4', [], {3: "2%", 4: "3"}),
         ("东一\t8", [MALUS], {1: "1"}),
+        ("东一\t25\t18\t1", [DAILY, SURVEY], {1: "1", 2: "2"}),
         ("东一\t1\t2\t3\t4", [DAILY], {}),
     ],
 )

@@ -133,7 +133,8 @@ def proposed_targets(
     """Propose a line for the pasted columns, by their position.
 
     Headers decide if any of them names a line. Otherwise the columns fill in order the `unfilled` lines 党建办录入,
-    else all of those, and only then 加分 and 减分 too. With more columns than lines nothing is proposed.
+    else all of those. 加分 and 减分 get one only in a table without such lines: a further column may be a rank.
+    With more columns than lines nothing is proposed.
     """
     chosen: dict[int, Indicator] = {}
     for column in columns:
@@ -143,7 +144,7 @@ def proposed_targets(
     if not chosen and len(columns) <= len(indicators):
         parts = [indicator for indicator in indicators if indicator.is_by_office]
         open_parts = [indicator for indicator in parts if indicator in unfilled]
-        lines = next(lines for lines in (open_parts, parts, indicators) if len(columns) <= len(lines))
+        lines = open_parts if len(columns) <= len(open_parts) else parts or list(indicators)
         chosen = {column.position: line for column, line in zip(columns, lines, strict=False)}
     return {
         column.position: ColumnTarget(chosen[column.position], _looks_like_percent(column, chosen[column.position]))
