@@ -76,6 +76,8 @@
     var buttons = xiqiao.make('span', { 'class': 'queue-buttons', hidden: '' }, [xiqiao.button('立即上传', sendNow), toFile]);
     var said = xiqiao.make('span', {});
     var refusals = xiqiao.make('ul', { 'class': 'refusals', hidden: '' });
+    /* After going back, the page that was left may have heard the answer to its last mark itself. */
+    var mayBeStale = window.performance.navigation.type === window.performance.navigation.TYPE_BACK_FORWARD;
     line.appendChild(said);
     (apart || line).appendChild(buttons);
     if (apart) apart.appendChild(refusals);
@@ -88,7 +90,10 @@
       line.classList.toggle('waiting', !isSaving(unsent, trouble) && (unsent.length > 0 || Boolean(trouble)));
       line.classList.toggle('saved-state', !unsent.length && !trouble && !queue.holding());
       showAtStations(unsent);
-      if (record && record.state === 'saved' && !unsent.length) countAnew();
+      if (!unsent.length && (mayBeStale || (record && record.state === 'saved'))) {
+        mayBeStale = false;
+        countAnew();
+      }
       buttons.hidden = !unsent.length || (unsent.every(isOnItsWay) && !trouble && !queue.isCutOff());
       toFile.hidden = !unsent.some(function (each) { return !each.isPhotograph; });
       var elsewhere = unsent.filter(function (each) { return isRefused(each) && !isOnPage(each) && (each.isPhotograph || !document.querySelector('[data-settle]')); });
