@@ -76,7 +76,7 @@ def test_a_plan_comes_in_with_the_days_that_it_says(take_in, rows, merged, event
 
 
 def test_what_kind_of_events_they_are_may_stand_in_the_title(take_in):
-    rows = table("东二支部委员会2027年主题党日计划|时间 主题 内容|1月5日 学雷锋 清扫|2月5日 _ 走访")
+    rows = table("樵西村总支部委员会2027年主题党日计划|时间 主题 内容|1月5日 学雷锋 清扫|2月5日 _ 走访")
     found = staged_rows(take_in(book(rows), "events"))
     assert [(row.title, row.changed["类别"][1]) for row in found] == [("学雷锋", "主题党日"), ("走访", "主题党日")]
 

@@ -43,7 +43,8 @@ def test_each_list_of_batches_shows_the_own_kinds_only(lin, visitor):
     for login, expected in {"zhou": words[:2], "axi": words[2:]}.items():
         page = visitor(login).open("/imports")
         assert [word for word in words if word in page] == expected
-    visitor("feng").open("/imports", 403)
+    assert not [word for word in words if word in visitor("feng").open("/imports")], "she has her branch's plans alone"
+    visitor("hebo").open("/imports", 403)
     assert "/imports/accounts/new" in visitor("axi").open("/accounts")
 
 
