@@ -147,7 +147,7 @@ def check_member(member, clerk):
     action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
     member.submit(desk, action, status=303, answer="attend")
     replies = clerk.open(action.removesuffix("/reply") + "/replies").words
-    assert "参加 何炳坤 罗耀祥 请假 黄国权" in replies
+    assert all(row in replies for row in ("2 参加 1 请假", "何炳坤 参加", "罗耀祥 参加", "黄国权 请假"))
 
 
 def check_clerk(clerk):

@@ -6,10 +6,14 @@ Nobody who left, nothing that was void, no row lost; what is proposed is sent as
 import tomllib
 from datetime import date
 
+from sqlalchemy import update
+
 from tests.batches import outcomes
 from tests.imports.books import LISTS
 from tests.imports.staged import open_questions, read_now, taken_in
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.imports.batches.forms import answers_form, column_answers
 from xiqiao.imports.batches.rereading import read_with_answers
 from xiqiao.imports.headers.rows import header_question
@@ -32,7 +36,9 @@ def answer_all(batch, said):
     return batch, questions
 
 
-def test_each_list_asks_its_questions_and_brings_its_valid_rows(app):
+def test_each_list_asks_its_questions_and_brings_its_valid_rows(app, in_db):
+    with in_db:  # a row would fill an event of its month, and the cast's events depend on the day of the test
+        db.session.execute(update(Event).values(day=date(2000, 1, 1), last_day=date(2000, 1, 1)))
     for case in tomllib.loads(LISTS.with_name("lists_of_offices.toml").read_text("utf-8"))["list"]:
         kind, name, said = case["kind"], case.get("file", "名单.csv"), case.get("answers", {})
         content = case["text"].encode("gb18030") if "text" in case else (LISTS / name).read_bytes()
