@@ -74,7 +74,7 @@ def star_text(star: Star, rules: RoundRules) -> str:
         conditions.append(f"{points_text(star.threshold)} 分以上")
     if rules.asks_quota and star.percent is not None:
         number = f"即 {star.quota} 个，" if star.quota else ""
-        conditions.append(f"名额为参评站点的 {star.percent}%（{number}小数舍去）")
+        conditions.append(f"名额为参评站点的 {star.percent}%（{number}小数舍去），以评分结束时参评的站点数为准")
     elif rules.asks_quota:
         conditions.append(f"名额 {star.quota} 个" if star.quota is not None else "名额不限")
     return f"{STARS[star.level]}：{'，'.join(conditions)}"
