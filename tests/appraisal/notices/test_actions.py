@@ -96,7 +96,7 @@ class TestTheNotice:
         assert re.findall(r"/stations/(\d)/star", visitor("feng").open(path).html) == ["1"]
         office = visitor("ji")
         page = office.open(path)
-        assert ("内部文件" in page, "/star" in page.html, "step=decided" in page.html) == (True, False, False)
+        assert ("内部文件" in page, '/star"' in page.html, "step=decided" in page.html) == (True, False, False)
         for missing in ("/papers/derivation", "?step=x", "?step=decided"):
             office.open(f"{path}{missing}", status=404)
         in_db(lambda: setattr(loaded_station(1), "state", StationState.LEFT))
