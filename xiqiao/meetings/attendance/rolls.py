@@ -185,7 +185,7 @@ def mark_from_event(meeting: Meeting) -> list[str]:
 
 
 class EventList(NamedTuple):
-    """What the list of the event says about the expected people of a record."""
+    """Arrivals and absences of a record's expected people, by the list of its event."""
 
     #: Number of arrivals, if somebody ticked them. The code at the door is voluntary, so scans alone say nothing about
     #: the other people; the number is then 0.
