@@ -26,7 +26,7 @@ PROGRAM = Path(sys.prefix) / "bin/xiqiao"
 PUBLIC_UNIT = "xiqiao-public.service"
 PORT = 5000
 PUBLIC_PORT = 5001
-WHOLE_NETWORK = "0.0.0.0"  # noqa: S104
+WHOLE_NETWORK = "0.0.0.0"  # noqa: S104  # colleagues and the gateway reach the service from other machines
 #: Time that a service gets to answer. It may wait a minute for PostgreSQL.
 START_SECONDS = 90
 #: First line of our units. A public service without it was copied by hand, and the main one is of an earlier release.

@@ -1,4 +1,4 @@
-"""Whose forwarded headers count, and the public server under the scheme and path of `public_url`."""
+"""Tests of forwarded headers, and of the public server under the scheme and path of `public_url`."""
 
 import re
 from dataclasses import replace
