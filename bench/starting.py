@@ -38,7 +38,7 @@ def measured(folder: str) -> Start:
         while not answers(port):
             if launcher.poll() is not None:
                 raise RuntimeError("it did not start")
-            time.sleep(0.02)
+            time.sleep(0.1)
         seconds, cpu = time.monotonic() - begun, cpu_of(launcher.pid)
         until_at_rest(launcher.pid)
         at_rest = memory(launcher.pid)
@@ -50,7 +50,7 @@ def measured(folder: str) -> Start:
 
 
 def until_at_rest(pid: int) -> None:
-    """Wait until the demonstration is complete and the worker idle."""
+    """Wait until the worker is idle."""
     time.sleep(5)
     before = -1.0
     while (used := cpu_of(pid)) - before > 0.2:
@@ -74,10 +74,12 @@ def launched(environment: dict[str, str]) -> Iterator[subprocess.Popen[bytes]]:
 
 
 def answers(port: int) -> bool:
+    """Return whether the sign-in page comes, and not the page that waits for the demonstration."""
     connection = HTTPConnection("127.0.0.1", port, timeout=60)
     try:
         connection.request("GET", "/sign-in")
-        return connection.getresponse().status == 200
+        response = connection.getresponse()
+        return response.status == 200 and not response.getheader("Refresh")
     except OSError:
         return False
     finally:
