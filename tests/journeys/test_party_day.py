@@ -44,3 +44,7 @@ def test_the_record_has_as_present_those_who_were_ticked(walker, house):
     feng.sees_not("26 人已登记到场")
     assert "实到 26 人，缺席 4 人" in feng.page.locator("#absent-line").text_content()
     feng.open(f"/calendar/events/{past}").step("after")
+    feng.open(f"/calendar/events/{past}/replies").page.locator(".one-each label", has_text=names[29]).click()
+    feng.press("到场")
+    feng.sees("会议记录现在是实到 27 人。")
+    feng.step("latecomer")

@@ -1,16 +1,21 @@
 """The record starts from the list of its event: leaves, and the arrivals that were ticked."""
 
 import re
+from functools import partial
 
 from tests.actions import start_record
 from tests.calendar.answers import excuse
 from tests.calendar.conftest import loaded, published
-from tests.cast import account, member
+from tests.cast import account, member, unit
 from tests.days import ago
 from tests.meetings.conftest import at, committed
+from tests.meetings.conftest import loaded as loaded_record
+from tests.meetings.ready import finalised
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.participants import expected_people
+from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import now
+from xiqiao.meetings.attendance.models import Presence
 from xiqiao.meetings.attendance.rolls import event_list
 from xiqiao.meetings.records.creation import outline_of
 
@@ -49,3 +54,67 @@ def test_scans_at_the_door_say_nothing_of_the_others_but_a_late_leave_does(conte
     event_id, meeting = event.id, begun(event)
     excuse(loaded(event_id), "李丽华", "住院", at=at(ago(2)))
     assert event_list(meeting) == (0, {member("李丽华").id: "住院"})
+
+
+def marks_of(key):
+    return {row.name: row.marks for row in loaded_record(key).attendance}
+
+
+def tick(clerk, in_db, key, act, *names):
+    """Press a button on the list of the record's event, and return the page that follows."""
+    event_id, ids = in_db(lambda: (loaded_record(key).sitting.event_id, [member(name).id for name in names]))
+    return clerk.open(clerk.fill_in(f"/calendar/events/{event_id}/replies", chosen=ids, act=act).location)
+
+
+def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in_db):
+    key, count = in_db(record_with_ticked_arrivals)
+    feng, before = visitor("feng"), in_db(lambda: marks_of(key))
+    assert f"现在是实到 {count} 人" in tick(feng, in_db, key, "arrive", "李丽华")
+    assert in_db(lambda: marks_of(key)) == before | {"李丽华": {"presence": Presence.PRESENT}}
+    tick(feng, in_db, key, "undo", "李丽华", "潘秀珍")
+    assert in_db(lambda: marks_of(key)) == before | {"潘秀珍": {"presence": Presence.ABSENT}}
+
+
+def test_a_tick_changes_neither_a_final_record_nor_marks_that_it_cannot_restore(visitor, in_db):
+    def final_record():
+        key = finalised("东一", absent=1).id
+        event_id = published("东一", ago(2)).id
+        meeting = loaded_record(key)
+        meeting.sitting.event_id = event_id
+        return key, next(row.name for row in meeting.attendance if row.presence is Presence.ABSENT)
+
+    def record_with_latecomer():
+        key, _ = record_with_ticked_arrivals()
+        next(row for row in loaded_record(key).attendance if row.name == "潘秀珍").arrived_minute = 900
+        return key, "潘秀珍"
+
+    for make, act, sentence in (
+        (final_record, "arrive", "已定稿，出席情况不变"),
+        (record_with_latecomer, "undo", "潘秀珍登记了线上、迟到"),
+    ):
+        key, name = in_db(make)
+        before = in_db(partial(marks_of, key))
+        assert sentence in tick(visitor("feng"), in_db, key, act, name)
+        assert in_db(partial(marks_of, key)) == before
+
+
+def test_a_record_begun_without_its_event_takes_the_list_of_the_one_that_fits(visitor, in_db):
+    day, feng = ago(500), visitor("feng")
+
+    def party_days():
+        published("东二", day)
+        published("东一", day, starts="9:00", ends="10:00")
+        event = published("东一", day)
+        arrive(event, member("潘秀珍"), by=account("feng"), at=now())
+        return event.id
+
+    def begin(kind, when):
+        unit_id, kind_id = in_db(lambda: (unit("东一").id, kind_of(kind).id))
+        location = feng.fill_in(f"/meetings/new?unit={unit_id}", kinds=kind_id, begin=when).location
+        event_id = in_db(lambda: loaded_record(int(location.split("/")[2])).sitting.event_id)
+        return event_id, "1 人已登记到场" in feng.open(location).words
+
+    event_id = in_db(party_days)
+    assert begin("party_day", str(ago(501))) == (None, False)
+    assert begin("party_lecture", str(day)) == (None, False)
+    assert begin("party_day", f"{day} 14:30") == (event_id, True)

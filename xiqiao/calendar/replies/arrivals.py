@@ -1,5 +1,6 @@
 """到场: arrivals at an event, ticked by the recorder or entered by scanning the code at the door."""
 
+from collections.abc import Callable, Collection
 from datetime import datetime
 
 from xiqiao.audit.record import actor_name, audit_log
@@ -12,6 +13,18 @@ from xiqiao.core.http.ids import code_for, is_proved
 from xiqiao.members.models import Member
 
 DOOR_PURPOSE = "door"
+#: Function that is given the ids of members whose tick was set or removed. It returns sentences for the page.
+ArrivalHook = Callable[[Event, Collection[int], Person, datetime], list[str]]
+#: A dict as an ordered set, since each `create_app` registers the same functions again.
+_hooks: dict[ArrivalHook, None] = {}
+
+
+def register_arrival_hook(hook: ArrivalHook) -> None:
+    _hooks[hook] = None
+
+
+def run_arrival_hooks(event: Event, member_ids: Collection[int], *, by: Person, at: datetime) -> list[str]:
+    return [sentence for hook in _hooks for sentence in hook(event, member_ids, by, at)]
 
 
 def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> Arrival:

@@ -13,7 +13,14 @@ from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, Si
 from xiqiao.calendar.queries import editable_event, event_for, read_event
 from xiqiao.calendar.replies import actions as replies
 from xiqiao.calendar.replies import sign_ups
-from xiqiao.calendar.replies.arrivals import arrive, arrive_at_door, door_code, is_door_code, undo_arrival
+from xiqiao.calendar.replies.arrivals import (
+    arrive,
+    arrive_at_door,
+    door_code,
+    is_door_code,
+    run_arrival_hooks,
+    undo_arrival,
+)
 from xiqiao.calendar.replies.attendance_list import own_attendance_list
 from xiqiao.calendar.replies.forms import (
     AnswerForm,
@@ -229,18 +236,20 @@ def tick_arrivals(event_id: int) -> Response:
     form = Form()
     is_undo = request.form.get("act") == "undo"
 
-    def tick_all() -> int:
-        """Return how many arrivals were added or removed."""
-        count_before = len(people_who_came(event))
+    def tick_all() -> str:
+        """Return the message: how many arrivals were added or removed, and what follows for the record."""
+        came_before = set(people_who_came(event))
         for member in ticked_members(own_listed_people(event)):
             if is_undo:
                 undo_arrival(event, member, by=current_user)
             else:
                 arrive(event, member, by=current_user, at=now())
-        return abs(len(people_who_came(event)) - count_before)
+        changed_ids = [member.id for member in came_before ^ set(people_who_came(event))]
+        message = f"已撤销 {len(changed_ids)} 人的到场。" if is_undo else f"已登记 {len(changed_ids)} 人到场。"
+        return message + "".join(run_arrival_hooks(event, changed_ids, by=current_user, at=now()))
 
     if form.validate_and_run(tick_all):
-        flash_message(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
+        flash_message(form.action_result)
         return redirect_to(
             "reply.arrivals" if request.endpoint == "reply.tick_arrivals" else "reply.index", event_id=event_id
         )

@@ -165,7 +165,7 @@ def attendance_lines(new_roll: Sequence[RollLine], old_rows: Mapping[int, Attend
     return rows
 
 
-def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
+def event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
     """Map member ids to presence and note, from 签到 and 请假 at an event. 签到 wins if there are both."""
     event = db.session.get_one(Event, event_id)
     replies = db.session.scalars(select(Reply).where(Reply.event_id == event_id, Reply.answer == Answer.EXCUSED))
@@ -176,7 +176,7 @@ def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
 
 def mark_from_event(meeting: Meeting) -> list[str]:
     """Mark the unmarked people from 签到 and 请假 at the event. Return a phrase for the page if there were any."""
-    answers = _event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
+    answers = event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
     answered_rows = [row for row in meeting.attendance if row.presence is None and row.member_id in answers]
     for row in answered_rows:
         row.presence, note = answers[row.member_id]
@@ -204,7 +204,7 @@ def event_list(meeting: Meeting) -> EventList:
     of_roll = of_roll.where(Arrival.event_id == event_id, Member.id.in_([row.member_id for row in rows]))
     arrivals = db.session.execute(of_roll).all()
     is_ticked = any(by_name != name for by_name, name in arrivals)
-    answers = _event_answers(event_id)
+    answers = event_answers(event_id)
     default = (Presence.ABSENT if is_ticked else None, "")
     open_answers = {row.member_id: answers.get(row.member_id, default) for row in rows if row.presence is None}
     absent = {member_id: note for member_id, (presence, note) in open_answers.items() if presence is Presence.ABSENT}

@@ -30,7 +30,7 @@ from xiqiao.core.pages import flash_message, is_target, redirect_to, render_page
 from xiqiao.core.roles import LOCAL
 from xiqiao.meetings.attachments.actions import add_attachments, add_photographs
 from xiqiao.meetings.editor.chosen_files import ChosenFiles, keep_pictures, kept_pictures, read_chosen_files
-from xiqiao.meetings.editor.event_records import readable_record
+from xiqiao.meetings.editor.event_records import event_of_outline, readable_record
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.proposals.differences import day_label, day_value, guess_key
@@ -184,6 +184,8 @@ def new() -> Response:
     since = _late_entry_since()
     latest = min(today(), eve(later(since, years=1))) if since else today()
     if request.method == "POST" and _is_begun(form, chosen, event, latest):
+        if event is None and (found_event := form.action_result.sitting.event):
+            flash_message(f"这是日程里当天“{found_event.title}”的记录，那里登记的签到和请假也算在内。")
         return show_new_record(form.action_result)
     days = _day_offers(form, event, latest)
     context: dict[str, Any] = {"form": form, "units": units, "event": event, "since": since, "days": days}
@@ -237,6 +239,8 @@ def _begin(form: StartForm, chosen: ChosenFiles, event: Event | None, guesses: S
     """Begin the record that the form describes, and store its text and photographs in it."""
     units = holding_units(form, units_even_if_ended(form.units.data or ()))
     outline = replace(full_outline_from(form, units), headings=[MINUTES])
+    if event is None and not form.is_another.data:
+        event = event_of_outline(outline, now())
     meeting = start_chosen_records(outline, is_another=form.is_another.data, event=event, by=current_user, at=now())
     meeting = load_meeting(meeting.id)
     if item := meeting.sitting.minutes:

@@ -1,7 +1,8 @@
 """Match events with their records.
 
-A record that was begun from an event is linked to it. Other records are matched by unit, kind and day. The day must be
-equal for minutes in this system, and near for 简录 and imported records.
+A record is linked to the event from which it was begun, or to the only one that fitted it then. Other records are
+matched by unit, kind and day. The day must be equal for minutes in this system, and near for 简录 and imported
+records.
 
 One 简录 may thus match two near events. A 党小组's record matches no event of its branch.
 """
@@ -15,15 +16,19 @@ from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
-from xiqiao.calendar.models import PUBLISHED_STATES, Event, Kind
+from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState, EventUnit, Kind
+from xiqiao.calendar.queries import WHOLE_EVENTS, visible_events
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.meetings.attendance.rolls import invited_circle
 from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
+from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, sibling_records, visible_meetings, without_void
-from xiqiao.meetings.records.creation import refuse_event
+from xiqiao.meetings.records.creation import LEAD_TIME, Outline, refuse_event
 from xiqiao.meetings.settings import MOST_DAYS_FROM_EVENT
 from xiqiao.meetings.workflow.actions import mark_event_held, mark_event_unrecorded
 from xiqiao.organisation.models import Unit, UnitKind
@@ -88,6 +93,35 @@ def _is_linked() -> ColumnElement[bool]:
     """SQL: a valid record is linked to the event."""
     linked_records = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == Event.id)
     return linked_records.correlate(Event).exists()
+
+
+def event_of_outline(outline: Outline, at: datetime) -> Event | None:
+    """Return the unrecorded event that has the unit, the day and a kind of a new record; None unless there is one only.
+
+    Of several, the one during which the record begins is meant.
+    """
+    unit_ids = [unit.id for unit in outline.units]
+    of_day = visible_events(viewer_of(require_user())).where(
+        Event.day == outline.day,
+        ~Event.is_without_day(),
+        Event.starts_at <= at + LEAD_TIME,
+        Event.state.in_((*PUBLISHED_STATES, EventState.HELD)),
+        Event.parts.any(EventUnit.unit_id.in_(unit_ids)),
+        Event.kinds.any(Kind.id.in_([kind.id for kind in outline.kinds])),
+    )
+    events = [event for event in db.session.scalars(of_day.options(*WHOLE_EVENTS)).all() if _can_link(outline, event)]
+    if len(events) > 1:
+        events = [event for event in events if event.starts_at <= outline.starts_at < event.ends_at]
+    return events[0] if len(events) == 1 else None
+
+
+def _can_link(outline: Outline, event: Event) -> bool:
+    """Return whether this person could begin the record from the event, and both are for the same circle of people."""
+    return (
+        invited_circle(event.kinds) is invited_circle(outline.kinds)
+        and not set(outline.units).isdisjoint(event_units_to_record_for(event, require_user()))
+        and not refusal_of(lambda: refuse_event(event, outline.units))
+    )
 
 
 def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> None:

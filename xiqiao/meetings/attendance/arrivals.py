@@ -1,0 +1,53 @@
+"""Hook that carries ticks from the list of an event into its records, once these are begun."""
+
+from collections.abc import Collection
+from datetime import datetime
+
+from sqlalchemy import select
+
+from xiqiao.calendar.models import Event
+from xiqiao.core.authority import Person, verdict
+from xiqiao.core.db import db
+from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
+from xiqiao.meetings.attendance.models import Attendance, Presence, counts
+from xiqiao.meetings.attendance.rolls import event_answers
+from xiqiao.meetings.models import Meeting, Sitting
+from xiqiao.meetings.queries import load_meeting, without_void
+
+
+def follow_arrivals(event: Event, member_ids: Collection[int], by: Person, at: datetime) -> list[str]:
+    """Mark these people as the list now has them, and return a sentence for each record that has one of them."""
+    records = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == event.id)
+    records = records.where(Meeting.attendance.any(Attendance.member_id.in_(member_ids))).order_by(Meeting.id)
+    sentences = []
+    for meeting in map(load_meeting, db.session.scalars(records.with_only_columns(Meeting.id)).all()):
+        name = f"{meeting.unit.short_name}的会议记录"
+        if not verdict("keep_meeting", by, meeting):
+            sentences.append(f"{name}没有跟着改，请告诉记录人。")
+        elif not meeting.is_open:
+            sentences.append(f"{name}{meeting.state.label}，出席情况不变。")
+        else:
+            kept_names = "、".join(_mark_by_list(meeting, event, member_ids, by=by, at=at))
+            kept_text = f"{kept_names}登记了线上、迟到、早退或补课，请在记录里改。" if kept_names else ""
+            sentences.append(f"{name}现在是实到 {counts(meeting.attendance).present} 人。{kept_text}")
+    return sentences
+
+
+def _mark_by_list(
+    meeting: Meeting, event: Event, member_ids: Collection[int], *, by: Person, at: datetime
+) -> list[str]:
+    """Store the marks, and return the names of the people who keep theirs because a tick cannot restore them."""
+    answers = event_answers(event.id)
+    marks = []
+    kept_names = []
+    for row in meeting.attendance:
+        is_missed = row.is_expected and not meeting.sitting.is_for_some
+        presence, note = answers.get(row.member_id, (Presence.ABSENT if is_missed else None, ""))
+        if row.member_id not in member_ids or row.presence is presence:
+            continue
+        if row.presence is Presence.ONLINE or row.arrived_minute or row.left_minute or row.made_up_on:
+            kept_names.append(row.name)
+        else:
+            marks.append(AttendanceMark(row.member_id, presence, note=note))
+    mark_attendance(meeting, marks, by=by, at=at)
+    return kept_names
