@@ -61,6 +61,15 @@ def test_a_row_with_the_events_day_fills_it_and_one_with_another_day_is_new(repe
     assert actions(batch) == [Action.UPDATE, Action.NEW]
 
 
+def test_the_preview_names_hour_and_place_of_a_row_that_its_event_does_not_take(repeat, visitor):
+    (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
+    day = event.day
+    for content in ("学党章", ""):
+        key = plan_of_clerk(f"标题,日期,开始时间,地点,内容\n主题党日,{day},8:15,祠堂,{content}").id
+        db.session.commit()
+        assert "表里的时间“08:15”、地点“祠堂”不导入" in visitor("feng").open(f"/imports/batches/{key}"), content
+
+
 def test_nobody_is_asked_to_reply_before_there_is_a_day():
     (event,) = new_events(confirmed(plan_of_clerk(f"标题,日期\n党课,{YEAR}年6月")))
     publish_event(event, by=None, at=now())

@@ -144,6 +144,7 @@ def test_one_button_sets_the_other_named_lines_but_none_in_doubt_also_after_the_
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text=text)
     assert "其余 2 人选参加" in page
+    assert "还没有选：1. 一组 关树根；2. 李丽华[抱拳]。" in page
     page = feng.submit(page, f"{path}/chain", status=200, act="rest")
     assert replies(key) == {}
     feng.submit(page, f"{path}/chain", status=303)

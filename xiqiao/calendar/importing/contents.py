@@ -6,16 +6,18 @@ from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import or_, select
+from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.days.texts import event_time_text, last_day_until
 from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.guides.local_facts import local_place_label
 from xiqiao.calendar.importing.cells import MEETING
 from xiqiao.calendar.importing.rows import TIME, USUAL_KIND, PlanRegister, drop_findings
 from xiqiao.calendar.models import Event, EventState, Kind
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.imports.importers import Action, RowOutcome, conflict, find_changes
+from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict, find_changes
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.models import Unit, UnitKind
 
@@ -30,7 +32,7 @@ def with_contents(outcomes: Sequence[RowOutcome], register: PlanRegister, own_id
 
     `own_ids` are the events of other rows of this plan. Several rows about one event are written at the first of them.
     """
-    rows_by_event: dict[Event, list[tuple[Row, str]]] = {}
+    rows_by_event: dict[Event, list[tuple[Row, dict[str, Any]]]] = {}
     other_outcomes = []
     for outcome in outcomes:
         row, values = outcome.row, outcome.plan
@@ -38,7 +40,7 @@ def with_contents(outcomes: Sequence[RowOutcome], register: PlanRegister, own_id
             other_outcomes.append(outcome)
         elif event := _existing_event(values, own_ids):
             drop_findings(row, TIME)
-            rows_by_event.setdefault(event, []).append((row, _words_of(values)))
+            rows_by_event.setdefault(event, []).append((row, values))
         elif _is_left_to_series(values):
             other_outcomes.append(conflict(row, "这一次由系列活动安排，还没有排到；排到以后再导入一次，内容就写上了。"))
         else:
@@ -70,6 +72,7 @@ def _existing_event(values: dict[str, Any], own_ids: Collection[int]) -> Event |
         Event.state != EventState.CANCELLED,
         Event.id.not_in(own_ids),
     )
+    events = events.options(joinedload(Event.place))
     is_earlier = Event.starts_at < datetime.fromisoformat(values["starts_at"])
     return db.session.scalar(events.order_by(is_earlier, Event.starts_at, Event.id).limit(1))
 
@@ -98,14 +101,27 @@ def _words_of(values: dict[str, Any]) -> str:
     return "\n".join(filter(None, ("" if is_needless else title, values["content"])))
 
 
-def _content_outcomes(event: Event, rows: Sequence[tuple[Row, str]]) -> list[RowOutcome]:
+def _unused_facts(event: Event, values: dict[str, Any]) -> list[str]:
+    """Return the hour and the place of a row, where they differ from those that the event keeps."""
+    starts_at = local(datetime.fromisoformat(values["starts_at"]))
+    facts = []
+    if not values["is_whole_day"] and starts_at.time() != local(event.starts_at).time():
+        facts.append(f"时间“{starts_at:%H:%M}”")
+    if values["place"] and values["place"] not in local_place_label(event):
+        facts.append(f"地点“{values['place']}”")
+    return facts
+
+
+def _content_outcomes(event: Event, rows: Sequence[tuple[Row, dict[str, Any]]]) -> list[RowOutcome]:
     """Add the lines that the content lacks. Nothing in it is replaced, and a finished event stays as it is."""
-    lines = dict.fromkeys(line for _, words in rows for line in words.splitlines())
+    lines = dict.fromkeys(line for _, values in rows for line in _words_of(values).splitlines())
     new_lines = [line for line in lines if line not in event.content.splitlines()]
     content = "\n".join(filter(None, (event.content, *new_lines)))
     changes = {EXISTING: ("", f"{event.title}，{event_time_text(event)}，不另外安排")}
     outcomes = [RowOutcome(Action.SAME, row.title, row, changes=changes) for row, _ in rows]
     first_row = rows[0][0]
+    unused = "、".join(dict.fromkeys(fact for _, values in rows for fact in _unused_facts(event, values)))
+    doubt = f"日程里已有这次活动，表里的{unused}不导入；要改的，请在活动页面改。"
     if len(content) > LONGEST_CONTENT:
         outcomes[0] = conflict(first_row, f"加上原有的内容超过 {LONGEST_CONTENT} 个字，请在活动页面修改。")
     elif new_lines and event.state is not EventState.HELD:
@@ -114,9 +130,11 @@ def _content_outcomes(event: Event, rows: Sequence[tuple[Row, str]]) -> list[Row
             event.title,
             first_row,
             target_id=event.id,
-            changes=changes | {"内容": (event.content, content)},
+            changes=changes | {"内容": (event.content, content)} | ({DOUBT: ("", doubt)} if unused else {}),
             plan={CONTENT: content, "version": event.version},
         )
+    elif unused and event.state is not EventState.HELD:
+        outcomes[0] = conflict(first_row, doubt)
     return outcomes
 
 
