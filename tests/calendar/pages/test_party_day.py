@@ -2,17 +2,29 @@
 
 import re
 
+from tests.actions import plan_event
 from tests.calendar.answers import came, excuse
-from tests.calendar.conftest import edit, events_of, loaded, published, put_off, run_jobs, week_without_holiday
-from tests.cast import member, one, unit
+from tests.calendar.conftest import (
+    drawn_up,
+    edit,
+    events_of,
+    loaded,
+    published,
+    put_off,
+    run_jobs,
+    week_without_holiday,
+)
+from tests.cast import account, member, one, unit
 from tests.days import ago, soon
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.events.queries import branches_below
 from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.reminders.queries import moves_and_cancellations
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.organisation.queries import town
 
 
@@ -79,3 +91,19 @@ def test_names_and_places_are_refused_under_an_audience_that_would_drop_them(vis
     values = {"kinds": kind_of("talk").id, "day": str(week_without_holiday(7)), "starts": "9:00"}
     page = visitor("feng").fill_in(path, status=422, invitees="李丽华", capacity="1", **values)
     assert ("请改成“受邀人员”" in page, "可以限名额" in page) == (True, True)
+
+
+def test_the_clerks_desk_marks_a_place_that_she_changed_herself(visitor):
+    key, feng = published(day=soon(1)).id, visitor("feng")
+    assert "地点已改" not in feng.open("/")
+    edit(loaded(key), place_words="祠堂", by=account("feng"))
+    assert "祠堂 地点已改" in feng.open("/").words
+
+
+def test_the_theme_by_kind_follows_neither_a_draft_nor_another_branch(visitor):
+    published("东二", theme="做红色达人")
+    plan_event(drawn_up(theme="传红色经典"))
+    db.session.commit()
+    values = {"kinds": kind_of("party_day").id, "day": str(week_without_holiday(7)), "starts": "6:00", "title": "晨学"}
+    visitor("feng").fill_in(f"/calendar/events/new?unit={unit('东一').id}", **values)
+    assert loaded(one(Event, title="晨学").id).theme.name == "主题党日"

@@ -79,6 +79,15 @@ def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
     )
 
 
+def relocated_ids(events: Iterable[Event], at: datetime) -> set[int]:
+    """Return the ids of those events that got a new place in the last two weeks, whoever changed it."""
+    changed_ids = [event.id for event in events if event.sequence]
+    if not changed_ids:
+        return set()
+    changes = select(EventChange.event_id).where(EventChange.has_new_place, EventChange.at > at - CHANGE_SHOWN_ON_CARD)
+    return set(db.session.scalars(changes.where(EventChange.event_id.in_(changed_ids))))
+
+
 def _changes_the_way(change: EventChange) -> bool:
     """Return whether somebody who misses this change would come in vain."""
     return change.what in (Change.CANCELLED, Change.MOVED) or change.has_new_place
