@@ -75,6 +75,13 @@ def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in
     assert in_db(lambda: marks_of(key)) == before | {"潘秀珍": {"presence": Presence.ABSENT}}
 
 
+def test_a_tick_confirms_the_late_scan_of_somebody_on_leave(visitor, in_db):
+    key, _ = in_db(record_with_ticked_arrivals)
+    in_db(lambda: arrive(loaded(loaded_record(key).sitting.event_id), member("李丽华"), by=None, at=now()))
+    tick(visitor("feng"), in_db, key, "arrive", "李丽华")
+    assert in_db(lambda: marks_of(key))["李丽华"] == {"presence": Presence.PRESENT}
+
+
 def test_a_tick_changes_neither_a_final_record_nor_marks_that_it_cannot_restore(visitor, in_db):
     def final_record():
         key = finalised("东一", absent=1).id

@@ -239,14 +239,17 @@ def tick_arrivals(event_id: int) -> Response:
     def tick_all() -> str:
         """Return the message: how many arrivals were added or removed, and what follows for the record."""
         came_before = set(people_who_came(event))
-        for member in ticked_members(own_listed_people(event)):
+        members = ticked_members(own_listed_people(event))
+        for member in members:
             if is_undo:
                 undo_arrival(event, member, by=current_user)
             else:
                 arrive(event, member, by=current_user, at=now())
         changed_ids = [member.id for member in came_before ^ set(people_who_came(event))]
         message = f"已撤销 {len(changed_ids)} 人的到场。" if is_undo else f"已登记 {len(changed_ids)} 人到场。"
-        return message + "".join(run_arrival_hooks(event, changed_ids, by=current_user, at=now()))
+        # A tick also confirms a scan at the door, which by itself changes no mark of a record.
+        member_ids = changed_ids if is_undo else [member.id for member in members]
+        return message + "".join(run_arrival_hooks(event, member_ids, by=current_user, at=now()))
 
     if form.validate_and_run(tick_all):
         flash_message(form.action_result)
