@@ -151,8 +151,10 @@ def test_an_event_on_a_route_is_planned_from_its_page_and_takes_over_what_is_tau
 def test_a_kind_gives_name_and_theme_and_an_event_lasts_two_hours(visitor, ids):
     event = event_at(visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, title="", theme_id=0, ends="")))
     assert (event.title, event.theme.name, time_text(event)) == ("主题党日", "主题党日", "14:30–16:30")
-    talk = visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, kinds=14, theme_id=0))
+    talk = visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, kinds=9, theme_id=0))
     assert event_at(talk).theme.name == "三会一课"
+    outreach = event_said(ids, kinds=14, theme_id=0)
+    assert "请选择主题" in visitor("feng").fill_in(NEW.format(ids["east"]), status=422, **outreach)
 
 
 #: What can be wrong at once, and what is said of it.

@@ -35,8 +35,7 @@ def usual_theme(of_kinds: Sequence[Kind], year: int, unit_id: int | None = None)
     """Return the theme to propose for these kinds; None if there is no good guess.
 
     The first choice is the theme of the latest published event of these kinds, with `unit_id` of that unit alone. The
-    second is a theme whose name or explanation mentions a kind; for branch meetings and talks, a mention of 党员大会 is
-    enough.
+    second is a theme whose name or explanation mentions a kind; for branch meetings, a mention of 党员大会 is enough.
     """
     has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
     used_themes = select(Theme).join(Event).where(has_kind, Event.state != EventState.DRAFT)
@@ -47,7 +46,7 @@ def usual_theme(of_kinds: Sequence[Kind], year: int, unit_id: int | None = None)
         return last_theme
     active = themes(year)
     names = [kind.name for kind in of_kinds]
-    if any(kind.whose is not Whose.ANYBODY or kind.key == "talk" for kind in of_kinds):
+    if any(kind.whose is not Whose.ANYBODY for kind in of_kinds):
         names.append(kind_of("members_meeting").name)
     return next((theme for name in names for theme in active if name in f"{theme.name}{theme.explanation}"), None)
 
