@@ -31,7 +31,7 @@ from xiqiao.organisation.models import (
     why_not_form,
 )
 from xiqiao.organisation.queries import children, state_on, states_of
-from xiqiao.organisation.town_names import LEVELS, PROPOSED_NAME, TownNames
+from xiqiao.organisation.town_names import LEVELS, PROPOSED_NAME, TownNames, town_wording
 from xiqiao.organisation.unit_hooks import HOOKS
 
 #: Deepest level at which a unit may be founded or moved; units below a moved one are not counted. Four are usual.
@@ -116,7 +116,7 @@ def _refuse_parent(kind: UnitKind, parent: Unit | None) -> None:
     if parent and parent.ended_on:
         raise RuleBroken(f"{parent.short_name}已经撤销或并入其他组织，不能再设下级。", "parent_id")
     if parent and parent.depth >= DEEPEST:
-        raise RuleBroken(f"镇党委下面最多设 {DEEPEST} 级。", "parent_id")
+        raise RuleBroken(town_wording(f"镇党委下面最多设 {DEEPEST} 级。"), "parent_id")
     refuse(why_not_below(kind, parent.kind if parent else None, parent.form if parent else None), "parent_id")
 
 

@@ -15,6 +15,7 @@ from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.filters import PageNumber, QueryForm
 from xiqiao.core.forms import EditForm, ReasonForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
 from xiqiao.resources.queries import history_of, villages_and_unit
@@ -52,7 +53,7 @@ class ResourceFilter(PageNumber):
 
 def _villages(_form: QueryForm, field: SelectField) -> list[SelectChoice]:
     """Offer the villages and communities, plus the chosen unit, since a branch's page can link to its own places."""
-    return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in villages_and_unit(field.data))])
+    return choices([(0, town_wording("全镇")), *((unit.id, unit.short_name) for unit in villages_and_unit(field.data))])
 
 
 class VillageFilter(ResourceFilter):

@@ -25,6 +25,7 @@ from xiqiao.members.register.fact_actions import (
 )
 from xiqiao.members.register.fact_queries import facts_of
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.town_names import town_wording
 
 #: Facts that a transfer ends, besides those that `leave_branch` always ends.
 ENDED_BY_TRANSFER = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY)
@@ -100,7 +101,7 @@ def _refuse_transfer(member: Member, to: Unit | None, since: date) -> None:
         if to is not None and fact.unit_id == to.id:
             raise RuleBroken("组织关系本来就在这个党支部。", "to_id")
     if to is None and not facts:
-        raise RuleBroken("这一天组织关系已经不在本镇。", "since")
+        raise RuleBroken(town_wording("这一天组织关系已经不在本镇。"), "since")
 
 
 def leave_branch(

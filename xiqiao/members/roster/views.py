@@ -233,6 +233,6 @@ def enrol(unit_id: int) -> Response:
         (url_for("member.index", unit=unit.id), "党员名单"),
         heading="登记党员",
         submit="登记",
-        intro=f"{unit.name}。本镇其他支部转来的，请在本人页面办理“转接组织关系”，不要重复登记。",
+        intro=f"{unit.name}。系统里其他支部转来的，请在本人页面办理“转接组织关系”，不要重复登记。",
         draft=f"enrol:{unit.id}",
     )
