@@ -42,7 +42,7 @@ def opened_again(resource):
 
 def test_every_fact_of_a_place_can_be_typed_imported_and_read_in_the_log():
     labels = attribute_labels(Place)
-    assert list(labels) == [column.key for column in PlacesImporter.columns]
+    assert [*labels, "higher"] == [column.key for column in PlacesImporter.columns]
     assert not [name for name in labels if not {name, f"{name}_id"} & set(dir(PlaceForm))]
 
 

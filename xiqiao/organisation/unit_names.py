@@ -59,6 +59,8 @@ class FoundUnits:
     similar: tuple[Unit, ...] = ()
     #: The question for the person, if a whole list does not name its unit.
     question: str = ""
+    #: The village or parent and the unit's own name, if the word joins them.
+    parts: tuple[str, str] | None = None
 
     @property
     def unit(self) -> Unit | None:
@@ -186,6 +188,8 @@ class UnitFinder:
             names = {name.removesuffix("经济社") or name for name in names}
             names |= {f"{name}经济社" for name in names}
         if unit.kind in VILLAGES:
+            bare_names = {name for name in names if not name.endswith(("村", "社区"))}
+            names |= {name + ending for name in bare_names for ending in ("村", "社区")}
             names |= {re.sub(r"(?<=..)(村|社区)$", "", name) for name in names}
         return names - {""}
 

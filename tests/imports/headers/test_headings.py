@@ -25,7 +25,7 @@ def test_a_heading_says_where_its_column_is_and_what_it_may_be():
         "甲、乙",
         "C",
         "",
-        ["birth", "branch", "group", "standing", "joined", "confirmed", "phone", "note"],
+        ["birth", "branch", "group", "standing", "joined", "confirmed", "phone", "note", "higher"],
         "东一",
         2,
     )

@@ -134,7 +134,8 @@ def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
         enrol(name, short="东一", birth="", confirmed="")
     batch = checked_preview(ROSTER, "members")
     absent = {row.title for row in staged_rows(batch) if row.action is Action.ABSENT}
-    assert absent == {"冯月好", "麦小苗", "潘秀珍", "谭永福", "苏雪梅", "冼婉仪", "邓建业"}
+    of_only_absent_branch = {"陈立民", "林素芬", "周小敏"}
+    assert absent == {"冯月好", "麦小苗", "潘秀珍", "谭永福", "苏雪梅", "冼婉仪", "邓建业", *of_only_absent_branch}
     old_version = member("何炳坤").version
     batch = confirmed(batch)
     assert one(Member, phone="13900000009", sex="female", version=old_version + 1)

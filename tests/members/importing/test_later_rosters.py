@@ -155,3 +155,23 @@ def test_an_answer_about_a_column_is_kept_by_its_header(lin):
     path = uploaded(lin, roster(*(f"{line} 汉" for line in lines), head=f"{head} 民族"))
     assert re.search("系统里都有了.*1 人不导", lin.open(path).words)
     assert "哪些要导入" in answered_page(lin, path, again_0="y")
+
+
+def test_those_who_came_in_are_asked_about_below_any_header(lin):
+    lines = f"{NEWCOMER.format('东二')} 流入", "田启明 男 1960.03 东二 1985.07 1986.07 流出"
+    for header in ("流动情况", "流入/流出", "管理方式"):
+        path = uploaded(lin, roster(*lines, head=f"{HEAD} {header}"))
+        page = answered_page(lin, path, unit_0=NOT_COME_IN)
+        assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header
+
+
+def test_an_absent_branch_is_missed_only_in_the_roster_of_its_village_or_town(lin):
+    branches = [f"岩门村第{number}支部" for number in "一二三四五六七八九"] + ["坪上村党支部", "大湾村党支部"]
+    names = [f"{surname}启明" for surname in "田龙岑卓莫甘骆邝容麦冼"]
+    lines = [f"{name} 男 1960.03 {branch} 1985.07 1986.07" for name, branch in zip(names, branches, strict=True)]
+    path = uploaded(lin, roster(*lines))
+    answered_page(lin, path)
+    confirmed_page(lin, path)
+    for count, missing in {1: [], 2: [], 8: ["容启明"], 9: [], 10: ["冼启明"]}.items():
+        page = lin.open(uploaded(lin, roster(*lines[:count])) + "?action=absent")
+        assert [name for name in names if name in page] == missing, count

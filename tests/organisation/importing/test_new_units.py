@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 
 from tests.cast import member, one, unit
 from tests.imports.books import book
-from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.imports.staged import answered_page, confirmed_page, read, uploaded
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
@@ -131,3 +131,112 @@ def test_stations_bring_their_villages(lin, in_db, new_units):
     assert in_db(lambda: one(Place, name="荷塘村党群服务中心").unit_id == unit("荷塘村").id)
     lin.fill_in(f"{path}/roll-back")
     assert new_units() == []
+
+
+def roster_with(header, *places):
+    """Make a roster with a member for each village and branch, which are written as 岩门村/第一支部."""
+    rows = (
+        [f"田{chr(0x4E00 + 7 * number)}明", *FACTS, *(cell or None for cell in place.split("/"))]
+        for number, place in enumerate(places)
+    )
+    return book([[*HEAD, *header.split(), "所在支部"], *rows], "Sheet1")
+
+
+def import_as_proposed(person, content, kind="members"):
+    """Agree to the new units and import the list. A second upload has to find everything."""
+    path = uploaded(person, content, kind)
+    assert "都读好了" in answered_page(person, path)
+    confirmed_page(person, path)
+    assert "系统里都有了" in person.open(uploaded(person, content, kind))
+    return path
+
+
+def test_the_column_of_villages_keeps_branches_of_one_name_apart(lin, new_units):
+    content = roster_with(
+        "村（社区）", "岩门村/第一支部", "坪上/第一支部", "樵东村/第一支部", "岩门村/河口党支部", "坪上/河口党支部",
+        "岩门村/东一党支部", "樵东村/东一", "大湾村/大湾村党支部", "镇直/卫生院党支部", "/中心小学党支部",
+    )  # fmt: skip
+    path = import_as_proposed(lin, content)
+    assert set(new_units()) == {
+        "岩门村 村党组织 党总支 西樵镇",
+        "坪上 村党组织 党总支 西樵镇",
+        *(f"{village}第一支部 经济社党支部 党支部 {village}" for village in ("岩门村", "坪上", "樵东村")),
+        *(f"{village}河口党支部 经济社党支部 党支部 {village}" for village in ("岩门村", "坪上")),
+        "东一党支部 经济社党支部 党支部 岩门村",
+        "大湾村党支部 村党组织 党支部 西樵镇",
+        "卫生院党支部 机关党支部 党支部 西樵镇",
+        "中心小学党支部 机关党支部 党支部 西樵镇",
+    }
+    lin.fill_in(f"{path}/roll-back")
+    assert new_units() == []
+
+
+def test_the_column_of_parents_founds_them_as_written(lin, new_units):
+    places = "中共西樵镇岩门村委员会/岩门村第一支部", "教育党总支/第一支部", "西樵镇党委/卫生院党支部"
+    import_as_proposed(lin, roster_with("所属党总支", *places))
+    assert set(new_units()) == {
+        "中共西樵镇岩门村委员会 村党组织 党委 西樵镇",
+        "岩门村第一支部 经济社党支部 党支部 岩门村",
+        "教育党总支 机关党支部 党总支 西樵镇",
+        "教育第一支部 机关党支部 党支部 教育",
+        "卫生院党支部 机关党支部 党支部 西樵镇",
+    }
+
+
+def test_a_row_without_a_village_takes_its_parent_and_bare_villages_are_found_by_their_full_names(lin, new_units):
+    places = "岩门//第一支部", "/教育党总支/第一支部", "/卫生党总支/第一支部", "大湾//村党支部"
+    import_as_proposed(lin, roster_with("行政村 所属党总支", *places))
+    assert {line for line in new_units() if " 党支部 " in line} == {
+        "岩门第一支部 经济社党支部 党支部 岩门",
+        "教育第一支部 机关党支部 党支部 教育",
+        "卫生第一支部 机关党支部 党支部 卫生",
+        "大湾党支部 村党组织 党支部 西樵镇",
+    }
+    assert "系统里都有了" in lin.open(uploaded(lin, roster_of("岩门村第一党支部")))
+
+
+def test_she_names_the_column_of_villages_and_answers_for_each_village(lin, in_db, new_units):
+    content = roster_with("片别", "岩门村/第一支部", "坪上村/第一支部", "大湾村/第一支部")
+    path = uploaded(lin, content)
+    assert "指明是哪一列" in lin.open(path)
+    lin.fill_in(f"{path}/columns", f"{path}/answers", column_5="higher")
+    read(lin.app, path)
+    answered_page(lin, path, parent_1="樵西村", unit_2="东二")
+    assert "导入了 3 人" in confirmed_page(lin, path)
+    assert new_units() == [
+        "坪上村第一支部 经济社党支部 党支部 樵西村",
+        "岩门村 村党组织 党总支 西樵镇",
+        "岩门村第一支部 经济社党支部 党支部 岩门村",
+    ]
+    assert "系统里都有了" in lin.open(uploaded(lin, content))
+
+
+def test_the_roster_of_the_next_village_does_not_fill_the_branch_of_the_first(lin, in_db):
+    def titled(village, name):
+        return book([[f"{village}党员名册"], [*HEAD, "所在支部"], [name, *FACTS, "第九支部"]], "Sheet1")
+
+    for content in (titled("岩门村", "龙海生"), titled("坪上村", "岑国栋"), roster_with("行政村", "大湾村/第九支部")):
+        import_as_proposed(lin, content)
+    with in_db:
+        parent_ids = [member(name).branch.parent_id for name in ("龙海生", "岑国栋", "田一明")]
+        assert parent_ids == [unit(village).id for village in ("岩门村", "坪上村", "大湾村")]
+
+
+def test_stations_go_to_the_branch_of_their_village_and_known_ones_stay(lin, in_db, new_units):
+    import_as_proposed(lin, book("所属村 站点名称|岩门 桥头党群服务站|湖滨居委会 湖滨党群服务中心", "Sheet"), "places")
+    assert new_units() == ["岩门 村党组织 党总支 西樵镇", "湖滨居委会 社区党组织 党委 西樵镇"]
+    rows = [
+        ["所属村", "所属支部", "站点名称"],
+        ["岩门", "第一支部", "桥头党群服务站"],
+        ["岩门", "第一支部", "祠堂党群服务站"],
+        ["坪上村", "第一支部", "河口党群服务站"],
+        ["坪上村", None, "坪上党群服务中心"],
+    ]
+    import_as_proposed(lin, book(rows, "Sheet"), "places")
+    with in_db:
+        names = [db.session.get(Unit, one(Place, name=name).unit_id).name for *_, name in rows[1:]]
+    assert names == ["岩门", "岩门第一支部", "坪上村第一支部", "坪上村"]
+
+
+def test_a_roster_among_the_units_is_shown_its_way(lin):
+    assert 'href="/imports/members/new"' in lin.open(uploaded(lin, roster_of("岩门村党支部"), "units")).html

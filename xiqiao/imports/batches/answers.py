@@ -86,7 +86,7 @@ def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
     if not units:
         return {}
     text = "\n".join({str(value) for row in rows for value in (*row.values.values(), *row.list_names)})
-    return {word: name for word, name in units.items() if word in text}
+    return {word: name for word, name in units.items() if all(part in text for part in word.split())}
 
 
 def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) -> Tables:

@@ -11,6 +11,9 @@ from xiqiao.imports.cells.readers import ChoiceCell, Reader, cached_for_short_te
 
 #: Endings of unit names. A column for units has this pattern as its `heading_pattern`.
 UNIT = r"(支部|总支|党委|党组|委员会|小组|经济社|社区|公司|学校)$"
+#: Key of the column for the village or parent of a row's unit. It is read beside that of the unit, and no template
+#: or download has it.
+HIGHER_KEY = "higher"
 #: Number of rows at the top of a sheet among which the header is looked for.
 HEADER_WITHIN = 15
 #: Year with which a day without a year is tested, so that 2月29日 passes.

@@ -22,6 +22,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.text.characters import for_documents
+from xiqiao.imports.cells.columns import HIGHER_KEY
 from xiqiao.imports.importers import Importer
 from xiqiao.imports.tables.reader import HELP_SHEET
 
@@ -186,7 +187,7 @@ def list_workbook(importer: Importer, records: Iterable[Any] = ()) -> bytes:
     All columns are formatted as text, so that Excel changes neither phones nor dates. A second sheet explains them.
     """
     book = Workbook()
-    columns = importer.columns
+    columns = [column for column in importer.columns if column.key != HIGHER_KEY]
     worksheet = book.active
     headers = [f"{column.label}{'*' if column.is_required else ''}" for column in columns]
     worksheet.title = _sheet_name(importer.title, ())

@@ -1,10 +1,10 @@
 """Match the headers of a table to the columns of an importer."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 
-from xiqiao.imports.cells.columns import Column, plain_header, spaceless
+from xiqiao.imports.cells.columns import HIGHER_KEY, Column, plain_header, spaceless
 from xiqiao.imports.cells.readers import cached_for_short_texts, person_name
 from xiqiao.imports.headers.row_states import ENDED, ROW_STATE, STATE
 
@@ -83,7 +83,20 @@ class HeaderMatcher:
             if index is not None and self.is_unanswered("".join(levels_by_index[index])):
                 keys[index] = column.key
                 take_best()  # if 时间 now means the day, 具体时间 is free to mean the hours
+        if HIGHER_KEY in self.by_key and HIGHER_KEY not in keys.values():
+            unit_key = next(key for key, column in self.by_key.items() if column.heading_pattern)
+            if unit_key in keys.values() and (indexes := self.higher_indexes(levels_by_index, keys)):
+                keys[indexes[0]] = HIGHER_KEY
         return {index: self.by_key[keys[index]] for index in sorted(keys)}
+
+    def higher_indexes(self, levels_by_index: Mapping[int, tuple[str, ...]], taken: Collection[int]) -> list[int]:
+        """Return the indexes of the free columns that name a village or parent, the most usual header first."""
+        free_indexes = {
+            without_synonyms(plain_header(levels[-1])): index
+            for index, levels in levels_by_index.items()
+            if index not in taken and self.is_unanswered("".join(levels)) and not self.is_ignored("".join(levels))
+        }
+        return [free_indexes[word] for word in self.by_key[HIGHER_KEY].aliases if word in free_indexes]
 
     def _meanings(self, raw_levels: tuple[str, ...]) -> Iterator[Meaning]:
         """Yield the keys that the header of one column may mean, each with its rank. The lowest rank is the best."""
@@ -154,6 +167,8 @@ def _index_columns(columns: tuple[Column, ...]) -> tuple[dict[str, tuple[int, Co
     by_header = dict[str, tuple[int, Column]]()
     by_synonym = dict[str, set[Column]]()
     for column in columns:
+        if column.key == HIGHER_KEY:  # alone, 所属村 means the unit itself
+            continue
         for order, word in enumerate((column.label, *column.aliases)):
             by_header.setdefault(plain_header(word), (order, column))
             by_synonym.setdefault(without_synonyms(plain_header(word)), set()).add(column)

@@ -9,7 +9,7 @@ from xiqiao.imports.cells.columns import Column, plain_header, spaceless
 from xiqiao.imports.cells.plan_dates import is_yearless, with_year, year_in
 from xiqiao.imports.cells.readers import CellFault, CellInDoubt, LeftOut, Mended, person_name, shown_text
 from xiqiao.imports.headers.headings import SECTIONS, ColumnHeading
-from xiqiao.imports.headers.row_states import ROW_STATE
+from xiqiao.imports.headers.row_states import COME_IN, ROW_STATE
 from xiqiao.imports.tables.invalid_rows import note_invalid, note_invalid_title, note_remarks, summarise_remarks
 from xiqiao.imports.tables.remarks import find_doubtful_remark
 from xiqiao.imports.tables.row_splitting import split_row
@@ -159,7 +159,9 @@ class SheetReader:
         note_invalid(table, row, cells)
         self._fill_missing_columns(row)
         for index, header in table.yes_no_headers.items():
-            row.yes_no_words[header] = spaceless(shown_text(table.cell(number, index, cells)))
+            word = spaceless(shown_text(table.cell(number, index, cells)))
+            if "是否" in header or COME_IN in word:
+                row.yes_no_words[header] = word
         if table.headers.is_of_members and row.is_sound:
             note_remarks(table, row, cells)
         if is_hidden:

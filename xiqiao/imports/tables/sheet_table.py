@@ -8,7 +8,16 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.core.text.characters import plain_signs
-from xiqiao.imports.cells.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, Header, plain_header, spaceless
+from xiqiao.imports.cells.columns import (
+    HEADER_WITHIN,
+    HIGHER_KEY,
+    UNIT,
+    WHICH_ONE,
+    Column,
+    Header,
+    plain_header,
+    spaceless,
+)
 from xiqiao.imports.cells.dates import SERIAL_TEXT, Of1904
 from xiqiao.imports.cells.readers import NOTHING, UNFILLED, Value, shown_text
 from xiqiao.imports.formats.raw_sheets import RawSheet
@@ -53,7 +62,7 @@ class SheetTable:
         self.joined_indexes = dict[int, list[int]]()
         #: Headers of columns that say whether a row is still valid.
         self.state_headers = dict[int, str]()
-        #: Headers of the unread columns 是否…, which may say that too.
+        #: Headers of the unread columns that may say that too: 是否…, and in a roster any, since it may say 流入.
         self.yes_no_headers = dict[int, str]()
         self.month_index: int | None = None
         self.doubts = dict[int, Doubt]()
@@ -193,6 +202,10 @@ class SheetTable:
                 self.note(
                     WARNING, "这一列没有表头，没有读入。", number=header.last, index=index, cell="、".join(samples)
                 )
+        further_higher = list[int]()
+        for index, column in columns.items():
+            if column.key == HIGHER_KEY and (further_higher := self.headers.higher_indexes(header.levels, columns)):
+                self.joined_indexes[index] = further_higher
         for index, text in self.header_texts.items():
             note = partial(self.note, number=header.last, index=index, cell=text)
             key = ""
@@ -212,6 +225,8 @@ class SheetTable:
                     note(NOTE, "这一列是隐藏的，也读入了。")
             elif index in self.doubts:
                 note(WARNING, "这一列请说明它是什么。")
+            elif index in further_higher:
+                note(NOTE, "没有写村（社区）或上级的行，按这一列读入。")
             elif (first := self._first_of_group(index, columns)) is not None:
                 self.joined_indexes.setdefault(first, []).append(index)
                 note(NOTE, "和左边的一列同一个表头，一起读入。")
@@ -219,7 +234,7 @@ class SheetTable:
                 self.month_index = index
             else:
                 note(NOTE, "这一列不认识，没有读入。", kind=FindingKind.UNREAD)
-                if "是否" in plain_header(text) and self.headers.is_unanswered(text):
+                if ("是否" in plain_header(text) or self.headers.is_of_members) and self.headers.is_unanswered(text):
                     self.yes_no_headers[index] = plain_header(text)
 
     def _first_of_group(self, index: int, columns: Mapping[int, Column]) -> int | None:
@@ -265,6 +280,8 @@ class SheetTable:
         if len(texts) < 2:
             return next((part for part in parts if part is not None), None)
         column = self.columns[index]
+        if column.key == HIGHER_KEY:
+            return texts[0]
         if column.is_progress:  # there is a column for each quarter, and the latest counts
             return texts[-1]
         if "起" in self.header_texts[index]:  # 起止时间 above the first and the last day
@@ -289,7 +306,9 @@ class SheetTable:
             is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
             # In other lists an empty cell means something: an event without 承办单位.
             belongs_to_unit = self.headers.is_of_people or column.is_required or "parent" in self.headers.by_key
-            if not (is_unit and belongs_to_unit):
+            is_replaced = any(other.key == column.replaced_by for other in self.columns.values())
+            is_only_higher = column.key == HIGHER_KEY and index not in self.joined_indexes
+            if is_replaced or not ((is_unit and belongs_to_unit) or is_only_higher):
                 continue
             other_indexes = self.columns.keys() - {index}
             if carried_cells := [*self.sheet.carried_down(index, other_indexes, self.header.last)]:

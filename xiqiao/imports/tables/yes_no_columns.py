@@ -1,4 +1,4 @@
-"""One question for each unread column 是否… whose rows differ.
+"""One question for each unread column 是否… whose rows differ, and for each that says 流入 of a member.
 
 No list of words tells 是否迁走 from 是否困难党员, so the person says which rows count. Members who are away always do.
 """
@@ -30,7 +30,7 @@ def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str], of_me
     for header, its_rows in grouped_rows((header, row) for row in valid_rows for header in row.yes_no_words).items():
         question = QUESTION.format(header)
         answer = answers.get(question)
-        if of_members and AWAY.search(header) and COME_IN not in header:
+        if of_members and ("是否" not in header or (AWAY.search(header) and COME_IN not in header)):
             _settle_come_in(its_rows, header, answer)
             continue
         counts = Counter(_answer_that_keeps(row.yes_no_words[header]) for row in its_rows)
@@ -52,7 +52,7 @@ def settle_yes_no_columns(rows: Sequence[Row], answers: Mapping[str, str], of_me
 
 
 def _settle_come_in(rows: Sequence[Row], header: str, answer: str | None) -> None:
-    """Ask only about the rows that say 流入 below a header such as 是否流动党员."""
+    """Ask only about the rows that say 流入 below a header such as 是否流动党员 or 流动情况."""
     for row in rows:
         if COME_IN not in row.yes_no_words[header] or answer == ALL_ROWS:
             continue

@@ -9,15 +9,18 @@ from typing import Any
 from flask import url_for
 from sqlalchemy import Select, delete, exists, select
 
+from xiqiao.core.authority import may
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.batches.next_steps import NAMED, NextStep, steps_after
+from xiqiao.imports.batches.next_steps import NAMED, NextStep, steps_after, steps_before
+from xiqiao.imports.batches.preview import headers_of, sheet_findings
 from xiqiao.imports.batches.roll_backs import traces_of
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import Column, also
+from xiqiao.imports.headers.layout import UnreadLayout
 from xiqiao.imports.headers.matcher import OTHER_PEOPLE
 from xiqiao.imports.headers.row_states import CANDIDATES
 from xiqiao.imports.importers import (
@@ -41,6 +44,7 @@ from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import ListImporter
+from xiqiao.organisation.importing.higher_column import HIGHER_COLUMN
 from xiqiao.organisation.importing.new_units import founded_units
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
@@ -132,6 +136,7 @@ class MembersImporter(ListImporter):
                is_telling=True, example="13800000000",
                doubtful_headers=rf"^(?!.*({OTHER_PEOPLE.pattern}|单位)).*(手机|电话|固话|短号)"),
         Column("note", "备注", cells.lenient(cells.text(200))),
+        HIGHER_COLUMN,
     )  # fmt: skip
 
     def proposed_day(self, today: date) -> date:
@@ -220,6 +225,15 @@ class MembersImporter(ListImporter):
                 ended_units.append(unit)
             else:
                 unmake_unit(unit)
+
+
+@steps_before("units", "places")
+def way_to_roster(batch: Batch) -> Iterator[NextStep]:
+    """Lead to the import of members if a roster was uploaded as another list."""
+    description, _ = UnreadLayout.PEOPLE.value
+    if description in headers_of(sheet_findings(batch), FindingKind.LAYOUT) and may(MembersImporter.rule):
+        url = url_for("imports.upload", kind=MembersImporter.kind)
+        yield NextStep("导入党员", url, action="导入", detail="名册里的单位可以一起设立，不用先导入单位")
 
 
 @steps_after("members")

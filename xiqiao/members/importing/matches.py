@@ -15,6 +15,7 @@ from sqlalchemy import select
 from xiqiao.core.db import db
 from xiqiao.core.text.characters import unspaced
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.imports.cells.columns import HIGHER_KEY
 from xiqiao.imports.cells.names import name_alone, remove_remarks
 from xiqiao.imports.importers import Action, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
@@ -30,8 +31,9 @@ from xiqiao.members.importing.people import (
     may_be_same_month,
 )
 from xiqiao.members.models import PRESENT, Fact
+from xiqiao.organisation.importing.higher_column import find_within
 from xiqiao.organisation.importing.new_units import NewUnits, why_no_unit
-from xiqiao.organisation.models import Unit, UnitForm, UnitKind
+from xiqiao.organisation.models import Unit, UnitForm, UnitKind, ids_above, path_order
 from xiqiao.organisation.unit_names import FoundUnits
 
 #: `UnitFinder` caches its results by this function, so all rows must pass the same object.
@@ -85,6 +87,8 @@ class Roster(NameRegister[KnownMember]):
         self.branch_ids: set[int] = set()
         #: Members whom some row may mean. They are not reported as missing.
         self.mentioned_ids: set[int] = set()
+        #: Members whom a row with an unclear branch may mean. They are not reported as missing either.
+        self.unplaced_ids: set[int] = set()
         #: Members who were matched with an earlier row.
         self.taken_ids: set[int] = set()
         #: Names and months of birth in earlier rows.
@@ -108,6 +112,7 @@ class Roster(NameRegister[KnownMember]):
         match = self._branch(row)
         branch = match.unit
         if branch is None:
+            self.unplaced_ids.update(member.id for member in self.namesakes(row))
             if not match.answer_key:
                 return conflict(row, "没有写是哪个支部，请补上。")
             return conflict(row, why_no_unit(row, match, "支部"), match.asks)
@@ -169,7 +174,7 @@ class Roster(NameRegister[KnownMember]):
     def _stored_branch(self, row: Row) -> FoundUnits:
         """Return the branch of a row: by its cell, or by title, sheet or file if the list has no such column."""
         if name := str(row.values.get("branch") or ""):
-            return self.units.find_for_row(row, name, IS_BRANCH)
+            return find_within(row, name, self.units, IS_BRANCH)
         return FoundUnits("", ()) if row.sheet in self.sheets_with_branches else self.units.find_owner(row, IS_BRANCH)
 
     def skip(self, row: Row) -> None:
@@ -313,12 +318,26 @@ class Roster(NameRegister[KnownMember]):
         return min(self.day, max(date.fromisoformat(first_day), branch.founded_on or date.min))
 
     def absent_outcomes(self) -> Iterator[RowOutcome]:
-        """Yield an outcome for each member of the named branches whom no row mentions. Nobody is removed."""
-        for branch_id in self.branch_ids:
+        """Yield an outcome for each member of the covered branches whom no row mentions. Nobody is removed."""
+        for branch_id in [*self.branch_ids, *sorted(self._absent_branch_ids())]:
             for member in self.present_by_branch[branch_id]:
-                if member.id not in self.mentioned_ids:
+                if member.id not in self.mentioned_ids and member.id not in self.unplaced_ids:
                     changes = {"支部": ("", self.units.by_id[branch_id].short_name)}
                     yield RowOutcome(Action.ABSENT, member.name, target_id=member.id, changes=changes)
+
+    def _absent_branch_ids(self) -> set[int]:
+        """Return the branches that no row names, although the roster is that of their village, parent or town.
+
+        It is that of a unit if it names most of the unit's branches with members, and not only those of one part.
+        """
+        branches = [unit for unit in self.units.by_id.values() if self.present_by_branch.get(unit.id)]
+        absent_ids: set[int] = set()
+        for higher_id, lower in grouped_rows((key, unit) for unit in branches for key in ids_above(unit)).items():
+            paths = [path_order(unit.path) for unit in lower if unit.id in self.branch_ids]
+            parts = {path[path.index(higher_id) + 1] for path in paths}
+            if len(parts) > 1 and 2 * len(paths) > len(lower):
+                absent_ids.update(unit.id for unit in lower)
+        return absent_ids - self.branch_ids
 
 
 def _name_and_birth(row: Row) -> tuple[str, str]:
@@ -327,7 +346,7 @@ def _name_and_birth(row: Row) -> tuple[str, str]:
 
 
 def _place_and_name(row: Row) -> tuple[Any, ...]:
-    return row.sheet, row.values.get("branch"), unspaced(str(row.values.get("name")))
+    return row.sheet, row.values.get(HIGHER_KEY), row.values.get("branch"), unspaced(str(row.values.get("name")))
 
 
 def _is_likely(member: KnownMember, row: Row) -> bool:

@@ -1,6 +1,7 @@
 """Units that a roster or a list of places names and that do not exist: propose, found and remove them.
 
-Their parents and kinds are derived from the names, as in a list of units. Nothing is founded without the user's answer.
+Their parents come from the list's own column, or like their kinds from the names, as in a list of units.
+Nothing is founded without the user's answer.
 """
 
 import re
@@ -15,14 +16,27 @@ from xiqiao.imports.importers import Confirmed
 from xiqiao.imports.tables.rows import NewUnit, Row
 from xiqiao.imports.tables.texts import ANSWER_FOUND, founding_question, kind_question, parent_question
 from xiqiao.organisation.actions import create_unit
-from xiqiao.organisation.importing.derived_facts import GENERIC_NAME, is_higher_name, likely_kind, unit_above
+from xiqiao.organisation.importing.derived_facts import (
+    GENERIC_NAME,
+    is_higher_name,
+    is_same_unit,
+    likely_kind,
+    unit_above,
+)
+from xiqiao.organisation.importing.higher_column import (
+    VILLAGE_PREFIX,
+    find_higher,
+    higher_name_of,
+    is_complete_name,
+    stem_of,
+)
 from xiqiao.organisation.importing.listed_units import ListedUnits, names_in
-from xiqiao.organisation.importing.matches import KINDS, UnitRegister
+from xiqiao.organisation.importing.matches import CATEGORY, KINDS, UnitRegister
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, WITHIN_VILLAGES, Unit, UnitForm, UnitKind, ids_above
 from xiqiao.organisation.unit_names import FoundUnits, form_meant, is_group_name
 
-#: Village or community at the beginning of a longer name: 岩门村 in 岩门村第一党支部. 农村 and 村民 name none.
-VILLAGE_PREFIX = re.compile(r"(..+?(?:(?<!农)村(?!民)|社区)|[^农]村(?!民))(?=.)")
+#: Name of a place without 村 or 社区, as lists abbreviate them: 岩门, 湖滨居委会.
+BARE_PLACE = re.compile(r"\w{2,3}(居委会?)?")
 KINDS_TO_CHOOSE = (*VILLAGES, *WITHIN_VILLAGES, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
 #: Most units that are proposed at once.
 MOST_PROPOSED = 200
@@ -37,6 +51,13 @@ class _Wanted:
     name: str
     #: Village or other higher unit in the title of the list; "" without one.
     title_name: str
+    #: Village or parent that the rows name; "" without one.
+    higher_name: str = ""
+
+    @property
+    def label(self) -> str:
+        """Return the name under which the unit is shown and corrected: 岩门村 第一支部."""
+        return self.question if self.question == f"{self.higher_name} {self.name}" else self.name
 
 
 class _Planner(UnitRegister):
@@ -47,6 +68,8 @@ class _Planner(UnitRegister):
         self.needs_branch = needs_branch
         #: Core names of the villages with which the wanted names begin.
         self.villages: set[str] = set()
+        #: Cells of the column for village or parent.
+        self.higher_names: set[str] = set()
 
     def village_in(self, name: str) -> str:
         match = VILLAGE_PREFIX.match(self.units.core(name))
@@ -59,14 +82,48 @@ class _Planner(UnitRegister):
         if parent is None or is_group_name(name):
             return None
         is_bare_branch = self.needs_branch and not form_meant(name) and self.units.core(name) not in self.villages
-        unit = self._planned(name, parent, kind=KINDS.get(kind_label), is_branch=is_bare_branch)
+        full_name = self._distinct_name(wanted)
+        unit = self._planned(full_name, parent, kind=KINDS.get(kind_label), is_branch=is_bare_branch)
         return unit if unit and unit.id < 0 and (unit.is_branch or not self.needs_branch) else None
 
+    def _distinct_name(self, wanted: _Wanted) -> str:
+        """Return the name with the row's village or parent before it, if another one has or may get a namesake."""
+        name = wanted.name
+        if not wanted.higher_name or is_complete_name(name, wanted.higher_name, self.units):
+            return name
+        is_shared = name in self.ids_by_full_name or len({*self.parents_by_name[name]}) > 1
+        is_generic = self._is_generic(name) and not CATEGORY.fullmatch(wanted.higher_name)
+        return stem_of(wanted.higher_name, self.units) + name if is_shared or is_generic else name
+
+    def _listed_parent(self, wanted: _Wanted) -> Unit | None:
+        """Return the parent that the rows name, unless the unit is that village itself or its name says otherwise."""
+        name, higher_name = wanted.name, wanted.higher_name
+        if not higher_name or CATEGORY.fullmatch(higher_name):
+            return None
+        village = self.village_in(name)
+        if village and village not in self.units.core(higher_name) and not is_higher_name(higher_name):
+            return None
+        if is_same_unit(higher_name, name, self.units) or is_same_unit(f"{higher_name}村", name, self.units):
+            has_branches = is_higher_name(higher_name) or find_higher(higher_name, self.units)
+            if not has_branches or form_meant(name) != BRANCH_FORMS:
+                return None
+        return self._higher_unit(higher_name)
+
+    def _kind_of(self, name: str, parent: Unit) -> UnitKind:
+        """Return the likely kind. Directly below the town, the bare name of a place is a village or community."""
+        if kind := likely_kind("", name, parent):
+            return kind
+        stem = stem_of(name, self.units)
+        is_place = stem in self.higher_names or (BARE_PLACE.fullmatch(name) and not form_meant(name))
+        if not is_place or self._is_generic(name) or CATEGORY.fullmatch(stem):
+            return UnitKind.ORGAN_BRANCH
+        return UnitKind.COMMUNITY if "居委" in name or parent.short_name.endswith("街道") else UnitKind.VILLAGE
+
     def _likely_parent(self, wanted: _Wanted) -> Unit | None:
-        """Return the unit with which the name begins, else that of the title, else the town."""
+        """Return the parent in the rows, else the unit that begins the name, else that of the title, else the town."""
         name = wanted.name
         town = self.units.town_unit
-        if parent := unit_above(name, self.units):
+        if parent := self._listed_parent(wanted) or unit_above(name, self.units):
             return parent
         is_village = town is not None and likely_kind("", name, town) in VILLAGES
         higher_name = "" if is_village else self.village_in(name) or wanted.title_name
@@ -75,9 +132,10 @@ class _Planner(UnitRegister):
     def _higher_unit(self, name: str) -> Unit | None:
         """Return the unit of this name if it can have branches. An unknown village, 党总支 or 党委 is proposed."""
         town = self.units.town_unit
-        units = self.units.find(name).units
-        if not units and town and (likely_kind("", name, town) in VILLAGES or is_higher_name(name)):
-            units = tuple(filter(None, [self._planned(name, town)]))
+        known_unit = find_higher(name, self.units)
+        units = (known_unit,) if known_unit else self.units.find(name).units
+        if not units and town and (self._kind_of(name, town) in VILLAGES or is_higher_name(name)):
+            units = tuple(filter(None, [self._planned(name, unit_above(name, self.units) or town)]))
         return units[0] if len(units) == 1 and units[0].form not in (*BRANCH_FORMS, UnitForm.GROUP) else None
 
     def _planned(self, name: str, parent: Unit, *, kind: str | None = None, is_branch: bool = False) -> Unit | None:
@@ -85,7 +143,7 @@ class _Planner(UnitRegister):
         row = Row("", 0, {"name": name})
         if units := self._units_below(parent, row):
             return units[0] if len(units) == 1 else None
-        row.values["kind"] = kind or (likely_kind("", name, parent) or UnitKind.ORGAN_BRANCH).value
+        row.values["kind"] = kind or self._kind_of(name, parent).value
         row.values["form"] = UnitForm.BRANCH.value if is_branch else None
         plan = self._create(row, parent).plan
         return self.units.by_id[self.ids_by_full_name[plan["name"]]] if plan else None
@@ -114,15 +172,19 @@ class NewUnits:
         self._units = units
         self._matches = {id(row): find(row) for row in rows}
         rows_by_wanted: dict[_Wanted, list[Row]] = {}
+        first_wanted: dict[tuple[str, str], _Wanted] = {}
         for row in rows:
             if not row.is_left_out and (wanted := self._wanted(row)):
+                # A complete name means one unit, whichever villages its rows name.
+                wanted = first_wanted.setdefault((wanted.question, wanted.title_name), wanted)
                 rows_by_wanted.setdefault(wanted, []).append(row)
         if not rows_by_wanted:
             return
         planner = _Planner(today, needs_branch=needs_branch)
         planner.villages = {planner.village_in(wanted.name) for wanted in rows_by_wanted}
+        planner.higher_names = {wanted.higher_name for wanted in rows_by_wanted}
         for wanted in rows_by_wanted:  # names that several villages have get their village in front
-            planner.parents_by_name.setdefault(wanted.name, []).append(wanted.title_name)
+            planner.parents_by_name.setdefault(wanted.name, []).append(wanted.higher_name or wanted.title_name)
         proposed_count = 0
         for wanted in sorted(rows_by_wanted, key=lambda wanted: len(units.core(wanted.name))):  # parents first
             its_rows = rows_by_wanted[wanted]
@@ -142,27 +204,30 @@ class NewUnits:
     def _wanted(self, row: Row) -> _Wanted | None:
         """Return the unknown unit of a row. Its name is the user's answer, or else what the list says."""
         match = self.of_row(row)
-        name = row.answers.get(match.answer_key) or match.word
+        higher_name, word = match.parts or (higher_name_of(row, self._units), match.word)
+        answer = row.answers.get(match.answer_key)
+        name = answer or word
         if match.units or not name:
             return None
         first_word, *other_words = name.split() or [name]
         if other_words and (form_meant(first_word) == BRANCH_FORMS or self._is_branch(first_word)):
             return None  # a heading such as 其他人员, which was appended to the branch above it
         is_generic = GENERIC_NAME.fullmatch(self._units.core(name))
-        if self._units.find(name).units and not is_generic:  # it exists, but cannot hold these rows
+        may_have_namesakes = is_generic or (match.parts and not answer)
+        if self._units.find(name).units and not may_have_namesakes:  # it exists, but cannot hold these rows
             return None
         title_unit = self._units.title_unit(row.list_names)
         title_names = [title_unit.name] if title_unit else [word for text in row.list_names for word in names_in(text)]
         higher_names = (word for word in title_names if form_meant(word) != BRANCH_FORMS and word != name)
-        return _Wanted(match.answer_key, name, title_name=next(higher_names, ""))
+        return _Wanted(match.answer_key, name, title_name=next(higher_names, ""), higher_name=higher_name)
 
     def _is_branch(self, name: str) -> bool:
         return any(unit.is_branch for unit in self._units.find(name).units)
 
     def _propose(self, planner: _Planner, wanted: _Wanted, rows: Sequence[Row]) -> None:
         answers = rows[0].answers
-        parent_name = answers.get(parent_question(wanted.name), "")
-        kind_label = answers.get(kind_question(wanted.name), "")
+        parent_name = answers.get(parent_question(wanted.label), "")
+        kind_label = answers.get(kind_question(wanted.label), "")
         unit = planner.plan(wanted, parent_name=parent_name, kind_label=kind_label)
         refusal = ""
         if unit is None and (parent_name or kind_label):
@@ -178,7 +243,7 @@ class NewUnits:
         is_likely_stored = likely_unit(wanted.question, self.of_row(rows[0]).asks[wanted.question]) and not is_agreed
         proposal = NewUnit(
             question=wanted.question,
-            name=wanted.name,
+            name=wanted.label,
             parent=lineage[-2].name,
             kinds=[kind.label for kind in KINDS_TO_CHOOSE],
             path=[] if is_likely_stored else [[place.short_name, _note(place)] for place in lineage],

@@ -9,15 +9,16 @@ from sqlalchemy import Select
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.imports.cells import readers as cells
-from xiqiao.imports.cells.columns import UNIT, also
+from xiqiao.imports.cells.columns import HIGHER_KEY, UNIT, also
 from xiqiao.imports.cells.model_columns import attributes_of, changes_between, column_of, values_of
 from xiqiao.imports.importers import Confirmed, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import Register
+from xiqiao.organisation.importing.higher_column import HIGHER_COLUMN, find_higher, find_within, higher_name_of
 from xiqiao.organisation.importing.new_units import NewUnits, found_units, founded_units, why_no_unit
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.unit_names import normalised_name
+from xiqiao.organisation.unit_names import FoundUnits, normalised_name
 from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
@@ -50,6 +51,22 @@ class _PlaceRegister(Register):
         self.places = PlaceFinder(db.session.scalars(all_places()), self.units)
         self.seen: set[tuple[int, str]] = set()
 
+    def unit_of(self, row: Row) -> FoundUnits:
+        """Find the unit of a row. It is the village if the row names no other, or if the place is registered there."""
+        word = str(row.values.get("unit") or row.values.get(HIGHER_KEY) or "")
+        if not word or (word == row.sheet and not row.values.get(HIGHER_KEY)):
+            return self.units.of_row(row) if word else FoundUnits("", ())
+        match = find_within(row, word, self.units)
+        name = str(row.values.get("name"))
+        higher_name = higher_name_of(row, self.units)
+        is_bare = _kind_called(name)  # a village and its branch may each have a 党群服务站
+        if not higher_name or is_bare or (match.unit and self.places.find(name, match.unit)):
+            return match
+        higher = find_higher(higher_name, self.units)
+        if higher and any(place.unit is higher and place.name == name for place in self.places.find(name, higher)):
+            return FoundUnits(word, (higher,))
+        return match
+
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         """Compare the row with the place of that name at or below the unit.
 
@@ -77,7 +94,8 @@ class _PlaceRegister(Register):
             return conflict(row, "同一张表里已有这处阵地。")
         self.seen.add(identity)
         values = row.values | {"kind": kind}
-        facts = {key: value for key, value in values.items() if value is not None and key not in ("name", "unit")}
+        naming_keys = ("name", "unit", HIGHER_KEY)
+        facts = {key: value for key, value in values.items() if value is not None and key not in naming_keys}
         if place is None:
             changes = {"所属单位": ("", unit.name)} | changes_between(Place, {}, attributes_of(Place, facts))
             new = facts | {"name": name, "unit_id": unit.id}
@@ -120,7 +138,9 @@ class PlacesImporter(ResourcesImporter):
                   suggestions=tuple(kind.label for kind in PlaceKind),
                   hint="、".join(kind.label for kind in PlaceKind), example="党群服务站"),
         column_of(Place, "unit", read=cells.text(100),
-                  aliases=also("单位 所属党组织 所属村 所属村（社区） 所属村居 归属 管理单位 所属支部 所在党支部"),
+                  aliases=also("单位 所属党组织 所属支部 所在支部 所属党支部 所在党支部 党支部 支部"
+                               " 所属村 所属村（社区） 所属村居 归属 管理单位"),
+                  replaced_by=HIGHER_KEY,
                   is_required=True, hint="单位的简称或全称", example="东一", heading_pattern=UNIT),
         column_of(Place, "address",
                   aliases=also("阵地地址 场所地址 地点 位置 具体位置 所在位置 详细地址 具体地址"),
@@ -142,11 +162,12 @@ class PlacesImporter(ResourcesImporter):
         column_of(Place, "phone", read=cells.lenient(cells.phone), aliases=also("电话 办公电话"), is_telling=True,
                   example="0757-86800000"),
         column_of(Place, "opened_on", example="2026-1-1"),
+        HIGHER_COLUMN,
     )  # fmt: skip
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
         register = _PlaceRegister(today)
-        new_units = NewUnits(rows, register.units, register.units.of_row, today=today, needs_branch=False)
+        new_units = NewUnits(rows, register.units, register.unit_of, today=today, needs_branch=False)
         outcomes = []
         for row in rows:
             match = new_units.of_row(row)

@@ -1,0 +1,99 @@
+"""The column in which a roster or a list of places names the village or parent of each row's unit.
+
+It tells the 第一支部 of one village from that of another.
+"""
+
+import re
+from dataclasses import replace
+
+from xiqiao.imports.cells import readers as cells
+from xiqiao.imports.cells.columns import HIGHER_KEY, Column, also
+from xiqiao.imports.tables.rows import Row
+from xiqiao.organisation.importing.derived_facts import GENERIC_NAME
+from xiqiao.organisation.importing.listed_units import ListedUnits, names_in
+from xiqiao.organisation.importing.matches import CATEGORY
+from xiqiao.organisation.models import VILLAGES, Unit, ids_above
+from xiqiao.organisation.town_names import LEVELS
+from xiqiao.organisation.unit_names import FORM_ENDING, PARTY_PREFIX, Fits, FoundUnits, without_council
+
+HIGHER_COLUMN = Column(
+    HIGHER_KEY,
+    "村（社区）或上级",
+    cells.lenient(cells.text(100)),
+    also("村 行政村 社区 村社区 村/社区 村名 党总支 总支 上级党组织 上级 上级组织 上级单位 隶属党组织 党委"),
+)
+#: Village or community at the beginning of a longer name: 岩门村 in 岩门村第一党支部. 农村 and 村民 name none.
+VILLAGE_PREFIX = re.compile(r"(..+?(?:(?<!农)村(?!民)|社区)|[^农]村(?!民))(?=.)")
+#: End of the name of one village or community, unlike 各村.
+ONE_VILLAGE = re.compile(r"[^各农驻](村|社区)$")
+
+
+def stem_of(name: str, units: ListedUnits) -> str:
+    """Return the part of a name that stands before those of lower units: 岩门村 for 中共西樵镇岩门村总支部委员会."""
+    stem = FORM_ENDING.sub("", without_council(name))
+    return units.town_prefix.sub("", stem) if units.town_prefix else stem
+
+
+def higher_name_of(row: Row, units: ListedUnits) -> str:
+    """Return the village or parent that the row names; "" for none, and for the town or what is above it."""
+    name = str(row.values.get(HIGHER_KEY) or "")
+    stem = stem_of(name, units)
+    return "" if len(stem) < 2 or stem.endswith((*LEVELS, "县")) else name
+
+
+def find_higher(name: str, units: ListedUnits) -> Unit | None:
+    """Find a village or parent, also if the list gives it another form. A village goes before a namesake in one."""
+    namesakes = units.find(name).units or units.find(stem_of(name, units)).units
+    highest = [unit for unit in namesakes if all(unit.depth <= other.depth for other in namesakes)]
+    return highest[0] if len(highest) == 1 and (highest[0].kind in VILLAGES or not highest[0].is_branch) else None
+
+
+def is_complete_name(name: str, higher_name: str, units: ListedUnits) -> bool:
+    """Return whether the name needs no village or parent before it to mean one unit."""
+    has_higher = stem_of(higher_name, units) in name or VILLAGE_PREFIX.match(units.core(name))
+    return bool(has_higher or PARTY_PREFIX.match(name))
+
+
+def find_within(row: Row, word: str, units: ListedUnits, fits: Fits | None = None) -> FoundUnits:
+    """Find the unit of this name in the row's village or parent. A namesake in another village is only proposed.
+
+    An unclear name is asked about once for each village: 岩门村 第一支部.
+    """
+    higher_name = higher_name_of(row, units) or _other_village_in_title(row, word, units, fits)
+    if higher_name and (form := FORM_ENDING.fullmatch(word.removeprefix("村").removeprefix("社区"))):
+        word = stem_of(higher_name, units) + form[0]  # 村党支部 is the village's own
+    if not higher_name or is_complete_name(word, higher_name, units):
+        return units.find_for_row(row, word, fits)
+    question = f"{higher_name} {word}"
+    higher = find_higher(higher_name, units)
+    answer = row.answers.get(question)
+    below = units.find(answer or word, fits, below=higher) if higher else FoundUnits(word, ())
+    if answer:
+        return replace(below if below.units else units.find(answer, fits), word=question, parts=(higher_name, word))
+    if matches := below.units or units.find(stem_of(higher_name, units) + word, fits).units:
+        return FoundUnits(question, matches)
+    if question in row.earlier_units and (unit := units.find(row.earlier_units[question], fits).unit):
+        return FoundUnits(question, (unit,))
+    elsewhere = units.find_for_row(row, word, fits)
+    is_generic = GENERIC_NAME.fullmatch(units.core(word)) and not CATEGORY.fullmatch(higher_name)
+    if elsewhere.unit and not is_generic and not _village_above(elsewhere.unit, units):
+        return elsewhere  # such as a school's branch, whose members live in several villages
+    similar = (*elsewhere.units, *below.similar)
+    if is_generic:  # only a 第一支部 that was founded without its village may be meant
+        similar = tuple(unit for unit in elsewhere.units if not _village_above(unit, units))
+    return FoundUnits(question, units=(), similar=similar, parts=(higher_name, word))
+
+
+def _other_village_in_title(row: Row, word: str, units: ListedUnits, fits: Fits | None) -> str:
+    """Return the village of the title if a name such as 第一支部 would else mean the branch of another; or ""."""
+    if word in row.answers or not GENERIC_NAME.fullmatch(units.core(word)):
+        return ""
+    villages = {_village_above(unit, units) for unit in units.find(word, fits).units} - {None}
+    names = [name for title in row.list_names for name in names_in(title) if ONE_VILLAGE.search(name)]
+    is_other = names and villages and not any(units.find(name).unit in villages for name in names)
+    return names[0] if is_other else ""
+
+
+def _village_above(unit: Unit, units: ListedUnits) -> Unit | None:
+    higher_units = (units.by_id[key] for key in ids_above(unit) if key in units.by_id)
+    return next((higher for higher in higher_units if higher.kind in VILLAGES), None)
