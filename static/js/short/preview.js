@@ -1,4 +1,4 @@
-/* The page that begins a round: a line's new role renews the preview, and a quota in per cent shows its number. */
+/* The page that begins a round: a new role or answer renews the preview, and a quota in per cent shows its number. */
 (() => {
   'use strict';
 
@@ -6,7 +6,8 @@
 
   xiqiao.behaviour('renews-preview', (form) => {
     form.addEventListener('change', (event) => {
-      if (event.target.closest('.line-role')) form.querySelector('.button[name=act][value=stay]').click();
+      if (!event.target.closest('.line-role, [data-renews]')) return;
+      form.querySelector('.button[name=act][value=stay]').click();
     });
   });
 

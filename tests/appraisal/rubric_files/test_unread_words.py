@@ -1,9 +1,12 @@
 """No column or row of words is left out of a rubric unasked."""
 
+from tests.appraisal.office_figures.helpers import PARTS, begin_page
+from tests.appraisal.rounds.helpers import loaded
 from tests.appraisal.short import file_of
 from tests.imports.books import across, book
 from xiqiao.appraisal.rubric_files.importer import read_rubric
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.db import db
 
 
@@ -39,6 +42,46 @@ def test_the_first_header_counts_and_its_left_column_names_the_lines():
 def test_of_two_columns_of_words_the_left_one_is_proposed_as_the_name(lin, in_db):
     rows = (["项目", "评定标准", "分值", "评分细则"], ["阵地", "1.门口挂有统一的门牌。", 100, "没有挂的不得分。"])
     asked = lin.post("/rounds/short", status=422, file=file_of(*rows))
+    assert "再传" not in asked, "a proposal that works comes without an error"
     lin.submit(asked, "/rounds/new", status=303)
     lines = in_db(lambda: db.session.get_one(RubricDraft, 1).lines)
     assert [(line.title, line.text) for line in lines] == [("门口挂有统一的门牌", "没有挂的不得分。")]
+
+
+def test_rows_of_words_outside_the_lines_are_kept_in_full_for_a_question():
+    head = ["序号", "考核项目", "考核内容", "评分标准", "分值", "得分"]
+    long_note = "2.台账以原件为准，" + "复印件要注明出处，" * 10 + "须有经办人签字。"
+    rows = [
+        ["附件2"],
+        ["服务站考评表（总分100分）"],
+        ["说明：只看本年的情况。"],
+        head,
+        ["一、阵地"],
+        [1, None, "门牌", "没有的扣5分", 60],
+        [None, None, None, "破损的扣2分"],
+        head,
+        [2, "服务", "值班", "缺一次扣4分", 40],
+        ["合计", None, None, None, 100],
+        ["备注："],
+        ["1.各项扣完为止。"],
+        [long_note],
+        ["考评人：    日期：  年  月  日"],
+        ["考评组长：张三"],
+    ]
+    assert read_rubric(book(rows), "考评表.xlsx", {}).remarks == [
+        (3, "说明：只看本年的情况。", True),
+        (12, "1.各项扣完为止。", True),
+        (13, long_note, True),
+        (15, "考评组长：张三", False),
+    ]
+
+
+def test_a_closing_note_joins_the_judges_last_line_unless_the_office_declines(lin, in_db):
+    address, ticks = begin_page(lin, in_db, (*PARTS, ["说明：迟到的每次扣1分。"], ["注：本表留存三年。"]))
+    page = lin.fill_in(address, status=200, act="stay", remark_8="drop")
+    assert "第 8 行 注：本表留存三年。" in page.words
+    assert "没有读入" not in page
+    lin.submit(page, address, status=303, **ticks)
+    with in_db:
+        judged = indicators_of(loaded(1))[1]
+        assert (judged.text, judged.kind.value) == ("视情况给分\n说明：迟到的每次扣1分。", "manual")

@@ -46,7 +46,7 @@ class BeginPage:
         # Links to /rounds/new?category= lead to a round with applications.
         defaults = form_values(self.proposal) | {"applies": "category" in request.args} | last_choice(self.category)
         defaults |= {"category": self.category, "judges_each": self.team_size}
-        self.form = cast(BeginRoundForm, table_form(BeginRoundForm, self.lines, data=defaults))
+        self.form = cast(BeginRoundForm, table_form(BeginRoundForm, self.lines, remarks=table.remarks, data=defaults))
         self.table_check = table_context(self.form, self.lines)
         self.kept_lines = [*self.table_check.clear_lines, *self.table_check.unclear_lines]
         self.proposed_limits = propose_limits(self.form, self.kept_lines, self.proposal.rules, request.form)
@@ -63,7 +63,7 @@ class BeginPage:
         - `all_judges` and `all` (全选) tick all judges and all stations.
         - `category` (换成这一类的站点) resets the title, the cap on stars and the stations.
         - `place` (登记) registers a new place. No other button stores anything.
-        - `add` (加上) and `stay` (更新预览, the Enter key) only show the page again, with an empty row for a guest.
+        - `add` (加上) and `stay` (更新预览, the Enter key) only show the page again, with empty rows for guests.
         """
         if act == "all_judges":
             self.form.judges.data = [*self.accounts]

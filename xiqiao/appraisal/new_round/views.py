@@ -60,7 +60,7 @@ def choose() -> Response:
         return redirect_to("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:
-        return render_page("appraisal/new_round/short_columns.html", form.status, form=form, headings=upload.headings)
+        return render_page("appraisal/new_round/short_columns.html", 422, form=form, headings=upload.headings)
     rubrics = db.session.scalars(whole_rubrics()).all()
     drafts = db.session.scalars(newest_drafts().limit(MOST_DRAFTS)).all()
     return render_page(

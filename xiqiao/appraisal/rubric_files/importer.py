@@ -20,6 +20,7 @@ from xiqiao.appraisal.rubric_files.columns import (
 )
 from xiqiao.appraisal.rubric_files.full_points import fill_in_points
 from xiqiao.appraisal.rubric_files.table_reading import LONGEST_TITLE, TableReading, finding_text
+from xiqiao.appraisal.rubric_files.unread_rows import unread_rows
 from xiqiao.appraisal.rubric_files.unread_words import NAME_KEYS, WORD, join_unread_words
 from xiqiao.appraisal.rubrics.criteria import has_criteria
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
@@ -115,11 +116,24 @@ def read_sheets(
     texts = [line.text for line in reading.lines if has_text_column or has_criteria(line.text)]
     if all(line.lacks_points for line in reading.lines) and not any(texts):
         raise RuleBroken("表里没有分值，也没有评分标准，看来不是考评表。请换一份，或者加上“分值”一列再传。", "file")
-    remarks = [finding for finding in tables.findings if finding.sheet == rows[0].sheet]
-    remarks += [finding for row in rows for finding in row.findings if finding.level is not FindingLevel.ERROR]
-    title = BEFORE_NAME.sub("", AFTER_NAME.sub("", tables.titles.get(rows[0].sheet, ""))) or Path(file_name).stem
-    name = shortened(re.sub(r"\s+", "", title), LONGEST_TITLE)
-    return RubricDraft(name=name, lines=reading.lines, notes="\n".join([*reading.notes, *map(finding_text, remarks)]))
+    return _draft(next(sheet for sheet in sheets if sheet.name == rows[0].sheet), tables, reading, file_name)
+
+
+def _draft(sheet: RawSheet, tables: Tables, reading: TableReading, file_name: str) -> RubricDraft:
+    """Return the draft of a sheet. A row that the preview asks about gets no note."""
+    title = BEFORE_NAME.sub("", AFTER_NAME.sub("", tables.titles.get(sheet.name, "")))
+    name = shortened(re.sub(r"\s+", "", title or Path(file_name).stem), LONGEST_TITLE)
+    remarks = {remark.row: remark for remark in unread_rows(sheet, reading, title)}
+    findings = [finding for finding in tables.findings if finding.sheet == sheet.name]
+    findings += [finding for row in tables.rows for finding in row.findings if finding.level is not FindingLevel.ERROR]
+    notes = [
+        *reading.notes,
+        *(f"第 {row} 行看来是合计或签名，没有读入。" for row in reading.skipped_rows if row not in remarks),
+        *(finding_text(finding) for finding in findings if finding.row not in remarks),
+    ]
+    draft = RubricDraft(name=name, lines=reading.lines, notes="\n".join(notes))
+    draft.add_remarks(remarks.values())
+    return draft
 
 
 def _tables(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:

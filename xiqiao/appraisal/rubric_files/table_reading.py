@@ -53,7 +53,7 @@ def finding_text(finding: RowFinding) -> str:
 
 
 class TableReading:
-    """Lines of a table, with its faults and with notes about rows that were skipped or changed.
+    """Lines of a table, with its faults and with notes about rows that were changed.
 
     The constructor reads all rows. A CSV file has a merged heading only in its first row, so each heading also
     applies to the rows below it.
@@ -64,6 +64,9 @@ class TableReading:
         self.lines: list[DraftLine] = []
         self.faults: list[str] = []
         self.notes: list[str] = []
+        #: Numbers of the rows that look like totals or signatures, and of those that continue a line.
+        self.skipped_rows: list[int] = []
+        self.continuing_rows: list[int] = []
         self.has_third_level = any(row.values.get("third") for row in rows)
         #: 一级指标 and 二级指标 that apply to the row being read.
         self.heading = ""
@@ -72,7 +75,7 @@ class TableReading:
         self.long_headings: list[str] = []
         for index, row in enumerate(rows):
             if self._is_remark(row):
-                self.notes.append(f"第 {row.number} 行看来是合计或签名，没有读入。")
+                self.skipped_rows.append(row.number)
             elif self.lines and self._is_continuation(row):
                 self._add_to_last(row)
             elif section := self._section(row):
@@ -116,6 +119,7 @@ class TableReading:
         if title and title != line.title:
             text = f"{title}：{text}" if text else title
         self.lines[-1] = replace(line, text="\n".join(filter(None, [line.text, text])))
+        self.continuing_rows.append(row.number)
         self.notes.append(f"第 {row.number} 行没有自己的分值，并入第 {line.row} 行的指标。")
 
     def _section(self, row: Row) -> str:

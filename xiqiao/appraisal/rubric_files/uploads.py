@@ -19,6 +19,7 @@ from xiqiao.core.forms import Form
 from xiqiao.imports.batches.files import folder
 from xiqiao.imports.batches.forms import column_answers, column_fields
 from xiqiao.imports.batches.rereading import refuse_duplicates
+from xiqiao.imports.cells.columns import spaceless
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.headers.headings import ColumnHeading
 from xiqiao.imports.stored_forms import heading_as_json, heading_from_json, sheet_as_json, sheet_from_json
@@ -62,8 +63,20 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
             headings = error.headings
             key = _store_sheets(name, error.sheets, headings)
             form = _columns_form(form_class, key, headings)
+            if _is_readable_as_proposed(error):
+                return RubricUpload(form, headings=headings)
         form.refuse(error)
     return RubricUpload(form, headings=headings)
+
+
+def _is_readable_as_proposed(error: UnknownColumns) -> bool:
+    """Return whether the proposed columns give a table, so that the person only has to confirm them."""
+    answers = {spaceless(heading.word): heading.likely_key for heading in error.headings if heading.likely_key}
+    try:
+        read_sheets(error.sheets, "", source_labels(), answers=answers)
+    except RuleBroken:
+        return False
+    return True
 
 
 def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:

@@ -113,9 +113,7 @@ def upload() -> Response:
         flash_message(f"读到 {len(draft.lines)} 项指标。请核对。")
         return redirect_to("rubric_draft.show", draft_id=draft.id)
     if uploaded.headings:
-        return render_page(
-            "appraisal/rubric_files/rubric_columns.html", form.status, form=form, headings=uploaded.headings
-        )
+        return render_page("appraisal/rubric_files/rubric_columns.html", 422, form=form, headings=uploaded.headings)
     kinds = "、".join(kind.label for kind in IndicatorKind)
     return render_page(
         "appraisal/rubric_files/rubric_upload.html", form.status, form=form, columns=COLUMNS, kinds=kinds
@@ -133,7 +131,7 @@ def check(draft_id: int) -> Response:
     """Show how the table was read, and make a version of it."""
     draft = draft_or_404(draft_id)
     lines = with_points(draft.lines, request.form)
-    form = table_form(EditForm, lines, data={"version": draft.version})
+    form = table_form(EditForm, lines, remarks=draft.remarks, data={"version": draft.version})
 
     def save_version() -> RubricVersion:
         table = lines_to_store(changed_lines(form, lines), is_scaled=form["is_scaled"].data)

@@ -1,9 +1,9 @@
 """Line of a rubric while it can still be edited: its reading, its description for judges, and its conversions."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from xiqiao.appraisal.rubrics.criteria import PROPOSED_STEP, PROPOSED_TIERS, WordingReading, normalised, read_wording
 from xiqiao.appraisal.rubrics.indicators import (
@@ -130,6 +130,23 @@ class DraftLine:
         scale = Scale(self.scale.most, limits=limits, **{name: getattr(self.scale, name) for name in names})
         has_no_gathering = self.kind in (*ADJUSTMENT_KINDS, IndicatorKind.AUTO)
         return replace(self, scale=scale, gathering=Gathering.PER_JUDGE if has_no_gathering else self.gathering)
+
+
+class TableRemark(NamedTuple):
+    """Row of the office's file with words that belong to no line."""
+
+    row: int
+    text: str
+    #: Proposed answer to the question whether the words join the criteria.
+    is_kept: bool
+
+
+def with_remark(lines: Sequence[DraftLine], row: int, text: str) -> list[DraftLine]:
+    """Add the words of a row to the criteria of the nearest line above it that judges score, else of their first."""
+    judged = [line for line in lines if line.is_marked and line.gathering is Gathering.PER_JUDGE] or lines
+    above = [line for line in judged if line.row < row]
+    nearest = above[-1:] or judged[:1]
+    return [replace(line, text=f"{line.text}\n{text}".strip()) if line in nearest else line for line in lines]
 
 
 def line_as_plain(line: DraftLine) -> dict[str, Any]:

@@ -4,13 +4,13 @@ The way a line is marked is usually parsed from its criteria (`wording.py`). If 
 """
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from sqlalchemy import Select, String, Text, select
 from sqlalchemy.orm import Mapped, mapped_column
 
-from xiqiao.appraisal.rubrics.draft_lines import DraftLine, line_as_plain, line_from
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, TableRemark, line_as_plain, line_from
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
 from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.audit.record import audit_log
@@ -30,8 +30,9 @@ class RubricDraft(Model, Versioned):
     name: Mapped[str] = mapped_column(String(60))
     #: 依据: the official document that the rubric was taken from.
     source: Mapped[str] = mapped_column(String(200))
+    #: List of the lines, followed by the remarks, which have the key "remark".
     lines_json: Mapped[str] = mapped_column(Text)
-    #: Remarks of the importer, one per line.
+    #: Notes of the importer, one per line.
     notes: Mapped[str] = mapped_column(Text, default="")
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
@@ -42,11 +43,20 @@ class RubricDraft(Model, Versioned):
 
     @property
     def lines(self) -> list[DraftLine]:
-        return [line_from(line) for line in json.loads(self.lines_json)]
+        return [line_from(line) for line in json.loads(self.lines_json) if "remark" not in line]
 
     @lines.setter
     def lines(self, lines: Sequence[DraftLine]) -> None:
         self.lines_json = json.dumps([line_as_plain(line) for line in lines], ensure_ascii=False)
+
+    @property
+    def remarks(self) -> list[TableRemark]:
+        rows = json.loads(self.lines_json)
+        return [TableRemark(row["row"], row["remark"], is_kept=row["kept"]) for row in rows if "remark" in row]
+
+    def add_remarks(self, remarks: Iterable[TableRemark]) -> None:
+        rows = [{"row": remark.row, "remark": remark.text, "kept": remark.is_kept} for remark in remarks]
+        self.lines_json = json.dumps([*json.loads(self.lines_json), *rows], ensure_ascii=False)
 
 
 def store_draft(

@@ -11,7 +11,7 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.appraisal.forms import checked_by
 from xiqiao.appraisal.rubrics.criteria import PROPOSED_STEP, PROPOSED_TIERS, WordingProposal
-from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, TableRemark, with_remark
 from xiqiao.appraisal.rubrics.indicators import PER_OCCURRENCE_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.appraisal.rubrics.roles import role_labels, role_of, with_role
@@ -28,6 +28,9 @@ KIND_LABELS = {
     IndicatorKind.TIER: "分档（A、B、C、D）",
     IndicatorKind.COUNT: "按次数给分",
 }
+#: Name of the question about a remark, before its row number.
+REMARK_PREFIX = "remark_"
+REMARK_ANSWERS = {"keep": "并入评分标准", "drop": "不读入"}
 
 
 class TableCheck(NamedTuple):
@@ -63,15 +66,29 @@ def _with_points(line: DraftLine, points: str) -> DraftLine:
     return line
 
 
-def table_form(base: type[Form], lines: Sequence[DraftLine], *, may_remove: bool = True, **options: Any) -> Form:
+def table_form(
+    base: type[Form],
+    lines: Sequence[DraftLine],
+    *,
+    may_remove: bool = True,
+    remarks: Sequence[TableRemark] = (),
+    **options: Any,
+) -> Form:
     """Build a form of the class `base` with fields for the lines. `options` go to its constructor.
 
     Each line has a role, fields for corrections, and a question if its criteria are unclear. A line without points has
-    only its role and a field for them. The names of a line's fields end in its row number.
+    only its role and a field for them. The names of a line's fields end in its row number. Each remark has a question.
     """
     fields: dict[str, Any] = {"is_scaled": BooleanField("就按这些分，折成 100 分"), "is_rest_scaled": BooleanField()}
     roles = role_labels(source_labels())
     defaults: dict[str, Any] = {}
+    for remark in remarks:
+        fields[f"{REMARK_PREFIX}{remark.row}"] = RadioField(
+            f"第 {remark.row} 行",
+            description=remark.text,
+            choices=choices(REMARK_ANSWERS.items()),
+            default="keep" if remark.is_kept else "drop",
+        )
     for line in lines:
         row = line.row
         if may_remove:
@@ -98,7 +115,7 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], *, may_remove: bool
             kinds.insert(0, ("", "按上面选的"))
         fields |= {
             f"title_{row}": text_field("名称", 60, "请填写名称。", autocomplete="off"),
-            f"text_{row}": text_field("评分标准", 1000, rows=2),
+            f"text_{row}": text_field("评分标准", max(1000, len(line.text)), rows=2),
             f"most_{row}": _points_field("满分"),
             f"kind_{row}": SelectField("评分方式", choices=choices(kinds)),
             f"figure_{row}": _points_field("每次几分"),
@@ -133,6 +150,9 @@ def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
     # A line that lacked its points has only the field for them, which `with_points` has read.
     new_lines = [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in kept_lines]
     new_lines = [_with_chosen_role(form, line) for line in new_lines]
+    for field in form:
+        if field.name.startswith(REMARK_PREFIX) and field.data == "keep":
+            new_lines = with_remark(new_lines, int(field.name.removeprefix(REMARK_PREFIX)), field.description)
     # No flag tells scaled weights from those of the file, but scaled ones stay the same when scaled again.
     was_scaled = any(line.weight for line in lines) and weighted_by_points(lines) == list(lines)
     new_lines = weighted_by_points(new_lines) if was_scaled else new_lines
