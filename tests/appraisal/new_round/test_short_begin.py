@@ -75,7 +75,7 @@ def test_open_wording_is_answered_by_a_button_and_points_are_scaled_to_a_hundred
 def test_a_judge_without_an_account_is_written_there_with_the_unit(lin, ticks, west):
     place = table_sent(lin)
     page = lin.fill_in(place, act="add", guest_0="何佩珊", status=200)
-    assert "guest_1" in page.form(place)["fields"]
+    assert {"guest_1", "guest_4"} <= page.form(place)["fields"].keys()
     assert "何佩珊已经在评委里了" in lin.submit(page, place, status=422, guest_1="何佩珊", **ticks)
     local_guest = {"judges": ticks["judges"][:2], "unit_0": west}
     assert "西一服务站除去本村" in lin.submit(page, place, status=422, **ticks | local_guest)

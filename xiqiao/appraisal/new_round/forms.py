@@ -20,6 +20,8 @@ from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
 
 MOST_GUESTS = 12
+#: Empty rows after the first guest: enough for a panel of five.
+SPARE_GUEST_ROWS = 4
 
 
 class GuestRow(NamedTuple):
@@ -63,10 +65,10 @@ class BeginRoundForm(RulesForm):
         return [GuestRow(name=self[f"guest_{row}"], unit=self[f"unit_{row}"]) for row in range(MOST_GUESTS)]
 
     def visible_guest_rows(self) -> list[GuestRow]:
-        """Return the rows up to the last filled one, and one empty row after it."""
+        """Return the rows up to the last filled one, and the spare ones; a single row until a guest is named."""
         rows = self.guest_rows()
         used_count = max((number for number, row in enumerate(rows, 1) if row.name.data), default=0)
-        return rows[: used_count + 1]
+        return rows[: used_count + SPARE_GUEST_ROWS if used_count else 1]
 
     def panel_size(self) -> int:
         """Count the ticked accounts and the named guests."""
