@@ -13,31 +13,51 @@ from xiqiao.appraisal.rounds.rules import (
     Star,
     TieStep,
 )
-from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.models import FULL_WEIGHT, Indicator
 from xiqiao.core.display.formatting import numeral
 
 
-def rule_sections(rules: RoundRules, vetoes: str) -> dict[str, Sequence[str]]:
+def rule_sections(rules: RoundRules, vetoes: str, indicators: Sequence[Indicator] = ()) -> dict[str, Sequence[str]]:
     """Return the rules as headings with their sentences, in the order in which they are applied.
 
-    `vetoes` has one reason for a veto (一票否决) in each line.
+    `vetoes` has one reason for a veto (一票否决) in each line. `indicators` are those of the round's table.
     """
     sections: dict[str, Sequence[str]] = {
-        "得分": list(_score_sentences(rules)),
+        "得分": [*_part_sentences(indicators), *_score_sentences(rules)],
         "加分和减分": list(_adjustment_sentences(rules)),
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
     }
+    reasons = [_veto_text(indicator) for indicator in indicators if indicator.kind is IndicatorKind.VETO]
+    reasons += vetoes.splitlines()
     # The office may have typed its own punctuation at the end of a line.
-    veto_reasons = [reason.rstrip("；。") for reason in vetoes.splitlines() if reason.strip()]
+    veto_reasons = [*dict.fromkeys(reason.rstrip("；。") for reason in reasons if reason.strip())]
     if veto_reasons:
         sentences = [*(f"{reason}；" for reason in veto_reasons[:-1]), f"{veto_reasons[-1]}。"]
         sections["一票否决"] = ["有下列情形之一的，由评审会议认定，本年不评星级：", *sentences]
     return sections
 
 
+def _veto_text(indicator: Indicator) -> str:
+    if indicator.title in indicator.text:
+        return indicator.text
+    return "：".join(filter(None, [indicator.title, indicator.text]))
+
+
+def _part_sentences(indicators: Sequence[Indicator]) -> Iterator[str]:
+    """Yield how the 100 points are shared between the office and the judges."""
+    parts = [indicator for indicator in indicators if indicator.is_by_office]
+    if not parts:
+        yield "每名评委按指标表打分，各项按权重相加是这名评委给的总分，满分 100 分。"
+        return
+    shares = "，".join(f"“{part.title}”占 {points_text(part.weight)} 分" for part in parts)
+    rest = FULL_WEIGHT - sum(part.weight for part in parts)
+    yield f"满分 100 分。{shares}，由党建办录入；其余各项占 {points_text(rest)} 分。"
+    yield "每名评委按指标表打分，各项连同党建办录入的分数按权重相加，是这名评委给的总分。"
+
+
 def _score_sentences(rules: RoundRules) -> Iterator[str]:
-    yield "每名评委按指标表打分，各项按权重相加是这名评委给的总分，满分 100 分。"
     yield "统一核查项和系统数据，各评委的评分表上是同一个数。"
     if rules.averaging is Averaging.TRIMMED:
         yield f"有 {rules.trim_from} 名以上评委打分的，{DROPPED_WORDS}，其余取平均；不到的，全部取平均。"

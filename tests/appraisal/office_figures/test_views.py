@@ -167,3 +167,24 @@ def test_a_quota_in_per_cent_is_rounded_down(lin, in_db):
     in_db(hand_in)
     lin.fill_in(ROUND, ADVANCE)
     assert in_db(lambda: [result.computed_star for result in results_of(valid_set(loaded(1)).id)]) == [5, 4, 4]
+
+
+def test_the_rules_name_the_offices_parts_and_the_tables_veto(lin, in_db):
+    begin(lin, in_db, vetoes="弄虚作假")
+    words = lin.open(ROUND).words
+    assert "“季度考核”占 30 分，由党建办录入；其余各项占 70 分。" in words
+    assert "本年不评星级： 安全事故：发生安全责任事故； 弄虚作假。" in words
+
+
+def test_the_feedback_says_what_scaled_lines_count(lin, visitor, in_db):
+    rows = (*PARTS[:2], ["实地", "阵地", "视情况给分", 60], ["实地", "门牌", "每处扣1分", 40])
+    address, ticks = begin_page(lin, in_db, rows)
+    lin.fill_in(address, is_rest_scaled="y", **ticks)
+    paste(lin, DAILY)
+    in_db(hand_in)
+    lin.fill_in(ROUND, ADVANCE)
+    lin.fill_in(ROUND, "/rounds/1/signing")
+    assert "6 权重 42 折合 4.2" in visitor("feng").open("/stations/1/star").words
+    paper = words_of(lin.client.get("/rounds/1/feedback.docx").data)
+    for words in ("25.5", "按权重计 37.8 分", "按权重计 28 分", "91.30"):
+        assert words in paper

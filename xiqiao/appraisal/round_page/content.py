@@ -18,6 +18,7 @@ from xiqiao.appraisal.rounds.blockers import stage_warnings
 from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.settings import OWED_SOON
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.forms import SignedListForm
 from xiqiao.appraisal.stations.actions import LONGEST_OPINION
 from xiqiao.appraisal.stations.queries import visible_stations_in
@@ -29,6 +30,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import SometimesNeeded, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import render_page
+from xiqiao.organisation.models import path_order
 from xiqiao.rulebook.settings import campaign_doubts
 
 
@@ -54,6 +56,7 @@ def round_page(
     stations: list[Station] = []
     if not shows_progress and not shows_results:
         stations = list(db.session.scalars(visible_stations_in(round_)).unique())
+        stations.sort(key=lambda station: path_order(station.unit.path))
     to_review = [station for station in stations if round_.switches.screens and is_waiting_for_me(station)]
     # The template shows one table: the grid of sheets, else the list of stars, else the stations.
     details: dict[str, Any] = {"grid": None, "results": None, "paper": None}
@@ -76,7 +79,7 @@ def round_page(
         to_review=to_review,
         totals=self_totals(stations) if round_.switches.screens else {},
         opinion=opinion,
-        rule_sections=rule_sections(round_.rules, round_.vetoes),
+        rule_sections=rule_sections(round_.rules, round_.vetoes, indicators_of(round_)),
         office_warnings=[*_title_warnings(round_), *stage_warnings(round_)] if may("keep_rounds") else [],
         **details,
     )

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
+from fractions import Fraction
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.objections.indicator_lines import IndicatorLine, indicator_lines_of
@@ -10,6 +11,7 @@ from xiqiao.appraisal.results.explanation import next_star_text
 from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.papers import counts_text
+from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.round_page.findings import Findings, findings_of
 from xiqiao.appraisal.rounds.rules import LEVELS, STARS
 from xiqiao.appraisal.rounds.stages import Stage
@@ -50,7 +52,7 @@ def report_paper(round_: Round, results: ResultSet, lines: Sequence[ResultLine])
 def _summary_text(findings: Findings, lines: Sequence[ResultLine]) -> str:
     counts = findings.star_counts
     starred = sum(count for star, count in counts.items() if star)
-    text = f"共 {len(lines)} 个站点参评，{starred} 个评上星级：{counts_text(lines)}。"
+    text = f"共 {len(lines)} 个站点参评，{starred} 个评上星级。评定结果：{counts_text(lines)}。"
     movement = findings.movement
     if movement.first_rated == sum(counts.values()):
         return text
@@ -109,7 +111,7 @@ def _feedback_blocks(round_: Round, results: ResultSet, line: ResultLine) -> Ite
     rows = [_indicator_cells(each) for each in sorted(listed, key=lambda each: -each.weighted_loss)]
     if full := [each for each in indicator_lines if each not in listed and each.mean is not None]:
         points = points_text(sum((each.indicator.most for each in full), Decimal(0)))
-        rows.append((f"未扣分的 {len(full)} 项", points, points, "", ""))
+        rows.append((f"未扣分的 {len(full)} 项", points, points, "", _weighted_text(full)))
     rows += [(row.label, "", row.figure, "", row.remark) for row in score_rows(result, with_all_reasons=False)]
     rows.append(("总分", "", score, "", result.derivation["how"]))
     yield Table(("指标", "满分", "得分", "扣分", "说明"), rows, widths=(46, 15, 24, 15, 56), left=(0, 4), size=12)
@@ -121,8 +123,17 @@ def _feedback_blocks(round_: Round, results: ResultSet, line: ResultLine) -> Ite
         yield Note(IN_NOTICE, is_small=True)
 
 
+def _weighted_text(lines: Sequence[IndicatorLine]) -> str:
+    """Say what the lines count in the score; "" if they count as they stand."""
+    if all(line.mean is None or line.indicator.weight == line.indicator.most for line in lines):
+        return ""
+    points = sum(line.indicator.weight - line.weighted_loss for line in lines)
+    return f"按权重计 {points_text(half_up(Fraction(points)))} 分"
+
+
 def _indicator_cells(line: IndicatorLine) -> tuple[str, ...]:
     indicator = line.indicator
     remark = indicator.gathering.label if indicator.is_by_office else "；".join(line.reasons)
+    remark = "；".join(filter(None, [_weighted_text([line]), remark]))
     points = "" if line.mean is None else points_text(line.mean)
     return indicator.name, points_text(indicator.most), points, points_text(line.loss) if line.loss else "", remark
