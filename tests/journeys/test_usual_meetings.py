@@ -225,3 +225,15 @@ def test_a_word_file_is_read_when_it_is_chosen_and_photographs_outlast_a_refusal
     feng.page.get_by_role("button", name="今天").click()
     feng.waits_for(feng.page.get_by_alt_text("记录本第 1 页"))
     feng.step("book")
+
+
+def test_criticism_is_answered_on_the_same_page_after_a_photograph_closed_the_text(walker):
+    feng = walker("feng", size=PHONE).open("/meetings/new")
+    feng.page.get_by_text("支委会", exact=True).click()
+    feng.page.get_by_role("button", name="今天").click()
+    feng.arrives("支委会")
+    feng.page.locator("#photographs input[type=file]").set_input_files([noisy_photograph(1, (600, 800))])
+    feng.sees("已添加 1 张")
+    feng.page.locator("#criticism").get_by_role("button", name="没有").click()
+    expect(feng.page.locator("#criticism.done")).to_contain_text("没有")
+    feng.step("answered")

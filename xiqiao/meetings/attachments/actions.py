@@ -148,11 +148,10 @@ def add_files(
 def add_attachments(
     meeting: Meeting, received: Sequence[Received], *, phone_upload: PhoneUpload | None = None, by: Person, at: datetime
 ) -> UploadResult:
-    """Like `add_files`, but pictures are closed until the recorder has answered about criticism."""
+    """Like `add_files`, but the files are closed until the recorder has answered about criticism."""
     result = add_files(meeting, received, phone_upload=phone_upload, by=by, at=at)
     minutes = meeting.sitting.minutes
-    has_pictures = any(record_file.file.is_image for record_file in meeting.files)
-    if minutes and has_pictures and not meeting.has_answered(CRITICISM):
+    if minutes and meeting.files and not meeting.has_answered(CRITICISM):
         close_until_answered(meeting, minutes, by=by)
     return result
 

@@ -1,6 +1,7 @@
 """Pages for the photographs of a record and their captions."""
 
 from collections.abc import Sequence
+from http import HTTPStatus
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
@@ -79,6 +80,7 @@ def photographs_part(
         status=status,
         meeting=meeting,
         faults=faults,
+        is_added=status == HTTPStatus.CREATED,
         keeps_typed_captions=keeps_typed_captions,
     )
     return swap_into(response, "#photographs-sent", "innerHTML")
