@@ -16,7 +16,7 @@ from xiqiao.files.secrecy import secrecy_warning
 from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect_uploads, sniff
 
 RETENTION = timedelta(days=1)
-#: Most photographs in the folder, from all people together. Each has two files, the photograph and its thumbnail.
+#: Most photographs with a receipt, from all people together. Other pictures that wait in the folder do not count.
 MOST_KEPT = 500
 #: A code is the result of `token_urlsafe(16)`.
 CODE = re.compile(r"[\w-]{22}")
@@ -39,7 +39,7 @@ def keep_chosen(field: str) -> Response:
         return make_response({"refusal": upload.fault}, 422)
     sweep_chosen(now())
     folder = waiting_folder()
-    if sum(1 for _ in folder.iterdir()) >= 2 * MOST_KEPT:
+    if sum(1 for path in folder.iterdir() if CODE.fullmatch(path.name)) >= MOST_KEPT:
         return make_response({"refusal": "现在收不下照片，请过一会儿再试。"}, 422)
     code = secrets.token_urlsafe(16)
     (folder / f"{code}.small").write_bytes(upload.inspected.thumbnail or b"")

@@ -1,5 +1,6 @@
 """Word files and photographs on 记录会议."""
 
+from datetime import timedelta
 from io import BytesIO
 
 import pytest
@@ -10,7 +11,9 @@ from tests.files.samples import photograph
 from tests.meetings.conftest import loaded
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
+from xiqiao.core.clock import now
 from xiqiao.files import uploads
+from xiqiao.files.chosen import sweep_chosen, waiting_folder
 from xiqiao.meetings.reading import word_file
 
 
@@ -46,6 +49,26 @@ def test_a_file_of_pictures_alone_is_the_paper_book_and_begins_closed(visitor, i
     begun(visitor, "", file=word("", photograph("red")))
     assert files(in_db) == [("党日 图1.jpg", None)]
     visitor("ji").open("/meetings/1/files/1", 403)
+
+
+def test_the_pictures_of_an_abandoned_form_are_deleted_and_a_late_form_is_told(visitor, in_db):
+    def stored():
+        return {path for path in waiting_folder().parent.rglob("*") if path.is_file()}
+
+    before = in_db(stored)
+    feng = Clerk(visitor("feng"), "/meetings/new").press("读取原文", file=word("见下图。", photograph("teal")))
+    in_db(lambda: sweep_chosen(now() + timedelta(days=2)))
+    assert in_db(stored) - before == set()
+    feng.tick("主题党日").press("开始记录", day="昨天")
+    assert ("第 1 张图片：时间太久，没有留住" in feng.page, files(in_db)) == (True, [])
+
+
+def test_a_word_file_that_is_attached_later_is_closed_until_the_answer(visitor):
+    feng = begun(visitor)
+    feng.visitor.post("/meetings/1/files", status=303, file=word("对何炳坤提出批评。"))
+    visitor("ji").open("/meetings/1/files/1", 403)
+    feng.open("/meetings/1/minutes").press("没有", "criticism")
+    visitor("ji").open("/meetings/1/files/1")
 
 
 def test_the_pictures_of_another_account_are_not_taken(visitor, in_db):

@@ -1,27 +1,27 @@
 """The files that are chosen on 记录会议: photographs of the paper book, and Word files with text and pictures.
 
-A browser forgets the chosen file once its text has been read into the form. So its pictures are stored at once, and the
-form carries their codes until the record begins.
+A browser forgets the chosen file once its text has been read into the form. So its pictures wait in a folder, and the
+form carries their digests until the record begins.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from pathlib import PurePath
+from pathlib import Path, PurePath
 
-from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, reading_aside
+from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.files.disk import path_of
-from xiqiao.files.models import File
+from xiqiao.files.chosen import sweep_chosen, waiting_folder
 from xiqiao.files.settings import DOCX, IMAGES
-from xiqiao.files.store import store_file
-from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads
+from xiqiao.files.store import digest_of
+from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads, sniff
 from xiqiao.meetings.attachments.actions import MOST_FILES
 from xiqiao.meetings.reading.word_file import NO_TEXT, WordPicture, read_word_file
+
+GONE = "时间太久，没有留住。需要的请另存为 jpg，再加到“照片”里。"
 
 
 @dataclass
@@ -83,18 +83,36 @@ def _inspect_picture(picture: WordPicture, stem: str) -> Received | None:
 
 
 def keep_pictures(pictures: Sequence[Received], *, by: Person, at: datetime) -> list[str]:
-    """Store pictures until the record begins, and return their digests."""
-    return [store_file(file.inspected, file.name, by=by, at=at).digest for file in pictures if file.inspected]
+    """Keep pictures for a day, and return their digests. Older ones are deleted."""
+    sweep_chosen(at)
+    return [_keep_picture(file.name, file.inspected, by) for file in pictures if file.inspected]
+
+
+def _keep_picture(name: str, picture: Inspected, person: Person) -> str:
+    digest = digest_of(picture.content)
+    parts = picture.content, picture.thumbnail or b"", name.encode()
+    for path, part in zip(_waiting_paths(digest, person), parts, strict=True):
+        path.write_bytes(part)
+    return digest
 
 
 def kept_pictures(digests: Sequence[str], person: Person) -> list[Received]:
-    """Return those of these pictures that this person stored. Other digests are ignored."""
-    digests = digests[:MOST_FILES]
-    own_files = select(File).where(File.stored_by_id == person.id, File.digest.in_(digests), File.mime.in_(IMAGES))
-    files = {file.digest: file for file in db.session.scalars(own_files.order_by(File.id))}
-    return [_as_upload(files[digest]) for digest in dict.fromkeys(digests) if digest in files]
+    """Return the pictures that were kept for this person. One that is gone counts as refused."""
+    return [
+        _kept_picture(digest, person) or Received(f"Word 文件的第 {number} 张图片", inspected=None, fault=GONE)
+        for number, digest in enumerate(digests[:MOST_FILES], 1)
+    ]
 
 
-def _as_upload(file: File) -> Received:
-    thumbnail = path_of(file.thumbnail_digest).read_bytes() if file.thumbnail_digest else None
-    return Received(file.name, Inspected(path_of(file.digest).read_bytes(), file.mime, thumbnail, warning=None))
+def _kept_picture(digest: str, person: Person) -> Received | None:
+    try:
+        content, thumbnail, name = (path.read_bytes() for path in _waiting_paths(digest, person))
+    except FileNotFoundError:
+        return None
+    return Received(name.decode(), Inspected(content, sniff(content), thumbnail, warning=None))
+
+
+def _waiting_paths(digest: str, person: Person) -> list[Path]:
+    """Return the paths of content, thumbnail and name. Hashing keeps the words of a request out of them."""
+    stem = digest_of(f"{person.id} {digest}".encode())
+    return [waiting_folder() / f"{stem}{suffix}" for suffix in ("", ".small", ".name")]
