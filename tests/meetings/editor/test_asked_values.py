@@ -8,6 +8,7 @@ from tests.cast import unit
 from tests.meetings.conftest import kinds_of, loaded
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
+from xiqiao.meetings.records import snapshot
 
 PAPER = "/meetings/1/documents/print"
 LECTURE = "温家兴主持。老党员何炳坤以《桑基鱼塘的来历》为题，给大家讲了四十分钟。"
@@ -94,3 +95,19 @@ def test_the_draft_for_signing_has_the_accepted_differences(visitor):
 def test_the_summary_of_pasted_minutes_is_reached_through_its_sentences(visitor):
     feng = begun(visitor, "会议决定，请老人吃饭。").open("/meetings/1/documents").press("会议纪要（Word）")
     assert ("写入纪要的句子" in feng.page, feng.offers("summary")) == (True, [])
+
+
+def test_the_address_of_an_empty_summary_leads_to_the_sentences_or_says_that_there_are_none(visitor):
+    feng = begun(visitor).open("/meetings/1/documents/minutes.docx")
+    assert "写入纪要的句子" in feng.page
+    feng.open("/meetings/1/minutes").press("有对个人的批评意见")
+    for name in ("minutes", "minutes.docx"):
+        feng.open(f"/meetings/1/documents/{name}")
+        assert ("没有可以写入纪要的" in feng.page, feng.tree.xpath("//article")) == (True, []), name
+
+
+def test_a_record_that_an_earlier_release_made_final_keeps_its_summary(visitor, monkeypatch):
+    monkeypatch.setattr(snapshot, "LAYOUT", 8)
+    feng = answered(begun(visitor)).press("都没有").press("主持人已在纸质签字").press("登记签字并定稿")
+    paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/minutes.docx").response.data))
+    assert any("温家兴在祠堂主持召开" in each.text for each in paper.paragraphs)

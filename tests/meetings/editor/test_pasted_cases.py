@@ -263,8 +263,7 @@ def test_the_summary_prints_the_sentences_that_are_ticked(visitor):
         "经讨论决定，换成太阳能灯。",
         "会议决定，文化室晚上开到九点。",
     ]
-    for address in ("/meetings/1/documents/minutes.docx", feng.tree.xpath("//*[@id='summary']//a/@href")[0]):
-        assert feng.visitor.open(address).response.data[:2] == b"PK"
+    assert feng.visitor.open(feng.tree.xpath("//*[@id='summary']//a/@href")[0]).response.data[:2] == b"PK"
 
 
 def test_at_a_quarterly_joint_meeting_she_ticks_who_came(visitor, in_db):

@@ -18,7 +18,7 @@ from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.pages import render_page, render_partial
+from xiqiao.core.pages import redirect_to, render_page, render_partial
 from xiqiao.core.papers.blocks import Paper
 from xiqiao.core.papers.word import word_of
 from xiqiao.core.roles import OFFICE
@@ -58,7 +58,7 @@ from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, recorded_event, visible_meeting
 from xiqiao.meetings.records.display import Record, read_record
 from xiqiao.meetings.records.numbering import numbers_of
-from xiqiao.meetings.records.snapshot import content_in
+from xiqiao.meetings.records.snapshot import NO_EMPTY_SUMMARY, content_in
 from xiqiao.meetings.templates.actions import DocumentKind, Template, choose_template
 from xiqiao.meetings.templates.filling import document_from_template
 from xiqiao.meetings.views import RecordFilter, select_records, ticked_records
@@ -215,7 +215,7 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
 
 def _built_in_paper(meeting: Meeting, record: Record, *, key: str, file_type: str) -> Response:
     """Show or send one of `PAPERS` in its built-in form. Typed candidates replace the ballots of the record."""
-    if key == "minutes" and (sentences := sentences_to_tick(record)):
+    if key == "minutes" and ((sentences := sentences_to_tick(record)) or _lacks_summary(record)):
         return _summary_of_pasted(meeting, record, sentences, file_type=file_type)
     record_paper = PAPERS[key]
     query = BallotQuery.read() if key == "ballot" else None
@@ -240,9 +240,15 @@ def _built_in_paper(meeting: Meeting, record: Record, *, key: str, file_type: st
     )
 
 
+def _lacks_summary(record: Record, ticked: Sequence[str] = ()) -> bool:
+    return record.content["layout"] >= NO_EMPTY_SUMMARY and not has_decisions(record, ticked)
+
+
 def _summary_of_pasted(meeting: Meeting, record: Record, sentences: dict[str, str], *, file_type: str) -> Response:
     """Show or send the 纪要 of pasted minutes with the sentences that the address names."""
     ticked = [key for key in request.args.getlist("sentence") if key in sentences]
+    if file_type and _lacks_summary(record, ticked):
+        return redirect_to("meeting_document.paper", meeting_id=meeting.id, key="minutes")
     summary = summary_paper(record, draft_line(meeting), ticked=ticked)
     if file_type:
         return as_download(word_of([summary]), f"{record.file_name('会议纪要')}.docx")
