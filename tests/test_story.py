@@ -5,7 +5,7 @@ from collections import Counter
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from tests import engines
 from tests.cast import person, unit
@@ -16,11 +16,12 @@ from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import whole_sheets
+from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.submissions import missing_on, submit_sheet
 from xiqiao.appraisal.stars.queries import present_records
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import is_holiday, previous_working_day
-from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.models import Event, EventState, Kind
 from xiqiao.calendar.photographs.actions import photographs_of
 from xiqiao.core.clock import at_hour, now, today
 from xiqiao.core.db import db
@@ -28,9 +29,10 @@ from xiqiao.demo import CAST, add_work, begin_story
 from xiqiao.demo.material import rows_of
 from xiqiao.matters.models import Matter
 from xiqiao.meetings.duties.queries import late_duties
-from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source
+from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Sitting, Source
 from xiqiao.meetings.queries import load_meeting, with_relations
 from xiqiao.meetings.records.snapshot import content_in, content_of, is_unchanged
+from xiqiao.meetings.search.index import current_passages, stored_passages
 from xiqiao.members.models import Member
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit, first_level_of
@@ -64,6 +66,7 @@ def check_story(settings):
             assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"
             check_stars()
             check_records()
+            check_branches()
             check_calendar()
             late = select(Matter.title).where(Matter.due_on < today())
             assert set(db.session.scalars(late)) <= {"村心篮球场的井盖松了"}, "during 春节 it is still in time"
@@ -87,6 +90,9 @@ def signed_in(app, login):
 
 
 def check_stars():
+    submitted = db.session.scalars(whole_sheets().where(ScoreSheet.state == SheetState.SUBMITTED)).all()
+    assert all(missing_on(sheet) == ([], []) for sheet in submitted), "written in bulk, yet fit to be submitted"
+    assert not any(why_not_score(sheet.station, sheet.judge) for sheet in submitted)
     records = present_records()
     stars = {
         category: Counter(record.star for record in records if record.station.round.category is category)
@@ -115,9 +121,24 @@ def check_records():
     assert branch_ids <= set(db.session.scalars(select(Member.branch_id)))
     assert branch_ids <= {record.unit_id for record in records if record.sitting.event_id}
     versions = db.session.execute(select(MeetingVersion, Meeting).join(Meeting)).all()
-    for version, record in versions[-20:]:  # copies, which must be what finalising would have frozen
+    for version, record in versions[-400::20]:  # copies, which must be what finalising would have frozen
         assert is_unchanged(version)
         assert content_of(load_meeting(record.id)).items() <= content_in(version).items()
+    sitting_ids = [record.sitting_id for record in records]
+    indexed = {key: passage.content for key, passage in stored_passages(db.session.connection(), sitting_ids).items()}
+    assert indexed == current_passages(db.session.connection(), sitting_ids)
+
+
+def check_branches():
+    """Each branch has met since January. They differ in size, and only the larger ones have a 支委会."""
+    assert max(branch.enabled_on for branch in db.session.scalars(branches())) <= date(today().year, 1, 1)
+    is_of_branch = Meeting.unit_id.in_(branches().with_only_columns(Unit.id))
+    first_days = select(func.min(Meeting.day)).where(is_of_branch).group_by(Meeting.unit_id)
+    assert max(db.session.scalars(first_days)) < date(today().year, 2, 1)
+    sizes = Counter(db.session.scalars(select(Member.branch_id)))
+    assert len(set(sizes.values())) >= 10
+    committees = select(Meeting.unit_id).join(Sitting).where(Sitting.kinds.any(Kind.key == "committee_meeting"))
+    assert set(db.session.scalars(committees)) == {unit_id for unit_id, size in sizes.items() if size >= 7}
 
 
 def check_calendar():

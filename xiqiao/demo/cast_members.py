@@ -7,6 +7,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.demo.material import rows_of
+from xiqiao.demo.story.days import election_day
 from xiqiao.demo.township import units_by_short_name
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Member, PostKind, Sex
@@ -59,7 +60,7 @@ def make_members(accounts: dict[str, Account], at: datetime, *, is_for_any_day: 
         members[row["name"]] = member
         if "login" in row:
             accounts[row["login"]].member_id = member.id
-    elected_on = later(ELECTED_ON, months=months_later)
+    elected_on = election_day(today) if is_for_any_day else ELECTED_ON
     for row in rows_of("posts"):
         member = members[row["name"]]
         take_post(member, units[row["unit"]], PostKind(row["kind"]), since=elected_on, basis=BASIS, by=None)

@@ -69,7 +69,7 @@ def plan_branch_series(maker: CalendarMaker) -> None:
 def publish_guides(maker: CalendarMaker) -> None:
     """Publish the theme of each month."""
     themes = rows_of("party_days")
-    for months in range(-MONTHS_OF_RECORDS, GUIDES_AHEAD + 1):
+    for months in range(-max(MONTHS_OF_RECORDS, maker.today.month - 1), GUIDES_AHEAD + 1):
         month = later(maker.today.replace(day=1), months=months)
         values = {
             "topic": themes[month.month - 1]["title"],

@@ -10,6 +10,7 @@ from xiqiao.core.dates import later
 USUAL_PARTY_DAYS = (5, 10, 15, 20, 25)
 #: Least time to the next party day, so that there is time to reply.
 TIME_TO_REPLY = timedelta(days=3)
+#: Least number of past months with records.
 MONTHS_OF_RECORDS = 6
 
 
@@ -31,5 +32,10 @@ def next_party_day(today: date) -> date:
 
 
 def first_recorded_day(today: date) -> date:
-    """Return the day from which the cast's branches keep their calendar and records here."""
-    return later(today.replace(day=1), months=-MONTHS_OF_RECORDS)
+    """Return the day from which the branches keep their calendar and records here: 1 January or earlier."""
+    return min(date(today.year, 1, 1), later(today.replace(day=1), months=-MONTHS_OF_RECORDS))
+
+
+def election_day(today: date) -> date:
+    """Return the day of the last 换届, which precedes all records."""
+    return later(today.replace(day=1), years=-1)

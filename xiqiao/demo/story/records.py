@@ -1,4 +1,4 @@
-"""Records of the story: half a year of final ones that began from the calendar's events, and one draft."""
+"""Records of the story: final ones that began from the calendar's events, and one draft."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -15,6 +15,7 @@ from xiqiao.core.papers.word import word_of
 from xiqiao.demo.material import progress, rows_of
 from xiqiao.demo.meetings import CAST_BRANCHES, hold_members_meeting, review_members
 from xiqiao.demo.record_maker import BEDRIDDEN, EVENING, RecordMaker
+from xiqiao.demo.story.briefs import QUARTERLY_KINDS
 from xiqiao.demo.story.calendar import COMMITTEE_MEETING, PARTY_DAY, QUARTERLY_MEETING, events_of
 from xiqiao.demo.story.days import first_recorded_day, working_day, working_days_ago
 from xiqiao.demo.township import units_by_short_name
@@ -56,14 +57,15 @@ def make_records(people: dict[str, Account], at: datetime) -> None:
     hold_yearly_review(maker, today)
     begin_draft(maker, working_days_ago(1, today))
     for event, group in product(past_events(maker.unit, PARTY_DAY, today), (units["第一小组"], units["第二小组"])):
-        enter_paper_record(maker, group, "group_meeting", working_days_ago(2, event.day))
+        day = max(working_days_ago(2, event.day), working_day(event.day.replace(day=1)))
+        enter_paper_record(maker, group, "group_meeting", day)
     office = RecordMaker(people["zhou"], units["西樵镇"], at)
     enter_other_meetings(office, [units[name] for name in CAST_BRANCHES[1:]], today)
     submit_yearbooks(office, today)
 
 
 def hold_yearly_review(maker: RecordMaker, today: date) -> None:
-    """Record the 组织生活会 of December, if it falls into the half year of records."""
+    """Record the 组织生活会 of December, if it falls into the time of the records."""
     for year in (today.year - 1, today.year):
         day = working_day(date(year, 12, 8))
         if first_recorded_day(today) <= day < today:
@@ -74,7 +76,8 @@ def enter_other_meetings(office: RecordMaker, branches: Sequence[Unit], today: d
     """Enter a 简录 for each past party day of these branches, and for every meeting that would still be late."""
     for branch in branches:
         for event in past_events(branch, PARTY_DAY, today):
-            meeting = enter_paper_record(office, branch, "party_day", event.day)
+            other_keys = QUARTERLY_KINDS if event.day.month % 3 == 0 else ()
+            meeting = enter_paper_record(office, branch, "party_day", event.day, other_keys)
             link_event(load_meeting(meeting.id), event, by=office.recorder, at=office.day_after(event.day))
     for duty in late_duties(["/"], today):
         unit = db.session.get_one(Unit, duty.debtor.unit_id)
@@ -158,9 +161,11 @@ def begin_draft(maker: RecordMaker, day: date) -> None:
     draft.note_answers(CRITICISM)
 
 
-def enter_paper_record(maker: RecordMaker, unit: Unit, kind_key: str, day: date) -> Meeting:
-    """Enter the 简录 of a meeting at which everybody was present."""
-    kinds = [maker.kinds[kind_key]]
+def enter_paper_record(
+    maker: RecordMaker, unit: Unit, kind_key: str, day: date, other_keys: Sequence[str] = ()
+) -> Meeting:
+    """Enter the 简录 of a meeting at which everybody was present. `other_keys` are its further kinds."""
+    kinds = [maker.kinds[key] for key in (kind_key, *other_keys)]
     expected = expected_by_roll(unit, kinds, day) or expected_by_roll(unit, [maker.kinds["party_day"]], day)
     outline = Outline(
         title=default_title(kinds),

@@ -9,22 +9,17 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.new_round.actions import begin_round
 from xiqiao.appraisal.rounds.planning import new_round
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.entries import normal_entry
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.sheets.entries import save_entries
-from xiqiao.appraisal.sheets.marks import begin_sheet, points_for
-from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
-from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.core.clock import at_hour
 from xiqiao.core.dates import ONE_DAY, later
-from xiqiao.core.db import db
 from xiqiao.demo.material import progress
 from xiqiao.demo.round_maker import SMALL_PANEL, RoundMaker, reload_round, stations_of
 from xiqiao.demo.story.days import working_day, working_days_ago
 from xiqiao.demo.story.marks import Marker, takes_one_tap
+from xiqiao.demo.story.sheets import add_collected_marks, add_sheet
 from xiqiao.demo.story.stations import places_of_kind
 from xiqiao.resources.models import Place
 
@@ -135,28 +130,13 @@ def visit(
     is_in_use = station.unit.enabled_on is not None
     faulty = [indicator for indicator in to_mark if not (is_in_use and indicator.heading == "组织建设")]
     faults = marker.faults_for(rng.uniform(*score_range), [*faulty, *collected], rng)
-    for indicator in collected:  # the checks of `collect_mark` would take a tenth of the first start
-        entry = marker.entry(indicator, faults[indicator.id]).entry
-        mark = SharedMark(
-            station_id=station.id,
-            indicator_id=indicator.id,
-            number=1,
-            origin=SharedOrigin.COLLECTED,
-            entry=normal_entry(entry, indicator.kind),
-            points=points_for(indicator, entry),
-            by_name=maker.office.name,
-            second_name=judges[0].name,
-            at=at,
-        )
-        db.session.add(mark)
+    collected_marks = {indicator: marker.entry(indicator, faults[indicator.id]) for indicator in collected}
+    add_collected_marks(station, collected_marks, by_name=maker.office.name, second_name=judges[0].name, at=at)
     for judge in judges:
         noticed = marker.noticed_by_a_judge(faults, faulty, rng)
-        marks = {indicator.id: marker.entry(indicator, noticed[indicator.id]) for indicator in to_mark}
+        marks = {indicator: marker.entry(indicator, noticed[indicator.id]) for indicator in to_mark}
         is_draft = is_unfinished and judge is judges[-1]
         if is_draft:
             for indicator in [*filter(takes_one_tap, to_mark)][-MARKS_TO_GO:]:
-                del marks[indicator.id]
-        sheet = begin_sheet(station, judge, at=at)
-        save_entries(sheet, marks, is_form=True, by=judge.account, at=at)
-        if not is_draft:
-            submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=at)
+                del marks[indicator]
+        add_sheet(station, judge, marks, is_draft=is_draft, at=at)
