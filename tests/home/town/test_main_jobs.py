@@ -3,12 +3,15 @@
 import re
 from datetime import date, timedelta
 
+from tests.accounts.access import give
 from tests.actions import cancel_event, plan_event
 from tests.appraisal.rounds.helpers import add_past_star
 from tests.calendar.conftest import drawn_up, published, put_off
 from tests.meetings.duties.helpers import bare, enable, final
+from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.roles import Role
 from xiqiao.home.town.lines import month_of
 from xiqiao.home.town.main_jobs import meeting_figures, next_party_day
 from xiqiao.meetings.models import MeetingState
@@ -65,3 +68,35 @@ def test_the_next_party_day_is_that_of_most_branches(context):
     next_fifth = month.after.since.replace(day=5)
     published("樵东村", next_fifth)
     assert seen_on(fifth + timedelta(days=1)) == (next_fifth, 2, 0), "that of a village counts for its branches"
+
+
+def test_a_party_day_of_the_town_counts_only_for_the_branches_that_are_expected(context):
+    bare()
+    day = month_of(today()).after.since
+    published("西樵镇", day, audience=["东一"])
+    published("西樵镇", day, audience_kind=Audience.OPEN)
+    assert next_party_day(day).planned == 1
+    published("西一", day, audience_kind=Audience.OPEN)
+    assert next_party_day(day).planned == 2
+
+
+def test_the_coming_events_do_not_deny_a_party_day_that_the_card_counts(visitor, in_db):
+    with in_db:
+        bare()
+        published("西一", today() + timedelta(days=20), title="走访老党员")
+        give("gu", Role.RECORDER, "西一")
+    assert re.search("1 个支部已安排 .*近期活动 全部日程 7 天内没有活动", visitor("lin").open("/").words)
+    assert "走访老党员" in visitor("gu").open("/").words.partition("近期活动")[2], "he belongs to another unit"
+    assert "60 天内没有活动" in visitor("feng").open("/").words
+
+
+def test_the_card_counts_the_branches_that_lack_a_meeting_of_an_earlier_month(visitor, in_db):
+    month = month_of(today())
+    office = visitor("lin")
+    with in_db:
+        bare()
+        enable("东一", "东二", "西一", on=month.since)
+    assert "逾期未记录" not in office.open("/").words
+    in_db(lambda: enable("东一", "东二", on=month.before.since))
+    for path in ("/", "/town"):
+        assert " 2 个支部本月以前的会议逾期未记录" in office.open(path).words, "the groups of 东一 count with it"

@@ -5,21 +5,22 @@ from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import or_, select
+from sqlalchemy import and_, or_, select
 
 from xiqiao.appraisal.stars.lists import station_stars
 from xiqiao.appraisal.texts import star_counts_text
 from xiqiao.calendar.guides.actions import MonthlyGuide, published_guide
-from xiqiao.calendar.models import PARTY_DAY, Event, EventState, EventUnit, Kind, Layer, Part, event_to_kind
+from xiqiao.calendar.models import PARTY_DAY, Audience, Event, EventState, EventUnit, Kind, Part, event_to_kind
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.home.town.lines import month_of
 from xiqiao.meetings.duties.periods import Period
-from xiqiao.meetings.duties.queries import OWING_TABLES, RECORD_TABLES, board_of, in_use_since
+from xiqiao.meetings.duties.queries import OWING_TABLES, RECORD_TABLES, board_of, in_use_since, late_duties
 from xiqiao.meetings.duties.rules import Debtor
 from xiqiao.meetings.policy import parent_path
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
+from xiqiao.organisation.queries import branches
 
 #: Number of months, with the present one, in which the next party day is looked for.
 MONTHS_AHEAD = 3
@@ -57,6 +58,8 @@ class PartyDayFigures(NamedTuple):
 class MainJobs(NamedTuple):
     stars: StarFigures
     meetings: MeetingFigures
+    #: Number of branches that lack a meeting of an earlier month.
+    late_branches: int
     party_day: PartyDayFigures | None
 
 
@@ -67,6 +70,7 @@ def main_jobs(day: date) -> MainJobs:
     return MainJobs(
         stars=StarFigures(starred=len(held_stars), stations=len(stars), counts_text=star_counts_text(held_stars)),
         meetings=meeting_figures(month_of(day)),
+        late_branches=_late_branch_count(day, in_use_since()),
         party_day=next_party_day(day),
     )
 
@@ -82,13 +86,18 @@ def _meeting_figures(month: Period, _first_day_of_use: date) -> MeetingFigures:
     board = board_of(["/"], month)
     duties = [duty for duty in board.duties if duty.period.until == month.until and not duty.why_not]
     unmet = [duty for duty in duties if not duty.is_met]
-    branches = {_branch_path(duty.debtor) for duty in duties}
+    owing = {_branch_path(duty.debtor) for duty in duties}
     return MeetingFigures(
         month=month,
-        complete=len(branches - {_branch_path(duty.debtor) for duty in unmet}),
-        branches=len(branches),
+        complete=len(owing - {_branch_path(duty.debtor) for duty in unmet}),
+        branches=len(owing),
         lacking=Counter(board.name(duty.rule) for duty in unmet).most_common(),
     )
+
+
+@cached(*OWING_TABLES, *RECORD_TABLES)
+def _late_branch_count(today: date, _first_day_of_use: date) -> int:
+    return len({_branch_path(duty.debtor) for duty in late_duties(["/"], today)})
 
 
 def _branch_path(debtor: Debtor) -> str:
@@ -133,7 +142,12 @@ def _usual_day(rows: Sequence[_BranchDay]) -> date:
 
 
 def _branch_days(first_month: Period) -> list[_BranchDay]:
-    """Return the party days that have a day and take place, by day. That of a village counts for each branch."""
+    """Return the party days that have a day and take place, by day.
+
+    One counts for a branch that holds it, and for each branch whose members are all expected at it.
+    """
+    is_own = and_(EventUnit.part == Part.HOLDER, Unit.form.in_(BRANCH_FORMS))
+    is_expected = and_(EventUnit.part == Part.AUDIENCE, Event.audience == Audience.UNITS)
     ahead = Period(first_month.since, MONTHS_AHEAD)
     events = (
         select(Unit.path, Event.day, Event.is_provisional, Event.state)
@@ -141,13 +155,13 @@ def _branch_days(first_month: Period) -> list[_BranchDay]:
         .join(Unit, Unit.id == EventUnit.unit_id)
         .where(Event.day.between(ahead.since, ahead.until), Event.kinds.any(Kind.key == PARTY_DAY))
         .where(Event.state.not_in((EventState.DRAFT, EventState.CANCELLED)), ~Event.is_without_day())
-        .where(or_(EventUnit.part == Part.AUDIENCE, Event.layer == Layer.BRANCH))
+        .where(or_(is_own, is_expected))
         .distinct()
         .order_by(Event.day)
     )
-    branches = db.session.scalars(select(Unit.path).where(Unit.form.in_(BRANCH_FORMS), Unit.ended_on.is_(None)))
+    paths = db.session.scalars(branches().with_only_columns(Unit.path))
     branches_inside = grouped_rows(
-        (path[: end + 1], path) for path in branches for end, letter in enumerate(path) if letter == "/"
+        (path[: end + 1], path) for path in paths for end, letter in enumerate(path) if letter == "/"
     )
     return [
         _BranchDay(branch_path, day, is_provisional=is_provisional, is_moved=state is EventState.MOVED)
