@@ -50,11 +50,11 @@ def test_the_bar_has_the_entries_that_hold_something_for_the_person_and_four_of_
         assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*labels[:4], last], login
 
 
-def test_a_judge_who_also_has_meetings_finds_the_stars_behind_more(visitor, in_db):
+def test_a_judge_who_also_has_meetings_finds_the_rounds_behind_more(visitor, in_db):
     in_db(lambda: give("feng", Role.JUDGE, "西樵镇"))
     page = visitor("feng").open("/more")
     assert " ".join(entries(page)) == "工作台 日程 会议 评分 办事 组织 更多"
-    assert '<li><a href="/stars">评定</a></li>' in page
+    assert '<li><a href="/rounds">评定</a></li>' in page
 
 
 def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
@@ -127,6 +127,12 @@ def test_the_entry_of_the_stars_opens_the_present_ones_below_a_running_round(vis
     office = visitor("lin")
     assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)
     assert re.match("现有星级 发起评定 2026年星级评定 .* 还没有可以查看的星级", office.open("/stars").words)
+
+
+def test_the_entry_opens_the_rounds_for_people_who_see_only_published_stars(visitor):
+    for login, path in (("gu", "/rounds"), ("axi", "/rounds"), ("feng", "/stars"), ("ji", "/stars")):
+        page = visitor(login).open(path)
+        assert re.search(f'<a href="{path}" aria-current="page"><svg((?!<a ).)*评定</a>', page.html), login
 
 
 def test_each_part_that_the_readme_places_in_a_menu_opens_from_there(visitor):
