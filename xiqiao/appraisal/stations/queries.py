@@ -1,6 +1,7 @@
 """Queries for the stations that a person may see, and for the places that can still be entered."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from sqlalchemy import Select, false, or_, select
 from sqlalchemy.orm import contains_eager, joinedload, selectinload
@@ -8,18 +9,24 @@ from sqlalchemy.orm import contains_eager, joinedload, selectinload
 from xiqiao.appraisal.models import Inapplicable, Judge, Round, Station, StationState
 from xiqiao.appraisal.stations.transitions import NEXT_IF_APPROVED
 from xiqiao.core.authority import Person, holds_any, may, require_user
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
+from xiqiao.core.storage.statements import built_once
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Place
+from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places
 
 
 def places_to_enter(round_: Round) -> Sequence[Place]:
     """Return places in use of the round's category that are not entered yet."""
-    entered_ids = select(Station.place_id).where(Station.round_id == round_.id)
-    query = places().where(Place.kind == round_.category.place_kind, Place.id.not_in(entered_ids))
-    return db.session.scalars(query).all()
+    return db.session.scalars(_places_not_entered(round_.id, round_.category.place_kind, today())).all()
+
+
+@built_once
+def _places_not_entered(round_id: int, kind: PlaceKind, on: date) -> Select[Place]:
+    entered_ids = select(Station.place_id).where(Station.round_id == round_id)
+    return places(on).where(Place.kind == kind, Place.id.not_in(entered_ids))
 
 
 def visible_stations(person: Person) -> Select[Station]:

@@ -5,12 +5,13 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import bindparam, func, select
 
 from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.storage.cache import cached
+from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.committees import Days
 from xiqiao.meetings.duties.counted_records import all_records_in, owed_records
@@ -212,9 +213,15 @@ def duty_of(unit: Unit, rule: DutyRule, period: Period) -> Duty | None:
 
 def reminded_duties(unit: Unit) -> set[DutyKey]:
     """Return the keys of the duties that have a reminder, in this unit and below it."""
-    keys = select(DutyReminder.unit_id, DutyReminder.kind_key, DutyReminder.period_since)
-    rows = db.session.execute(keys.where(DutyReminder.unit_id.in_(ids_inside([unit.path]))))
+    rows = db.session.execute(_reminder_keys(), {"path": unit.path})
     return {(unit_id, kind_key, since) for unit_id, kind_key, since in rows}
+
+
+@built_once
+def _reminder_keys() -> Rows:
+    unit_ids = select(Unit.id).where(Unit.path.startswith(bindparam("path")))
+    keys = select(DutyReminder.unit_id, DutyReminder.kind_key, DutyReminder.period_since)
+    return keys.where(DutyReminder.unit_id.in_(unit_ids))
 
 
 def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
