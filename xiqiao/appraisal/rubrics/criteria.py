@@ -178,6 +178,8 @@ def _usual_measures(kind: IndicatorKind | None, *, most: Decimal, people: int) -
         return {"step": PROPOSED_STEP}
     if kind is IndicatorKind.TIER:
         return {"tiers": PROPOSED_TIERS}
+    if kind in (IndicatorKind.BONUS, IndicatorKind.MALUS):  # the office types the figure, so nothing has to be asked
+        return {"per": most}
     if kind is IndicatorKind.SURVEY and (answers := _proposed_answers(most, people)):
         return {"people": people, "answers": answers}
     return {}

@@ -56,7 +56,7 @@ def with_points(lines: Sequence[DraftLine], form_data: Mapping[str, str]) -> lis
 
     Call this before `table_form`, since the fields of a line depend on whether it has points.
     """
-    lines = [line.with_known_limits for line in lines]
+    lines = [line.with_known_limits.as_worded for line in lines]
     return [_with_points(line, form_data.get(f"most_{line.row}", "")) if line.lacks_points else line for line in lines]
 
 
