@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import compress, takewhile
 from typing import NamedTuple
 
+from xiqiao.calendar.guides.local_facts import local_facts
 from xiqiao.core.display.formatting import day, numeral
 from xiqiao.core.papers.blocks import (
     Block,
@@ -183,12 +184,14 @@ def _member_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
 
 def _plan_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
     """Yield the plan; an event that repeats within a month is one row with all its days."""
+    facts = local_facts([lines[0].event for _, events in book.plan for lines in events if lines[0].event])
     for month, events in book.plan:
         for occurrences in events:
             first = occurrences[0]
             days = "、".join(f"{line.day.day}日" for line in occurrences)
             title = f"{first.title}（已取消）" if first.is_cancelled else first.title
-            yield [f"{month}月", days, title, first.theme.name, first.event.place_label if first.event else ""]
+            topic = facts[first.event_id].topic if first.event else ""
+            yield [f"{month}月", days, title, topic or first.theme.name, first.place_label if first.event else ""]
 
 
 def _kind_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
