@@ -79,10 +79,12 @@ def cached(*tables: Any) -> Callable[[Callable[P, T]], Callable[P, T]]:
     return decorate
 
 
+_ALL_STAMPS = select(TableStamp.name, TableStamp.stamp)
+
+
 def _stamps() -> dict[str, str]:
     """Return the stamps by table. They are read once in a transaction."""
-    query = select(TableStamp.name, TableStamp.stamp)
-    return once_a_transaction("stamps", lambda: dict(db.session.execute(query).all()))
+    return once_a_transaction("stamps", lambda: dict(db.session.execute(_ALL_STAMPS).all()))
 
 
 @event.listens_for(Session, "after_begin")
