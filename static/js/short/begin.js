@@ -40,6 +40,8 @@
         var name = field.closest('fieldset').querySelector('legend').textContent.trim();
         return field.value.trim() && field.value.trim() + ' 分' + name;
       }).filter(Boolean).join('，');
+      var most = form.querySelector('[name=most]').value.trim();
+      if (most) stars.textContent += '；最多评 ' + most + ' 个';
       if (teams) teams.hidden = applies.checked || stations <= Number(form.getAttribute('data-most'));
       var each = teams && !teams.hidden ? Number(teams.querySelector(':checked').value) : 0;
       var groups = each ? Math.floor(judges / each) : 0;

@@ -16,6 +16,7 @@ from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, of_enum, text_field
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
 
@@ -53,7 +54,7 @@ class BeginRoundForm(RulesForm):
         )
         self.place_unit.choices = choices([("", "所属单位"), *unit_choices])
         for row in self.guest_rows():
-            row.unit.choices = choices([("", "镇里或外单位"), *unit_choices])
+            row.unit.choices = choices([("", town_wording("镇里或外单位")), *unit_choices])
 
     def overwrite(self, values: Mapping[str, Any]) -> None:
         """Replace the submitted values of these fields."""

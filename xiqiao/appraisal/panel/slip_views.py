@@ -31,6 +31,7 @@ from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
+from xiqiao.organisation.town_names import town_wording
 
 NO_UNIT = 0
 
@@ -49,7 +50,7 @@ def add(round_id: int) -> Response:
     """Appoint a judge without an account, and issue their slip."""
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     form = GuestForm()
-    form.unit_id.choices = choices([(NO_UNIT, "镇里或外单位"), *full_names()])
+    form.unit_id.choices = choices([(NO_UNIT, town_wording("镇里或外单位")), *full_names()])
     require_or_drop_reason(form, round_)
 
     def appoint() -> Judge:
