@@ -78,7 +78,7 @@ def text_of(html):
         return f"{match[0]} [{attributes['value']}] " if is_shown and attributes.get("value") else match[0]
 
     main = UNSEEN.sub("", html.partition('id="main" tabindex="-1">')[2].partition("</main>")[0])
-    main = re.sub(r"<[^>]+>", lambda tag: tag[0].replace("\n", " "), main)  # a tag may stand on several lines
+    main = main.replace("\n", " ")  # as a browser does: the lines of a template are not those of the page
     lines = BLOCK.sub("\n", SPOKEN.sub(spoken, main)).splitlines()
     words = (" ".join(unescape(re.sub(r"<[^>]+>", " ", line)).split()) for line in lines)
     return RANDOM.sub("…", "\n".join([line for line in words if line][:MOST]))
