@@ -26,6 +26,7 @@ from xiqiao.core import clock
 from xiqiao.core.db import db
 from xiqiao.demo import install
 from xiqiao.operations.schema import migrate
+from xiqiao.organisation import data_sources
 
 APPROVED = Path(__file__).with_name("approved")
 LISTS = Path(__file__).with_name("imports")
@@ -42,6 +43,7 @@ def demonstration():
     with pytest.MonkeyPatch.context() as patch:
         stop_clock(patch, datetime(2026, 6, 17, 2, 0, tzinfo=UTC))
         patch.setattr(secrets, "SystemRandom", lambda: Random(0))  # letters of judges
+        patch.setattr(data_sources, "_sources", {})  # without those of other tests
         with engines.running(engines.new_settings()) as app:
             with app.app_context():
                 migrate()

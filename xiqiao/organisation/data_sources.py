@@ -1,6 +1,6 @@
 """Registry of the data sources of 系统数据.
 
-The appraisal does not import the features that have the data, so `xiqiao/__init__.py` registers their functions.
+The appraisal does not import the features that have the data, so their wirings register the functions.
 """
 
 from collections.abc import Callable, Mapping, Sequence

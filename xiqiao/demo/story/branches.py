@@ -15,14 +15,14 @@ from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.demo.cast_members import ROSTER
+from xiqiao.demo.cast_members import ROSTER, election_day
 from xiqiao.demo.material import progress
 from xiqiao.demo.random_township import invent_member
 from xiqiao.demo.record_maker import RecordMaker
 from xiqiao.demo.story.briefs import Branch, record_month
 from xiqiao.demo.story.bulk import add_rows, column_values, insert_with_ids
 from xiqiao.demo.story.calendar import PARTY_DAY, events_of
-from xiqiao.demo.story.days import election_day, first_recorded_day
+from xiqiao.demo.story.days import first_recorded_day
 from xiqiao.demo.township import units_by_short_name
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Member, Post, PostKind, Standing

@@ -34,8 +34,3 @@ def next_party_day(today: date) -> date:
 def first_recorded_day(today: date) -> date:
     """Return the day from which the branches keep their calendar and records here: 1 January or earlier."""
     return min(date(today.year, 1, 1), later(today.replace(day=1), months=-MONTHS_OF_RECORDS))
-
-
-def election_day(today: date) -> date:
-    """Return the day of the last 换届, which precedes all records."""
-    return later(today.replace(day=1), years=-1)

@@ -33,14 +33,18 @@ def add_sheet(
     db.session.add(sheet)
     db.session.flush()
     rows = []
-    log_facts = []
+    digests = {}
     for indicator, mark in marks.items():
         row = _mark_columns(indicator, mark, judge.account.name, at) | {"sheet_id": sheet.id, "reason": mark.reason}
         rows.append(row)
-        digest = log_digest([sheet.id, indicator.id, 1, row["entry"], mark.reason], salt=station.round.salt)
-        log_facts.append({"indicator": indicator.name, "number": 1, "digest": digest})
+        digests[indicator] = log_digest([sheet.id, indicator.id, 1, row["entry"], mark.reason], salt=station.round.salt)
     add_rows(Mark.__table__, rows)
-    record_each("mark.entered", log_facts, by=judge.account, about=sheet)
+    record_each(
+        "mark.entered",
+        [{"indicator": indicator.name, "number": 1, "digest": digest} for indicator, digest in digests.items()],
+        by=judge.account,
+        about=sheet,
+    )
     if not is_draft:
         audit_log("sheet.submitted", by=judge.account, about=sheet, number=sheet.number)
 
