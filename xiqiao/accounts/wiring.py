@@ -3,15 +3,11 @@
 from flask import Flask
 
 from xiqiao.accounts import policy, search, settings
-from xiqiao.accounts.admin import grant_review_views as admin_grant_review_views
-from xiqiao.accounts.admin import grant_views as admin_grant_views
-from xiqiao.accounts.admin import permission_views as admin_permission_views
-from xiqiao.accounts.admin import slip_views as admin_slip_views
+from xiqiao.accounts.admin import grant_review_views, grant_views, permission_views, slip_views
 from xiqiao.accounts.admin import views as admin_views
 from xiqiao.accounts.admin.importer import AccountsImporter
 from xiqiao.accounts.cards import views as cards_views
-from xiqiao.accounts.sign_in import expiry_views as sign_in_expiry_views
-from xiqiao.accounts.sign_in import me_views as sign_in_me_views
+from xiqiao.accounts.sign_in import expiry_views, me_views
 from xiqiao.accounts.sign_in import views as sign_in_views
 from xiqiao.accounts.unit_hooks import AccountsOnUnits
 from xiqiao.core.http.features import add_pages
@@ -20,17 +16,24 @@ from xiqiao.organisation.unit_hooks import register_unit_hooks
 
 #: These register their rules, jobs, searches, desk items or further pages when they are imported.
 IMPORTED = (
-    admin_grant_review_views,
-    admin_permission_views,
-    admin_slip_views,
     policy,
     search,
     settings,
-    sign_in_expiry_views,
 )
 
 
 def init_app(app: Flask) -> None:
-    add_pages(app, admin_grant_views.bp, admin_views.bp, cards_views.bp, sign_in_me_views.me, sign_in_views.bp)
+    add_pages(
+        app,
+        grant_review_views.bp,
+        grant_views.bp,
+        permission_views.bp,
+        slip_views.bp,
+        admin_views.bp,
+        cards_views.bp,
+        expiry_views.bp,
+        me_views.bp,
+        sign_in_views.bp,
+    )
     register(AccountsImporter())
     register_unit_hooks(AccountsOnUnits())

@@ -74,7 +74,7 @@ def _grant_lines(_account: Account) -> Iterator[TodoItem]:
     if not db.session.scalar(select(exists(Grant.id).where(Grant.role.in_(OFFICE)))):
         detail = "账号由系统管理员开通，再按任命文件授权"
         yield administration_todo("还没有给党建办授权", detail=detail, action="办理授权", url=url_for("account.index"))
-    url = url_for("grants.review")
+    url = url_for("grant_review.review")
     if expiring := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
         first_end = min(grant.until for grant in expiring if grant.until)
         yield administration_todo(
@@ -119,7 +119,7 @@ def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     if secretary_posts := heads_needing_account():
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
         detail = first_five(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
-        url = url_for("account.new_for" if may_open else "grants.review")
+        url = url_for("account_slip.new_for" if may_open else "grant_review.review")
         yield administration_todo(title, detail=detail, action="开通账号" if may_open else "查看", url=url)
 
 

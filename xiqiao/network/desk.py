@@ -41,11 +41,11 @@ def _setup_items(_account: Account) -> Iterator[TodoItem]:
         if all(job.lack for job in main_jobs()):
             detail = "主题党日日历、会议记录、星级评定，都可以单独开始"
             yield organisation_todo(
-                "建档下一步：选一件事开始", detail, action="办理", url=url_for("network.first_week")
+                "建档下一步：选一件事开始", detail, action="办理", url=url_for("first_week.first_week")
             )
         return
     if has_people:  # skip to the step for the 启用日期, which is known by its page
-        open_steps = [step for step in open_steps if step.url == url_for("network.enable")]
+        open_steps = [step for step in open_steps if step.url == url_for("first_week.enable")]
     if open_steps:
         step = open_steps[0]
         yield organisation_todo(f"建档下一步：{step.action}", step.progress_text, action="办理", url=step.url)

@@ -84,7 +84,7 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
         _step("党支部登记了党员", Unit, is_branch, is_done=has_member, action="导入党员", url=_import_url("members")),
         lower_step("单位登记了书记", is_done=has_secretary, action="导入职务", url=_import_url("posts")),
         lower_step("单位登记了本届和换届日期", is_done=has_term, action="导入换届时间", url=units_url),
-        unit_step("单位填了启用日期", is_done=is_enabled, action="填写启用日期", url=url_for("network.enable")),
+        unit_step("单位填了启用日期", is_done=is_enabled, action="填写启用日期", url=url_for("first_week.enable")),
         *([grouping] if grouping.total else []),
         _clerks_step(is_branch, on),
         _activation_step(),
@@ -102,7 +102,7 @@ def _is_named() -> bool:
 
 
 def _naming_step() -> FirstWeekStep:
-    url = url_for("network.town_name" if may("import_units") else "network.first_week")
+    url = url_for("first_week.town_name" if may("import_units") else "first_week.first_week")
     return FirstWeekStep("确定镇（街道）名称", done=int(_is_named()), total=1, action="填写名称", url=url)
 
 
@@ -140,7 +140,7 @@ def _activation_step() -> FirstWeekStep:
         done=active_count,
         total=active_count + _count(Account, STATES["waiting"].condition),
         action="打印激活条",
-        url=url_for("network.first_week", _anchor="slips"),
+        url=url_for("first_week.first_week", _anchor="slips"),
     )
 
 
@@ -181,7 +181,7 @@ def name_before_units(batch: Batch) -> Iterator[NextStep]:
         full_name = next((name for name in names if name.endswith(ending)), None)
         yield NextStep(
             f"本地是{match[0]}吗？" if match else f"本地是{present_name}吗？",
-            url_for("network.town_name", name=match and match[0], full_name=full_name, batch=batch.id),
+            url_for("first_week.town_name", name=match and match[0], full_name=full_name, batch=batch.id),
             action="填写名称",
             detail=f"系统里还是{present_name}。填好名称，就回到这张表。",
         )

@@ -2,7 +2,7 @@
 
 from urllib.parse import urlsplit
 
-from flask import Response, abort, current_app, request, url_for
+from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
 
 from xiqiao.core.authority import require
@@ -26,11 +26,12 @@ from xiqiao.network.first_week import (
     waiting_accounts_by_unit,
 )
 from xiqiao.network.main_jobs import main_jobs
-from xiqiao.network.views import bp
 from xiqiao.organisation.actions import enable_units, name_town
 from xiqiao.organisation.models import LONGEST_SHORT_NAME, Unit
 from xiqiao.organisation.queries import town
 from xiqiao.organisation.town_names import TownNames
+
+bp = Blueprint("first_week", __name__)
 
 
 @bp.get("/first-week")
@@ -85,9 +86,9 @@ def town_name() -> Response:
         form,
         save,
         lambda _: f"已保存：{unit.name}。",
-        (url_for("network.first_week"), "建档进度"),
-        then=url_for("imports.show", batch_id=batch.id) if batch else url_for("network.first_week"),
-        form_url=url_for("network.town_name", batch=batch and batch.id),
+        (url_for("first_week.first_week"), "建档进度"),
+        then=url_for("imports.show", batch_id=batch.id) if batch else url_for("first_week.first_week"),
+        form_url=url_for("first_week.town_name", batch=batch and batch.id),
         heading="镇（街道）名称",
         intro="登录页、激活条、个人卡、文件和通知都用这个名称。",
     )
@@ -109,8 +110,8 @@ def enable() -> Response:
     units = units_to_enable()
     if form.validate_and_run(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
         flash_message(f"已填写 {len(units)} 个单位的启用日期。")
-        return redirect_to("network.first_week")
-    back = url_for("network.first_week"), "建档进度"
+        return redirect_to("first_week.first_week")
+    back = url_for("first_week.first_week"), "建档进度"
     intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_five(unit.short_name for unit in units)}。"
     empty_message = [] if units else ["单位都填了启用日期。"]  # `ui/ask.html` shows it instead of the form
     return render_page(

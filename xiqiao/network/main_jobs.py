@@ -44,7 +44,9 @@ def records_job() -> MainJob:
     if _has_any(Meeting):
         return MainJob(title)
     if _has_any(Member):
-        return _job(title, "还差第一份记录", action="记录会议", rule="record_meetings", url=url_for("meeting.new"))
+        return _job(
+            title, "还差第一份记录", action="记录会议", rule="record_meetings", url=url_for("meeting_creation.new")
+        )
     url = url_for("imports.upload", kind="members")
     lack = "还差党员名册，一个支部的也行；单位随名册一起设立"
     return _job(title, lack, action="导入党员", rule="import_members", url=url)

@@ -1,9 +1,9 @@
 """Page that turns the note of a visit into a matter."""
 
-from flask import Response, url_for
+from flask import Blueprint, Response, url_for
 
 from xiqiao.core.authority import require, require_user
-from xiqiao.matters.intake.origin_views import ask_and_begin_matter, chosen_form, go_to_new_matter, origins
+from xiqiao.matters.intake.origin_views import ask_and_begin_matter, chosen_form, go_to_new_matter
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.own_units import home_unit
 from xiqiao.members.visits.views import visit_or_404
@@ -11,8 +11,11 @@ from xiqiao.organisation.queries import village_of
 from xiqiao.outreach.conversion import may_copy_note, refuse_without_note
 from xiqiao.outreach.queries import find_visible_note, matters_of
 
+# The page is a form of `matters`. The import name gives it the styles and scripts of that feature (`feature_here`).
+bp = Blueprint("visit_conversion", "xiqiao.matters")
 
-@origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
+
+@bp.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
 def from_visit(visit_id: int) -> Response:
     """Turn the note of a home visit or a team into a matter. If it already has one, go to that matter."""
     team_visit = find_visible_note(visit_id, require_user())

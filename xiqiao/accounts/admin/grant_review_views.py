@@ -1,9 +1,8 @@
 """Pages of 授权复核: the review of all grants, and their differences from the register of posts."""
 
-from flask import Response, request, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
-from xiqiao.accounts.admin.grant_views import bp
 from xiqiao.accounts.grants.queries import open_grants
 from xiqiao.accounts.grants.role_differences import all_differences, heads_without_account
 from xiqiao.accounts.grants.role_review import accept_difference, grant_missing_roles, open_questions
@@ -17,6 +16,8 @@ from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
+bp = Blueprint("grant_review", __name__)
+
 
 @bp.route("/grants/review", methods=["GET", "POST"])
 def review() -> Response:
@@ -26,7 +27,7 @@ def review() -> Response:
     if request.method == "POST":
         audit_log("grant.reviewed", by=current_user, count=len(grants))
         flash_message("已记录本次授权复核。")
-        return redirect_to("grants.review")
+        return redirect_to("grant_review.review")
     return render_page(
         "accounts/admin/review.html",
         grants=grants,
@@ -45,7 +46,7 @@ def give_by_posts() -> Response:
     post_ids = [post_id for text in request.form.get("posts", "").split() if (post_id := id_of(text))]
     count = grant_missing_roles(post_ids, by=current_user, at=now())
     flash_message(f"已给 {count} 名书记授权。")
-    return redirect_to("grants.review")
+    return redirect_to("grant_review.review")
 
 
 class AcceptedDifferencesForm(Form):
@@ -70,7 +71,7 @@ def accept() -> Response:
         form,
         accept_ticked,
         "已记录。任职或授权再有变动时会重新提醒。",
-        (url_for("grants.review"), "授权复核表"),
+        (url_for("grant_review.review"), "授权复核表"),
         heading="和任职不一致、不用改的授权",
         submit="不用改",
         nothing=() if questions else ["授权和任职已经一致。"],

@@ -9,7 +9,6 @@ from xiqiao.accounts.admin.views import NO_CHOICE, account_or_404, back_to_accou
 from xiqiao.accounts.grants.actions import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.grants.queries import GRANTS_WITH_UNIT_AND_ACCOUNT, grants_lent_by
 from xiqiao.accounts.queries import account_by_identifier
-from xiqiao.accounts.sign_in.me_views import me
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -105,8 +104,7 @@ def end(grant_id: int) -> Response:
     )
 
 
-# People lend their own roles from 我的账号, so these two pages belong to the blueprint `me`.
-@me.route("/grants/<int:grant_id>/delegation", methods=["GET", "POST"])
+@bp.route("/me/grants/<int:grant_id>/delegation", methods=["GET", "POST"])
 def lend(grant_id: int) -> Response:
     grant = find_or_404(require_user().effective, grant_id)
     require("delegate_grant", grant)
@@ -130,7 +128,7 @@ def lend(grant_id: int) -> Response:
     )
 
 
-@me.route("/delegations/<int:grant_id>/end", methods=["GET", "POST"])
+@bp.route("/me/delegations/<int:grant_id>/end", methods=["GET", "POST"])
 def end_delegation(grant_id: int) -> Response:
     require("keep_own_account")
     grant = find_or_404(grants_lent_by(current_user.id), grant_id)

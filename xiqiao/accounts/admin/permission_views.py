@@ -1,14 +1,15 @@
 """Page 权限一览: every rule of authority as a sentence."""
 
-from flask import Response
+from flask import Blueprint, Response
 
-from xiqiao.accounts.admin.grant_views import bp
 from xiqiao.accounts.grants.permissions import permission_lines
 from xiqiao.core.authority import require
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.pages import render_page
 from xiqiao.core.roles import Role
 from xiqiao.core.text.lists import grouped_rows
+
+bp = Blueprint("permission", __name__)
 
 
 @bp.get("/permissions")

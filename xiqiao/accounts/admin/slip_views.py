@@ -1,10 +1,10 @@
 """Pages that print activation slips (激活条), for existing accounts or for members whose accounts they open."""
 
-from flask import Response, request, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.accounts.admin.actions import issue_slip, open_account_for
-from xiqiao.accounts.admin.views import AccountFilter, bp, member_choices
+from xiqiao.accounts.admin.views import AccountFilter, member_choices
 from xiqiao.accounts.grants.role_differences import heads_needing_account
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import (
@@ -27,6 +27,9 @@ from xiqiao.members.register.queries import listed_members
 
 #: Most slips that are printed at once.
 MOST_SLIPS = 100
+
+
+bp = Blueprint("account_slip", __name__, url_prefix="/accounts")
 
 
 @bp.post("/slips")

@@ -1,10 +1,10 @@
 """Expiry of a sign-in: the remaining time, keeping a session open, and the responses once it has expired.
 
 A GET is redirected to the sign-in page. A POST must not lose the typed text: with HTMX a sign-in dialog opens over
-the page, and without scripts the error page repeats the long fields. The routes are part of the blueprint `sign_in`.
+the page, and without scripts the error page repeats the long fields.
 """
 
-from flask import Response, abort, current_app, jsonify, make_response, render_template, request
+from flask import Blueprint, Response, abort, current_app, jsonify, make_response, render_template, request
 from flask_login import current_user
 from flask_wtf.csrf import CSRFError, generate_csrf
 from wtforms import HiddenField, PasswordField, StringField
@@ -14,7 +14,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_public_id
 from xiqiao.accounts.sign_in import authentication
 from xiqiao.accounts.sign_in.sessions import current_session
-from xiqiao.accounts.sign_in.views import PASSWORD_VALIDATORS, bp
+from xiqiao.accounts.sign_in.views import PASSWORD_VALIDATORS
 from xiqiao.core.app import SAFE_METHODS
 from xiqiao.core.authority import SignInNeeded, public, require, serves_anonymous
 from xiqiao.core.clock import now
@@ -39,6 +39,9 @@ def after_sign_in_text() -> str:
     if "X-Saves-Itself" in request.headers:
         return "填写的内容会自动保存"
     return "自动保存的内容接着保存，其他的请再按一次刚才的按钮"
+
+
+bp = Blueprint("sign_in_expiry", __name__)
 
 
 @bp.post("/sign-in/again")

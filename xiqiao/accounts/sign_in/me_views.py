@@ -30,11 +30,10 @@ class ChangePasswordForm(NewPasswordForm):
     current = PasswordField("现在的密码", PASSWORD_VALIDATORS, render_kw={"autocomplete": "current-password"})
 
 
-#: Not named `bp`, because `admin/grant_views` adds pages to it beside a blueprint of its own.
-me = Blueprint("me", __name__, url_prefix="/me")
+bp = Blueprint("me", __name__, url_prefix="/me")
 
 
-@me.get("")
+@bp.get("")
 def show() -> Response:
     require("keep_own_account")
     return render_page(
@@ -47,7 +46,7 @@ def show() -> Response:
     )
 
 
-@me.post("/sessions/<int:session_id>/end")
+@bp.post("/sessions/<int:session_id>/end")
 def end_session(session_id: int) -> Response:
     require("keep_own_account")
     session = one_or_404(sessions_of(current_user.id), session_id)
@@ -55,7 +54,7 @@ def end_session(session_id: int) -> Response:
     return redirect_to("me.show")
 
 
-@me.post("/sessions/end-others")
+@bp.post("/sessions/end-others")
 def end_others() -> Response:
     require("keep_own_account")
     count = sign_out_sessions(
@@ -65,7 +64,7 @@ def end_others() -> Response:
     return redirect_to("me.show")
 
 
-@me.route("/password", methods=["GET", "POST"])
+@bp.route("/password", methods=["GET", "POST"])
 def change_password() -> Response:
     require("keep_own_account")
     form = ChangePasswordForm()
@@ -81,7 +80,7 @@ def change_password() -> Response:
     )
 
 
-@me.route("/second-factor", endpoint="second_factor", methods=["GET", "POST"])
+@bp.route("/second-factor", endpoint="second_factor", methods=["GET", "POST"])
 def own_second_factor() -> Response:
     require("keep_own_account")
 

@@ -117,7 +117,7 @@ def idle_time(roles: set[Role]) -> timedelta:
 def _touch(session: Session, at: datetime) -> None:
     """Store the time of this request, unless it is a poll or the stored time is recent."""
     # The page asks for the remaining time by itself, so that request is no activity either.
-    is_polling = request.headers.get("X-Polling") == "1" or request.endpoint == "sign_in.remaining"
+    is_polling = request.headers.get("X-Polling") == "1" or request.endpoint == "sign_in_expiry.remaining"
     if is_polling or at - session.seen_at < timedelta(seconds=TOUCH_SECONDS):
         return
     statement = update(Session).where(Session.id == session.id, Session.ended_at.is_(None)).values(seen_at=at)

@@ -15,10 +15,10 @@ class QueueForm(Form):
     file = FileField("评分文件", [FileRequired("请选择从手机或平板导出的评分文件。")], render_kw={"accept": ".json"})
 
 
-marks_file = Blueprint("sheet_queue", __name__, url_prefix="/sheets")
+bp = Blueprint("sheet_queue", __name__, url_prefix="/sheets")
 
 
-@marks_file.route("/import", methods=["GET", "POST"])
+@bp.route("/import", methods=["GET", "POST"])
 def upload() -> Response:
     """Import a file of marks. Each mark is saved or refused separately."""
     require("list_rounds")
@@ -28,7 +28,7 @@ def upload() -> Response:
     return render_page("appraisal/judging/import_marks.html", form.status, form=form, reports=reports)
 
 
-@marks_file.get("/worker.js")
+@bp.get("/worker.js")
 @public
 def worker() -> Response:
     """Send a service worker that removes the one of earlier releases. Phones also ask here if the server answers."""

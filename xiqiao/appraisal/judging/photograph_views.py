@@ -23,9 +23,7 @@ MEGABYTE = 1024 * 1024
 LARGEST_PHOTOGRAPH = 10 * MEGABYTE
 
 
-photographs = Blueprint(
-    "mark_photograph", __name__, url_prefix="/sheets/<int:station_id>/photographs/<int:indicator_id>"
-)
+bp = Blueprint("mark_photograph", __name__, url_prefix="/sheets/<int:station_id>/photographs/<int:indicator_id>")
 
 
 def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str], status: int = 200) -> Response:
@@ -56,12 +54,12 @@ def inspect_photographs() -> list[Received]:
     )
 
 
-@photographs.get("")
+@bp.get("")
 def index(station_id: int, indicator_id: int) -> Response:
     return photographs_page(own_sheet(station_id), indicator_of(indicator_id), faults=[])
 
 
-@photographs.post("")
+@bp.post("")
 def add(station_id: int, indicator_id: int) -> Response:
     """Add photographs from the form. If one is damaged, the others are still added.
 
@@ -92,7 +90,7 @@ def add(station_id: int, indicator_id: int) -> Response:
     return redirect_to("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
 
 
-@photographs.post("/<photograph_key>", endpoint="send")
+@bp.post("/<photograph_key>", endpoint="send")
 def add_from_device(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     """Add one photograph that a script sends, and respond with the number of photographs on the mark."""
     try:
@@ -115,14 +113,14 @@ def photograph_or_404(sheet: ScoreSheet, indicator_id: int, key: str) -> Photogr
     return next((photograph for photograph in candidates if photograph.key == key), None) or abort(404)
 
 
-@photographs.get("/<photograph_key>")
+@bp.get("/<photograph_key>")
 def read(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     """Send a photograph, or its thumbnail if the query string has `small`."""
     photograph = photograph_or_404(own_sheet(station_id), indicator_id, photograph_key)
     return send(photograph.file, thumbnail="small" in request.args)
 
 
-@photographs.post("/<photograph_key>/removal")
+@bp.post("/<photograph_key>/removal")
 def remove(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     sheet = own_sheet(station_id)
     indicator = indicator_of(indicator_id)

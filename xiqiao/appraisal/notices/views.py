@@ -22,7 +22,7 @@ from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.files.store import send
 
-notices = Blueprint("publication", __name__, url_prefix="/rounds/<int:round_id>/notice")
+bp = Blueprint("publication", __name__, url_prefix="/rounds/<int:round_id>/notice")
 
 #: Documents that only the office and supervisors may download.
 INTERNAL = (PublicationKind.OFFICE_COPY, PublicationKind.SUMMARY, PublicationKind.SHEET, PublicationKind.CERTIFICATES)
@@ -36,7 +36,7 @@ def publication_or_404(round_: Round, kind: PublicationKind) -> Publication:
     return latest_publication(round_.id, kind, step=step) or abort(404)
 
 
-@notices.get("")
+@bp.get("")
 def show(round_id: int) -> Response:
     round_ = round_for(round_id, "read_stars")
     notice = publication_or_404(round_, PublicationKind.NOTICE)
@@ -60,13 +60,13 @@ def show(round_id: int) -> Response:
     )
 
 
-@notices.get("/file")
+@bp.get("/file")
 def file(round_id: int) -> Response:
     """Send the public Word file of the notice."""
     return send(publication_or_404(round_for(round_id, "read_stars"), PublicationKind.NOTICE_FILE).file)
 
 
-@notices.get("/papers/<kind>")
+@bp.get("/papers/<kind>")
 def paper(round_id: int, kind: str) -> Response:
     """Send an internal document and log the access. The query argument `paper` selects an older one by id."""
     round_ = round_for(round_id, "read_results")

@@ -36,14 +36,14 @@ class StationObjectionForm(Form):
     text = text_field("哪里和实际不一样", 2000, "请写明哪里和实际不一样。", rows=3)
 
 
-station_stars = Blueprint("station_star", __name__, url_prefix="/stations/<int:station_id>/star")
+bp = Blueprint("station_star", __name__, url_prefix="/stations/<int:station_id>/star")
 # `station_star.html` asks these about each objection.
-station_stars.add_app_template_global(is_for_second_look)
-station_stars.add_app_template_global(sheets_to_return)
-station_stars.add_app_template_global(is_to_correct)
+bp.add_app_template_global(is_for_second_look)
+bp.add_app_template_global(sheets_to_return)
+bp.add_app_template_global(is_to_correct)
 
 
-@station_stars.get("")
+@bp.get("")
 def show(station_id: int) -> Response:
     """Show the star. The query argument `about` opens the objection form at an indicator id (0: whole result)."""
     station = station_for(station_id, "read_derivation")
@@ -109,7 +109,7 @@ def _record_reading(station: Station, objections: Sequence[Objection], *, shows_
         write_afterwards(mark_as_read, is_essential=False)
 
 
-@station_stars.post("/objections/<int:indicator_id>")
+@bp.post("/objections/<int:indicator_id>")
 def object_to(station_id: int, indicator_id: int) -> Response:
     """Object to an indicator, or with id 0 to the whole result."""
     station = station_for(station_id, "read_derivation")
@@ -123,7 +123,7 @@ def object_to(station_id: int, indicator_id: int) -> Response:
     return star_page(station, open_at=f"i{indicator_id}", form=form)
 
 
-@station_stars.post("/objections/<int:objection_id>/withdrawal")
+@bp.post("/objections/<int:objection_id>/withdrawal")
 def take_back(station_id: int, objection_id: int) -> Response:
     """Withdraw one's own objection before it is answered."""
     station = station_for(station_id, "read_derivation")

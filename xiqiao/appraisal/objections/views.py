@@ -96,8 +96,8 @@ class ObjectionAnswerForm(EditForm):
         return bool(self.outcome.data == "upheld")
 
 
-objections = Blueprint("objection", __name__, url_prefix="/rounds/<int:round_id>")
-objections.add_app_template_global(is_open_to_objections)
+bp = Blueprint("objection", __name__, url_prefix="/rounds/<int:round_id>")
+bp.add_app_template_global(is_open_to_objections)
 
 
 def editable_objection(round_id: int, objection_id: int) -> Objection:
@@ -105,14 +105,14 @@ def editable_objection(round_id: int, objection_id: int) -> Objection:
     return one_or_404(objections_of(round_), objection_id)
 
 
-@objections.get("/objections")
+@bp.get("/objections")
 def index(round_id: int) -> Response:
     round_ = round_for(round_id, "read_objections")
     received = db.session.scalars(objections_of(round_)).all()
     return render_page("appraisal/objections/objections.html", round_=round_, objections=received, today=today())
 
 
-@objections.route("/objections/new", methods=["GET", "POST"])
+@bp.route("/objections/new", methods=["GET", "POST"])
 def receive(round_id: int) -> Response:
     """Register an objection that the office received in person, by phone or by letter."""
     round_ = round_for(round_id, "read_objections", "keep_objections")
@@ -132,7 +132,7 @@ def receive(round_id: int) -> Response:
     )
 
 
-@objections.get("/objections/<int:objection_id>")
+@bp.get("/objections/<int:objection_id>")
 def show(round_id: int, objection_id: int) -> Response:
     """Redirect to the objection on the page of the star."""
     return redirect_to_path(
@@ -140,7 +140,7 @@ def show(round_id: int, objection_id: int) -> Response:
     )
 
 
-@objections.post("/objections/<int:objection_id>")
+@bp.post("/objections/<int:objection_id>")
 def answer(round_id: int, objection_id: int) -> Response:
     """Store the answer. If the office has to correct a shared mark next, lead to that page."""
     objection = editable_objection(round_id, objection_id)
@@ -172,7 +172,7 @@ def answer(round_id: int, objection_id: int) -> Response:
     return redirect_to_path(objection_address(objection))
 
 
-@objections.route("/objections/<int:objection_id>/facts", methods=["GET", "POST"])
+@bp.route("/objections/<int:objection_id>/facts", methods=["GET", "POST"])
 def edit_facts(round_id: int, objection_id: int) -> Response:
     """Correct a registered objection. The form shows name and phone, so each request is logged."""
     objection = editable_objection(round_id, objection_id)
@@ -190,7 +190,7 @@ def edit_facts(round_id: int, objection_id: int) -> Response:
     return _ask_for_correction(objection, form, save_correction, heading="更正异议登记")
 
 
-@objections.route("/objections/<int:objection_id>/answer", methods=["GET", "POST"])
+@bp.route("/objections/<int:objection_id>/answer", methods=["GET", "POST"])
 def edit_answer(round_id: int, objection_id: int) -> Response:
     objection = editable_objection(round_id, objection_id)
     form = ObjectionAnswerForm.drawn(objection)
@@ -223,14 +223,14 @@ def _ask_for_correction(objection: Objection, form: EditForm, action: Callable[[
     )
 
 
-@objections.get("/second-looks/<int:objection_id>")
+@bp.get("/second-looks/<int:objection_id>")
 def redirect_to_sheets(round_id: int, objection_id: int) -> Response:
     """Redirect a former address to the list of sheets."""
     round_for(round_id, "lead_panel")
     return redirect_to("progress.show", round_id=round_id)
 
 
-@objections.post("/second-looks/<int:objection_id>")
+@bp.post("/second-looks/<int:objection_id>")
 def return_remaining_sheets(round_id: int, objection_id: int) -> Response:
     """Return the sheets that could not be returned to their judges when the objection was answered."""
     round_ = round_for(round_id)

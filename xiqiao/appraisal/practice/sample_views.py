@@ -76,7 +76,7 @@ def _entry_field(indicator: Indicator) -> SelectField | StringField:
     return StringField("参考评分", [validator], description=hint)
 
 
-samples = Blueprint("practice_sample", __name__)
+bp = Blueprint("practice_sample", __name__)
 
 
 def sample_for(rule: str, sample_id: int) -> Sample:
@@ -90,12 +90,12 @@ def sample_for(rule: str, sample_id: int) -> Sample:
 editable_sample = partial(sample_for, "keep_samples")
 
 
-@samples.route("/rounds/<int:round_id>/samples/new", methods=["GET", "POST"])
+@bp.route("/rounds/<int:round_id>/samples/new", methods=["GET", "POST"])
 def add(round_id: int) -> Response:
     return _sample_page(round_for(round_id, "keep_samples"), sample=None)
 
 
-@samples.route("/samples/<int:sample_id>/edit", methods=["GET", "POST"])
+@bp.route("/samples/<int:sample_id>/edit", methods=["GET", "POST"])
 def edit(sample_id: int) -> Response:
     sample = editable_sample(sample_id)
     return _sample_page(sample.round, sample)
@@ -128,7 +128,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
     )
 
 
-@samples.post("/rounds/<int:round_id>/samples/copies")
+@bp.post("/rounds/<int:round_id>/samples/copies")
 def copy(round_id: int) -> Response:
     """Copy the sample of another round that the field `sample` names (沿用)."""
     round_ = round_for(round_id, "keep_samples")
@@ -149,10 +149,10 @@ photographs = AttachmentViews(
     refuse_change=lambda sample: refuse_outside_practice(sample.round),
     template="appraisal/practice/_sample_files.html",
 )
-serve_files(samples, "/samples/<int:sample_id>/files", photographs)
+serve_files(bp, "/samples/<int:sample_id>/files", photographs)
 
 
-@samples.route("/samples/<int:sample_id>/removal", methods=["GET", "POST"])
+@bp.route("/samples/<int:sample_id>/removal", methods=["GET", "POST"])
 def remove(sample_id: int) -> Response:
     sample = editable_sample(sample_id)
     form = Form()

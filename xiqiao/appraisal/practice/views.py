@@ -24,10 +24,10 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import draft_saved, redirect_to, render_page
 from xiqiao.rulebook.queries import in_force
 
-practice = Blueprint("practice", __name__)
+bp = Blueprint("practice", __name__)
 
 
-@practice.get("/rounds/<int:round_id>/drill")
+@bp.get("/rounds/<int:round_id>/drill")
 def index(round_id: int) -> Response:
     """List the samples of a round, with the judge's own attempts, or for the office the samples that it can copy."""
     round_ = round_for(round_id, "read_practice")
@@ -45,7 +45,7 @@ def index(round_id: int) -> Response:
     )
 
 
-@practice.get("/rounds/<int:round_id>/drill/readings")
+@bp.get("/rounds/<int:round_id>/drill/readings")
 def readings(round_id: int) -> Response:
     """Show 看法差异: the indicators on which judges disagree, without naming any judge."""
     round_ = round_for(round_id, "read_practice", "read_readings")
@@ -62,7 +62,7 @@ def _judge_and_sample(sample_id: int) -> tuple[Judge, Sample]:
     return judge, sample
 
 
-@practice.route("/samples/<int:sample_id>/drill", methods=["GET", "POST"])
+@bp.route("/samples/<int:sample_id>/drill", methods=["GET", "POST"])
 def fill(sample_id: int) -> Response:
     """Show a practice sheet for the sample, or store an attempt."""
     judge, sample = _judge_and_sample(sample_id)
@@ -95,7 +95,7 @@ def fill(sample_id: int) -> Response:
     )
 
 
-@practice.get("/samples/<int:sample_id>/drill/comparison")
+@bp.get("/samples/<int:sample_id>/drill/comparison")
 def compare(sample_id: int) -> Response:
     """Show the judge's own marks beside the reference."""
     judge, sample = _judge_and_sample(sample_id)

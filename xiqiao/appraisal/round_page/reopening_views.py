@@ -20,14 +20,14 @@ from xiqiao.core.paging import paginate
 from xiqiao.files.store import send
 
 # The endpoints keep the name of the address /progress.
-progress = Blueprint("progress", __name__, url_prefix="/rounds/<int:round_id>")
+bp = Blueprint("progress", __name__, url_prefix="/rounds/<int:round_id>")
 
 
 def back_to(round_id: int) -> tuple[str, str]:
     return url_for("progress.show", round_id=round_id), "已提交的评分表"
 
 
-@progress.get("/progress")
+@bp.get("/progress")
 def show(round_id: int) -> Response:
     """List the sheets that can be returned or restored. Missing sheets are on the page of the round."""
     round_ = round_for(round_id, "read_progress")
@@ -42,7 +42,7 @@ def show(round_id: int) -> Response:
     )
 
 
-@progress.route("/sheets/<int:sheet_id>/reopening", methods=["GET", "POST"])
+@bp.route("/sheets/<int:sheet_id>/reopening", methods=["GET", "POST"])
 def reopen(round_id: int, sheet_id: int) -> Response:
     sheet = one_or_404(sheets_of(round_for(round_id, "lead_panel")), sheet_id)
     judge_at_station = f"{sheet.judge.name}在{sheet.station.name}"
@@ -60,7 +60,7 @@ def reopen(round_id: int, sheet_id: int) -> Response:
     )
 
 
-@progress.route("/sheets/<int:sheet_id>/reopening/withdrawal", methods=["GET", "POST"])
+@bp.route("/sheets/<int:sheet_id>/reopening/withdrawal", methods=["GET", "POST"])
 def withdraw(round_id: int, sheet_id: int) -> Response:
     """Make the sheet that was submitted before count again, after it was returned or its judge took it back."""
     sheet = one_or_404(sheets_of(round_for(round_id, "lead_panel")), sheet_id)
@@ -80,7 +80,7 @@ def withdraw(round_id: int, sheet_id: int) -> Response:
     )
 
 
-@progress.get("/sheets/<int:sheet_id>/versions")
+@bp.get("/sheets/<int:sheet_id>/versions")
 def versions(round_id: int, sheet_id: int) -> Response:
     """Show what a judge changed from one sheet to the next."""
     round_ = round_for(round_id, "read_results")
@@ -90,7 +90,7 @@ def versions(round_id: int, sheet_id: int) -> Response:
     )
 
 
-@progress.get("/sheets/<int:sheet_id>/photographs/<int:photograph_id>")
+@bp.get("/sheets/<int:sheet_id>/photographs/<int:photograph_id>")
 def read_photograph(round_id: int, sheet_id: int, photograph_id: int) -> Response:
     """Send a photograph from a judge's sheet, or its thumbnail if the query string has `small`."""
     round_ = round_for(round_id, "read_results")

@@ -59,10 +59,10 @@ class MarkCorrectionForm(EditForm):
     minute = minute_field()
 
 
-collecting = Blueprint("shared_mark", __name__)
+bp = Blueprint("shared_mark", __name__)
 
 
-@collecting.get("/rounds/<int:round_id>/collecting")
+@bp.get("/rounds/<int:round_id>/collecting")
 def index(round_id: int) -> Response:
     """Show all stations of a round with their missing shared marks."""
     round_ = round_for(round_id, "collect_marks")
@@ -75,7 +75,7 @@ def index(round_id: int) -> Response:
     )
 
 
-@collecting.post("/rounds/<int:round_id>/collecting/figures")
+@bp.post("/rounds/<int:round_id>/collecting/figures")
 def draw(round_id: int) -> Response:
     """Draw (提取) the system data again, as they are today."""
     round_ = round_for(round_id, "collect_marks")
@@ -96,7 +96,7 @@ def station_to_collect(station_id: int) -> Station:
     return station
 
 
-@collecting.get("/stations/<int:station_id>/collecting")
+@bp.get("/stations/<int:station_id>/collecting")
 def show(station_id: int) -> Response:
     return collecting_page(station_to_collect(station_id), refused_forms={})
 
@@ -128,7 +128,7 @@ def card_of(item: SharedItem, form: CollectForm | MarkCorrectionForm) -> Indicat
     )
 
 
-@collecting.post("/stations/<int:station_id>/collecting/<int:indicator_id>")
+@bp.post("/stations/<int:station_id>/collecting/<int:indicator_id>")
 def save(station_id: int, indicator_id: int) -> Response:
     station = station_to_collect(station_id)
     indicator = indicator_of(indicator_id)
@@ -159,7 +159,7 @@ def _as_form_values(mark: SharedMark) -> SimpleNamespace:
     )
 
 
-@collecting.route("/stations/<int:station_id>/collecting/<int:indicator_id>/correction", methods=["GET", "POST"])
+@bp.route("/stations/<int:station_id>/collecting/<int:indicator_id>/correction", methods=["GET", "POST"])
 def correct(station_id: int, indicator_id: int) -> Response:
     station = station_to_collect(station_id)
     require("correct_marks", station.round)

@@ -44,10 +44,10 @@ def amendment_form(
     return form_class(obj=amendment and amendment.sign_off, data={**defaults, **reasons})
 
 
-amendment_notices = Blueprint("publication_amendment", __name__, url_prefix="/rounds/<int:round_id>/amendments")
+bp = Blueprint("publication_amendment", __name__, url_prefix="/rounds/<int:round_id>/amendments")
 
 
-@amendment_notices.route("", methods=["GET", "POST"])
+@bp.route("", methods=["GET", "POST"])
 def index(round_id: int) -> Response:
     """Show the published amendments, and prepare a new one on POST.
 
@@ -95,7 +95,7 @@ def amendment_or_404(round_: Round, amendment_id: int) -> Amendment:
     return find_or_404(amendments_of(round_.id), amendment_id)
 
 
-@amendment_notices.post("/<int:amendment_id>/confirmation")
+@bp.post("/<int:amendment_id>/confirmation")
 def confirm(round_id: int, amendment_id: int) -> Response:
     amendment = amendment_or_404(round_for(round_id, "confirm_results", "read_results"), amendment_id)
     confirm_amendment(amendment, by=current_user, at=now())
@@ -103,7 +103,7 @@ def confirm(round_id: int, amendment_id: int) -> Response:
     return redirect_to("publication_amendment.show", round_id=round_id, amendment_id=amendment_id)
 
 
-@amendment_notices.get("/<int:amendment_id>")
+@bp.get("/<int:amendment_id>")
 def show(round_id: int, amendment_id: int) -> Response:
     amendment = amendment_or_404(round_for(round_id, "read_stars"), amendment_id)
     page_file = amendment.page or abort(404)
@@ -116,13 +116,13 @@ def show(round_id: int, amendment_id: int) -> Response:
     )
 
 
-@amendment_notices.get("/<int:amendment_id>/file")
+@bp.get("/<int:amendment_id>/file")
 def file(round_id: int, amendment_id: int) -> Response:
     """Send the public Word file of an amendment."""
     return send(amendment_or_404(round_for(round_id, "read_stars"), amendment_id).document or abort(404))
 
 
-@amendment_notices.get("/<int:amendment_id>/copy")
+@bp.get("/<int:amendment_id>/copy")
 def copy(round_id: int, amendment_id: int) -> Response:
     """Send the office's copy, which shows the digest of the ledger, and log the access."""
     amendment = amendment_or_404(round_for(round_id, "read_results"), amendment_id)

@@ -60,7 +60,7 @@ class StarForm(SealedForm):
     minute = minute_field()
 
 
-review = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review")
+bp = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review")
 
 
 def adjustment_form(
@@ -83,7 +83,7 @@ def adjustment_form(
     return form
 
 
-@review.route("/adjustments/new", methods=["GET", "POST"])
+@bp.route("/adjustments/new", methods=["GET", "POST"])
 def adjust(round_id: int) -> Response:
     """Register an adjustment of the kind given in the query string; a bonus by default."""
     round_ = round_for(round_id, "keep_review", "read_results")
@@ -122,7 +122,7 @@ def adjust(round_id: int) -> Response:
     )
 
 
-@review.route("/adjustments/<int:adjustment_id>/withdrawal", methods=["GET", "POST"])
+@bp.route("/adjustments/<int:adjustment_id>/withdrawal", methods=["GET", "POST"])
 def withdraw(round_id: int, adjustment_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     adjustment = find_or_404(adjustments_of(round_.id), adjustment_id)
@@ -144,7 +144,7 @@ def withdraw(round_id: int, adjustment_id: int) -> Response:
     )
 
 
-@review.route("/stars/<int:station_id>", methods=["GET", "POST"])
+@bp.route("/stars/<int:station_id>", methods=["GET", "POST"])
 def decide(round_id: int, station_id: int) -> Response:
     """Decide the star of one station. Each decision has its own reason, so that field starts empty."""
     round_ = round_for(round_id, "keep_review", "read_results")

@@ -63,11 +63,11 @@ def editable_station(station_id: int) -> Station:
     return station
 
 
-applications = Blueprint("application", __name__, url_prefix="/stations/<int:station_id>")
+bp = Blueprint("application", __name__, url_prefix="/stations/<int:station_id>")
 
 
-@applications.route("/self-marks", methods=["GET", "POST"])
-@applications.route("/headings/<int:number>", methods=["GET", "POST"])
+@bp.route("/self-marks", methods=["GET", "POST"])
+@bp.route("/headings/<int:number>", methods=["GET", "POST"])
 def fill(station_id: int, number: int | None = None) -> Response:
     """Show and store the self-scores of a station.
 
@@ -92,7 +92,7 @@ def fill(station_id: int, number: int | None = None) -> Response:
     return render_page("appraisal/stations/self_marks.html", form.status, station=station, headings=headings, form=form)
 
 
-@applications.route("/note", methods=["GET", "POST"])
+@bp.route("/note", methods=["GET", "POST"])
 def note(station_id: int) -> Response:
     station = editable_station(station_id)
     form = ApplicationNoteForm(obj=station)
@@ -117,4 +117,4 @@ documents = AttachmentViews(
     noun="材料",
     refuse_change=refuse_settled_application,
 )
-serve_files(applications, "/files", documents)
+serve_files(bp, "/files", documents)

@@ -54,17 +54,17 @@ def station_or_404(station_id: int) -> Station:
     return station
 
 
-stations = Blueprint("station", __name__)
+bp = Blueprint("station", __name__)
 
 
-@stations.get("/rounds/<int:round_id>/stations")
+@bp.get("/rounds/<int:round_id>/stations")
 def index(round_id: int) -> Response:
     """Redirect a former address to the page of the round, which now lists its stations."""
     round_for(round_id)
     return redirect_to("round.show", round_id=round_id)
 
 
-@stations.route("/rounds/<int:round_id>/stations/new", methods=["GET", "POST"])
+@bp.route("/rounds/<int:round_id>/stations/new", methods=["GET", "POST"])
 def enter(round_id: int) -> Response:
     """Enter places into a round, as draft applications or at once as participants (直接参评).
 
@@ -96,7 +96,7 @@ def enter(round_id: int) -> Response:
     return render_page("appraisal/stations/enter_station.html", form.status, round_=round_, form=form, places=places)
 
 
-@stations.get("/stations/<int:station_id>")
+@bp.get("/stations/<int:station_id>")
 def show(station_id: int) -> Response:
     return _station_page(station_or_404(station_id), StationMoveForm(formdata=None))
 
@@ -123,7 +123,7 @@ def _station_page(station: Station, form: StationMoveForm) -> Response:
     )
 
 
-@stations.post("/stations/<int:station_id>/moves")
+@bp.post("/stations/<int:station_id>/moves")
 def move(station_id: int) -> Response:
     """Make the move of an application whose button was pressed. Ticked vetoes only count for a rejection."""
     station = station_or_404(station_id)
@@ -144,7 +144,7 @@ def move(station_id: int) -> Response:
     return _station_page(station_or_404(station_id), form)
 
 
-@stations.route("/stations/<int:station_id>/inapplicable", methods=["GET", "POST"])
+@bp.route("/stations/<int:station_id>/inapplicable", methods=["GET", "POST"])
 def inapplicable(station_id: int) -> Response:
     """Declare an indicator 不适用 for the station."""
     station = station_or_404(station_id)
@@ -173,7 +173,7 @@ def inapplicable(station_id: int) -> Response:
     )
 
 
-@stations.post("/stations/<int:station_id>/inapplicable/<int:indicator_id>/removal")
+@bp.post("/stations/<int:station_id>/inapplicable/<int:indicator_id>/removal")
 def apply_again(station_id: int, indicator_id: int) -> Response:
     """Withdraw a declaration of 不适用."""
     station = station_or_404(station_id)

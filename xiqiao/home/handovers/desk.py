@@ -98,7 +98,7 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
     if account.holds("security_admin"):
         trouble = "授权和任职不一致"
         action = "办理"
-        url = url_for("grants.review")
+        url = url_for("grant_review.review")
     else:
         lines = [line for line in lines if line.has_grant]
         trouble = "工作未交接"

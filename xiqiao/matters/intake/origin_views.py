@@ -20,7 +20,7 @@ from xiqiao.meetings.tasks.views import visible_task
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import village_of
 
-origins = Blueprint("matter_origin", __name__)
+bp = Blueprint("matter_origin", __name__)
 
 
 class SmallMatterForm(Form):
@@ -71,7 +71,7 @@ def chosen_form() -> OriginForm:
     return ProjectCandidateForm() if request.values.get("track") == Track.PROJECT.value else SmallMatterForm()
 
 
-@origins.route("/tasks/<int:task_id>/matter", methods=["GET", "POST"])
+@bp.route("/tasks/<int:task_id>/matter", methods=["GET", "POST"])
 def from_task(task_id: int) -> Response:
     """Turn the task of a meeting into a matter."""
     task = visible_task(task_id)

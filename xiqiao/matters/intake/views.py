@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 
-from flask import Response, abort, request, url_for
+from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from wtforms import Field, RadioField, SelectField, ValidationError
 
@@ -14,7 +14,6 @@ from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import day_done
-from xiqiao.matters.lists.views import bp
 from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
 from xiqiao.matters.own_units import (
     NO_UNITS,
@@ -62,6 +61,9 @@ class BeginForm(Form):
             del self.listed_as
 
 
+bp = Blueprint("matter_intake", __name__, url_prefix="/matters")
+
+
 @bp.route("/new", methods=["GET", "POST"])
 def new() -> Response:
     """Take a report. With `same_as` (算我一个) it is joined to that report if still open, and gets the same answer."""
@@ -99,7 +101,7 @@ def new() -> Response:
         is_at_home=is_at_home,
         elsewhere=in_force(ELSEWHERE),
         tracks_to_begin=tracks_to_begin(),
-        **photograph_values(photographs, url_for("matter.send_photograph")),
+        **photograph_values(photographs, url_for("matter_intake.send_photograph")),
     )
 
 

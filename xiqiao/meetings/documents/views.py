@@ -91,12 +91,12 @@ class BallotQuery(QueryForm):
         return [typed_ballot(unit, on, self.candidates, subject=self.subject.data, seats=self.seats.data)]
 
 
-documents = Blueprint("meeting_document", __name__, url_prefix="/meetings")
+bp = Blueprint("meeting_document", __name__, url_prefix="/meetings")
 for _filter in (first_sheet_blocks, vote_blocks, stored_item_blocks, papers_of_vote):
-    documents.add_app_template_filter(_filter)
+    bp.add_app_template_filter(_filter)
 
 
-@documents.get("/list.xlsx")
+@bp.get("/list.xlsx")
 def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_meetings")
@@ -109,7 +109,7 @@ def list_file() -> Response:
     return list_download("会议记录列表", headers=MEETING_HEADERS, rows=rows, measure_word="份")
 
 
-@documents.get("/<int:meeting_id>/documents")
+@bp.get("/<int:meeting_id>/documents")
 def index(meeting_id: int) -> Response:
     """Show the links to the papers of a record, and its text for copying to 上级平台."""
     meeting = visible_meeting(meeting_id)
@@ -126,14 +126,14 @@ def index(meeting_id: int) -> Response:
     )
 
 
-@documents.get("/<int:meeting_id>/documents/print")
+@bp.get("/<int:meeting_id>/documents/print")
 def print_one(meeting_id: int) -> Response:
     return _print_page(
         [visible_meeting(meeting_id)], url_for("meeting.show", meeting_id=meeting_id), is_passed_on=False
     )
 
 
-@documents.route("/documents/print", methods=["GET", "POST"])
+@bp.route("/documents/print", methods=["GET", "POST"])
 def print_many() -> Response:
     """Print the ticked records, each on its own sheets.
 
@@ -160,7 +160,7 @@ def _print_page(meetings: Sequence[Meeting], back_url: str, *, is_passed_on: boo
     )
 
 
-@documents.get("/<int:meeting_id>/versions/<int:number>/record.docx")
+@bp.get("/<int:meeting_id>/versions/<int:number>/record.docx")
 def version_file(meeting_id: int, number: int) -> Response:
     """Download the Word file of any version. A record whose text is kept elsewhere has none."""
     meeting = visible_meeting(meeting_id)
@@ -190,7 +190,7 @@ def _requested_template(meeting: Meeting, document_kind: DocumentKind) -> Templa
     return None if is_plain else choose_template(meeting, document_kind, request.args.get("kind"))
 
 
-@papers_at(documents, "/<int:meeting_id>/documents/<key>", "docx")
+@papers_at(bp, "/<int:meeting_id>/documents/<key>", "docx")
 def paper(meeting_id: int, key: str, form: str) -> Response:
     """Show one of `PAPERS`, or download it.
 
@@ -259,7 +259,7 @@ def _summary_of_pasted(meeting: Meeting, record: Record, sentences: dict[str, st
     )
 
 
-@papers_at(documents, "/planned/<int:event_id>/<key>", "docx")
+@papers_at(bp, "/planned/<int:event_id>/<key>", "docx")
 def planned_paper(event_id: int, key: str, form: str) -> Response:
     """Show the blank 选票 or 测评表 of an event that has no record yet, using the roll of its day."""
     if key not in ("ballot", "assessment"):
@@ -291,8 +291,8 @@ def back_to_documents(meeting: Meeting) -> tuple[str, str]:
 
 
 # The report is the page of the vote itself, so it has an address without a key as well.
-@papers_at(documents, VOTE_ADDRESS, "docx", file=f"{VOTE_ADDRESS}/report")
-@papers_at(documents, f"{VOTE_ADDRESS}/<key>", "docx")
+@papers_at(bp, VOTE_ADDRESS, "docx", file=f"{VOTE_ADDRESS}/report")
+@papers_at(bp, f"{VOTE_ADDRESS}/<key>", "docx")
 def vote(meeting_id: int, vote_id: int, form: str, key: str = "report") -> Response:
     """Show the report of a vote, or one of the other papers that its outcome allows."""
     meeting = visible_meeting(meeting_id)

@@ -1,6 +1,6 @@
 """The one address to which the buttons beside the text of a record send their answers."""
 
-from flask import Response, request
+from flask import Blueprint, Response, request
 from flask_login import current_user
 from wtforms import RadioField, StringField
 
@@ -11,7 +11,7 @@ from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, wants_part
 from xiqiao.core.times.times_of_day import parse_minutes
-from xiqiao.meetings.editor.minutes_views import bp, minutes_page
+from xiqiao.meetings.editor.minutes_views import minutes_page
 from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, Meeting
 from xiqiao.meetings.proposals import answers
 from xiqiao.meetings.proposals.subjects import LONGEST_ANSWERS
@@ -44,6 +44,9 @@ class RecordAnswerForm(Form):
     value = text_field("回答", 2000, "请先填写，再按“确定”。", rows=3)
     #: The `criticism_stamp` of the page.
     stamp = StringField()
+
+
+bp = Blueprint("minutes_answer", __name__, url_prefix="/meetings/<int:meeting_id>")
 
 
 @bp.post("/answers")

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from flask import Response, request, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from werkzeug.datastructures import FileStorage, MultiDict
 from wtforms import BooleanField, MultipleFileField, StringField
@@ -53,7 +53,6 @@ from xiqiao.meetings.records.forms import (
 from xiqiao.meetings.records.items import write_item
 from xiqiao.meetings.unit_choice import units_page
 from xiqiao.meetings.unit_queries import existing_units_at, units_even_if_ended
-from xiqiao.meetings.views import bp
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import with_branches
 
@@ -127,6 +126,9 @@ class StartForm(Form):
                 self.text.process(MultiDict({"text": f"{self.text.data or ''}\n{text}".strip()}))
 
 
+bp = Blueprint("meeting_creation", __name__, url_prefix="/meetings")
+
+
 @bp.post("/start/<int:event_id>")
 def start(event_id: int) -> Response:
     """Begin the record of an event (开始记录). Go to the existing one instead, or to the form if facts are unclear."""
@@ -137,7 +139,7 @@ def start(event_id: int) -> Response:
         return redirect_to("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
     units = event_units_to_record_for(event, current_user)
     if not can_start_at_once(event, units):
-        return redirect_to("meeting.new", event=event.id)
+        return redirect_to("meeting_creation.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, asks=True, by=current_user, at=now())
     begin_as_before(meeting)
     return show_new_record(meeting)
@@ -176,7 +178,7 @@ def new() -> Response:
         if len(units) != 1 and event is None:
             all_units = with_branches(units_to_plan_for(viewer_of(current_user)))
             back = url_for("meeting.index"), "会议记录"
-            return units_page(heading="选择会议单位", units=all_units, endpoint="meeting.new", back=back)
+            return units_page(heading="选择会议单位", units=all_units, endpoint="meeting_creation.new", back=back)
         form = StartForm(data=initial_values(units, event))
     # A form that was sent to an address without a unit may name any unit of the person.
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)

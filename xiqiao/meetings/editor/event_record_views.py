@@ -1,6 +1,6 @@
 """Buttons on the page of an event that link it to its record, or undo that."""
 
-from flask import Response
+from flask import Blueprint, Response
 from flask_login import current_user
 
 from xiqiao.core.clock import now
@@ -13,8 +13,8 @@ from xiqiao.meetings.editor.event_records import (
     unlink_event,
 )
 from xiqiao.meetings.queries import kept_meeting, recorded_event
-from xiqiao.meetings.views import bp
 
+bp = Blueprint("event_record", __name__, url_prefix="/meetings")
 bp.add_app_template_global(readable_record)
 bp.add_app_template_global(records_to_choose)
 bp.add_app_template_global(doubtful_record)

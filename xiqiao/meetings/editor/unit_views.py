@@ -1,6 +1,6 @@
 """Page for 换单位: move a draft that was begun under the wrong unit to the unit that held the meeting."""
 
-from flask import Response, url_for
+from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
 from xiqiao.calendar.events.fields import unit_choices
@@ -10,11 +10,13 @@ from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.corrections import move_to_unit, units_to_move_to
-from xiqiao.meetings.views import bp
 
 
 class OtherUnitForm(Form):
     unit_id = ChosenField("会议单位", coerce=int)
+
+
+bp = Blueprint("meeting_unit", __name__, url_prefix="/meetings")
 
 
 @bp.route("/<int:meeting_id>/unit", methods=["GET", "POST"])

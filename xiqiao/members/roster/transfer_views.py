@@ -15,7 +15,6 @@ from xiqiao.members.models import Standing
 from xiqiao.members.register.affiliations import assign_group, transfer_member
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.members.register.queries import groups_of, members_to_assign
-from xiqiao.members.roster.fact_views import bp
 from xiqiao.members.roster.views import back_to_member, member_for
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
@@ -33,8 +32,10 @@ class TransferForm(FormAboutPeople):
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
 
 
-# 转接 is a change of facts too, so it shares the blueprint and the address prefix of `fact_views`.
-@bp.route("/transfer", methods=["GET", "POST"])
+transfers = Blueprint("member_transfer", __name__, url_prefix="/members/<int:member_id>")
+
+
+@transfers.route("/transfer", methods=["GET", "POST"])
 def transfer(member_id: int) -> Response:
     member = member_for("keep_member", member_id)
     form = TransferForm()

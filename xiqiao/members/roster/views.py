@@ -99,10 +99,10 @@ class MemberFilter(NameSearch):
     )
 
 
-members = Blueprint("member", __name__, url_prefix="/members")
+bp = Blueprint("member", __name__, url_prefix="/members")
 
 
-@members.get("")
+@bp.get("")
 def index() -> Response:
     require("list_members")
     form = MemberFilter.read()
@@ -128,7 +128,7 @@ def member_for(rule: str, member_id: int) -> Member:
     return member
 
 
-@members.get("/<int:member_id>")
+@bp.get("/<int:member_id>")
 def show(member_id: int) -> Response:
     member = member_for("read_member", member_id)
     facts = facts_of(member.id)
@@ -146,7 +146,7 @@ def show(member_id: int) -> Response:
     )
 
 
-@members.post("/<int:member_id>/phone")
+@bp.post("/<int:member_id>/phone")
 def read_phone(member_id: int) -> Response:
     """Show the whole phone number and log the access. This is a POST so that browsers do not prefetch it."""
     member = member_for("read_phone", member_id)
@@ -154,7 +154,7 @@ def read_phone(member_id: int) -> Response:
     return render_page("members/roster/phone.html", member=member)
 
 
-@members.route("/<int:member_id>/edit", methods=["GET", "POST"])
+@bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
 def edit(member_id: int) -> Response:
     member = member_for("keep_member", member_id)
     form = PersonForm.drawn(member)
@@ -206,7 +206,7 @@ def _enrol_form(unit: Unit) -> EnrolForm:
     return form
 
 
-@members.route("/enrol/<int:unit_id>", methods=["GET", "POST"])
+@bp.route("/enrol/<int:unit_id>", methods=["GET", "POST"])
 def enrol(unit_id: int) -> Response:
     unit = unit_or_404(unit_id)
     require("enrol_member", unit)
