@@ -14,26 +14,22 @@ from xiqiao.core.http.features import add_pages
 from xiqiao.imports.importers import register
 from xiqiao.organisation.unit_hooks import register_unit_hooks
 
-#: These register their rules, jobs, searches, desk items or further pages when they are imported.
-IMPORTED = (
-    policy,
-    search,
-    settings,
-)
+#: Imported only for the permissions, searches and rules that they declare.
+IMPORTED = (policy, search, settings)
 
 
 def init_app(app: Flask) -> None:
     add_pages(
         app,
-        grant_review_views.bp,
-        grant_views.bp,
-        permission_views.bp,
-        slip_views.bp,
         admin_views.bp,
         cards_views.bp,
         expiry_views.bp,
+        grant_review_views.bp,
+        grant_views.bp,
         me_views.bp,
+        permission_views.bp,
         sign_in_views.bp,
+        slip_views.bp,
     )
     register(AccountsImporter())
     register_unit_hooks(AccountsOnUnits())

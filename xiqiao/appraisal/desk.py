@@ -40,7 +40,7 @@ from xiqiao.calendar.days.texts import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import CONFIRMERS, LOCAL, OFFICE
 from xiqiao.core.text.lists import grouped_rows
@@ -261,7 +261,7 @@ def _star_reminder_items(_account: Account) -> Iterator[TodoItem]:
             yield appraisal_todo(f"{count} 个站点的星级{reminder}", detail="", action="登记", url=url_for("star.index"))
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_visit_items, roles=("judge",)),
     TodoSource(_sheet_items, roles=("judge",)),
     TodoSource(_recusal_items, roles=("judge", *OFFICE), query=lambda *_: undecided_recusals()),

@@ -20,7 +20,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.members.models import Member
@@ -133,7 +133,7 @@ def _event_source(
     return TodoSource(items, roles, query, feature=feature)
 
 
-register_todo_sources(
+TODO_SOURCES = (
     _event_source(
         LOCAL,
         _without_place,

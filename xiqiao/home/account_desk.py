@@ -16,7 +16,7 @@ from xiqiao.audit.queries import head
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import ADMINISTRATORS, OFFICE, Role
 from xiqiao.home.settings import ROLE_ENDS_WITHIN
@@ -139,7 +139,7 @@ def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
         yield administration_todo(title, detail=detail, action="查看权限", url=url_for("me.show"))
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_vacancy_lines, roles=("system_admin", "security_admin")),
     TodoSource(_awaited_role_lines, roles=("system_admin", "security_admin")),
     TodoSource(_account_lines, roles=("system_admin",)),

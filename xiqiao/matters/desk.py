@@ -14,7 +14,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, matter_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, matter_todo
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
@@ -172,7 +172,7 @@ def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: st
     yield matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_own_unit_items, (*LOCAL, *OFFICE)),
     TodoSource(_overdue_items, OFFICE),
     TodoSource(_own_report_items, (), lambda person, on: reports_to_check(person, on - REMINDER_TIME)),

@@ -15,7 +15,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
@@ -216,7 +216,7 @@ def _orphaned_task_lines(account: Account) -> Iterator[TodoItem]:
         yield meeting_todo(title=title, detail="请变更责任人", action="办理", url=url, due=task.due_on)
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_confirmation_lines, query=awaiting_records),
     TodoSource(_duty_lines, roles=LOCAL),
     TodoSource(_draft_lines, roles=(*LOCAL, *OFFICE), query=_drafts),

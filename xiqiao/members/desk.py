@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE
 from xiqiao.core.storage.statements import built_once
@@ -76,7 +76,7 @@ def _post_items(person: Person) -> Iterator[TodoItem]:
         )
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_visit_items, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
     TodoSource(_probation_items, roles=BRANCH, query=_probationers),
     TodoSource(_post_items, roles=BRANCH, query=_posts_of_former_members),

@@ -8,7 +8,7 @@ from sqlalchemy import and_, exists, select
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo
 from xiqiao.core.display.formatting import one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.members.models import Member, Post
@@ -51,7 +51,7 @@ def _setup_items(_account: Account) -> Iterator[TodoItem]:
         yield organisation_todo(f"建档下一步：{step.action}", step.progress_text, action="办理", url=step.url)
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_term_items, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
     TodoSource(_setup_items, roles=OFFICE),
 )

@@ -6,7 +6,7 @@ from flask import url_for
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.backups.room import shortage_text
 from xiqiao.operations.job_status import night_faults
@@ -22,4 +22,4 @@ def _system_items(_person: Person) -> Iterator[TodoItem]:
             yield administration_todo(title, detail=detail, action="查看", url=url_for("system.show"), due=today())
 
 
-register_todo_sources(TodoSource(_system_items, roles=("system_admin",)))
+TODO_SOURCES = (TodoSource(_system_items, roles=("system_admin",)),)

@@ -18,7 +18,6 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.search.keys import unit_search_key
-from xiqiao.core.storage.undo import guard_undo
 from xiqiao.organisation.models import (
     BEGINNING,
     BRANCH_FORMS,
@@ -41,11 +40,13 @@ DEEPEST = 8
 _other = aliased(Unit)
 _with_parent = select(Unit.id).join(_other, Unit.parent_id == _other.id)
 _namesakes = select(Unit.id).join(_other, Unit.name == _other.name).where(Unit.id != _other.id)
-# Refuse to undo a move if a unit was founded below the moved one since. That unit would keep a wrong path.
-guard_undo(Unit, _with_parent.where(~Unit.path.startswith(_other.path)))
-# Refuse to bring a unit back if its parent has ended since, or another unit has taken its name.
-guard_undo(Unit, _with_parent.where(Unit.ended_on.is_(None), _other.ended_on.is_not(None)))
-guard_undo(Unit, _namesakes.where(Unit.ended_on.is_(None), _other.ended_on.is_(None)))
+UNDO_GUARDS = (
+    # Refuse to undo a move if a unit was founded below the moved one since. That unit would keep a wrong path.
+    _with_parent.where(~Unit.path.startswith(_other.path)),
+    # Refuse to bring a unit back if its parent has ended since, or another unit has taken its name.
+    _with_parent.where(Unit.ended_on.is_(None), _other.ended_on.is_not(None)),
+    _namesakes.where(Unit.ended_on.is_(None), _other.ended_on.is_(None)),
+)
 
 
 class UnitChanges(TypedDict, total=False):

@@ -16,12 +16,8 @@ from xiqiao.resources.routes import views as routes_views
 from xiqiao.resources.routes.importer import RoutesImporter
 from xiqiao.resources.unit_hooks import ResourcesOnUnits
 
-#: These register their rules, jobs, searches, desk items or further pages when they are imported.
-IMPORTED = (
-    policy,
-    search,
-    settings,
-)
+#: Imported only for the permissions, searches and rules that they declare.
+IMPORTED = (policy, search, settings)
 
 
 def init_app(app: Flask) -> None:

@@ -154,7 +154,9 @@ def guard_undo(model: type[Base], contradictions: Select[Any]) -> None:
     The query selects rows that break a rule, such as an active unit below an ended one. An undo can cause that,
     since it leaves alone the rows that were added after the act.
     """
-    _guards.append((model.__table__, contradictions))
+    guard = (model.__table__, contradictions)
+    if guard not in _guards:  # a process may create several applications
+        _guards.append(guard)
 
 
 def _contradictions(tables: Collection[FromClause]) -> set[tuple[Any, ...]]:

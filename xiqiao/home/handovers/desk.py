@@ -12,7 +12,7 @@ from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.core.display.formatting import day, first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached
@@ -111,7 +111,7 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
         yield administration_todo(title, detail=detail, action=action, url=url, due=today())
 
 
-register_todo_sources(
+TODO_SOURCES = (
     TodoSource(_done_handover_lines, query=undoable_handovers),
     TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_handovers_to_watch),
     TodoSource(_difference_lines, roles=(*OFFICE, "security_admin")),

@@ -13,7 +13,6 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.storage.undo import guard_undo
 from xiqiao.members.facts import ENDED_FOR_GOOD, FactKind, is_in_force, valid_facts
 from xiqiao.members.models import Member, Post
 from xiqiao.members.register.fact_actions import (
@@ -30,11 +29,10 @@ from xiqiao.organisation.town_names import town_wording
 #: Facts that a transfer ends, besides those that `leave_branch` always ends.
 ENDED_BY_TRANSFER = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY)
 
-# An undo that moves members must leave nobody in a group of another branch, or with a post outside their own units.
 _branch = aliased(Unit)
-guard_undo(Member, select(Member.id).join(Unit, Member.group_id == Unit.id).where(Unit.parent_id != Member.branch_id))
-guard_undo(
-    Member,
+#: An undo that moves members must leave nobody in a group of another branch, or with a post outside their own units.
+UNDO_GUARDS = (
+    select(Member.id).join(Unit, Member.group_id == Unit.id).where(Unit.parent_id != Member.branch_id),
     select(Post.id)
     .join(Post.member)
     .join(Post.unit)

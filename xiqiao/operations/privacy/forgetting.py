@@ -11,7 +11,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
+from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.matters.models import Matter
 from xiqiao.matters.reports.forgetting import forget_reporters, reports_ended_by
 from xiqiao.operations.privacy.settings import FORGETTING, LAW, MONTHS_KEPT
@@ -66,4 +66,4 @@ def _proposal_lines(_person: Person) -> Iterator[TodoItem]:
         )
 
 
-register_todo_sources(TodoSource(_proposal_lines, roles=("manager",)))
+TODO_SOURCES = (TodoSource(_proposal_lines, roles=("manager",)),)

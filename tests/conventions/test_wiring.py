@@ -1,0 +1,40 @@
+"""A module of views owns its blueprint, and `init_app` of a `wiring.py` calls the registries."""
+
+import ast
+import re
+import sys
+
+from flask import Blueprint
+
+from tests.conventions.sources import MODULES, name_of, parsed
+from xiqiao.app import create_app
+from xiqiao.core import desk
+from xiqiao.core.storage import undo
+
+
+def test_a_module_of_views_owns_its_blueprints_and_calls_a_single_one_bp(app):
+    for path in (path for path in MODULES if path.stem.endswith("views")):
+        source = path.read_text("utf-8")
+        own = set(re.findall(r"^(\w+) = Blueprint\(", source, re.M))
+        with_routes = set(re.findall(r"^@([\w.]+)\.(?:route|get|post)\(", source, re.M))
+        visible = {name for name, value in vars(sys.modules[name_of(path)]).items() if isinstance(value, Blueprint)}
+        assert with_routes | visible == own, path
+        assert own == {"bp"} or len(own) > 1, path
+
+
+def test_no_registry_is_called_at_import():
+    assert not [
+        f"{name_of(path)}:{statement.lineno}"
+        for path in MODULES
+        for statement in parsed(path).body
+        if isinstance(statement, ast.Expr | ast.For)
+        if re.search(r"\b(register(_\w+)?|guard_undo)\(", ast.unparse(statement))
+    ]
+
+
+def test_all_desk_sources_and_undo_guards_are_registered_once_after_a_second_application(app):
+    create_app(app.config["SETTINGS"])
+    modules = [vars(module) for name, module in sys.modules.items() if name.startswith("xiqiao.")]
+    for name, registered in (("TODO_SOURCES", desk._sources), ("UNDO_GUARDS", [query for _, query in undo._guards])):
+        assert set(registered) == {entry for module in modules for entry in module.get(name, ())}
+        assert len(registered) == len(set(registered)) > 0
