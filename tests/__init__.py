@@ -1,5 +1,6 @@
 import os
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -9,3 +10,6 @@ os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # Failures in these helpers show both sides of the comparison, as those in tests do.
 pytest.register_assert_rewrite("tests.imports.previews", "tests.members.people")
+FOLDER = Path(__file__).parent
+for path in FOLDER.rglob("helpers.py"):
+    pytest.register_assert_rewrite(".".join(path.relative_to(FOLDER.parent).with_suffix("").parts))

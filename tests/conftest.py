@@ -3,13 +3,9 @@ from __future__ import annotations
 import atexit
 import gc
 import os
-import re
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
-from functools import cache
 from importlib import import_module
-from pathlib import Path
 
 import hypothesis
 import pytest
@@ -17,31 +13,18 @@ from sqlalchemy import event
 
 from tests import cast, engines, programs
 from tests.database import InDatabase
+from tests.helpers import LONG, SELDOM, starts_processes
 from tests.visitor import Visitor
 from xiqiao.accounts.models import Account
 from xiqiao.config import ROOT, Settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 
-#: Modules that the program loads when it starts.
-READ_AT_START = frozenset(sys.modules)
-
 # Each run tries the same examples; only `--soak` draws new ones. A busy machine is no fault of the code: how fast things
 # are is for `make bench` to say.
 PATIENT = {"deadline": None, "suppress_health_check": [hypothesis.HealthCheck.too_slow]}
 hypothesis.settings.register_profile("short", max_examples=40, derandomize=True, database=None, **PATIENT)
 hypothesis.settings.register_profile("long", max_examples=500, derandomize=False, print_blob=True, **PATIENT)
-
-LONG = ("tests/journeys/", "tests/soak/", "tests/test_launch.py")
-#: Signs that the tests of a file start other processes.
-STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
-#: Thresholds of the garbage collector. With Python's own it takes a twentieth of a run.
-SELDOM = (100_000, 10, 10)
-
-
-def cases(table: str) -> list[list[str]]:
-    """Return the cells of a table of words: a case on each line, with | between its cells."""
-    return [[cell.strip() for cell in line.split("|")] for line in table.strip().splitlines()]
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -71,11 +54,6 @@ def pytest_collection(session: pytest.Session) -> None:
         for path in files[first:] + files[:first]:
             with suppress(Exception):  # pytest says what is wrong with it
                 import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
-
-
-@cache
-def starts_processes(file: Path) -> bool:
-    return bool(STARTS_PROCESSES.search(file.read_text("utf-8")))
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` reads the marks

@@ -11,9 +11,9 @@ from tests.database import stored_rows
 from tests.days import ago
 from tests.log import logged
 from tests.meetings.ready import finalised
-from tests.members.conftest import BRANCH, GROUP, HEBO
+from tests.members.helpers import BRANCH, GROUP, HEBO
 from tests.members.people import appoint
-from tests.organisation.conftest import group_of
+from tests.organisation.helpers import group_of
 from xiqiao.accounts.grants.queries import has_lost_rights
 from xiqiao.core.clock import now, today
 from xiqiao.core.roles import Role

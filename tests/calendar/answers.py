@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import member
 from xiqiao.calendar.models import Answer, Arrival, Audience, Reply, SignUp
 from xiqiao.calendar.replies.actions import reply

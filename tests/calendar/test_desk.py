@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import update
 
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, drawn_up, loaded, published
+from tests.calendar.helpers import act_begun, drawn_up, loaded, published
 from tests.calendar.notice_texts import enter_notice
 from tests.cast import one
 from tests.days import soon

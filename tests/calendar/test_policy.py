@@ -9,7 +9,7 @@ from sqlalchemy import select
 from tests import policy
 from tests.accounts.access import end_role
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, drawn_up, invited, lecturer_named, loaded, published
+from tests.calendar.helpers import act_begun, drawn_up, invited, lecturer_named, loaded, published
 from tests.cast import member, unit
 from xiqiao.calendar.bulk.models import Act
 from xiqiao.calendar.models import Audience, Event

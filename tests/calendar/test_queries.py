@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import delete
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, published
+from tests.calendar.helpers import drawn_up, invited, published
 from tests.cast import one, unit
 from tests.days import soon
 from xiqiao.calendar.events.queries import (

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import delete
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import YEAR_END, drawn_up, events_of, loaded, published, put_off, told_of
-from tests.calendar.subscriptions.conftest import subscribed
+from tests.calendar.helpers import YEAR_END, drawn_up, events_of, loaded, published, put_off, told_of
+from tests.calendar.subscriptions.helpers import subscribed
 from tests.cast import one, unit
 from tests.days import soon
 from xiqiao.audit.models import Entry

@@ -9,14 +9,14 @@ from tests import engines
 from tests.appraisal.practice.helpers import written
 from tests.appraisal.results.helpers import contested
 from tests.appraisal.rounds.helpers import application_given, draft_received, loaded
-from tests.calendar.conftest import act_begun
-from tests.calendar.conftest import loaded as loaded_event
+from tests.calendar.helpers import act_begun
+from tests.calendar.helpers import loaded as loaded_event
 from tests.cast import person, unit
 from tests.conventions.routes import LOGINS, filled, rows
 from tests.database import digests
 from tests.home.handing_over import handover_sent
 from tests.matters.telling import begun, reported
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from tests.meetings.templates.helpers import template_added
 from tests.outreach.telling import arranged, heard
 from tests.visitor import Visitor

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from tests import engines
-from tests.calendar.conftest import loaded, published
+from tests.calendar.helpers import loaded, published
 from tests.cast import account, member
 from tests.conventions.routes import filled, rows
 from tests.visitor import HTMX, Visitor

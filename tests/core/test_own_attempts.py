@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.meetings.conftest import loaded, started
+from tests.meetings.helpers import loaded, started
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 
 KEY = "of-one-page.1"

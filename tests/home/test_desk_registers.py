@@ -7,7 +7,7 @@ from sqlalchemy import delete, update
 
 from tests import cast
 from tests.accounts.access import give
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, member, unit
 from tests.days import ago, soon
 from tests.home.handing_over import die, member_by_login, without_password

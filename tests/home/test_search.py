@@ -4,8 +4,8 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.rounds.helpers import planned
-from tests.calendar.conftest import loaded as loaded_event
-from tests.meetings.conftest import task_given
+from tests.calendar.helpers import loaded as loaded_event
+from tests.meetings.helpers import task_given
 from xiqiao.calendar.models import OUTREACH, Audience, EventState
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.db import db

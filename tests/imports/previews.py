@@ -1,6 +1,6 @@
 """Previews of imports, as lines of text."""
 
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.staged import staged_rows
 
 

@@ -7,10 +7,10 @@ from sqlalchemy import func, select
 
 from tests.batches import confirmed, outcomes
 from tests.cast import one, unit
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.books import HE, HEAD, LISTS, LU, book, on_disk, roster, word_file
 from tests.imports.staged import answered_page, open_questions, staged_rows, uploaded
-from tests.organisation.conftest import change
+from tests.organisation.helpers import change
 from xiqiao.core.db import db
 from xiqiao.imports.batches.preview import count_groups, sheet_findings
 from xiqiao.imports.formats.workbook import unpack

@@ -14,7 +14,7 @@ from sqlalchemy import select
 
 from tests.cast import one
 from tests.forked import until
-from tests.jobs.conftest import killed_while, never_ends, worker_lock
+from tests.jobs.helpers import killed_while, never_ends, worker_lock
 from tests.log import log_entries
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import audit_log

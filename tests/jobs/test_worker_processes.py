@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from tests.forked import forked, until
-from tests.jobs.conftest import never_ends, worker_lock
+from tests.jobs.helpers import never_ends, worker_lock
 from xiqiao import processes
 
 

@@ -10,19 +10,9 @@ from playwright.sync_api import Browser, Error, sync_playwright
 
 from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, BrowserUser
+from tests.journeys.helpers import ARGUMENTS, WALKERS
 from tests.journeys.judging import begin, prepare
 from tests.journeys.server import Server
-
-#: Browsers of a story.
-WALKERS: pytest.StashKey[list[BrowserUser]] = pytest.StashKey()
-
-ARGUMENTS = [
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--host-resolver-rules=MAP xiqiao.test 127.0.0.1",
-]
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

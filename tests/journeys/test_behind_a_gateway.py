@@ -10,12 +10,12 @@ from sqlalchemy import select
 from tests import engines
 from tests.appraisal.rounds.helpers import judge_of, loaded
 from tests.browser import chromium
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, member
 from tests.journeys import gateway
 from tests.journeys.browser_user import PHONE, BrowserUser
-from tests.journeys.conftest import ARGUMENTS
 from tests.journeys.hands import noisy_photograph
+from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.judging import SHORT, calm, card, marks_of, prepare, rate
 from tests.journeys.server import Server
 from tests.rulebook.rules import set_rule

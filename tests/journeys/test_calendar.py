@@ -5,7 +5,7 @@ from datetime import timedelta
 from playwright.sync_api import expect
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import at, loaded, published
+from tests.calendar.helpers import at, loaded, published
 from tests.journeys.hands import type_chinese
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.clock import today

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.journeys.hands import type_over
 from xiqiao.calendar.models import Reply
 from xiqiao.core.clock import today

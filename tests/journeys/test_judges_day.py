@@ -12,8 +12,8 @@ from tests.appraisal.rounds.helpers import JUDGES
 from tests.appraisal.short import short_round
 from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, let_in, sign_in_again
-from tests.journeys.conftest import ARGUMENTS
 from tests.journeys.hands import noisy_photograph
+from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.judging import SHORT, calm, hands_in, line, marks_of, prepare, rate, tap
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState

@@ -9,8 +9,8 @@ from sqlalchemy import select
 
 from tests.browser import chromium
 from tests.journeys.browser_user import PATIENCE, let_in
-from tests.journeys.conftest import ARGUMENTS
-from tests.meetings.conftest import started
+from tests.journeys.helpers import ARGUMENTS
+from tests.meetings.helpers import started
 from xiqiao.meetings.models import AgendaItem
 
 SAVED, TYPED, LAST = "会议学习了公报。", "大家讨论了修路的事，同意先修村口一段。", "散会前"

@@ -6,7 +6,7 @@ So it does with 大字.
 from tests.appraisal.results.helpers import decided
 from tests.journeys.browser_user import PHONE
 from tests.matters.telling import reported
-from tests.meetings.conftest import started
+from tests.meetings.helpers import started
 from xiqiao.core.db import db
 
 LISTS = {

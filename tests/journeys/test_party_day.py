@@ -1,6 +1,6 @@
 """A branch of 30 on a phone with large letters, from the notice to the attendance in the record."""
 
-from tests.calendar.conftest import loaded, published
+from tests.calendar.helpers import loaded, published
 from tests.cast import unit
 from tests.days import ago, soon
 from tests.members.people import enrol

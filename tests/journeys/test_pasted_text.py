@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
-from tests.meetings.conftest import started
+from tests.meetings.helpers import started
 
 #: As each program writes to the clipboard, in the order: heading, bold beginning, soft line break, list, table.
 WORD = """<html xmlns:w="urn:schemas-microsoft-com:office:word"><head><meta name=Generator content="Microsoft Word 15">

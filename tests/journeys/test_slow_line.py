@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph
-from tests.meetings.conftest import loaded, task_given
+from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import ready
 from xiqiao.meetings.models import TaskNote
 

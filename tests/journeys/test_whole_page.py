@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.journeys.hands import go_on
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState

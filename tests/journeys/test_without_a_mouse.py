@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE, measures
-from tests.meetings.conftest import started
+from tests.meetings.helpers import started
 from tests.meetings.ready import finalised, ready
 from xiqiao.core.db import db
 

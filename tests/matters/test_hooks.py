@@ -5,7 +5,7 @@ import pytest
 from tests.cast import account, unit
 from tests.days import ago
 from tests.matters.telling import accepted, done, dropped, load, planned, rated, refusal, reported, taken_up_again
-from tests.organisation.conftest import BASIS, branch
+from tests.organisation.helpers import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets

@@ -3,7 +3,7 @@
 from tests import policy
 from tests.cast import unit
 from tests.matters.telling import accepted, done, dropped, planned, reported
-from tests.organisation.conftest import BASIS
+from tests.organisation.helpers import BASIS
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

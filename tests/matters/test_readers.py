@@ -11,7 +11,7 @@ from sqlalchemy import select
 from tests.conventions.routes import filled, rows
 from tests.log import log_entries
 from tests.matters.telling import enter, reported, step_url
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from tests.outreach import telling as telling_outreach
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -15,7 +15,7 @@ from flask import current_app, url_for
 from tests.actions import give_task
 from tests.cast import account, unit
 from tests.files.samples import photograph
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready, with_pages
 from tests.meetings.votes.helpers import polled
 from tests.members.people import enrol

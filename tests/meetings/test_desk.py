@@ -6,11 +6,11 @@ from datetime import date, timedelta
 import pytest
 
 from tests.actions import close_task, give_task, reopen
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, member
 from tests.days import ago, soon
-from tests.meetings.conftest import loaded, started
 from tests.meetings.duties.helpers import WHOLE, bare, begin, board, enable, final, grant, rule_changed
+from tests.meetings.helpers import loaded, started
 from tests.members.people import enter
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

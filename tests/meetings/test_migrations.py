@@ -5,7 +5,7 @@ from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
 
 from tests.cast import account
-from tests.meetings.conftest import committed, started
+from tests.meetings.helpers import committed, started
 from tests.meetings.ready import with_pages
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

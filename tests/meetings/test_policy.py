@@ -11,10 +11,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import selectinload
 
 from tests import policy
-from tests.calendar.conftest import loaded as loaded_event
-from tests.calendar.conftest import published
+from tests.calendar.helpers import loaded as loaded_event
+from tests.calendar.helpers import published
 from tests.cast import member, unit
-from tests.meetings.conftest import loaded, started, task_given
+from tests.meetings.helpers import loaded, started, task_given
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now

@@ -7,7 +7,7 @@ recorder of 东一; hebo and mai stand on its roll; jie is secretary of the othe
 import pytest
 
 from tests import policy
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import finalised, ready
 from xiqiao.core.db import db
 

@@ -4,7 +4,7 @@ from io import BytesIO
 
 from tests.files.samples import picture
 from tests.log import log_entries
-from tests.members.conftest import HEBO, VILLAGE
+from tests.members.helpers import HEBO, VILLAGE
 
 PLEDGE = "每天早上扫一遍祠堂前的路。"
 

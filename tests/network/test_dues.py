@@ -7,9 +7,9 @@ from sqlalchemy import update
 
 from tests.cast import member, one, unit
 from tests.days import ago
-from tests.members.conftest import BRANCH, VILLAGE
+from tests.members.helpers import BRANCH, VILLAGE
 from tests.members.people import appoint, enter, transfer
-from tests.organisation.conftest import elect
+from tests.organisation.helpers import elect
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind

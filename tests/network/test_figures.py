@@ -3,11 +3,11 @@
 import pytest
 
 from tests.cast import unit
-from tests.conftest import cases
 from tests.days import ago
+from tests.helpers import cases
 from tests.members.people import enrol, enter, transfer
 from tests.network.counting import D, figures
-from tests.organisation.conftest import branch, move
+from tests.organisation.helpers import branch, move
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind as K

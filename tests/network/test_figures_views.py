@@ -2,7 +2,7 @@
 
 import re
 
-from tests.organisation.conftest import branch
+from tests.organisation.helpers import branch
 from tests.rulebook.rules import set_rule
 from xiqiao.core.clock import today
 from xiqiao.network.settings import AGE_BANDS

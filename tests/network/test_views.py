@@ -3,8 +3,8 @@
 import pytest
 
 from tests.cast import unit
-from tests.members.conftest import BRANCH, VILLAGE
-from tests.organisation.conftest import BASIS, branch, change, end
+from tests.members.helpers import BRANCH, VILLAGE
+from tests.organisation.helpers import BASIS, branch, change, end
 from xiqiao.core.clock import today
 from xiqiao.network.units import name_within
 

@@ -1,7 +1,5 @@
 from __future__ import annotations
 
-from collections import namedtuple
-
 import pytest
 
 from xiqiao.core.clock import now
@@ -9,8 +7,6 @@ from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.store import store_content
 from xiqiao.operations.backups.actions import create_backup
-
-Disk = namedtuple("Disk", "total used free")
 
 
 @pytest.fixture

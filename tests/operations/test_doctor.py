@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import text, update
 
 from tests import engines
-from tests.meetings.conftest import started
-from tests.operations.conftest import Disk
+from tests.meetings.helpers import started
+from tests.operations.helpers import Disk
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

@@ -10,7 +10,7 @@ from flask import current_app
 from sqlalchemy import select, update
 
 from tests.database import count_of
-from tests.jobs.conftest import killed_while, never_ends
+from tests.jobs.helpers import killed_while, never_ends
 from xiqiao.accounts.models import ActivationSlip, FailedAttempt, Session
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.days.holidays import KEEP_UP

@@ -1,53 +1,6 @@
-"""Helpers that found, change, move and end units with one line each."""
-
 import pytest
-
-from tests.cast import account, unit
-from tests.members.people import enrol
-from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
-from xiqiao.organisation.actions import create_unit, edit_unit, move_unit
-from xiqiao.organisation.mergers import end_unit_with_undo
-from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.terms import begin_term
-
-BASIS = "西樵委〔2026〕12号"
 
 
 @pytest.fixture
 def office(person):
     return person("lin")
-
-
-def branch(short, parent="樵西村", kind=UnitKind.COOPERATIVE_BRANCH, **more):
-    return create_unit(kind, f"中共西樵镇{short}支部委员会", short, unit(parent), **more)
-
-
-def group_of(branch_, short="第一小组"):
-    return create_unit(UnitKind.PARTY_GROUP, f"{branch_.short_name}{short}", short, branch_)
-
-
-def change(place, **changes):
-    edit_unit(place, **{"since": None, "basis": "", "drawn_from": place.version, **changes}, by=account("lin"))
-
-
-def move(place, parent, since=None):
-    move_unit(place, unit(parent), since=since or today(), basis=BASIS, by=account("lin"))
-
-
-def end(place, into=None, on=None):
-    """Dissolve the unit, or merge it into another."""
-    end_unit_with_undo(place, into, on=on or today(), basis=BASIS, by=account("lin"), at=now())
-    db.session.flush()
-
-
-def elect(place, began_on, due_on=None):
-    return begin_term(place, began_on=began_on, due_on=due_on, basis=BASIS, by=account("lin"))
-
-
-def member_of(branch_, name="陆阿金"):
-    return enrol(name, short=branch_.short_name, since="2026-01-01")
-
-
-def names(units):
-    return " ".join(place.short_name for place in units)

@@ -5,15 +5,15 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.calendar.conftest import loaded
+from tests.calendar.helpers import loaded
 from tests.cast import account, person, unit
-from tests.conftest import cases
 from tests.database import stored_rows
 from tests.days import ago
+from tests.helpers import cases
 from tests.log import log_entries, logged
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from tests.members.people import assert_refused, enter, transfer
-from tests.organisation.conftest import BASIS, branch, change, elect, end, group_of, member_of, move
+from tests.organisation.helpers import BASIS, branch, change, elect, end, group_of, member_of, move
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.calendar.events.actions import cancel_event, restore_event
 from xiqiao.calendar.models import Event

@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from tests.cast import unit
 from tests.days import ago
-from tests.organisation.conftest import branch, change, end, group_of, names
+from tests.organisation.helpers import branch, change, end, group_of, names
 from xiqiao.core.db import db
 from xiqiao.organisation import queries
 from xiqiao.organisation.actions import create_unit

@@ -7,7 +7,7 @@ import pytest
 from tests.cast import unit
 from tests.log import logged
 from tests.members.people import assert_refused
-from tests.organisation.conftest import BASIS, branch, elect, names
+from tests.organisation.helpers import BASIS, branch, elect, names
 from tests.rulebook.rules import set_rule
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later

@@ -2,11 +2,11 @@
 
 from datetime import date
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import unit
-from tests.conftest import cases
 from tests.days import ago
-from tests.organisation.conftest import change
+from tests.helpers import cases
+from tests.organisation.helpers import change
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.feeds.actions import Feed, FeedKind

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 
 from tests.cast import one, unit
-from tests.conftest import cases
 from tests.days import ago
+from tests.helpers import cases
 from tests.log import logged
 from tests.members.people import assert_refused, transfer
-from tests.organisation.conftest import BASIS, branch, change, group_of, member_of, move
+from tests.organisation.helpers import BASIS, branch, change, group_of, member_of, move
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -5,7 +5,7 @@ from datetime import timedelta
 from tests.cast import member, unit
 from tests.days import ago
 from tests.log import logged
-from tests.organisation.conftest import branch
+from tests.organisation.helpers import branch
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import day
 from xiqiao.core.storage.json_values import to_json_value

@@ -4,7 +4,7 @@ import pytest
 
 from tests.cast import unit
 from tests.days import soon
-from tests.organisation.conftest import BASIS
+from tests.organisation.helpers import BASIS
 from tests.outreach.telling import arranged, heard, themed
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import today

@@ -4,7 +4,7 @@ import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import member, unit
 from tests.days import soon
 from tests.log import log_entries

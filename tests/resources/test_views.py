@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from sqlalchemy import update
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, one, unit
 from tests.days import ago, soon
 from tests.files.samples import photograph

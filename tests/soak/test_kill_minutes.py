@@ -6,7 +6,7 @@ import random
 import re
 from urllib.parse import urlencode
 
-from tests.meetings.conftest import started
+from tests.meetings.helpers import started
 from tests.soak.killing import Writer, kill_while_writing
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db

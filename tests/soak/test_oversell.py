@@ -10,7 +10,7 @@ from functools import partial
 import pytest
 from sqlalchemy import select
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account
 from tests.forked import forked
 from tests.members.people import enrol

@@ -9,7 +9,7 @@ from tests.accounts.access import disable, end_role, enter_today, give, grant_of
 from tests.cast import account, member, one, unit
 from tests.days import ago
 from tests.members.people import assert_refused
-from tests.organisation.conftest import branch
+from tests.organisation.helpers import branch
 from xiqiao.accounts.grants.actions import delegate, end_grant, may_hold
 from xiqiao.accounts.grants.queries import (
     effective_grants,

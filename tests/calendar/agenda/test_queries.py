@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import enter, leave, member
-from tests.calendar.conftest import at, drawn_up, events_of, invited, lecturer_named, published, whole_days
+from tests.calendar.helpers import at, drawn_up, events_of, invited, lecturer_named, published, whole_days
 from tests.cast import one, unit
 from tests.days import soon
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope, scopes_for

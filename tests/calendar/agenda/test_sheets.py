@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.calendar.conftest import at
+from tests.calendar.helpers import at
 from xiqiao.calendar.agenda.lines import AgendaLine, week_of, year_plan
 from xiqiao.calendar.agenda.month_layout import Bar, month_sheet, month_size
 from xiqiao.calendar.agenda.year_layout import plan_rows

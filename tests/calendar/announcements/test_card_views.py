@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import activity, enter, excuse, member
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     assert_light,
     drawn_up,
     hush,

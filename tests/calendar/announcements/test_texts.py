@@ -11,7 +11,7 @@ from sqlalchemy import delete
 
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import activity
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     AUGUST,
     at,
     drawn_up,

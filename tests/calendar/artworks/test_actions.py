@@ -5,7 +5,7 @@ import io
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, is_thumbnail, loaded, published
+from tests.calendar.helpers import drawn_up, invited, is_thumbnail, loaded, published
 from tests.days import soon
 from tests.files.samples import photograph
 from tests.log import logged

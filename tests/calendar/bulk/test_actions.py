@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import activity, answer, enter, excuse, states
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     at,
     close,
     drawn_up,

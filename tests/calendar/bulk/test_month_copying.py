@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import SEPTEMBER, at, drawn_up, loaded, published
+from tests.calendar.helpers import SEPTEMBER, at, drawn_up, loaded, published
 from tests.cast import unit
 from tests.log import logged
 from xiqiao.calendar.bulk.month_copying import copy_month

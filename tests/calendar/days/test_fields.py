@@ -8,7 +8,7 @@ import pytest
 from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, invited, published
+from tests.calendar.helpers import drawn_up, invited, published
 from tests.cast import one, unit
 from xiqiao.calendar.days import fields as day_fields
 from xiqiao.calendar.days.fields import BlankDayField, PickedDayField

@@ -3,7 +3,7 @@
 from datetime import date
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from xiqiao.calendar.days import queries as days_off
 from xiqiao.calendar.viewers import viewer_of
 

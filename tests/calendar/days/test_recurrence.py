@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.calendar.conftest import FIFTH, THURSDAYS
+from tests.calendar.helpers import FIFTH, THURSDAYS
 from xiqiao.calendar.days.recurrence import LAST_WEEK, Repeat, RepeatRule
 
 LAST_OF_MONTH = RepeatRule(Repeat.MONTHLY_DAY, day=31)

@@ -2,9 +2,9 @@
 
 from datetime import date
 
-from tests.calendar.conftest import at
-from tests.conftest import cases
+from tests.calendar.helpers import at
 from tests.days import soon
+from tests.helpers import cases
 from xiqiao.calendar.days import texts as date_format
 from xiqiao.calendar.events.plan import set_times
 from xiqiao.calendar.models import Event

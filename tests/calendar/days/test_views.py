@@ -5,9 +5,9 @@ from datetime import date
 
 import pytest
 
-from tests.calendar.conftest import coming_day_off, published
+from tests.calendar.helpers import coming_day_off, published
 from tests.calendar.notice_texts import enter_notice
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.visitor import links_on
 from xiqiao.calendar.days import views as holiday_views
 from xiqiao.calendar.days.texts import short_day

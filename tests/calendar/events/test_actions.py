@@ -15,7 +15,7 @@ from tests.actions import (
     usual,
 )
 from tests.calendar.answers import activity, answer
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     at,
     close,
     dissolve,

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from tests.calendar.conftest import at, published
+from tests.calendar.helpers import at, published
 from xiqiao.calendar.events.actions import tell_change
 from xiqiao.calendar.events.announced_changes import change_sentence, changes_for, merged_changes
 from xiqiao.calendar.models import Change, Event, EventChange

@@ -7,10 +7,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, plan_event, publish_event, restore_event
-from tests.calendar.conftest import at, drawn_up, hush, invited, published, put_off, run_jobs
+from tests.calendar.helpers import at, drawn_up, hush, invited, published, put_off, run_jobs
 from tests.cast import one
-from tests.conftest import cases
 from tests.days import soon
+from tests.helpers import cases
 from tests.jobs.channels import stand_in
 from tests.rulebook.rules import set_rule
 from xiqiao.calendar.days.texts import event_time_text, short_day

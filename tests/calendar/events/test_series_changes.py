@@ -8,7 +8,7 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import answer, enter
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     AUGUST,
     SEPTEMBER,
     THURSDAYS,

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import drawn_up, published
+from tests.calendar.helpers import drawn_up, published
 from tests.cast import account, one
 from tests.log import logged
 from xiqiao.calendar import desk

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
-from tests.calendar.conftest import events_of, loaded
+from tests.calendar.helpers import events_of, loaded
 from tests.cast import member, one, person, unit
 from tests.imports.staged import read_now, reasons, taken_in
 from xiqiao.calendar.events.actions import publish_event

@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy import delete, select
 
 from tests.batches import actions, confirmed, rolled_back
-from tests.calendar.conftest import loaded
+from tests.calendar.helpers import loaded
 from tests.cast import account, one
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.visitor import links_on
 from xiqiao.calendar.days.texts import event_time_text

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.books import book, on_disk
 from xiqiao.calendar.importing.cells import read_state, split_meetings
 from xiqiao.calendar.importing.importer import EventsImporter

@@ -9,7 +9,7 @@ from sqlalchemy import update
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import excuse
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     at,
     coming_day_off,
     drawn_up,

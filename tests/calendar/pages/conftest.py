@@ -2,12 +2,10 @@
 
 import pytest
 
-from tests.calendar.conftest import published, week_without_holiday
+from tests.calendar.helpers import published
+from tests.calendar.pages.helpers import SOON
 from tests.cast import one, unit
 from xiqiao.calendar.models import Kind, Theme
-
-SOON = week_without_holiday(12)
-NEW = "/calendar/events/new?unit={}"
 
 
 @pytest.fixture
@@ -25,8 +23,3 @@ def ids(context):
 def stored(context):
     """A published event of 东一, as its number."""
     return published("东一", SOON, title="试验的主题党日").id
-
-
-def offered(page, name):
-    """Return the values of the boxes with this name."""
-    return " ".join(box["value"] for box in page.document.all("input") if box.get("name") == name)

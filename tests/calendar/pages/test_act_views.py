@@ -5,10 +5,10 @@ import re
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import events_of, loaded, published, run_jobs
+from tests.calendar.helpers import events_of, loaded, published, run_jobs
 from tests.calendar.notice_texts import enter_notice
-from tests.calendar.pages.conftest import SOON
-from tests.calendar.subscriptions.conftest import subscribed
+from tests.calendar.pages.helpers import SOON
+from tests.calendar.subscriptions.helpers import subscribed
 from tests.cast import one, unit
 from tests.visitor import links_on
 from xiqiao.calendar.bulk.models import Act

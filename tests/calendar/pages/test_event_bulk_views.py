@@ -5,8 +5,8 @@ from datetime import date
 from functools import partial
 
 from tests.actions import cancel_event, mark_held, plan_event
-from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, published, told_of, whole_days
-from tests.calendar.pages.conftest import SOON
+from tests.calendar.helpers import coming_day_off, drawn_up, events_of, loaded, published, told_of, whole_days
+from tests.calendar.pages.helpers import SOON
 from tests.cast import one, unit
 from tests.days import soon
 from xiqiao.calendar.bulk import choice as act_choice

@@ -6,7 +6,7 @@ from functools import partial
 
 from tests.actions import plan_event
 from tests.calendar.answers import excuse
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     at,
     close,
     coming_day_off,
@@ -17,7 +17,7 @@ from tests.calendar.conftest import (
     published,
     whole_days,
 )
-from tests.calendar.pages.conftest import NEW, SOON, offered
+from tests.calendar.pages.helpers import NEW, SOON, offered
 from tests.cast import member, one, unit
 from tests.visitor import links_on
 from xiqiao.calendar.days.holidays import known_days

@@ -3,8 +3,8 @@
 import re
 
 from tests.actions import plan_event
-from tests.calendar.conftest import drawn_up, invited, lecturer_named, published
-from tests.calendar.pages.conftest import SOON
+from tests.calendar.helpers import drawn_up, invited, lecturer_named, published
+from tests.calendar.pages.helpers import SOON
 from tests.cast import one
 from tests.days import soon
 from xiqiao.resources.models import Lecturer, Place

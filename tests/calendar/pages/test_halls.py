@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.calendar.conftest import events_of
-from tests.calendar.subscriptions.conftest import read, subscribed
+from tests.calendar.helpers import events_of
+from tests.calendar.subscriptions.helpers import read, subscribed
 from tests.days import soon
 from xiqiao.calendar.feeds.actions import FeedKind
 from xiqiao.calendar.reminders.queries import notices_for

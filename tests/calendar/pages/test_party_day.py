@@ -4,7 +4,7 @@ import re
 
 from tests.actions import plan_event
 from tests.calendar.answers import came, excuse
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     drawn_up,
     edit,
     events_of,

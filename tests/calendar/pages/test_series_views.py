@@ -4,8 +4,8 @@ import re
 from datetime import date
 from operator import attrgetter
 
-from tests.calendar.conftest import events_of, published
-from tests.calendar.pages.conftest import offered
+from tests.calendar.helpers import events_of, published
+from tests.calendar.pages.helpers import offered
 from tests.cast import one, unit
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.texts import short_day

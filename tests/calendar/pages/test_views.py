@@ -7,8 +7,8 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import activity
-from tests.calendar.conftest import assert_light, events_of, invited, published
-from tests.calendar.pages.conftest import SOON
+from tests.calendar.helpers import assert_light, events_of, invited, published
+from tests.calendar.pages.helpers import SOON
 from tests.visitor import links_on
 from xiqiao.core.clock import today
 

@@ -4,7 +4,7 @@ import io
 import re
 from datetime import date
 
-from tests.calendar.conftest import invited, is_thumbnail, loaded, pictures_on, published
+from tests.calendar.helpers import invited, is_thumbnail, loaded, pictures_on, published
 from tests.cast import account, unit
 from tests.files.samples import photograph
 from tests.log import logged

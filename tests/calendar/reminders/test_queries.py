@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event, plan_event, publish_event, restore_event
 from tests.calendar.answers import activity, answer, enter, excuse, leave
-from tests.calendar.conftest import at, drawn_up, edit, events_of, hush, lecturer_named, published, put_off
+from tests.calendar.helpers import at, drawn_up, edit, events_of, hush, lecturer_named, published, put_off
 from tests.cast import account, member, one
 from tests.days import soon
 from xiqiao.calendar.days.texts import event_time_text, short_day

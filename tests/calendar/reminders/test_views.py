@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.actions import cancel_event, plan_event, publish_event
-from tests.calendar.conftest import drawn_up, hush, published, put_off
+from tests.calendar.helpers import drawn_up, hush, published, put_off
 from tests.cast import account, member
 from tests.days import soon
 from xiqiao.accounts.cards.actions import issue_card

@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import plan_event
 from tests.calendar.answers import activity, answer, excuse, member
-from tests.calendar.conftest import at, drawn_up, invited, published, put_off
+from tests.calendar.helpers import at, drawn_up, invited, published, put_off
 from tests.cast import one, unit
 from tests.days import soon
 from tests.log import logged

@@ -4,7 +4,7 @@ from functools import partial
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import member
-from tests.calendar.conftest import at, drawn_up, pictures_on, published, put_off, qr_code
+from tests.calendar.helpers import at, drawn_up, pictures_on, published, put_off, qr_code
 from tests.days import soon
 from tests.log import logged
 from xiqiao.calendar.days.texts import long_day_text

@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event, restore_event
 from tests.calendar.answers import activity, enter, leave, member, states
-from tests.calendar.conftest import at, edit, published, put_off
+from tests.calendar.helpers import at, edit, published, put_off
 from tests.days import soon
 from tests.log import logged
 from xiqiao.calendar.replies.own_replies import own_reply

@@ -6,7 +6,7 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from tests.calendar.answers import activity, enter, leave
-from tests.calendar.conftest import edit
+from tests.calendar.helpers import edit
 from xiqiao.calendar.replies.sign_ups import sign_ups_of
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -4,9 +4,9 @@ import re
 from datetime import date
 
 from tests.calendar.answers import excuse, member
-from tests.calendar.conftest import loaded, published
-from tests.conftest import cases
+from tests.calendar.helpers import loaded, published
 from tests.days import ago
+from tests.helpers import cases
 from tests.members.people import enrol
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.replies.actions import summary_of

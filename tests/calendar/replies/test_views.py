@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import activity, answer, came, enter, excuse, member, replies
-from tests.calendar.conftest import invited, published, put_off
+from tests.calendar.helpers import invited, published, put_off
 from tests.cast import unit
 from tests.days import soon
 from tests.log import logged

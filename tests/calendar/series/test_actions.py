@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.actions import cancel_event, mark_held
-from tests.calendar.conftest import (
+from tests.calendar.helpers import (
     AUGUST,
     FIFTH,
     THURSDAYS,

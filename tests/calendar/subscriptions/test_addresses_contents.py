@@ -7,8 +7,8 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import activity, answer, enter, leave, member
-from tests.calendar.conftest import at, drawn_up, invited, lecturer_named, loaded, published, put_off, whole_days
-from tests.calendar.subscriptions.conftest import NAME, read, subscribed
+from tests.calendar.helpers import at, drawn_up, invited, lecturer_named, loaded, published, put_off, whole_days
+from tests.calendar.subscriptions.helpers import NAME, read, subscribed
 from tests.cast import one
 from tests.days import soon
 from xiqiao.calendar.feeds.actions import FeedKind, events_in, make_feed

@@ -4,9 +4,9 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import answer
-from tests.calendar.conftest import drawn_up, loaded, published
+from tests.calendar.helpers import drawn_up, loaded, published
 from tests.calendar.loopback import SyncClient, served
-from tests.calendar.subscriptions.conftest import read, subscribed
+from tests.calendar.subscriptions.helpers import read, subscribed
 from tests.cast import one
 from tests.days import soon
 from xiqiao.calendar.events.actions import take_back_event

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import select
 
 from tests import engines
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.crawl import crawl
 from tests.visitor import Visitor
 from xiqiao.calendar.models import Event

@@ -7,7 +7,7 @@ import pytest
 from werkzeug import Client, Request, Response
 
 from tests import engines
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, member
 from tests.visitor import Answer
 from xiqiao.accounts.cards.actions import issue_card

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from tests.cast import account, person, unit
 from tests.matters.telling import reported
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from xiqiao.accounts.models import Grant
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role

@@ -4,7 +4,7 @@ from sqlalchemy import delete, insert, select
 
 from tests.cast import account, member, one, unit
 from tests.database import stored_rows
-from tests.organisation.conftest import branch
+from tests.organisation.helpers import branch
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, PartialDate

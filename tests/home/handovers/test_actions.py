@@ -7,7 +7,7 @@ from sqlalchemy import select, update
 
 from tests.accounts.access import disable, give, lend
 from tests.appraisal.rounds.helpers import planned
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, member, one, person, unit
 from tests.days import ago, soon
 from tests.home.handing_over import (
@@ -25,7 +25,7 @@ from tests.home.handing_over import (
     without_password,
 )
 from tests.log import log_entries
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from tests.members.people import enter
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.accounts.grants.queries import open_grants

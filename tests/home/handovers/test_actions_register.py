@@ -11,7 +11,7 @@ from tests.cast import account, member, unit
 from tests.database import count_of
 from tests.days import soon
 from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

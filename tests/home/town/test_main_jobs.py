@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from tests.accounts.access import give
 from tests.actions import cancel_event, plan_event
 from tests.appraisal.rounds.helpers import add_past_star
-from tests.calendar.conftest import drawn_up, published, put_off
+from tests.calendar.helpers import drawn_up, published, put_off
 from tests.meetings.duties.helpers import bare, enable, final
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today

@@ -13,7 +13,7 @@ from tests.batches import confirmed, outcomes
 from tests.cast import account, one
 from tests.database import count_of
 from tests.imports.books import HE, LU, roster
-from tests.jobs.conftest import killed_while, never_ends
+from tests.jobs.helpers import killed_while, never_ends
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -3,10 +3,10 @@
 import io
 
 from tests.cast import account, unit
-from tests.conftest import cases
 from tests.files.samples import photograph
+from tests.helpers import cases
 from tests.matters.telling import load
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from xiqiao.files.uploads import Received
 from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.photographs import photograph_values

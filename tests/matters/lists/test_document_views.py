@@ -6,8 +6,8 @@ from types import SimpleNamespace
 from openpyxl import load_workbook
 
 from tests.cast import account, member, unit
-from tests.conftest import cases
 from tests.days import ago
+from tests.helpers import cases
 from tests.matters.deciding import finished
 from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, planned, rated, reported, switch
 from xiqiao.core.clock import now, today

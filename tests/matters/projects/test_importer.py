@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.batches import actions, confirmed, rolled_back
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.matters.telling import begun, plan, snapshot_today

@@ -10,7 +10,7 @@ from tests.actions import confirm
 from tests.cast import account, one, unit
 from tests.files.samples import pdf, photograph
 from tests.log import logged
-from tests.meetings.conftest import loaded, started
+from tests.meetings.helpers import loaded, started
 from tests.meetings.ready import ready
 from tests.rulebook.rules import set_rule
 from tests.visitor import HTMX

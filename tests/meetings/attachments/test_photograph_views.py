@@ -10,7 +10,7 @@ from sqlalchemy import update
 
 from tests.days import ago
 from tests.files.samples import pdf, photograph
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import words_of
 from tests.meetings.ready import ready
 from xiqiao.core.clock import now

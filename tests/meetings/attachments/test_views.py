@@ -9,7 +9,7 @@ from PIL import Image
 from tests.actions import confirm, reopen
 from tests.files.samples import pdf, photograph, transparent_picture
 from tests.log import logged
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import page_called, ready, with_pages
 from tests.visitor import links_on
 from xiqiao.files.secrecy import MARKED

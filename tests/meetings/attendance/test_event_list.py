@@ -5,11 +5,11 @@ from functools import partial
 
 from tests.actions import start_record
 from tests.calendar.answers import excuse
-from tests.calendar.conftest import loaded, published
+from tests.calendar.helpers import loaded, published
 from tests.cast import account, member, unit
 from tests.days import ago
-from tests.meetings.conftest import at, committed
-from tests.meetings.conftest import loaded as loaded_record
+from tests.meetings.helpers import at, committed
+from tests.meetings.helpers import loaded as loaded_record
 from tests.meetings.ready import finalised
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.participants import expected_people

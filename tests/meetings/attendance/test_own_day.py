@@ -7,7 +7,7 @@ from sqlalchemy import delete, update
 from tests.actions import close_task
 from tests.cast import unit
 from tests.days import ago
-from tests.meetings.conftest import kinds_of, loaded, started, task_given
+from tests.meetings.helpers import kinds_of, loaded, started, task_given
 from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -4,11 +4,11 @@ from datetime import date
 
 from tests.actions import start_record
 from tests.calendar.answers import answer, excuse
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import member, one, unit
 from tests.days import ago
 from tests.log import logged_facts
-from tests.meetings.conftest import at, committed, kinds_of
+from tests.meetings.helpers import at, committed, kinds_of
 from tests.meetings.votes.helpers import field_refusal, line_of
 from tests.members.people import enrol, enter, probationer
 from xiqiao.calendar.models import Reply

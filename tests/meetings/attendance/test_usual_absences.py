@@ -1,11 +1,11 @@
 """同上次: the usual absentees take one press."""
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import member
 from tests.days import ago
-from tests.meetings.conftest import committed, loaded, started
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
+from tests.meetings.helpers import committed, loaded, started
 from tests.members.people import enrol, enter
 from xiqiao.calendar.models import Arrival
 from xiqiao.core.clock import now

@@ -4,7 +4,7 @@ import pytest
 
 from tests.days import ago, soon
 from tests.log import logged_facts
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.votes.helpers import swap_of, versions
 from tests.members.people import enrol
 from xiqiao.core.clock import today

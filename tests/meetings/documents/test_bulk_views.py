@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import a_vote, awaiting, finalised, ready
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, MeetingState

@@ -5,8 +5,8 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from tests.actions import confirm, reopen
-from tests.meetings.conftest import loaded
 from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import words_of
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now, today

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import delete, update
 
 from tests.cast import account, unit
-from tests.meetings.conftest import at, kinds_of
+from tests.meetings.helpers import at, kinds_of
 from tests.members.people import enrol
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.calendar.models import Event, EventState

@@ -8,8 +8,8 @@ from tests.actions import close_task
 from tests.cast import account, unit
 from tests.days import ago
 from tests.log import logged
-from tests.meetings.conftest import at, loaded, task_given
 from tests.meetings.duties.helpers import bare, enable, final, twice_a_month
+from tests.meetings.helpers import at, loaded, task_given
 from tests.meetings.papers.helpers import name_of, rows_in, sheets_in
 from tests.meetings.ready import ready
 from xiqiao.core.clock import now, today

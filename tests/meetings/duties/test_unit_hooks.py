@@ -7,8 +7,8 @@ from sqlalchemy import select
 from tests.actions import close_task
 from tests.cast import account, person, unit
 from tests.days import ago
-from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.duties.helpers import enable, grant
+from tests.meetings.helpers import loaded, started, task_given
 from tests.meetings.ready import finalised, ready
 from xiqiao.accounts.grants.actions import end_grant
 from xiqiao.accounts.grants.queries import open_grants

@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from tests.cast import unit
 from tests.log import log_entries, logged
-from tests.meetings.conftest import loaded, started
 from tests.meetings.duties.helpers import YEAR, bare, enable, final, grant, sit_on_committee, unit_id
+from tests.meetings.helpers import loaded, started
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role

@@ -5,13 +5,13 @@ from io import BytesIO
 import pytest
 from docx import Document
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import unit
 from tests.days import ago
 from tests.files.samples import photograph
-from tests.meetings.conftest import loaded, task_given
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import awaiting, finalised
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks

@@ -5,9 +5,9 @@ from io import BytesIO
 from docx import Document
 
 from tests.cast import unit
-from tests.meetings.conftest import kinds_of, loaded
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import kinds_of, loaded
 from xiqiao.meetings.records import snapshot
 
 PAPER = "/meetings/1/documents/print"

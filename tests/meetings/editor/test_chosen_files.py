@@ -8,9 +8,9 @@ from docx import Document
 from PIL import Image
 
 from tests.files.samples import photograph
-from tests.meetings.conftest import loaded
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
+from tests.meetings.helpers import loaded
 from xiqiao.core.clock import now
 from xiqiao.files import uploads
 from xiqiao.files.chosen import sweep_chosen, waiting_folder

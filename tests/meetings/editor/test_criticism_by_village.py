@@ -6,9 +6,9 @@ import pytest
 
 from tests.cast import account, unit
 from tests.files.samples import photograph
-from tests.meetings.conftest import loaded
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import with_pages
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import Task

@@ -3,13 +3,13 @@
 from datetime import timedelta
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import loaded as loaded_event
-from tests.calendar.conftest import published
+from tests.calendar.helpers import loaded as loaded_event
+from tests.calendar.helpers import published
 from tests.cast import account
 from tests.days import ago
 from tests.log import logged
-from tests.meetings.conftest import loaded, started
 from tests.meetings.duties.helpers import bare, enable, final
+from tests.meetings.helpers import loaded, started
 from tests.meetings.votes.helpers import field_refusal
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today

@@ -2,11 +2,11 @@
 
 import pytest
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import unit
 from tests.days import ago
-from tests.meetings.conftest import kinds_of, loaded
 from tests.meetings.editor.clerk import Clerk
+from tests.meetings.helpers import kinds_of, loaded
 
 CRITICISM = "李丽华：何炳坤开展批评不够大胆。"
 PAPER = "/meetings/1/confirmation/paper"

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from tests.log import logged_facts
-from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.helpers import kinds_of, loaded
 from tests.meetings.votes.helpers import swap_of, versions
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import MeetingState

@@ -4,7 +4,7 @@ import pytest
 
 from tests.days import ago, soon
 from tests.log import logged_facts
-from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.helpers import kinds_of, loaded
 from tests.meetings.votes.helpers import versions
 
 MINUTES, FACTS = "/meetings/1/minutes", "/meetings/1/facts"

@@ -5,8 +5,8 @@ import pytest
 from tests.actions import give_task, reopen, void
 from tests.cast import unit
 from tests.log import logged
-from tests.meetings.conftest import committed, loaded, started, task_given
 from tests.meetings.duties.helpers import unit_id
+from tests.meetings.helpers import committed, loaded, started, task_given
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken

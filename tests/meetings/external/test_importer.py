@@ -11,8 +11,8 @@ from tests.cast import account
 from tests.database import count_of
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
-from tests.meetings.conftest import kinds_of, loaded
 from tests.meetings.duties.helpers import YEAR, final
+from tests.meetings.helpers import kinds_of, loaded
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day

@@ -4,8 +4,8 @@ import re
 from datetime import date
 
 from tests.log import logged
-from tests.meetings.conftest import loaded
 from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import loaded
 from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"

@@ -9,8 +9,8 @@ import pytest
 from tests.actions import reopen
 from tests.cast import one, unit
 from tests.log import logged
-from tests.meetings.conftest import committed, kinds_of, loaded
 from tests.meetings.duties.helpers import YEAR, bare, enable, final, kind_id, unit_id
+from tests.meetings.helpers import committed, kinds_of, loaded
 from tests.meetings.papers.helpers import name_of
 from tests.meetings.posts import of_facts
 from xiqiao.core.clock import today

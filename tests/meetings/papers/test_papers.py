@@ -9,8 +9,8 @@ from tests.actions import confirm
 from tests.cast import member
 from tests.days import ago
 from tests.log import logged
-from tests.meetings.conftest import loaded, started
 from tests.meetings.duties.helpers import rule_changed
+from tests.meetings.helpers import loaded, started
 from tests.meetings.papers.helpers import ADMITTED, name_of, words_of
 from tests.meetings.ready import a_vote, criticised, finalised, ready
 from xiqiao.core.clock import today

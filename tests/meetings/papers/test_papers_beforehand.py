@@ -3,7 +3,7 @@
 from datetime import date
 from urllib.parse import urlencode
 
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, unit
 from tests.days import soon
 from tests.meetings.papers.helpers import name_of

@@ -8,7 +8,7 @@ import pytest
 from tests.actions import give_task
 from tests.cast import account
 from tests.log import log_entries
-from tests.meetings.conftest import committed, loaded, started
+from tests.meetings.helpers import committed, loaded, started
 from tests.meetings.ready import a_vote
 from tests.meetings.votes.helpers import field_refusal, mark
 from xiqiao.core.clock import now

@@ -3,8 +3,8 @@
 import re
 
 from tests.log import logged_facts
-from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import follow, url
+from tests.meetings.helpers import loaded
+from tests.meetings.vote_pages.helpers import follow, url
 from tests.meetings.votes.helpers import swap_of
 from tests.members.people import still_on_probation
 from xiqiao.meetings.models import MINUTES

@@ -6,7 +6,7 @@ from flask import current_app
 from tests.actions import confirm, usual, void
 from tests.cast import member
 from tests.database import count_of
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.posts import POSTS, TRIED_ELSEWHERE, full_record, sound_post
 from xiqiao.audit.models import Entry
 from xiqiao.meetings.models import MeetingState

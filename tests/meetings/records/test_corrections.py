@@ -5,7 +5,7 @@ from dataclasses import replace
 from tests.actions import reopen
 from tests.cast import unit
 from tests.days import ago
-from tests.meetings.conftest import at, committed, kinds_of, loaded, outlined
+from tests.meetings.helpers import at, committed, kinds_of, loaded, outlined
 from tests.meetings.votes.helpers import field_refusal
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

@@ -4,10 +4,10 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from tests.actions import cancel_event, give_task, reopen, start_record, void
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import unit
 from tests.days import ago
-from tests.meetings.conftest import at, committed, kinds_of, loaded, outlined, started, task_given
+from tests.meetings.helpers import at, committed, kinds_of, loaded, outlined, started, task_given
 from tests.meetings.ready import finalised
 from tests.meetings.votes.helpers import field_refusal
 from tests.members.people import enrol

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.actions import close_task, confirm, give_task
-from tests.meetings.conftest import committed, loaded, started
+from tests.meetings.helpers import committed, loaded, started
 from tests.meetings.papers.helpers import varied, words_of
 from tests.meetings.ready import made_ready, ready
 from tests.meetings.votes.helpers import polled, voters

@@ -6,7 +6,7 @@ import pytest
 
 from tests.days import ago
 from tests.log import logged_facts
-from tests.meetings.conftest import loaded, task_given
+from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import a_vote
 from tests.meetings.votes.helpers import field_refusal
 from xiqiao.core.clock import now

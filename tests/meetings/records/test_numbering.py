@@ -1,7 +1,7 @@
 """A new record prints no 第几次 that the order of days contradicts."""
 
 from tests.days import ago
-from tests.meetings.conftest import committed
+from tests.meetings.helpers import committed
 from tests.meetings.ready import finalised
 from xiqiao.meetings.models import Source
 from xiqiao.meetings.records.numbering import numbers_of

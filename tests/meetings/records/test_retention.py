@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from tests.days import ago
-from tests.meetings.conftest import loaded
 from tests.meetings.duties.helpers import final, rule_changed
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import a_vote
 from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.db import db

@@ -9,7 +9,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from tests.actions import reopen
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import words_of
 from tests.meetings.ready import finalised, newest, ready
 from xiqiao.audit.models import canonical

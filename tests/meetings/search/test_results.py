@@ -6,8 +6,8 @@ from urllib.parse import urlencode
 
 from tests.actions import give_task
 from tests.cast import account
-from tests.meetings.conftest import started
 from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import started
 from tests.meetings.searching import written
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import MeetingState, Task

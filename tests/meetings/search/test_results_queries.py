@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import close_task
-from tests.meetings.conftest import task_given
 from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import task_given
 from tests.meetings.ready import a_vote
 from tests.meetings.searching import found, marked, written
 from xiqiao.core.db import db

@@ -4,7 +4,7 @@ import pytest
 
 from tests.actions import give_task, start_record
 from tests.cast import member
-from tests.meetings.conftest import outlined, started
+from tests.meetings.helpers import outlined, started
 from tests.meetings.ready import a_vote
 from tests.meetings.searching import found, written
 from xiqiao.core.clock import now

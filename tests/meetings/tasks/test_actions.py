@@ -10,7 +10,7 @@ from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
 from tests.days import ago, soon
 from tests.log import logged
-from tests.meetings.conftest import loaded, started, task_given
+from tests.meetings.helpers import loaded, started, task_given
 from tests.meetings.ready import made_ready
 from tests.members.people import enrol
 from xiqiao.audit.models import Entry

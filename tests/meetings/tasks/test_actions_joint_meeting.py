@@ -3,7 +3,7 @@
 from tests.actions import give_task
 from tests.cast import member, one
 from tests.days import ago
-from tests.meetings.conftest import loaded, started, task_given
+from tests.meetings.helpers import loaded, started, task_given
 from tests.members.people import enrol
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.proposals.text import mentions_in

@@ -7,7 +7,7 @@ import pytest
 from tests.actions import close_task, give_task, void
 from tests.days import ago
 from tests.log import log_entries, logged
-from tests.meetings.conftest import committed, started
+from tests.meetings.helpers import committed, started
 from tests.meetings.papers.helpers import name_of, sheets_in, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db

@@ -4,7 +4,7 @@ import pytest
 
 from tests.cast import one
 from tests.log import logged
-from tests.meetings.conftest import task_given
+from tests.meetings.helpers import task_given
 from xiqiao.core.db import Reference
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks import targets as task_targets

@@ -2,7 +2,7 @@
 
 from tests.cast import account, one
 from tests.files.words import word
-from tests.meetings.conftest import kinds_of
+from tests.meetings.helpers import kinds_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.uploads import inspect

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from tests.actions import confirm, reopen
 from tests.files.words import hostile, word
 from tests.log import logged
-from tests.meetings.conftest import kinds_of, loaded, started
+from tests.meetings.helpers import kinds_of, loaded, started
 from tests.meetings.papers.helpers import LOST, awkward, name_of, words_of
 from tests.meetings.ready import criticised, finalised, ready
 from tests.meetings.templates.helpers import template_added

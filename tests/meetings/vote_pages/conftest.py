@@ -1,10 +1,8 @@
 """Pages of votes, as a recorder uses them on a phone, in a meeting to which everybody came."""
 
-import re
-
 import pytest
 
-from tests.meetings.conftest import loaded, started
+from tests.meetings.helpers import loaded, started
 from tests.meetings.votes.helpers import mark
 
 
@@ -29,25 +27,3 @@ def feng(recorder_of):
 def votes(in_db):
     """`votes("subject")`: this column of each vote of the first record."""
     return lambda name: in_db(lambda: [getattr(vote, name) for vote in loaded(1).votes])
-
-
-def fields_of(page):
-    """Return the values in the form of the vote."""
-    return next(form["fields"] for form in page.document.forms if "dissent" in form["fields"])
-
-
-EDIT = "/meetings/1/votes/1/edit"
-
-
-def url(decision="resolution", part="new"):
-    return f"/meetings/1/votes/{part}?decision=voting.{decision}"
-
-
-def take(feng, decision="resolution", status=303, **values):
-    return feng.fill_in(url(decision), status=status, **{"subject": "修村道", **values})
-
-
-def follow(person, page, word):
-    """Open the link whose text ends with this word."""
-    found = re.search(rf'href="([^"]+)"(?:(?!</a>).)*{word}(?:</span>)?</a>', page.html, re.DOTALL)
-    return person.open(found.group(1).replace("&amp;", "&"))

@@ -1,7 +1,7 @@
 """民主测评: tallies of all members are typed at once."""
 
 from tests.log import logged_facts
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.votes.helpers import versions
 
 ADDRESS = "/meetings/1/assessments"

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.log import logged_facts
-from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import EDIT, fields_of, take
+from tests.meetings.helpers import loaded
+from tests.meetings.vote_pages.helpers import EDIT, fields_of, take
 from tests.meetings.votes.helpers import mark, versions
 
 

@@ -2,9 +2,9 @@
 
 from tests.actions import confirm
 from tests.days import ago
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import made_ready
-from tests.meetings.vote_pages.conftest import EDIT, fields_of, follow, take, url
+from tests.meetings.vote_pages.helpers import EDIT, fields_of, follow, take, url
 from tests.meetings.votes.helpers import line_of
 from tests.members.people import still_on_probation
 

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.log import logged_facts
-from tests.meetings.conftest import committed, kinds_of
 from tests.meetings.duties.helpers import rule_changed
+from tests.meetings.helpers import committed, kinds_of
 from tests.meetings.votes.helpers import field_refusal, line_of, mark, voters
 from xiqiao.core.clock import today
 from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from tests.days import ago
-from tests.meetings.conftest import at, kinds_of
+from tests.meetings.helpers import at, kinds_of
 from tests.meetings.ready import a_vote, ready
 from tests.meetings.votes.helpers import line_of, mark
 from xiqiao.core.display.formatting import moment

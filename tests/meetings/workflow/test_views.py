@@ -4,7 +4,7 @@ import pytest
 
 from tests.actions import confirm, reopen
 from tests.days import ago
-from tests.meetings.conftest import loaded
+from tests.meetings.helpers import loaded
 from tests.meetings.ready import a_vote, awaiting, criticised, finalised, leaves, ready
 from tests.members.people import enrol
 from xiqiao.meetings.models import Meeting, MeetingState

@@ -3,11 +3,11 @@
 from datetime import date
 
 from tests.actions import cancel_event, close_task, confirm, give_task
-from tests.calendar.conftest import published
+from tests.calendar.helpers import published
 from tests.cast import account, unit
 from tests.log import logged
-from tests.meetings.conftest import at
 from tests.meetings.duties.helpers import final, twice_a_month
+from tests.meetings.helpers import at
 from tests.meetings.papers.helpers import name_of, sheets_in, words_of
 from tests.meetings.ready import a_vote, finalised, ready
 from tests.members.people import enrol, enter, probationer

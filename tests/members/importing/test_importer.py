@@ -6,11 +6,11 @@ from flask import current_app
 
 from tests.batches import confirmed, rolled_back
 from tests.cast import member, one, unit
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.imports.staged import open_questions, read_now, staged_rows, tables_of, taken_in
 from tests.members.people import enrol, enter
 from tests.members.previews import checked_preview
-from tests.organisation.conftest import group_of
+from tests.organisation.helpers import group_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches.actions import digest_of_rows

@@ -6,7 +6,7 @@ from sqlalchemy import func, select
 
 from tests.cast import member, unit
 from tests.days import ago
-from tests.members.conftest import BRANCH
+from tests.members.helpers import BRANCH
 from tests.members.people import appoint, enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind

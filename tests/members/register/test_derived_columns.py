@@ -8,7 +8,7 @@ from tests.cast import unit
 from tests.days import soon
 from tests.members.people import enrol, enter
 from tests.members.roll_facts import DAY, OTHER, confirmed, fact, here
-from tests.organisation.conftest import group_of
+from tests.organisation.helpers import group_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind as K

@@ -6,7 +6,7 @@ from tests.cast import one, unit
 from tests.days import ago
 from tests.log import log_entries
 from tests.members.people import assert_refused, enrol, enter, partial, transfer
-from tests.organisation.conftest import end, group_of
+from tests.organisation.helpers import end, group_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -3,7 +3,7 @@
 from tests.cast import unit
 from tests.days import ago
 from tests.members.people import enrol, enter
-from tests.organisation.conftest import move
+from tests.organisation.helpers import move
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.register.fact_queries import facts_of

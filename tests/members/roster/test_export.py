@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 
 from tests.accounts.access import give
 from tests.cast import one
-from tests.members.conftest import BRANCH, PHONE
+from tests.members.helpers import BRANCH, PHONE
 from tests.members.people import enrol, enter
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.days import ago
-from tests.members.conftest import BRANCH, HEBO, SHUGEN, stored_member
+from tests.members.helpers import BRANCH, HEBO, SHUGEN, stored_member
 from tests.members.people import assert_refused, enrol, enter, probationer
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today

@@ -7,7 +7,7 @@ import pytest
 
 from tests.cast import member
 from tests.days import ago
-from tests.members.conftest import BRANCH, HEBO
+from tests.members.helpers import BRANCH, HEBO
 from tests.members.people import enrol, enter, probationer
 from tests.visitor import links_on
 from xiqiao.core.clock import today

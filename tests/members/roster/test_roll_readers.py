@@ -1,6 +1,6 @@
 """The verifier reads who counts on a roll, but not why."""
 
-from tests.members.conftest import BRANCH
+from tests.members.helpers import BRANCH
 from xiqiao.members.facts import LeftOutClass
 
 

@@ -6,7 +6,7 @@ from sqlalchemy import func, select
 
 from tests.cast import member
 from tests.log import log_entries
-from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN
+from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN
 from tests.rulebook.rules import set_rule
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today

@@ -4,7 +4,7 @@ import re
 
 from sqlalchemy import select
 
-from tests.members.conftest import BRANCH, GROUP, HEBO, stored_member
+from tests.members.helpers import BRANCH, GROUP, HEBO, stored_member
 from xiqiao.members.models import Member, Standing
 from xiqiao.organisation.models import Unit
 

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from tests.cast import member, unit
 from tests.days import ago
 from tests.log import log_entries, logged_facts
-from tests.members.conftest import HEBO, SHUGEN
+from tests.members.helpers import HEBO, SHUGEN
 from tests.members.people import assert_refused, enter
-from tests.organisation.conftest import end
+from tests.organisation.helpers import end
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import lines_of

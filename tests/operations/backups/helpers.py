@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
-from tests.operations.conftest import Disk
+from tests.operations.helpers import Disk
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File

@@ -7,7 +7,7 @@ from flask_migrate import downgrade
 from PIL import Image
 
 from tests.files.samples import pdf, photograph
-from tests.meetings.conftest import started
+from tests.meetings.helpers import started
 from tests.operations.backups.helpers import damage, mounted_disk, stored_file
 from xiqiao.core.db import db
 from xiqiao.files.disk import is_intact, path_of

@@ -13,8 +13,8 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from tests.forked import forked, until
-from tests.jobs.conftest import never_ends
-from tests.operations.conftest import Disk
+from tests.jobs.helpers import never_ends
+from tests.operations.helpers import Disk
 from xiqiao.core.clock import now
 from xiqiao.files import store
 from xiqiao.operations.backups import actions as backup

@@ -17,7 +17,7 @@ from tests import engines
 from tests.appraisal.results.helpers import announced
 from tests.appraisal.rounds.helpers import indicator, judge_of, office, scoring, submitted
 from tests.cast import member, person, unit
-from tests.meetings.conftest import loaded, task_given
+from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import awaiting, finalised, newest, ready
 from tests.meetings.votes.helpers import polled, voters
 from tests.outreach.telling import arranged, heard

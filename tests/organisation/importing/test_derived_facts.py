@@ -1,6 +1,6 @@
 """Kind, form, short name and parent that follow from the full name of a unit, as tables."""
 
-from tests.conftest import cases
+from tests.helpers import cases
 from tests.organisation.unit_tables import units
 from xiqiao.organisation.importing.derived_facts import (
     form_by_names,

@@ -8,14 +8,14 @@ from sqlalchemy import delete
 
 from tests.batches import actions, confirmed, rolled_back
 from tests.cast import one, unit
-from tests.conftest import cases
 from tests.database import stored_rows
 from tests.days import ago
+from tests.helpers import cases
 from tests.imports.previews import previewed
 from tests.imports.staged import read_now, taken_in
 from tests.log import logged
 from tests.members.people import assert_refused
-from tests.organisation.conftest import branch, change, elect, end, group_of
+from tests.organisation.helpers import branch, change, elect, end, group_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -1,0 +1,18 @@
+"""How Chromium is started, and where a story keeps its browsers."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.journeys.browser_user import BrowserUser
+
+#: Browsers of a story.
+WALKERS: pytest.StashKey[list[BrowserUser]] = pytest.StashKey()
+
+ARGUMENTS = [
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--host-resolver-rules=MAP xiqiao.test 127.0.0.1",
+]

@@ -1,0 +1,7 @@
+"""A stand-in for the answer of `shutil.disk_usage`."""
+
+from __future__ import annotations
+
+from collections import namedtuple
+
+Disk = namedtuple("Disk", "total used free")
