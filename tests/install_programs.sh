@@ -36,6 +36,8 @@ find_missing() {
   has pdftotext || lacks poppler-utils "the text of printed pages" "核对打印内容的测试"
   { has nginx /usr/sbin/nginx && has openssl; } || lacks "nginx openssl" "journeys through a gateway" "经过网关的测试"
   has calcurse || lacks calcurse "calendar feeds read by calcurse" "用 calcurse 读取订阅日历的测试"
+  # For `make lint`, which says itself when it is missing. Debian's own: later ones read no .eslintrc.json.
+  has /usr/share/nodejs/eslint/bin/eslint.js || lacks eslint "" ""
   [[ "$(fc-list 2>/dev/null)" =~ Noto.*CJK|WenQuanYi ]] ||
     lacks "fontconfig fonts-noto-cjk" "layout with a Chinese font" "使用中文字体的排版检查"
 }

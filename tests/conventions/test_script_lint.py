@@ -1,0 +1,31 @@
+"""`make lint` holds new scripts to its rules, and says when it cannot."""
+
+import os
+import shutil
+
+import pytest
+
+from tests import check
+from xiqiao.config import ROOT
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not check.ESLINT.exists() and not os.environ.get("CI"), reason="apt-get install eslint")
+def test_var_fails_in_a_new_script_only(tmp_path, monkeypatch, capfd):
+    monkeypatch.chdir(tmp_path)
+    for name in (".eslintrc.json", ".eslintignore"):
+        shutil.copy(ROOT / name, tmp_path)
+    (tmp_path / "static/js").mkdir(parents=True)
+    for name in ("10-behaviours.js", "new.js"):
+        (tmp_path / "static/js" / name).write_text("var count = 1; window.alert(count);")
+    assert not check.lint_scripts()
+    (finding,) = (line for line in capfd.readouterr().out.splitlines() if "no-var" in line)
+    assert "new.js" in finding
+
+
+@pytest.mark.parametrize(("ci", "passes"), [("", True), ("true", False)])
+def test_missing_eslint_fails_only_in_ci(tmp_path, monkeypatch, capsys, ci, passes):
+    monkeypatch.setattr(check, "ESLINT", tmp_path / "missing")
+    monkeypatch.setenv("CI", ci)
+    assert check.lint_scripts() is passes
+    assert "ESLint is missing" in capsys.readouterr().err
