@@ -15,6 +15,7 @@ from xiqiao.matters.deadlines import countdown_today, deadline_of
 from xiqiao.matters.handling.defaults import fresh_step_form, posted_step_form
 from xiqiao.matters.handling.forms import NoticeForm, StepForm
 from xiqiao.matters.handling.operations import ACTS, acts_for
+from xiqiao.matters.handling.readable import ReadableTexts
 from xiqiao.matters.handling.receipts import progress_values
 from xiqiao.matters.handling.vote_forms import StartRecordForm
 from xiqiao.matters.holders import acting_unit
@@ -113,6 +114,7 @@ def matter_page(matter: Matter, step_id: int | None, *, refused_form: Form | Non
         "matters/handling/show.html",
         refused_form.status if refused_form else 200,
         matter=matter,
+        readable=ReadableTexts(may_read_reporter=bool(may("read_reporter", matter))),
         raised_on=raised_on(matter),
         acting_unit=acting_unit(matter.holder),
         countdown=countdown,

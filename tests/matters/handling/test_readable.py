@@ -1,0 +1,51 @@
+"""Names, words and phones on the page of a matter, for those who may read the reporter and for other readers."""
+
+import pytest
+
+from xiqiao.matters.handling.readable import ReadableTexts
+from xiqiao.matters.models import EVALUATION, JOINED_EVENT, Matter, Satisfaction, Step, Track
+from xiqiao.organisation.models import Unit
+
+HOLDER = ReadableTexts(may_read_reporter=True)
+OTHER = ReadableTexts(may_read_reporter=False)
+WHOLE = "请打13800000123"
+MASKED = "请打138****0123"
+
+
+@pytest.mark.parametrize(
+    ("values", "for_holder", "for_other"),
+    [
+        ({"by_unit": "东村"}, ("东村 何波", WHOLE), ("东村 何波", MASKED)),
+        ({"by_name": ""}, ("", WHOLE), ("", MASKED)),
+        ({"satisfaction": Satisfaction.FAIRLY}, ("何波", WHOLE), ("反映人", "")),
+        ({"satisfaction": Satisfaction.FAIRLY, "by_name": ""}, ("反映人", WHOLE), ("反映人", "")),
+        ({"satisfaction": Satisfaction.FAIRLY, "by_unit": "东村"}, ("东村 何波", WHOLE), ("东村 何波", "")),
+        ({"facts": '{"of_reporter": true}'}, ("何波", WHOLE), ("反映人", "")),
+        ({"entry": JOINED_EVENT}, ("何波", WHOLE), ("反映人", MASKED)),
+        (
+            {"entry": EVALUATION, "satisfaction": Satisfaction.FAIRLY, "by_unit": "东村"},
+            ("东村 何波", WHOLE),
+            ("东村 何波", MASKED),
+        ),
+    ],
+)
+def test_author_and_text_of_a_step_depend_on_the_reader(values, for_holder, for_other):
+    step = Step(**{"entry": "text", "by_name": "何波", "by_unit": "", "text": WHOLE, **values})
+    assert (HOLDER.author(step), HOLDER.step_text(step)) == for_holder
+    assert (OTHER.author(step), OTHER.step_text(step)) == for_other
+
+
+@pytest.mark.parametrize(
+    ("reader", "track", "is_listed", "text", "place", "expected"),
+    [
+        (HOLDER, Track.SMALL, False, WHOLE, WHOLE, (True, False, f"{WHOLE}（{WHOLE}）")),
+        (OTHER, Track.SMALL, False, WHOLE, WHOLE, (False, False, "")),
+        (OTHER, Track.PROJECT, False, WHOLE, WHOLE, (False, True, f"{MASKED}（{MASKED}）")),
+        (HOLDER, Track.PROJECT, True, WHOLE, "", (False, True, WHOLE)),
+        (OTHER, Track.PROJECT, True, WHOLE, "", (False, False, "")),
+        (HOLDER, Track.VILLAGE, False, "", "村口", (False, False, "")),
+    ],
+)
+def test_the_description_of_a_matter_is_whole_masked_or_hidden(reader, track, is_listed, text, place, expected):
+    matter = Matter(track=track, text=text, place=place, responsible=Unit() if is_listed else None)
+    assert (reader.has_report(matter), reader.has_content(matter), reader.description(matter)) == expected
