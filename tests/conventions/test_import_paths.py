@@ -152,6 +152,8 @@ def test_restored_names_take_their_released_arguments(context):
     from xiqiao.calendar.working_days import Days, ways_to_write
     from xiqiao.meetings.votes.decisions import Body, decisions_for, early_words, excellent_share, standing_rule
 
+    from xiqiao.appraisal.models import Judge, Station
+    from xiqiao.appraisal.panel.teams import make_teams
     from xiqiao.appraisal.results.ledger import computed_words, total_formula
     from xiqiao.appraisal.rounds.rules import Blocker, Stage, time_line
     from xiqiao.meetings.votes.voting import Figures, result_words, sheets_of
@@ -163,6 +165,9 @@ def test_restored_names_take_their_released_arguments(context):
     assert Blocker("评分表：还有 2 份。请催交。", "sheets", done=1, whole=3).detail == "还有 2 份"
     steps = time_line(Stage.SCORING, on, days={Stage.SCORING: 5}, known=Days({}, frozenset({2026})), today=on)
     assert [(step.until.day, step.allowed[-1]) for step in steps if step.until] == [(date(2026, 6, 8), "评委可以打分")]
+    assert make_teams([Judge(id=1)], [Station(id=2, name="站", unit_path="/1/")], excluded=(), judges_each=1) == {
+        2: {1}
+    }
     assert Stage.APPLYING.before is Stage.PREPARING
     assert "腊月二十八" in ways_to_write(date(2026, 2, 15))
     assert standing_rule("voting.committee", on) in decisions_for(Body.COMMITTEE, on)

@@ -1,10 +1,12 @@
 """Released names of the rules that have no successor, or one with other arguments. Only names.txt leads here."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Self
 
+from xiqiao.appraisal.models import Judge, Station
+from xiqiao.appraisal.panel.team_plans import Exclusions, propose_teams
 from xiqiao.appraisal.results import export
 from xiqiao.appraisal.results.explanation import computed_star_text
 from xiqiao.appraisal.rounds import schedule
@@ -46,6 +48,14 @@ def summary_workbook(
 
 def total_formula(row: int, count: int) -> str:
     return export.total_formula(row, indicator_count=count)
+
+
+def make_teams(
+    judges: Sequence[Judge], stations: Sequence[Station], *, excluded: Exclusions, judges_each: int
+) -> dict[int, set[int]]:
+    """Return the ids of each station's judges by station id, as `propose_teams` divides them."""
+    plan = propose_teams(judges, stations, excluded=excluded, judges_each=judges_each)
+    return {station.id: plan.judges_at(station, excluded) for station in stations}
 
 
 class CountedBlocker(Blocker):

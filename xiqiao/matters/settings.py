@@ -131,7 +131,7 @@ LEAST_NOTICE_DAYS = declare(
     first=[
         First(
             15,
-            f"{VILLAGE_LAW}第三十五条，《中华人民共和国城市居民委员会组织法》（2025年修订）第三十四条：不得少于十五日",
+            f"{VILLAGE_LAW}第三十五条，{COMMUNITY_LAW}第三十四条：不得少于十五日",
         )
     ],
     explanation="按日历算，含节假日，贴出当天不算。按工作日算出来更长的，按长的。已经贴出的不变；经济社只按工作日。",

@@ -25,12 +25,12 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.panel.models import Assignment, RecusalState
 from xiqiao.appraisal.panel.recusals import note_absence
 from xiqiao.appraisal.panel.seats import Seats, seats_of
+from xiqiao.appraisal.panel.team_plans import propose_teams
 from xiqiao.appraisal.panel.teams import (
     add_to_team,
     assign_teams,
     default_team_size,
     dissolve_teams,
-    make_teams,
     teams_remark,
 )
 from xiqiao.appraisal.queries import teams_of
@@ -47,8 +47,8 @@ def teams_for(judge_count, villages, judges_each, excluded=()):
     """Return the team of each station. `villages`: where each lies. `excluded`: pairs of judge and station."""
     judges = [Judge(id=key) for key in range(judge_count)]
     stations = [Station(id=key, name=f"站{key}", unit_path=f"/1/{village}/") for key, village in enumerate(villages)]
-    teams = make_teams(judges, stations, excluded=excluded, judges_each=judges_each)
-    return [teams[station.id] for station in stations]
+    plan = propose_teams(judges, stations, excluded=excluded, judges_each=judges_each)
+    return [plan.judges_at(station, excluded) for station in stations]
 
 
 def test_teams_are_fixed_groups_that_score_whole_villages_with_even_loads():

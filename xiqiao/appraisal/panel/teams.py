@@ -27,14 +27,6 @@ from xiqiao.core.exceptions import RuleBroken
 MARKED_TEXT = "已经有评委打分，分组不能再改。可以给缺评委的站点加派评委。"
 
 
-def make_teams(
-    judges: Sequence[Judge], stations: Sequence[Station], *, excluded: Exclusions, judges_each: int
-) -> dict[int, set[int]]:
-    """Return the ids of each station's judges by station id, as `propose_teams` divides them."""
-    plan = propose_teams(judges, stations, excluded=excluded, judges_each=judges_each)
-    return {station.id: plan.judges_at(station, excluded) for station in stations}
-
-
 def default_team_size(round_: Round) -> int:
     """Return the team size to propose: enough for a trimmed mean, but small enough for two teams.
 

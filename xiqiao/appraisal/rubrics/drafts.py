@@ -1,6 +1,6 @@
 """Draft of a rubric as it was read from the office's file, and the step that turns it into a version.
 
-The way a line is marked is usually parsed from its criteria (`wording.py`). If they are unclear, the page asks.
+The way a line is marked is usually parsed from its criteria (`criteria.py`). If they are unclear, the page asks.
 """
 
 import json

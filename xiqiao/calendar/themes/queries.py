@@ -1,4 +1,4 @@
-"""Queries for the themes (主题) and kinds (类别) of events, and their defaults. The actions are in `themes.py`."""
+"""Queries for the themes (主题) and kinds (类别) of events, and their defaults. The actions are in `actions.py`."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence

@@ -1,8 +1,8 @@
 """The page on which a record is written, with autosaving forms for facts, absences and each item of the agenda.
 
 Its buttons add, move and remove items, and answer the proposals from the text. Each item is saved separately, so
-that two recorders can write at the same time. The forms for votes and tasks are sent to `votes/views.py` and
-`tasks/views`.
+that two recorders can write at the same time. The forms for votes and tasks are sent to `vote_views.py` and
+`tasks/views.py`.
 """
 
 from dataclasses import replace

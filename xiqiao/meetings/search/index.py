@@ -1,7 +1,7 @@
 """Full-text index of records, for SQLite (FTS5) and PostgreSQL (`tsvector`).
 
 A passage is the text of an agenda item, a vote, a task or a note on it, or title, place and guests of a sitting. Unit,
-state, day and permissions are not indexed; each search reads them from the records. `search_terms.py` makes the tokens.
+state, day and permissions are not indexed; each search reads them from the records. `terms.py` makes the tokens.
 
 A session hook indexes a sitting again after each flush that changes its text, in the same transaction. Only
 statements that bypass the flush are missed; `repair` finds and mends what they changed.
