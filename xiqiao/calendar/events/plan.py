@@ -3,12 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
 from xiqiao.calendar.days.texts import last_day_until
-from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Theme, Whose
+from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Planned, Theme, Whose
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -16,9 +15,6 @@ from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.resources.models import Lecturer, Place, Route
-
-if TYPE_CHECKING:
-    from xiqiao.calendar.events.series import Series
 
 
 @dataclass(frozen=True)
@@ -70,7 +66,7 @@ def plan_of(event: Event) -> Plan:
 
 
 def shared_plan_of(
-    row: "Event | Series", unit: Unit, audience_units: Sequence[Unit], *, starts_at: datetime, ends_at: datetime
+    row: Planned, unit: Unit, audience_units: Sequence[Unit], *, starts_at: datetime, ends_at: datetime
 ) -> Plan:
     """Return a plan with the values that events and series have in common."""
     return Plan(
@@ -98,7 +94,7 @@ def shared_plan_of(
     )
 
 
-def write_shared_values(row: "Event | Series", plan: Plan) -> None:
+def write_shared_values(row: Planned, plan: Plan) -> None:
     """Write the values that events and series have in common."""
     row.title = plan.title
     row.theme = plan.theme
