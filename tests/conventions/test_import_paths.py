@@ -117,6 +117,12 @@ def test_released_modules_that_never_moved_still_import():
         assert import_module(module)
 
 
+def test_only_packages_and_listed_modules_have_the_fallback():
+    listed = {former.partition(":")[0] for former in successors()}
+    loaded = {sources.name_of(path) for path in sources.MODULES if path.stem != "__init__"} & sys.modules.keys()
+    assert {name for name in loaded if "__getattr__" in vars(sys.modules[name])} == loaded & listed
+
+
 def test_an_unknown_module_or_name_fails_as_usual():
     with pytest.raises(ModuleNotFoundError):
         import_module("xiqiao.calendar.nothing")

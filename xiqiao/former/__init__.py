@@ -6,7 +6,10 @@ Each line of names.txt has a former path and the present one:
     package.module:old_name package.new_module:new_name
 
 A name is listed under the present path of the module that had it. Where a module became a folder, the folder offers
-the names of its successor. The table is read, and a successor imported, only when an import would otherwise fail.
+the names of its successor. A successor is imported only when an import would otherwise fail.
+
+The modules that the table names get `missing_attribute` as a fallback. So do packages, whose modules were once
+attributes without an import. Every other module is loaded by Python's own loader, unchanged.
 """
 
 import sys
@@ -27,6 +30,11 @@ def successors() -> dict[str, str]:
     """Return the table: the present path for each former one."""
     lines = Path(__file__).with_name("names.txt").read_text("utf-8").splitlines()
     return dict(line.split() for line in lines)
+
+
+@cache
+def _listed_modules() -> frozenset[str]:
+    return frozenset(former.partition(":")[0] for former in successors())
 
 
 def _names_for_star(module: str) -> list[str]:
@@ -54,7 +62,7 @@ def missing_attribute(module: str, name: str) -> Any:
 
 
 class _FallbackLoader(SourceFileLoader):
-    """Loader of a present module. It makes `missing_attribute` the module's `__getattr__` (PEP 562)."""
+    """Loader of a package or a listed module. It makes `missing_attribute` the module's `__getattr__` (PEP 562)."""
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
@@ -74,7 +82,8 @@ class _Finder(MetaPathFinder):
             return None
         spec = PathFinder.find_spec(name, path, target)
         if spec and isinstance(spec.loader, SourceFileLoader):
-            spec.loader = _FallbackLoader(name, spec.loader.path)
+            if spec.submodule_search_locations or name in _listed_modules():
+                spec.loader = _FallbackLoader(name, spec.loader.path)
             return spec
         # A spec without a loader is a folder that an upgrade left behind, with nothing but compiled files in it.
         if (spec is None or spec.loader is None) and name in successors():
