@@ -22,6 +22,7 @@ from tests.forked import PATIENCE, forked, until
 from tests.ports import free_port, is_listening, status_of
 from tests.visitor import Visitor
 from xiqiao import create_app, launch, processes, serving
+from xiqiao.commands.worker import run_worker
 from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
@@ -154,7 +155,7 @@ def test_a_schema_that_the_code_does_not_know_is_not_served(app, monkeypatch):
     assert "長" * 50 in answer.get_data(as_text=True), "what was typed is lost"
     monkeypatch.setattr(worker, "work", lambda *_: None)
     with pytest.raises(SystemExit, match="比程序新"):
-        processes.work(app)
+        run_worker(app)
 
 
 def test_a_taken_port_is_said_so(monkeypatch):

@@ -9,6 +9,7 @@ import pytest
 from tests.forked import forked, until
 from tests.jobs.helpers import never_ends, worker_lock
 from xiqiao import processes
+from xiqiao.commands.worker import run_worker
 
 
 def exit_code_after_sigterm(process, is_ready):
@@ -24,7 +25,7 @@ def exit_code_after_sigterm(process, is_ready):
 @pytest.mark.both_engines
 def test_the_worker_stops_at_sigterm_and_gives_up_its_lock(app, context, tmp_path):
     output_file = tmp_path / "said"
-    process = forked(lambda: processes.work(app), output_file)
+    process = forked(lambda: run_worker(app), output_file)
     assert exit_code_after_sigterm(process, worker_lock) == 0
     assert (output_file.read_text("utf-8"), worker_lock()) == ("", None)
 

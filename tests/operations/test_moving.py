@@ -16,7 +16,7 @@ from tests import engines
 from tests.forked import PATIENCE, forked
 from tests.meetings.ready import finalised, ready, with_pages
 from tests.visitor import Visitor
-from xiqiao import cli
+from xiqiao.commands import database as database_commands
 from xiqiao.config import load_settings
 from xiqiao.core.db import Base, db
 from xiqiao.operations.backups.actions import list_backups
@@ -33,7 +33,7 @@ def town(monkeypatch):
     engines.written.add(settings.instance)  # or a record that was made once would be laid over the folder
     monkeypatch.setenv("XIQIAO_INSTANCE", str(settings.instance))
     monkeypatch.delenv("DATABASE_URL", raising=False)
-    monkeypatch.setattr(cli, "create_app", engines.test_app)
+    monkeypatch.setattr("xiqiao.app.create_app", engines.test_app)
     yield settings.instance
     engines.drop(settings)
 
@@ -162,7 +162,7 @@ def test_a_move_to_postgresql_or_back_that_is_killed_can_be_called_again(town, u
     kill_at(actions, "write_database_url", url)
     assert load_settings().is_sqlite
     execute(town, "UPDATE unit SET name = '东九' WHERE id = 3")  # work goes on, and the copy is outdated
-    kill_at(cli, "finish_move", url)
+    kill_at(database_commands, "finish_move", url)
     assert "不用再搬" in move(url)
     assert not (town / "xiqiao.sqlite3").exists()
     kill_at(rows, "compare_rows", "sqlite")

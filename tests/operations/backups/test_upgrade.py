@@ -21,7 +21,6 @@ from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import awaiting, finalised, newest, ready
 from tests.meetings.votes.helpers import polled, voters
 from tests.outreach.telling import arranged, heard
-from xiqiao import cli
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.accounts.cards.actions import card_of, issue_card
 from xiqiao.accounts.models import Account, ActivationSlip, Grant
@@ -160,7 +159,7 @@ def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, migrations
             code, output = run("upgrade")
         assert (code, "升级没有完成" in output, "disk is full" in output) == (1, True, True), part
     steps = []
-    monkeypatch.setattr(cli, "index_all_meetings", lambda: steps.append("search"))
+    monkeypatch.setattr("xiqiao.commands.database.index_all_meetings", lambda: steps.append("search"))
     code, output = run("upgrade")
     assert (code, steps, "数据库已是最新" in output) == (0, ["search"], True)
 
@@ -174,7 +173,7 @@ def test_if_the_backup_fails_nothing_is_migrated(run, app, migrations, monkeypat
     if fails == "backup":
         monkeypatch.setattr(backup, "dump", fault)
     else:
-        monkeypatch.setattr("xiqiao.cli.drill", fault)
+        monkeypatch.setattr("xiqiao.commands.database.drill", fault)
     code, output = run("upgrade")
     assert code == 1
     assert "没有升级，数据没有改动。磁盘满了。" in output

@@ -1,0 +1,1 @@
+"""Commands that work on an existing instance. Both `xiqiao` and `flask --app wsgi` offer them."""

@@ -1,0 +1,26 @@
+"""The command `admin-slip`."""
+
+import click
+from flask.cli import with_appcontext
+
+from xiqiao.commands.exits import fail
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.roles import ESSENTIAL, Role
+from xiqiao.operations.administrators import rescue_slip
+
+
+@click.command("admin-slip", help="管理员无法登录时，在服务器上制发激活条（留痕）。")
+@click.argument("login")
+@click.option("--reason", required=True, help="原因，记入审计日志")
+@click.option(
+    "--role",
+    type=click.Choice([role.value for role in Role if role in ESSENTIAL]),
+    help="同时授予这个角色：没有人担任时用。没有这个账号的，新开一个",
+)
+@with_appcontext
+def admin_slip(login: str, reason: str, role: str | None) -> None:
+    try:
+        click.echo(rescue_slip(login, reason, at=now(), role=Role(role) if role else None))
+    except RuleBroken as error:
+        fail(error.sentence)

@@ -1,0 +1,70 @@
+"""The commands `upgrade` and `move-database`."""
+
+import click
+from flask import current_app
+from flask.cli import with_appcontext
+
+from xiqiao.audit.record import audit_log
+from xiqiao.commands.exits import exit_on_backup_fault, fail
+from xiqiao.core.db import db
+from xiqiao.matters.search_index import index_all_matters
+from xiqiao.meetings.search.repair import index_all_meetings
+from xiqiao.operations.backups.actions import create_backup
+from xiqiao.operations.backups.databases import refuse_if_in_use
+from xiqiao.operations.backups.restore import DamagedAttachments, drill
+from xiqiao.operations.faults import as_backup_fault
+from xiqiao.operations.moving.actions import finish_move, move_database, target_settings
+from xiqiao.operations.schema import is_older, known_revision, migrate, stored_revision, why_not_served
+from xiqiao.operations.settings import settings
+
+
+@click.command(help="升级数据库：先备份并核验，再升级。请先停止服务。")
+@with_appcontext
+def upgrade() -> None:
+    upgrade_database()
+
+
+def upgrade_database() -> None:
+    needs_migration = is_older(stored_revision())
+    if not needs_migration and (why_not := why_not_served()):
+        fail(why_not)
+    if needs_migration:
+        with exit_on_backup_fault("没有升级，数据没有改动。"):
+            refuse_if_in_use()
+            backup = create_backup()
+            try:
+                drill(backup)
+            except DamagedAttachments as damage:  # no migration touches them
+                click.echo(damage)
+        click.echo(f"已备份并核验：{backup.name}")
+    with exit_on_backup_fault("处理好下面的问题以后，请再执行一次。"), as_backup_fault("升级"):
+        if needs_migration:
+            migrate()
+            audit_log("installation.upgraded", by=None, revision=known_revision())
+            db.session.commit()
+        # Also without a migration: an earlier upgrade may have been interrupted before this step.
+        index_all_meetings()
+        index_all_matters()
+    click.echo(f"已升级到 {known_revision()}。" if needs_migration else "数据库已是最新，检索已重建。")
+
+
+@click.command(
+    "move-database",
+    help="""把数据搬到空的 PostgreSQL 数据库，或搬回 SQLite，逐行核对。请先停止服务。
+
+    TARGET 是 postgresql://用户@地址/数据库，或者 sqlite。密码不用写：会另外询问，或取自环境变量 PGPASSWORD。
+    """,
+)
+@click.argument("target")
+@with_appcontext
+def move(target: str) -> None:
+    create_app = current_app.extensions["create_app"]
+    with exit_on_backup_fault("没有搬，仍用原来的数据库。"):
+        new_settings = target_settings(target, lambda: click.prompt("PostgreSQL 的密码", hide_input=True))
+        count = move_database(new_settings, create_app)
+    if count is None:
+        new_settings = settings()
+    click.echo("数据已经在那里，不用再搬。" if count is None else f"已搬完并核对 {count} 行，config.toml 已改好。")
+    with exit_on_backup_fault("处理好下面的问题以后，请再执行一次。"):
+        former_path = finish_move(new_settings, create_app)
+    click.echo("已备份，现在可以启动服务。" + (f"原来的数据库保留在 {former_path}。" if former_path else ""))
