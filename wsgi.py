@@ -2,8 +2,11 @@
 
 import sys
 
-from xiqiao import create_app
 from xiqiao.config import BadSettings
+from xiqiao.launch.collector import loading_program
+
+with loading_program():
+    from xiqiao.app import create_app
 
 try:
     app = create_app()

@@ -16,7 +16,7 @@ from urllib.parse import urlencode
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
 
-from xiqiao.demo import PASSWORD
+from xiqiao.demo.township import PASSWORD
 
 FORM = "application/x-www-form-urlencoded"
 

@@ -27,10 +27,10 @@ from xiqiao.core.clock import at_minute, now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
 from xiqiao.core.text.name_keys import pinyin_key, strokes_key
-from xiqiao.demo import install
 from xiqiao.demo.calendar import CalendarMaker
+from xiqiao.demo.installing import install
 from xiqiao.home.suggestions.actions import Suggestion
-from xiqiao.launch import prepare_instance
+from xiqiao.launch.launcher import prepare_instance
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.queries import branches
 

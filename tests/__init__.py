@@ -1,8 +1,13 @@
+import gc
 import os
 import sys
 from pathlib import Path
 
 import pytest
+
+from xiqiao.launch.collector import THRESHOLDS
+
+gc.set_threshold(*THRESHOLDS)  # before the program is loaded
 
 # Sources are compiled once, and not by every process that a test starts, even where the shell says otherwise.
 sys.dont_write_bytecode = False

@@ -69,6 +69,7 @@ def pytest_collection_finish() -> None:
     """Exempt program and tests from garbage collection: they stay to the end."""
     gc.collect()
     gc.freeze()
+    gc.set_threshold(*SELDOM)  # again, since importing an entry point sets those of the server
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:

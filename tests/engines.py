@@ -38,7 +38,7 @@ from xiqiao.config import ROOT, Settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import install
+from xiqiao.demo.installing import install
 from xiqiao.operations.installation import Installation
 from xiqiao.operations.schema import migrate
 

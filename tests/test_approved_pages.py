@@ -24,7 +24,7 @@ from tests.imports.staged import post_file, read
 from tests.visitor import Visitor
 from xiqiao.core import clock
 from xiqiao.core.db import db
-from xiqiao.demo import install
+from xiqiao.demo.installing import install
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation import data_sources
 

@@ -20,8 +20,8 @@ from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.demo import add_work
 from xiqiao.demo.appraisal import make_rounds
+from xiqiao.demo.installing import add_work
 from xiqiao.demo.random_township import TownshipMaker
 from xiqiao.demo.township import CAST, open_cast_account
 from xiqiao.meetings.duties.queries import late_duties

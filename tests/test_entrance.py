@@ -7,7 +7,7 @@ import pytest
 from tests import engines
 from tests.visitor import Visitor, links_on
 from xiqiao.core.db import db
-from xiqiao.demo import CAST, PASSWORD
+from xiqiao.demo.township import CAST, PASSWORD
 from xiqiao.operations.installation import Installation
 
 pytestmark = pytest.mark.own_app

@@ -21,12 +21,13 @@ from tests.accounts.access import activate
 from tests.forked import PATIENCE, forked, until
 from tests.ports import free_port, is_listening, status_of
 from tests.visitor import Visitor
-from xiqiao import create_app, launch, processes, serving
+from xiqiao import create_app, serving
 from xiqiao.commands.worker import run_worker
 from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.jobs import worker
+from xiqiao.launch import launcher, processes
 from xiqiao.operations import systemd
 from xiqiao.operations.installation import key_changed_at
 from xiqiao.operations.schema import migrate
@@ -42,28 +43,28 @@ CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 def test_the_demonstration_is_served_to_this_computer_only(monkeypatch, host, is_ours):
     monkeypatch.setenv("HOST", host)
     if is_ours:
-        launch.refuse_public_demo()
+        launcher.refuse_public_demo()
     else:
         with pytest.raises(BadSettings, match="只能在本机使用"):
-            launch.refuse_public_demo()
+            launcher.refuse_public_demo()
 
 
 def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
     monkeypatch.setenv("HOST", "0.0.0.0")
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
-        assert f"http://{address}:" in launch.address_text()
+        assert f"http://{address}:" in launcher.address_text()
     monkeypatch.setenv("HOST", "fd00::2")
-    monkeypatch.setattr(launch, "is_demo", lambda: False)
-    assert launch.address_text() == "http://[fd00::2]:5000/"
+    monkeypatch.setattr(launcher, "is_demo", lambda: False)
+    assert launcher.address_text() == "http://[fd00::2]:5000/"
 
 
 def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):
     folder = tmp_path / "instance"
-    launch.prepare_instance(folder)
+    launcher.prepare_instance(folder)
     key = folder / "secret_key"
     first = key.read_text()
-    launch.prepare_instance(folder)
+    launcher.prepare_instance(folder)
     assert key.read_text() == first
     assert len(first) >= 48
     assert stat.S_IMODE(key.stat().st_mode) == 0o600
@@ -72,7 +73,7 @@ def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):
 def test_a_file_is_refused_as_the_instance_folder(tmp_path):
     (tmp_path / "data").touch()
     with pytest.raises(BadSettings, match="has to name a folder"):
-        launch.prepare_instance(tmp_path / "data")
+        launcher.prepare_instance(tmp_path / "data")
 
 
 @pytest.fixture
@@ -83,20 +84,20 @@ def new_instance(tmp_path, monkeypatch):
     monkeypatch.delenv("DATABASE_URL", raising=False)
     monkeypatch.setenv("HOST", "127.0.0.1")
     monkeypatch.setattr(Intranet, "jinja_options", {"bytecode_cache": engines.compiled_templates()})
-    launch.prepare_instance(folder)
+    launcher.prepare_instance(folder)
     return folder
 
 
 def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothing(new_instance, monkeypatch, capsys):
     app = create_app()
-    launch.prepare_intranet(app)
-    monkeypatch.setattr("xiqiao.demo.add_work", lambda at: print("会议和评定"))
-    launch.finish_demonstration(app)
+    launcher.prepare_intranet(app)
+    monkeypatch.setattr("xiqiao.demo.installing.add_work", lambda at: print("会议和评定"))
+    launcher.finish_demonstration(app)
     printed = capsys.readouterr().out
     assert printed.index("会议和评定") < printed.index("Demonstration ready: http://"), "before that nobody can sign in"
     assert len(printed.splitlines()) <= 4
     before = rows(new_instance)
-    launch.prepare_intranet(create_app())
+    launcher.prepare_intranet(create_app())
     assert rows(new_instance) == before
 
 
@@ -106,19 +107,19 @@ def test_a_demonstration_is_not_served_to_who_asks_for_none(new_instance, monkey
         connection.execute("UPDATE installation SET demo = 1")
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
-    for start in (launch.prepare_intranet, launch.prepare_outward):
+    for start in (launcher.prepare_intranet, launcher.prepare_outward):
         with pytest.raises(BadSettings, match=f"(?s){new_instance} 里是演示数据.*holds the demonstration") as refusal:
             start(app)
         assert refusal.value.message.endswith("\nmake run DEMO=0 HOST=127.0.0.1 XIQIAO_INSTANCE=$HOME/xiqiao-data")
     monkeypatch.setattr(sys, "prefix", str(new_instance))  # installed by pip, where there is no Makefile
     with pytest.raises(BadSettings, match=f"XIQIAO_INSTANCE={new_instance}-office xiqiao run --no-demo"):
-        launch.prepare_intranet(app)
+        launcher.prepare_intranet(app)
 
 
 def test_the_size_of_the_demonstration_is_a_number_up_to_ten(monkeypatch):
     for size, townships in (("", None), ("0", 0), ("2", 2), ("200", 10), ("x", None)):
         monkeypatch.setenv("SIZE", size)
-        assert launch.demo_size() == townships, size
+        assert launcher.demo_size() == townships, size
 
 
 def rows(folder):
@@ -132,12 +133,12 @@ def rows(folder):
 def test_without_the_demonstration_three_slips_are_printed_once(new_instance, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
-    launch.prepare_intranet(app)
+    launcher.prepare_intranet(app)
     printed = capsys.readouterr().out
     assert [name in printed for name in ("系统管理员", "安全管理员", "审计管理员")] == [True] * 3
     assert len(set(CODE.findall(printed))) == 4
     assert "要让同事打开，启动时加上 HOST=0.0.0.0" in printed
-    launch.prepare_intranet(app)
+    launcher.prepare_intranet(app)
     assert "激活码" not in capsys.readouterr().out
     first = Visitor(app)
     activate(first, CODE.search(printed)[0])
@@ -165,7 +166,7 @@ def test_a_taken_port_is_said_so(monkeypatch):
         monkeypatch.setenv("PORT", str(taken.getsockname()[1]))
         monkeypatch.setenv("HOST", "127.0.0.1")
         with pytest.raises(SystemExit, match="PORT=5002"):
-            launch.refuse_taken_port()
+            launcher.refuse_taken_port()
 
 
 def launched(folder, port, **more):
@@ -238,7 +239,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         monkeypatch.setenv("PORT", port)
         for name, value in environment.items():
             monkeypatch.setenv(name, value)
-        started.append(forked(launch.main, said))
+        started.append(forked(launcher.main, said))
         return started[0], port, said
 
     started = []
@@ -267,7 +268,7 @@ def test_a_killed_server_comes_back_and_all_end_with_a_killed_launcher(new_insta
 def test_without_fork_one_process_serves_and_works_and_leaves_the_database_whole(
     new_instance, launched_here, monkeypatch
 ):
-    monkeypatch.setattr(launch, "serve_forked", processes.serve_in_threads)
+    monkeypatch.setattr(launcher, "serve_forked", processes.serve_in_threads)
     started, port, said = launched_here(DEMO="0")
     until(lambda: is_listening(port) and worker_of(new_instance))
     assert (worker_of(new_instance), status_of(port, "/readyz")) == (started.pid, 200)
@@ -303,7 +304,7 @@ def test_a_first_start_that_was_broken_off_is_made_good(new_instance, monkeypatc
     with create_app().app_context():
         migrate()
         db.engine.dispose()
-    launch.prepare_intranet(create_app())
+    launcher.prepare_intranet(create_app())
     assert "激活码" in capsys.readouterr().out
 
 
@@ -312,28 +313,28 @@ def test_a_new_postgresql_beside_data_in_sqlite_is_said(new_instance, engine, mo
     monkeypatch.setenv("DEMO", "0")
     monkeypatch.setenv("DATABASE_URL", engines.empty(engine).database_url)
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
-    launch.make_database(create_app())
+    launcher.make_database(create_app())
     assert f"{new_instance}/xiqiao.sqlite3 里的数据没有带过来" in capsys.readouterr().out
 
 
 def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkeypatch, capsys):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
-    launch.prepare_intranet(create_app())
+    launcher.prepare_intranet(create_app())
     first = (new_instance / "secret_key").read_text()
     (new_instance / "secret_key").unlink()
     monkeypatch.setenv("NEW_KEY", "1")
-    launch.prepare_instance(new_instance)
+    launcher.prepare_instance(new_instance)
     app = create_app()
     capsys.readouterr()
-    launch.prepare_intranet(app)
+    launcher.prepare_intranet(app)
     assert "不是这些数据原来的密钥" in capsys.readouterr().err
     with app.app_context():
         assert key_changed_at() is not None
-    launch.prepare_intranet(app)
+    launcher.prepare_intranet(app)
     assert capsys.readouterr().err == ""
     (new_instance / "secret_key").write_text(first)
     app = create_app()
-    launch.prepare_intranet(app)
+    launcher.prepare_intranet(app)
     assert capsys.readouterr().err == "", "as it was advised to do"
     with app.app_context():
         assert key_changed_at() is None
@@ -397,10 +398,10 @@ def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monke
     for name in ("XIQIAO_PUBLIC", "PUBLIC"):
         for public, port in (("1", "5001"), ("0", "5000"), ("", "5000")):
             monkeypatch.setenv(name, public)
-            assert launch.port() == port
+            assert launcher.port() == port
     monkeypatch.setenv("PUBLIC", "yes")
     monkeypatch.setenv("PORT", free_port())
     monkeypatch.setattr(signal, "signal", lambda *_: None)  # what a process does that is the program's alone
     monkeypatch.setattr(os, "umask", lambda _: 0)
     with pytest.raises(SystemExit, match="只能是 1 或 0"):
-        launch.main()
+        launcher.main()

@@ -25,8 +25,9 @@ from xiqiao.calendar.models import Event, EventState, Kind
 from xiqiao.calendar.photographs.actions import photographs_of
 from xiqiao.core.clock import at_hour, now, today
 from xiqiao.core.db import db
-from xiqiao.demo import CAST, add_work, begin_story
+from xiqiao.demo.installing import add_work, begin_story
 from xiqiao.demo.material import rows_of
+from xiqiao.demo.township import CAST
 from xiqiao.matters.models import Matter
 from xiqiao.meetings.duties.queries import late_duties
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Sitting, Source

@@ -18,7 +18,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 
 TABLE = """
                        chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai

@@ -6,7 +6,7 @@ signed in, `public` also strangers, `step` a sign-in that waits there, `own` tho
 
 from pathlib import Path
 
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 
 LOGINS = [character.login for character in CAST]
 

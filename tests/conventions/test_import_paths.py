@@ -1,5 +1,6 @@
 """Programs of others import our modules. Each keeps its path, and the rules keep their names and arguments."""
 
+import os
 import subprocess
 import sys
 from datetime import date
@@ -17,6 +18,7 @@ from xiqiao.config import ROOT
 from xiqiao.core.db import Versioned
 from xiqiao.core.forms import Form
 from xiqiao.former import successors
+from xiqiao.launch.launcher import prepare_instance
 
 #: As the first release had them.
 RELEASED = """
@@ -121,6 +123,25 @@ def test_only_packages_and_listed_modules_have_the_fallback():
     listed = {former.partition(":")[0] for former in successors()}
     loaded = {sources.name_of(path) for path in sources.MODULES if path.stem != "__init__"} & sys.modules.keys()
     assert {name for name in loaded if "__getattr__" in vars(sys.modules[name])} == loaded & listed
+
+
+@pytest.mark.parametrize(
+    ("start", "is_tuned"),
+    [
+        ("import xiqiao; xiqiao.create_app(); assert 'xiqiao.cli' not in sys.modules", False),
+        ("import xiqiao; xiqiao.processes.work, xiqiao.launch.main, xiqiao.meetings.votes.voting.decide", False),
+        ("from xiqiao.cli import main", True),
+        ("import wsgi; assert 'xiqiao.demo.township' not in sys.modules", True),
+    ],
+    ids=["factory", "attributes", "command", "wsgi"],
+)
+def test_only_entry_points_tune_the_collector(start, is_tuned, tmp_path):
+    prepare_instance(tmp_path)
+    program = f"import gc, sys; usual = gc.get_threshold(); frozen = gc.get_freeze_count(); {start}; "
+    program += "print(gc.isenabled(), gc.get_threshold() != usual, gc.get_freeze_count() > frozen)"
+    environment = os.environ | {"XIQIAO_INSTANCE": str(tmp_path)}
+    output = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, env=environment, text=True)
+    assert output.strip() == f"True {is_tuned} {is_tuned}"
 
 
 def test_an_unknown_module_or_name_fails_as_usual():

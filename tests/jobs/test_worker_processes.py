@@ -8,8 +8,8 @@ import pytest
 
 from tests.forked import forked, until
 from tests.jobs.helpers import never_ends, worker_lock
-from xiqiao import processes
 from xiqiao.commands.worker import run_worker
+from xiqiao.launch import processes
 
 
 def exit_code_after_sigterm(process, is_ready):

@@ -25,7 +25,7 @@ from tests.journeys.hands import type_over
 from tests.journeys.server import Server
 from tests.visitor import Visitor
 from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE
-from xiqiao.demo import PASSWORD
+from xiqiao.demo.township import PASSWORD
 
 SCREENSHOTS = Path(__file__).parent.parent / "screenshots"
 PHOTOGRAPHS = os.environ.get("PHOTOGRAPHS") == "1"

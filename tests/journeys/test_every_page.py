@@ -28,9 +28,9 @@ from xiqiao.appraisal.rubrics.models import Category, Indicator
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
 from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.meetings import make_meetings
+from xiqiao.demo.township import CAST
 from xiqiao.home.navigation import BAR, BESIDE_MEETINGS, BESIDE_ROUNDS, GROUPS, open_links
 from xiqiao.meetings.models import Meeting, MeetingState, Source, Task
 from xiqiao.meetings.queries import with_relations

@@ -20,7 +20,7 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.meetings.records.items import criticism_in

@@ -11,9 +11,10 @@ from types import SimpleNamespace
 import pytest
 
 from tests.forked import PATIENCE, forked
-from xiqiao import cli, config, launch
+from xiqiao import cli, config
 from xiqiao.config import BadSettings, instance_folder, load_settings
 from xiqiao.core.http.hosts import why_not_listen
+from xiqiao.launch import launcher
 from xiqiao.operations import command_lines, systemd
 from xiqiao.operations.schema import known_revision
 
@@ -150,7 +151,7 @@ def test_all_commands_of_a_bundle_use_one_folder_and_none_names_make(bundle):
     assert instance_folder() == bundle.with_name("xiqiao-instance")
     with pytest.raises(BadSettings, match=r"请先启动一次（sh start\.sh）"):
         load_settings()
-    assert f"请先把 {instance_folder()} 改名" in launch.demo_refusal("", "").message
+    assert f"请先把 {instance_folder()} 改名" in launcher.demo_refusal("", "").message
     (bundle / "instance").mkdir(parents=True)
     (bundle / "instance/xiqiao.sqlite3").touch()
     assert instance_folder() == bundle / "instance", "data of `make run` in an earlier bundle"

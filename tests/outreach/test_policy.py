@@ -12,7 +12,7 @@ from xiqiao.calendar.queries import visible_events
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 from xiqiao.members.models import Visit
 from xiqiao.outreach.queries import visible_notes
 

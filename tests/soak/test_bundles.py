@@ -31,7 +31,7 @@ from tests.meetings.ready import ready
 from tests.ports import free_port, is_listening
 from xiqiao.calendar.models import Kind, Theme
 from xiqiao.config import ROOT
-from xiqiao.demo import PASSWORD
+from xiqiao.demo.township import PASSWORD
 
 #: Seconds for one step. A first start under Wine takes minutes on a busy machine.
 PATIENCE = 900

@@ -14,7 +14,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import install
+from xiqiao.demo.installing import install
 from xiqiao.operations.schema import migrate
 
 RECOUNT = Path(__file__).parents[2] / "tools/recount.py"

@@ -30,7 +30,7 @@ from xiqiao.core import clock
 from xiqiao.core.authority import public
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 from xiqiao.files.uploads import inspect
 from xiqiao.members.models import Member
 from xiqiao.operations.backups.actions import MANIFEST, create_backup, list_backups

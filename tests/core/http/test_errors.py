@@ -14,7 +14,7 @@ from werkzeug.exceptions import LengthRequired, NotFound
 from xiqiao.core.authority import may, public, verdict
 from xiqiao.core.exceptions import Busy, RuleBroken, SeveralBroken, VersionConflict
 from xiqiao.core.http.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
-from xiqiao.demo import PASSWORD
+from xiqiao.demo.township import PASSWORD
 
 LONG = "今天下午支部党员大会讨论了下半年的主题党日安排，大家一共提出了三条意见，逐条记录如下，请党建办一并考虑。"
 

@@ -17,7 +17,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.config import OPTIONAL
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import install
+from xiqiao.demo.installing import install
 from xiqiao.meetings.models import Task
 from xiqiao.members.models import Visit
 from xiqiao.operations.schema import migrate

@@ -13,7 +13,7 @@ from tests.imports.staged import answered_page, confirmed_page, post_file, read,
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.members.models import Member

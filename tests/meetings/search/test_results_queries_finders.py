@@ -9,7 +9,7 @@ from tests.meetings.ready import a_vote
 from tests.meetings.searching import found, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
+from xiqiao.demo.township import CAST
 from xiqiao.meetings.models import MeetingState, Task
 from xiqiao.meetings.queries import visible_meetings, without_void
 from xiqiao.meetings.search.results import HITS_PER_PAGE, with_words

@@ -16,10 +16,11 @@ from click.testing import CliRunner
 from sqlalchemy.exc import OperationalError
 
 from tests import engines
-from xiqiao import cli, create_app, launch
+from xiqiao import cli, create_app
 from xiqiao.config import ROOT, BadSettings, load_settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
+from xiqiao.launch import launcher
 from xiqiao.operations import command_lines, doctor, opening, schema, systemd
 from xiqiao.operations.backups import folder as backup_folder
 from xiqiao.operations.backups.actions import create_backup, find_backup, list_backups
@@ -89,7 +90,7 @@ def test_after_an_installation_root_is_not_sent_through_the_command_that_only_ro
 
 @with_owners
 def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, monkeypatch):
-    launch.prepare_instance(house)
+    launcher.prepare_instance(house)
     monkeypatch.setattr(os, "geteuid", lambda: NOBODY)
     for words in (("list",), ("drill",), ("restore", "2026-12-23-020000", "--yes")):
         assert f"chown -R nobody: {house}/backups" in said("backup", *words), words
@@ -128,12 +129,12 @@ def test_a_lost_or_empty_database_is_not_backed_up(house):
 
 def test_a_lost_key_is_asked_for_and_made_anew_only_at_a_word(house, monkeypatch):
     (house / "secret_key").unlink()
-    for start in (load_settings, lambda: launch.prepare_instance(house)):
+    for start in (load_settings, lambda: launcher.prepare_instance(house)):
         with pytest.raises(BadSettings, match=f"chmod 600 {house}/secret_key"):
             start()
     assert not (house / "secret_key").exists()
     monkeypatch.setenv("NEW_KEY", "1")
-    launch.prepare_instance(house)
+    launcher.prepare_instance(house)
     assert (house / "secret_key").exists()
 
 
@@ -183,7 +184,7 @@ def test_the_command_for_an_older_database_names_its_folder(app, tmp_path, monke
     monkeypatch.setattr(schema, "stored_revision", lambda: "0035")
     with app.app_context():
         assert f"XIQIAO_INSTANCE='{folder}' " in schema.why_not_started()
-    assert command_line("doctor", launch.instance_folder({})).startswith("/"), "none is needed for the usual folder"
+    assert command_line("doctor", launcher.instance_folder({})).startswith("/"), "none is needed for the usual folder"
     monkeypatch.setattr("sys.prefix", str(tmp_path))  # as after `pip install --user`
     assert command_line("doctor", folder) == f"XIQIAO_INSTANCE='{folder}' xiqiao doctor"
 

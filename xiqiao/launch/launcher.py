@@ -23,14 +23,14 @@ from xiqiao.core.db import db
 from xiqiao.core.http.hosts import is_loopback_host, why_not_listen
 from xiqiao.core.http.outward import outward_paths
 from xiqiao.file_owners import mkdir_command, owner_fault
+from xiqiao.launch.processes import serve_forked, serve_in_threads, shared_app
+from xiqiao.launch.public_process import start_public_process
 from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.command_lines import option_text, real_start_command, refuse_to_serve_as_root
 from xiqiao.operations.installation import Installation, add_installation, is_demo, is_other_key, note_key
 from xiqiao.operations.opening import explain_database_errors, wait_for_database
 from xiqiao.operations.schema import migrate, stored_revision, why_not_started
 from xiqiao.operations.systemd import own_address
-from xiqiao.processes import serve_forked, serve_in_threads, shared_app
-from xiqiao.public_process import start_public_process
 from xiqiao.serving import serve_programs, server_command
 
 # `xiqiao.demo` is imported where it is needed, which saves memory in a real installation.
@@ -175,7 +175,7 @@ def make_database(app: Intranet) -> None:
 
 
 def install_demonstration() -> None:
-    from xiqiao.demo import begin_story, install
+    from xiqiao.demo.installing import begin_story, install
 
     if (size := demo_size()) is None:
         begin_story(now())
@@ -210,7 +210,7 @@ def finish_demonstration(app: Intranet) -> None:
     with app.app_context():
         if app.config["OUTWARD"] or not is_demo():
             return
-        from xiqiao.demo import add_work
+        from xiqiao.demo.installing import add_work
 
         add_work(now())
         print(f"\n演示已启动 Demonstration ready: {address_text()}")
@@ -296,7 +296,3 @@ def refuse_taken_port() -> None:
             f"不能监听 {host()}:{port()}：{reason}。可能已经启动过一次；也可换一个端口，例如 {option}\n"
             f"Cannot listen on this address. Try another port, such as {option}"
         )
-
-
-if __name__ == "__main__":
-    main()

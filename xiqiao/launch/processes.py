@@ -4,7 +4,6 @@ On Windows, which cannot fork, they are threads of one process.
 """
 
 import ctypes
-import gc
 import multiprocessing
 import os
 import signal
@@ -20,13 +19,14 @@ from multiprocessing.connection import Connection
 
 from sqlalchemy.orm import configure_mappers
 
-from xiqiao import create_app
+from xiqiao.app import create_app
 from xiqiao.calendar.events.digest import ensure_digest
 from xiqiao.commands.worker import run_worker
 from xiqiao.config import PACKAGE, BadSettings, Settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.jobs import worker
+from xiqiao.launch.collector import loading_program
 from xiqiao.operations.backups.databases import open_sqlite
 from xiqiao.operations.nightly import ensure_nightly
 from xiqiao.operations.schema import known_revision
@@ -41,8 +41,8 @@ from xiqiao.serving import (
 
 #: Time that the worker gets to finish its job before it is killed.
 WORKER_STOP_SECONDS = 15
-#: Code that shows whether the changed program can start.
-TRIAL_START = "import xiqiao; xiqiao.create_app()"
+#: Code that shows whether the changed program can start. `cli` imports the launcher too.
+TRIAL_START = "from xiqiao.cli import create_app; create_app()"
 #: Events of a console on Windows after which the process is killed within seconds: closing, and shutting down.
 CLOSING_EVENTS = (2, 6)
 
@@ -50,10 +50,11 @@ CLOSING_EVENTS = (2, 6)
 @cache
 def shared_app() -> Intranet:
     """Return the application that server and worker share by forks: it has no open connections and no threads."""
-    app = create_app()
-    # Both are computed on first use; doing it before the forks does it once for all of them.
-    configure_mappers()
-    known_revision()
+    with loading_program():
+        app = create_app()
+        # Both are computed on first use; doing it before the forks does it once for all of them.
+        configure_mappers()
+        known_revision()
     return app
 
 
@@ -66,10 +67,7 @@ def serve_forked(
     whose memory is free again when it ends.
     """
     return_freed_memory()
-    gc.disable()  # imports make hardly any garbage
     settings = shared_app().config["SETTINGS"]
-    gc.freeze()  # the collector writes to the objects, which would copy their memory
-    gc.enable()
     receiver, sender = multiprocessing.Pipe(duplex=False)
     fork = multiprocessing.get_context("fork")
     preparing = fork.Process(target=prepare_in_fork, args=(prepare, finish, sender), daemon=True)

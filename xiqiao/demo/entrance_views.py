@@ -1,7 +1,7 @@
 """Entrance of the demonstration: four doors on the sign-in page, a strip that switches, and no other computers.
 
 A door is a button of the ordinary sign-in form, with the published password. A real installation shows none of this.
-`xiqiao.demo` is imported where it is needed, which saves memory there.
+The rest of this package is imported where it is needed, which saves memory there.
 """
 
 from collections.abc import Callable
@@ -207,7 +207,7 @@ def entrance_context() -> dict[str, Any]:
     """Give the templates `entrance`. It is None in a real installation, and on the server for the open net."""
     if not is_demo() or current_app.config["OUTWARD"]:
         return {"entrance": None}
-    from xiqiao.demo import CAST, PASSWORD
+    from xiqiao.demo.township import CAST, PASSWORD
 
     logins = {door.login for door in DOORS}
     others = [character for character in CAST if character.login not in logins]

@@ -3,9 +3,9 @@
 import multiprocessing
 from dataclasses import replace
 
-from xiqiao.app import create_app
 from xiqiao.config import load_settings
 from xiqiao.core.http.hosts import why_not_listen
+from xiqiao.launch.collector import loading_program
 from xiqiao.serving import open_listener, run_server
 
 
@@ -22,5 +22,8 @@ def start_public_process(host: str, port: int) -> None:
 
 
 def _serve(host: str, port: int) -> None:
-    app = create_app(replace(load_settings(), public=True))
+    with loading_program():  # a spawned process begins with nothing loaded
+        from xiqiao.app import create_app
+
+        app = create_app(replace(load_settings(), public=True))
     run_server(lambda: app, open_listener(host, port))
