@@ -6,10 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from bench.yardsticks import BARE, CONSTANT, bare, constant
-from xiqiao.launch.collector import loading_program
-
-with loading_program():
-    from xiqiao.app import create_app
+from xiqiao import create_app
 
 intranet = create_app()
 

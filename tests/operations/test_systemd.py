@@ -24,7 +24,7 @@ PUBLIC_URL = 'public_url = "https://huodong.example"'
 @pytest.fixture
 def bundle(tmp_path, monkeypatch):
     """Make the program that of a bundle, and return its folder."""
-    for module in (config, command_lines, systemd, launch):
+    for module in (config, command_lines, systemd, launcher):
         monkeypatch.setattr(module, "BUNDLE", tmp_path / "opt/xiqiao")
     for name in ("XIQIAO_INSTANCE", "DATABASE_URL"):
         monkeypatch.delenv(name, raising=False)

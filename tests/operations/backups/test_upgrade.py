@@ -37,6 +37,7 @@ from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.audit.queries import first_fault
 from xiqiao.calendar.bulk.models import Act, ActEvent, ActKind
 from xiqiao.calendar.models import Kind
+from xiqiao.commands import database as database_commands
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import reading
@@ -155,11 +156,11 @@ def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, migrations
 
     for part in ("migrate", "index_all_meetings"):
         with monkeypatch.context() as patch:
-            patch.setattr(cli, part, full)
+            patch.setattr(database_commands, part, full)
             code, output = run("upgrade")
         assert (code, "升级没有完成" in output, "disk is full" in output) == (1, True, True), part
     steps = []
-    monkeypatch.setattr("xiqiao.commands.database.index_all_meetings", lambda: steps.append("search"))
+    monkeypatch.setattr(database_commands, "index_all_meetings", lambda: steps.append("search"))
     code, output = run("upgrade")
     assert (code, steps, "数据库已是最新" in output) == (0, ["search"], True)
 
@@ -173,7 +174,7 @@ def test_if_the_backup_fails_nothing_is_migrated(run, app, migrations, monkeypat
     if fails == "backup":
         monkeypatch.setattr(backup, "dump", fault)
     else:
-        monkeypatch.setattr("xiqiao.commands.database.drill", fault)
+        monkeypatch.setattr(database_commands, "drill", fault)
     code, output = run("upgrade")
     assert code == 1
     assert "没有升级，数据没有改动。磁盘满了。" in output
