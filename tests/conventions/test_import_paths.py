@@ -1,6 +1,7 @@
 """Programs of others import our modules. Each keeps its path, and the rules keep their names and arguments."""
 
 import os
+import re
 import subprocess
 import sys
 from datetime import date
@@ -56,6 +57,38 @@ calendar.days.working_days: Shift; Arranged; Days; Deadline; is_working_day(day,
     shifted(day, shift, days); why_provisional(first, last, days); state_of_year(year, days)
 """
 MODULES = dict(line.split(": ", 1) for line in RELEASED.replace("\n    ", " ").strip().splitlines())
+
+#: A line for each module path of that release, with the public names that it defined or kept as aliases. Functions of
+#: the rules have their arguments. The file never changes.
+CA2B96E5 = Path(__file__).with_name("released_ca2b96e5.txt")
+#: Its inner helpers that went with their job.
+GONE = {
+    "xiqiao.calendar.importing.cells": {"AGENDA"},
+    "xiqiao.calendar.replies.views": {"replies_page"},
+    "xiqiao.home.town.lines": {"DutyCount", "Week", "duties_due", "weeks_of"},
+    "xiqiao.matters.projects.importer": {"FIRST_MONTH_OF_NEW_LIST"},
+    "xiqiao.meetings.reading.votes": {"HEADING", "METHOD_IN_SUBJECT", "SUBJECT", "SUBJECT_AFTER", "SUBJECT_FIRST"},
+    "xiqiao.operations.backups.actions": {"files_below", "octets_of"},
+}
+
+
+def test_paths_and_names_of_ca2b96e5_still_import():
+    """A name that moves needs a line in xiqiao/former/names.txt."""
+    missing = {}
+    for path, *entries in map(str.split, CA2B96E5.read_text("utf-8").splitlines()):
+        module = import_module(path)
+        if names := {entry for entry in entries if not hasattr(module, entry.partition("(")[0])}:
+            missing[path] = names
+    assert missing == GONE
+
+
+def test_rules_of_ca2b96e5_keep_their_arguments():
+    for line in CA2B96E5.read_text("utf-8").splitlines():
+        for name, arguments in re.findall(r"(\w+)\((.*?)\)", line):
+            positional, _, keywords = (part.replace(",", " ").split() for part in arguments.partition("*"))
+            present = signature(resolve_name(f"{line.split()[0]}:{name}"))
+            assert list(present.parameters)[: len(positional)] == positional, name
+            present.bind(*positional, **dict.fromkeys(keywords))  # raises TypeError if the released call would
 
 
 @pytest.mark.parametrize("module", MODULES)
