@@ -1,1 +1,1 @@
-"""Commands that work on an existing instance. Both `xiqiao` and `flask --app wsgi` offer them."""
+"""Commands that work on an existing instance. The application carries them, so Flask offers them too."""
