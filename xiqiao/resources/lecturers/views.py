@@ -7,7 +7,7 @@ from flask import Blueprint, Response
 from wtforms import RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
-from xiqiao.core.authority import require
+from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, LinesField, TicksField, choices, field_of, label_of, phone_field
@@ -18,6 +18,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_choice import offer_units
 from xiqiao.resources.models import LONGEST_TOPIC, Lecturer
+from xiqiao.resources.phones import lecturer_phone
 from xiqiao.resources.queries import all_lecturers, filter_resources, members_to_link
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.resources.views import (
@@ -107,7 +108,8 @@ def editable_lecturer(lecturer_id: int) -> Lecturer:
 def show(lecturer_id: int) -> Response:
     require("read_resources")
     lecturer = one_or_404(all_lecturers(), lecturer_id)
-    return render_page("resources/lecturers/lecturer.html", lecturer=lecturer, today=today())
+    phone = lecturer_phone(lecturer.phone, may("read_lecturer_phone", lecturer))
+    return render_page("resources/lecturers/lecturer.html", lecturer=lecturer, phone=phone, today=today())
 
 
 @bp.route("/new", methods=["GET", "POST"])

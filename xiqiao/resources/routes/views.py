@@ -18,6 +18,7 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.paging import paginate
 from xiqiao.resources.models import Place, Route, Stop
+from xiqiao.resources.phones import stop_texts
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.routes.actions import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop, rounded_metres
 from xiqiao.resources.settings import ROUTE_THEMES
@@ -117,7 +118,9 @@ def show(route_id: int) -> Response:
     require("read_resources")
     route = one_or_404(all_routes(), route_id)
     public_url = outward_url("route.show_outside", code=code_for(CODE_PURPOSE, key=route.id, nonce=NO_NONCE))
-    return render_page("resources/routes/route.html", route=route, today=today(), public_url=public_url)
+    return render_page(
+        "resources/routes/route.html", route=route, today=today(), public_url=public_url, stop_texts=stop_texts
+    )
 
 
 @bp.get("/r/<code>")
@@ -127,7 +130,9 @@ def show_outside(code: str) -> Response:
     route_id = id_in(code)
     if route_id is None or not is_proved(code, CODE_PURPOSE, key=route_id, nonce=NO_NONCE):
         abort(404)
-    return render_page("resources/routes/public_route.html", route=one_or_404(routes(), route_id))
+    return render_page(
+        "resources/routes/public_route.html", route=one_or_404(routes(), route_id), stop_texts=stop_texts
+    )
 
 
 @bp.route("/routes/new", methods=["GET", "POST"])
