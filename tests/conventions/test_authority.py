@@ -188,13 +188,13 @@ def test_what_strangers_may_open_is_listed_by_name(app):
     assert public == {
         "sign_in.sign_in",
         "judge_slip.open",  # a judge without an account, by the code on the slip
-        "sign_in.sign_in_again",
+        "sign_in_expiry.sign_in_again",
         "sign_in.second-factor",
         "sign_in.enrol",
         "sign_in.new-password",
         "sign_in.activate",
         "sign_in.activation",
-        "sign_in.remaining",
+        "sign_in_expiry.remaining",
         "assets.show",
         "privacy.notice",
         "home.set_appearance",
