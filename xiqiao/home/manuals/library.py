@@ -20,8 +20,8 @@ from xiqiao.config import ROOT
 
 LANGUAGE = "zh-CN"
 SUFFIX = f".{LANGUAGE}.md"
-#: The manuals of the main jobs are listed first, that of the server last, and any other between them.
-ORDER = {"meetings": -3, "calendar": -2, "appraisal": -1, "operations": 1}
+#: The manuals of 建档 and of the main jobs are listed first, that of the server last, and any other between them.
+ORDER = {"setup": -4, "meetings": -3, "calendar": -2, "appraisal": -1, "operations": 1}
 #: Marker of a list item, with its space.
 LIST_MARKER = re.compile(r"(?:\d+\.|-) ")
 #: Line break between two Chinese characters, which browsers would draw as a space.
