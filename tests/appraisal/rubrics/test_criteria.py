@@ -167,3 +167,9 @@ def test_points_may_stand_in_the_words_alone(text, points):
 )
 def test_a_title_loses_only_its_number_and_its_points(text, title):
     assert without_points(text) == title
+
+
+@pytest.mark.parametrize("kind", [K.BONUS, K.MALUS])
+def test_an_adjustment_without_figures_raises_no_question(kind):
+    reading = read_wording("受到区级以上通报", Decimal(10), kind=kind)
+    assert (reading.question, reading.scale.per) == ("", 10)
