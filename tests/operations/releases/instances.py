@@ -24,7 +24,7 @@ NOT_COPIED = ("alembic_version", "search_row")
 
 
 def shift_clock(monkeypatch) -> None:
-    """Set the clock to two days after the work was left: later, its lists and roles would have expired."""
+    """Set the clock to a day or two after the work was left: later, its lists and roles would have expired."""
     offset = datetime(2026, 12, 28, 1, tzinfo=UTC) - datetime.now(UTC)
 
     class Shifted(datetime):
@@ -49,7 +49,7 @@ def _upgrade(release: str, engine: str) -> tuple[str, str]:
     with tarfile.open(Path(__file__).with_name(f"{release}.tar.xz")) as archive:
         for member in archive:
             path = settings.instance / member.name
-            path.parent.mkdir(exist_ok=True)
+            path.parent.mkdir(parents=True, exist_ok=True)
             path.write_bytes(archive.extractfile(member).read())
     app = engines.test_app(settings)
     if not settings.is_sqlite:

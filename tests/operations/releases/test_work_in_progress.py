@@ -1,7 +1,7 @@
 """Work that was begun in release 172c2cd4 (schema 0084) is finished after the upgrade, by that release's addresses.
 
 On 26 December 2026 the office left three lists of members, a draft of minutes and a round. Each test says how it
-found its part. The tests look for data, never for a wording of a page.
+found its part. The tests look for data, never for a wording of a page. Release ca2b96e5 left the same three lists.
 """
 
 from decimal import Decimal
@@ -13,13 +13,13 @@ from tests import engines
 from tests.cast import member, unit
 from tests.database import count_of
 from tests.imports.staged import read
+from tests.operations.releases.helpers import confirm_list
 from tests.operations.releases.instances import shift_clock, upgraded
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Result
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
-from xiqiao.imports.models import Batch, BatchState
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.proposals.actions import Proposals
 from xiqiao.meetings.queries import load_meeting
@@ -29,7 +29,7 @@ from xiqiao.operations.privacy.settings import FORGETTING
 from xiqiao.rulebook.queries import in_force
 
 pytestmark = pytest.mark.both_engines
-
+both_releases = pytest.mark.parametrize("release", ["172c2cd4", "ca2b96e5"])
 
 REFUSED_TASK = "会议决定由罗耀祥负责联系施工队，1月15日前完成"
 OPEN_TASK = "会议决定由李丽华负责张贴公示，1月10日前完成"
@@ -43,20 +43,15 @@ OPEN_TASK_ADDRESS = "/meetings/1/proposals/c949c5b89101d2c0a120e4ae48ead323"
 
 
 @pytest.fixture
-def app(engine, monkeypatch):
+def release():
+    return "172c2cd4"
+
+
+@pytest.fixture
+def app(release, engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("172c2cd4", engine)) as app:
+    with engines.running(upgraded(release, engine)) as app:
         yield app
-
-
-def confirm_list(office, in_db, batch_id):
-    """Press 导入; a second time if the new program wants to compare the list again first."""
-    path = f"/imports/batches/{batch_id}"
-    office.fill_in(path, f"{path}/confirm")
-    read(office.app, path)
-    if in_db(lambda: db.session.get_one(Batch, batch_id).state) is BatchState.READY:
-        office.fill_in(path, f"{path}/confirm")
-    assert in_db(lambda: db.session.get_one(Batch, batch_id).state) is BatchState.CONFIRMED
 
 
 def registered(name):
@@ -65,6 +60,7 @@ def registered(name):
     return person.branch_id, person.sex.label, str(person.birth), str(person.joined), person.phone
 
 
+@both_releases
 def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in_db):
     former_count = in_db(lambda: count_of(Member))
     for page in ("", "/columns"):
@@ -77,6 +73,7 @@ def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in
     assert in_db(lambda: count_of(Member)) == former_count
 
 
+@both_releases
 def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(app, lin, in_db):
     """The branch of 卢阿银 was not understood."""
     path = "/imports/batches/2"
@@ -89,6 +86,7 @@ def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(a
         assert registered("潘小玉") == (unit("东二").id, "女", "1985年3月", "2010年7月1日", "13900000003")
 
 
+@both_releases
 def test_a_list_that_the_worker_had_not_read_yet_is_read_from_its_upload(app, lin, in_db):
     read(app, "/imports/batches/3")
     confirm_list(lin, in_db, 3)
