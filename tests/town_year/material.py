@@ -40,7 +40,7 @@ STATIONS = {"河湾东党群服务站": FIRST, "河湾西党群服务站": SECON
 CHAIN = f" {SECRETARY}\n2. {CLERK}\n3. 邹海涛 参加\n4. {ABSENT}\n5. {ON_LEAVE} 请假 出差"
 HEAD = f"地点：河湾东党群服务站\n主持人：{SECRETARY}\n记录人：{CLERK}"
 PARTY_DAY_MINUTES = f"""3月主题党日记录
-时间：2026年3月5日14:30
+时间：2026年3月5日下午
 {HEAD}
 应到8人，实到6人。
 一、学习雷锋事迹

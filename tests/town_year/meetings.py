@@ -54,7 +54,7 @@ def record_party_day(town):
     clerk = town.signed_in(CLERK)
     clerk.click("填写记录", "从 Word 文件开始")
     clerk.attach("Word 文件", "记录.docx", material.word_file(material.PARTY_DAY_MINUTES))
-    clerk.click("记录这一天")
+    clerk.click("读取原文", "记录这一天")
     take_offers(clerk)
     clerk.click_name("缺席 2 人，其余 6 人到会")
     clerk.choose("未请假", near=ABSENT)
@@ -62,7 +62,7 @@ def record_party_day(town):
     clerk.click("都没有", "提交主持人确认")
 
     paper = confirm(town, PARTY_DAY)
-    for words in (f"{ON_LEAVE}：出差", f"{ABSENT}：未请假", "会后分两组走访了四户老人。"):
+    for words in ("14:30–16:30", f"{ON_LEAVE}：出差", f"{ABSENT}：未请假", "会后分两组走访了四户老人。"):
         assert words in paper
 
 

@@ -111,3 +111,8 @@ def test_a_record_that_an_earlier_release_made_final_keeps_its_summary(visitor, 
     feng = answered(begun(visitor)).press("都没有").press("主持人已在纸质签字").press("登记签字并定稿")
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/minutes.docx").response.data))
     assert any("温家兴在祠堂主持召开" in each.text for each in paper.paragraphs)
+
+
+def test_the_subject_of_a_vote_does_not_become_the_theme_of_a_party_day(visitor):
+    feng = answered(begun(visitor, "举手表决，赞成9票。", "主题党日")).press("记入表决", subject="慰问方案")
+    assert "主题" not in head(feng)

@@ -269,11 +269,13 @@ def _day_offers(form: StartForm, event: Event | None, latest: date) -> list[tupl
     """Return label and offer for each past day of the text, and then for the day of the event or today."""
     days = [mark for mark in marks.days_in(marks.sentences_in(form.text.data or ""), latest) if mark.day <= today()]
     days = days[: marks.MOST_OFFERS]
-    offers = [(day_label(mark), Offer(day_value(mark), f"原文：{mark.passage}")) for mark in days]
     default = marks.DayMark(today(), "今天")
     if event:
         values = form_values(event)
         default = marks.DayMark(event.day, "活动安排的时间", values["starts"], values["ends"])
+        # The text's day without an hour would displace the event's, which has one.
+        days = [mark for mark in days if mark.day != event.day or mark.starts is not None]
+    offers = [(day_label(mark), Offer(day_value(mark), f"原文：{mark.passage}")) for mark in days]
     if (event or latest == today()) and all(mark.day != default.day for mark in days):
         offers.append((day_label(default), Offer(day_value(default), default.passage, is_default=True)))
     return offers

@@ -156,7 +156,7 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
         "次数": _ordinal(record, kinds),
         "年度": f"{record.content['year']}年度" if record.content.get("year") else "",
         "一并召开": "、".join(kind.name for kind in record.sheet_kinds if kind not in kinds),
-        "主题": minutes.get("subjects") or own_title or subjects,
+        "主题": minutes.get("subjects") or own_title or (subjects if minutes.get("subjects") is None else ""),
         "议题": subjects,
         "题目": lecture_title or (subjects if minutes.get("subjects") is None else own_title),
         "时间": record.time_text,
