@@ -66,6 +66,7 @@ GONE = {
     "xiqiao.calendar.importing.cells": {"AGENDA"},
     "xiqiao.calendar.replies.views": {"replies_page"},
     "xiqiao.home.town.lines": {"DutyCount", "Week", "duties_due", "weeks_of"},
+    "xiqiao.imports.wiring": {"IMPORTED"},
     "xiqiao.matters.projects.importer": {"FIRST_MONTH_OF_NEW_LIST"},
     "xiqiao.meetings.reading.votes": {"HEADING", "METHOD_IN_SUBJECT", "SUBJECT", "SUBJECT_AFTER", "SUBJECT_FIRST"},
     "xiqiao.operations.backups.actions": {"files_below", "octets_of"},

@@ -19,8 +19,10 @@ def test_var_fails_in_a_new_script_only(tmp_path, monkeypatch, capfd):
     for name in ("10-behaviours.js", "new.js"):
         (tmp_path / "static/js" / name).write_text("var count = 1; window.alert(count);")
     assert not check.lint_scripts()
-    (finding,) = (line for line in capfd.readouterr().out.splitlines() if "no-var" in line)
-    assert "new.js" in finding
+    output = capfd.readouterr().out
+    for rule in ("no-var", "no-restricted-syntax"):
+        (finding,) = (line for line in output.splitlines() if rule in line)
+        assert "new.js" in finding
 
 
 @pytest.mark.parametrize(("ci", "passes"), [("", True), ("true", False)])
