@@ -1,4 +1,4 @@
-"""How Chromium is started, and where a story keeps its browsers."""
+"""Options for starting Chromium, and the browsers of a story."""
 
 from __future__ import annotations
 

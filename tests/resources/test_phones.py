@@ -1,4 +1,4 @@
-"""Who reads the phones of lecturers, and those in the texts of routes."""
+"""Readers of the phones of lecturers, and of those in the texts of routes."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Who reads an objector's name and phone on the 反馈单."""
+"""Readers of an objector's name and phone on the 反馈单."""
 
 import pytest
 
