@@ -159,7 +159,7 @@ def test_an_answer_about_a_column_is_kept_by_its_header(lin):
 
 def test_those_who_came_in_are_asked_about_below_any_header(lin):
     lines = f"{NEWCOMER.format('东二')} 流入", "田启明 男 1960.03 东二 1985.07 1986.07 流出"
-    for header in ("流动情况", "流入/流出", "管理方式"):
+    for header in ("流动情况", "流入/流出", "管理方式", "备注"):
         path = uploaded(lin, roster(*lines, head=f"{HEAD} {header}"))
         page = answered_page(lin, path, unit_0=NOT_COME_IN)
         assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header

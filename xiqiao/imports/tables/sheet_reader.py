@@ -162,6 +162,8 @@ class SheetReader:
             word = spaceless(shown_text(table.cell(number, index, cells)))
             if "是否" in header or COME_IN in word:
                 row.yes_no_words[header] = word
+        if table.headers.is_of_members and COME_IN in str(row.values.get("note", "")):
+            row.yes_no_words["备注"] = COME_IN
         if table.headers.is_of_members and row.is_sound:
             note_remarks(table, row, cells)
         if is_hidden:
