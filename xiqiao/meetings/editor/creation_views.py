@@ -304,4 +304,6 @@ def initial_values(units: Sequence[Unit], event: Event | None) -> dict[str, Any]
     if event is None:
         kind_ids = [kind.id for kind in kinds() if kind.key == request.args.get("kind")]
         return values | {"kinds": kind_ids}
-    return values | {"title": event.title, "kinds": [kind.id for kind in event.kinds]}
+    # A title that only names the kinds stays empty, and so follows further kinds that are ticked.
+    title = "" if event.title == "、".join(kind.name for kind in event.kinds) else event.title
+    return values | {"title": title, "kinds": [kind.id for kind in event.kinds]}
