@@ -288,3 +288,11 @@ def test_a_station_with_too_few_judges_is_named_at_once(lin, in_db):
     assert "评委不足 3 名" not in lin.open(ROUND)
     in_db(lambda: dismissed(loaded(1), "judge-a"))
     assert "西一服务站的评委不足 3 名，不出分" in lin.open(ROUND), "while the others are still on their way"
+
+
+def test_a_bonus_is_withdrawn_from_a_signed_list_only_with_a_reason(lin, signed_list):
+    lin.fill_in("/rounds/1/review/adjustments/new", station_id="1", points="0.01", reason="创新做法", minute="纪要3号")
+    page = lin.open("/rounds/1")
+    assert "已签字，星级已生效" in page
+    assert "签字前撤销" not in page
+    assert 'href="/rounds/1/review/adjustments/1/withdrawal"' in page
