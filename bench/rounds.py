@@ -181,7 +181,7 @@ def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None
 
 def rubric_of(length: int, by: Account) -> RubricVersion:
     """Return a table with that many indicators for judges, 100 points in all."""
-    name = f"{length} 项指标表"
+    name = f"{length} 项考评表"
     there = select(RubricVersion).where(RubricVersion.name == name).options(selectinload(RubricVersion.indicators))
     if found := db.session.scalars(there).first():
         return found

@@ -98,7 +98,7 @@ def test_each_tab_opens_a_page_with_the_same_tabs_and_itself_marked(visitor):
         ("feng", "/meetings", "会议记录 应开会议 会议任务 工作手册"),
         ("lin", "/meetings", "会议记录 应开会议 会议任务 工作手册 文书模板"),
         ("hebo", "/meetings", "会议记录 会议任务"),
-        ("lin", "/stars", "现有星级 各轮评定 指标表"),
+        ("lin", "/stars", "现有星级 各轮评定 考评表"),
         ("lin", "/matters", "办事 重点项目 驻点直联 主题直联 重要事项清单"),
         ("lin", "/network", "三级网络 党员名单 各类名单 走访慰问 换届 一村一品 党员三亮"),
         ("lin", "/lessons", "党史大课堂 五个走进 作品征集 阵地 红色线路 讲师团 服务站二维码"),

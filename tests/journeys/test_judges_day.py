@@ -276,7 +276,7 @@ def test_a_sheet_is_handed_in_after_a_figure_of_the_table_changed(walker, house,
     expect(judge.page.locator("[data-table='2'] [data-done]")).to_have_text("2")
     tap(judge, "功能设置", "不扣")
     judge.press("提交")
-    expect(judge.page.locator("[data-settle-here]")).to_contain_text("指标表刚改过")
+    expect(judge.page.locator("[data-settle-here]")).to_contain_text("考评表刚改过")
     judge.press("知道了")
     expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
     calm(judge)

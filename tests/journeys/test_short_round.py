@@ -29,7 +29,7 @@ def test_a_round_begins_with_the_table_of_the_office(walker, house, tmp_path):
     lin.arrives("发起评定")
     lin.step("choose")
     lin.page.locator("#file").set_input_files(path)
-    lin.sees("评分表预览：4 项，满分合计 100")
+    lin.sees("考评表预览：4 项，满分合计 100")
     lin.step("read")
     for each in ("东一", "东二", "西一", "评委a", "评委b", "评委c"):
         lin.page.locator("label").get_by_text(each, exact=True).click()

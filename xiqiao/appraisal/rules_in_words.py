@@ -49,12 +49,12 @@ def _part_sentences(indicators: Sequence[Indicator]) -> Iterator[str]:
     """Yield how the 100 points are shared between the office and the judges."""
     parts = [indicator for indicator in indicators if indicator.is_by_office]
     if not parts:
-        yield "每名评委按指标表打分，各项按权重相加是这名评委给的总分，满分 100 分。"
+        yield "每名评委按考评表打分，各项按权重相加是这名评委给的总分，满分 100 分。"
         return
     shares = "，".join(f"“{part.title}”占 {points_text(part.weight)} 分" for part in parts)
     rest = FULL_WEIGHT - sum(part.weight for part in parts)
     yield f"满分 100 分。{shares}，由党建办录入；其余各项占 {points_text(rest)} 分。"
-    yield "每名评委按指标表打分，各项连同党建办录入的分数按权重相加，是这名评委给的总分。"
+    yield "每名评委按考评表打分，各项连同党建办录入的分数按权重相加，是这名评委给的总分。"
 
 
 def _score_sentences(rules: RoundRules) -> Iterator[str]:

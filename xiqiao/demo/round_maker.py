@@ -63,7 +63,7 @@ def make_rubric(category: Category, *, by: Account, at: datetime) -> RubricVersi
     path = RUBRICS_FOLDER / f"{category.value}.csv"
     rubric = read_rubric(path.read_bytes(), path.name, source_labels())
     draft = store_draft(
-        rubric, category=category, name=f"{category.label}指标表", source="演示用的指标表", by=by, at=at
+        rubric, category=category, name=f"{category.label}考评表", source="演示用的考评表", by=by, at=at
     )
     lines = [answered_draft(line, category).as_stored for line in draft.lines]
     return finish_draft(draft, lines, drawn_from=draft.version, by=by, at=at)

@@ -148,7 +148,7 @@ class TestOneMark:
             ("3", {"drawn_from": "-1"}, "介于"),
             ("3", {"token": "0" * 30}, "不是从您现在的这张评分表"),
             ("4", {"entry": "8,1"}, "不由评委打分"),
-            ("99", {}, "不在这一轮的指标表里"),
+            ("99", {}, "不在这一轮的考评表里"),
         ):
             answer = send(sheet_page, number, **more)
             assert answer.status_code == 422, more

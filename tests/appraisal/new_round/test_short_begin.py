@@ -49,7 +49,7 @@ def test_scoring_begins_with_table_stations_and_judges_and_what_is_missing_is_na
     for words in (
         "还没有勾选站点",
         "评委有 2 名，至少要 3 名",
-        "评分表预览：3 项",
+        "考评表预览：3 项",
         'value="门牌和党徽"',
         ">东一</label>",
     ):

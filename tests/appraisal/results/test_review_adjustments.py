@@ -48,7 +48,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
 
 
 def test_a_line_of_the_table_gives_its_points_in_steps_to_each_station_and_again_once_withdrawn(context):
-    round_, (first, other, _) = closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的指标表"))
+    round_, (first, other, _) = closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的考评表"))
 
     def give(points, station=first, kind=AdjustmentKind.BONUS, number="6"):
         return make_adjustment(station, **adjustment(kind, points), indicator=indicator(round_, number), **office())

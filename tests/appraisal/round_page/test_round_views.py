@@ -39,7 +39,7 @@ SHEETS = "纸质评分表 统一核查项"
 OFFERED = {
     planned: {"lin": f"开始申报 修改评定办法 添加评委 {PANEL} 评委分组 实地评分日程 终止评定", "hebo": ""},
     scoring: {
-        "lin": f"录入统一核查项 复制催办通知 更正指标表文字 添加站点 添加评委 {PANEL} 评委分组 实地评分日程 试评 "
+        "lin": f"录入统一核查项 复制催办通知 更正考评表文字 添加站点 添加评委 {PANEL} 评委分组 实地评分日程 试评 "
         f"退回评分表 {SHEETS} 终止评定",
         "judge-b": f"进入评分 {PANEL} 申报本人回避 实地评分日程 试评 {SHEETS}",
         "ji": f"{PANEL} 实地评分日程",
@@ -72,8 +72,8 @@ class TestPlanning:
     def test_by_the_old_address_of_a_category_offers_its_last_table(self, lin, in_db):
         lin.open("/rounds/new?category=nonsense", 404)
         reworded = replace(LINES[0], text="每处扣半分")
-        in_db(lambda: [rubric_made(), rubric_made(reworded, *LINES[1:], name="今年的指标表")])
-        assert "今年的指标表" in lin.open(NEW)
+        in_db(lambda: [rubric_made(), rubric_made(reworded, *LINES[1:], name="今年的考评表")])
+        assert "今年的考评表" in lin.open(NEW)
         assert "还没有考评表" in lin.open("/rounds/new?category=park")
         response = lin.post(NEW, title="照旧筹备", threshold_5="91")
         assert (response.status, 'value="照旧筹备"' in response, 'value="91"' in response) == (422, True, True)
@@ -96,7 +96,7 @@ class TestPlanning:
 
     def test_takes_stars_quotas_and_ties_as_rows(self, lin, in_db):
         in_db(rubric_made)
-        assert "“99”不在指标表里" in prepare(lin, status=422, tie_1="indicators", numbers_1="99")
+        assert "“99”不在考评表里" in prepare(lin, status=422, tie_1="indicators", numbers_1="99")
         stars = {"threshold_5": "92.5", "quota_5": "3", "quota_4": "10", "threshold_3": "", "most": ""}
         ties = {"tie_1": "indicators", "numbers_1": "3、1", "tie_2": "vote", "numbers_2": "1", "at_the_edge": "all_out"}
         mean = {"averaging": "plain", "trim_from": "4", "smallest_panel": "4", "bonus_cap": "3"}
@@ -130,7 +130,7 @@ class TestPlanning:
         for word in ("创建", "示范", "授牌"):
             assert "不得开展创建示范活动" in lin.open(prepare(lin, title=f"服务站{word}评定").location), word
         in_db(lambda: planned(rubric=rubric_made(name="示范站考评表")))
-        assert "指标表的名称" in lin.open("/rounds/4")
+        assert "考评表的名称" in lin.open("/rounds/4")
 
 
 class TestChanging:
@@ -199,10 +199,10 @@ class TestMovingOn:
     def test_leads_to_what_stands_against_it(self, lin, in_db):
         in_db(lambda: planned(rubric=None))
         page = lin.open("/rounds/1")
-        assert "还没有选指标表" in page
+        assert "还没有选考评表" in page
         lin.open("/rounds/1/table", 404)
         assert 'href="/rounds/1/edit"' in page
-        assert "还没有选指标表" in lin.post("/rounds/1/advance", version="1", status=409)
+        assert "还没有选考评表" in lin.post("/rounds/1/advance", version="1", status=409)
 
     def test_out_of_scoring_with_too_few_judges_needs_the_button_that_says_so(self, lin, in_db):
         with in_db:

@@ -177,7 +177,7 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(l
     late = lin.open(TABLE)
     lin.fill_in(ROUND, ADVANCE)
     assert "门牌标识" in lin.open("/stations/1/star")
-    assert "指标表不能再改" in lin.submit(late, TABLE, title_1="标识")
+    assert "考评表不能再改" in lin.submit(late, TABLE, title_1="标识")
 
 
 def test_later_rounds_begin_with_the_corrected_words(lin, in_db):
@@ -210,17 +210,17 @@ def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked
 
     assert in_db(entries) == ["1", "", ""]
     response = judge.submit(old, sheet, status=422, **{"m2-entry": "1", "m2-reason": "缺一室"})
-    assert "指标表刚改过" in response
+    assert "考评表刚改过" in response
     assert "缺一室" in response
-    assert "指标表刚改过" in judge.submit(old, sheet, status=422, **{"m2-reason": "缺一室"})
+    assert "考评表刚改过" in judge.submit(old, sheet, status=422, **{"m2-reason": "缺一室"})
     token = old.form(sheet)["fields"]["token"]
     assert judge.post(f"{sheet}/marks/3", entry="40", token=token).status == 200
-    assert "指标表刚改过" in judge.post(f"{sheet}/marks/2", entry="2", token=token).response.json["refusal"]
+    assert "考评表刚改过" in judge.post(f"{sheet}/marks/2", entry="2", token=token).response.json["refusal"]
     marks = [{"station": 1, "indicator": 2, "entry": "2", "drawn_from": 0, "token": token}]
     content = json.dumps({"format": FORMAT, "account": judge.public_id, "marks": marks}).encode()
-    assert "指标表刚改过" in judge.fill_in("/sheets/import", file=(io.BytesIO(content), "评分.json"), status=200)
+    assert "考评表刚改过" in judge.fill_in("/sheets/import", file=(io.BytesIO(content), "评分.json"), status=200)
     assert in_db(entries) == ["1", "", "40"]
-    assert "指标表刚改过" in lin.submit(old_paper, paper, status=422, **{"m2-entry": "2"})
+    assert "考评表刚改过" in lin.submit(old_paper, paper, status=422, **{"m2-entry": "2"})
 
 
 def test_the_office_alone_adds_a_station_while_judges_score(lin, in_db, visitor):

@@ -79,7 +79,7 @@ register_data_source(
 )
 
 
-def rubric_made(*lines: DraftLine, name: str = "站点指标表", category: Category = Category.STATION) -> RubricVersion:
+def rubric_made(*lines: DraftLine, name: str = "站点考评表", category: Category = Category.STATION) -> RubricVersion:
     """Return the rubric of this name, made of these lines if it is new."""
     query = select(RubricVersion).where(RubricVersion.name == name).options(selectinload(RubricVersion.indicators))
     rubric = db.session.scalars(query).first()
@@ -94,7 +94,7 @@ def table_read(name: str = "station") -> RubricDraft:
 
 def draft_received(name: str = "station") -> RubricDraft:
     return store_draft(
-        table_read(name), category=Category(name), name=f"{name} 指标表", source="党建办〔2026〕2号", **office()
+        table_read(name), category=Category(name), name=f"{name} 考评表", source="党建办〔2026〕2号", **office()
     )
 
 

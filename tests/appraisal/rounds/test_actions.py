@@ -174,7 +174,7 @@ class TestStopping:
                 stop_round(round_, "改期", drawn_from=version, **office())
         with refused("没有下一个阶段"):
             go_on(round_)
-        with refused("指标表不能再改"):
+        with refused("考评表不能再改"):
             correct_words(round_, {}, drawn_from=round_.version, by=person("lin"))
 
     def test_during_the_notice_is_final_and_leaves_what_was_published(self, in_db, visitor):

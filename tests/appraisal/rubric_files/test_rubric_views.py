@@ -1,4 +1,4 @@
-"""指标表 at the browser: a file comes in, the report asks, a version is made, two versions are compared."""
+"""考评表 at the browser: a file comes in, the report asks, a version is made, two versions are compared."""
 
 import io
 import re
@@ -19,7 +19,7 @@ DRAFT = "/rubrics/drafts/1"
 
 
 def uploaded(lin, content, name="station.csv", category="station"):
-    facts = {"category": category, "name": "指标表（2026年）", "source": "西樵党建办〔2026〕5号"}
+    facts = {"category": category, "name": "考评表（2026年）", "source": "西樵党建办〔2026〕5号"}
     return lin.fill_in("/rubrics/drafts/new", status=None, file=(io.BytesIO(content), name), **facts)
 
 
@@ -43,7 +43,7 @@ def test_kinds_and_points_that_the_table_leaves_open_are_asked_before_a_version_
     assert "打开页面之后改过" in lin.submit(response, DRAFT, kind_3="manual", most_3="60", version="0")
     made = lin.open(lin.submit(response, DRAFT, kind_3="manual", most_3="60").location)
     for words in (
-        "指标表（2026年）",
+        "考评表（2026年）",
         "西樵党建办〔2026〕5号",
         "门牌标识",
         "评分间隔 0.5",
@@ -75,7 +75,7 @@ def test_a_draft_is_listed_for_the_office_until_it_is_thrown_away(lin, visitor, 
         assert re.findall(r"/rubrics/drafts/(\d)", reader.open("/rubrics").html) == listed
     lin.fill_in(DRAFT, f"{DRAFT}/removal")
     lin.open(DRAFT, 404)
-    assert "放弃了导入的指标表" in visitor("ashen").open("/log")
+    assert "放弃了导入的考评表" in visitor("ashen").open("/log")
 
 
 def test_two_versions_name_what_was_added_removed_and_changed(visitor, in_db):

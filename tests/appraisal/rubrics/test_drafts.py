@@ -143,7 +143,7 @@ class TestAVersion:
         assert first.structure == reworded.structure != rescaled.structure
 
     def test_needs_lines_with_distinct_numbers_and_a_hundred_points(self):
-        assert [*table_faults([])] == ["指标表是空的。"]
+        assert [*table_faults([])] == ["考评表是空的。"]
         assert [*table_faults([LINES[0]] * 2)] == [
             "序号“1”出现了 2 次。",
             "各项分值（权重）加起来是 40，应当正好 100。",

@@ -94,7 +94,7 @@ class TestAMark:
 
     def test_is_refused_for_an_indicator_of_another_table(self, station, sheet):
         first, _, _, survey, _ = rubric_made(*LINES, name="另一份", category=Category.PARK).indicators
-        with refused("不在这一轮的指标表里"):
+        with refused("不在这一轮的考评表里"):
             enter_mark(sheet, first, MarkEntry("0"), **office(A))
         with refused("不是统一核查项"):
             collect_mark(station, survey, "8,1", second_name="周小敏", **office())

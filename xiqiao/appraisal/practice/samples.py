@@ -61,7 +61,7 @@ def samples_to_copy(round_: Round) -> Sequence[Sample]:
 def refuse_outside_practice(round_: Round) -> None:
     """Refuse before the rubric is fixed, and after scoring has closed."""
     if round_.switches.sets_up:
-        raise RuleBroken("进入申报阶段、指标表确定以后，才能准备试评。")
+        raise RuleBroken("进入申报阶段、考评表确定以后，才能准备试评。")
     refuse(round_.why_not("试评已经结束", unless=round_.switches.practises))
 
 

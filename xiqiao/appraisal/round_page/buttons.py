@@ -46,7 +46,7 @@ def _setup_acts(round_: Round) -> Iterator[RoundAct]:
     if round_.switches.sets_up:
         yield act_on(round_, "修改评定办法", endpoint="round.edit")
     if not why_not_reword(round_):
-        yield act_on(round_, "更正指标表文字", endpoint="table.edit")
+        yield act_on(round_, "更正考评表文字", endpoint="table.edit")
     if round_.takes_stations:
         yield act_on(round_, "添加站点", endpoint="station.enter")
     if round_.stage in UNTIL_CLOSE:

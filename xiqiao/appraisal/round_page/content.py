@@ -98,7 +98,7 @@ def _readable_stars(round_: Round, stations: Sequence[Station]) -> dict[int, int
 
 def _title_warnings(round_: Round) -> list[str]:
     """Warn of words in the titles of the round and its table that a township may not use for an appraisal."""
-    rubric_warnings = campaign_doubts(round_.rubric.name, "指标表的名称") if round_.rubric else []
+    rubric_warnings = campaign_doubts(round_.rubric.name, "考评表的名称") if round_.rubric else []
     return [*campaign_doubts(round_.title), *rubric_warnings]
 
 

@@ -38,7 +38,7 @@ REMEDIES = {
 }
 #: Sentence and button label by the next stage, shown when nothing blocks it.
 READY: dict[Stage | None, tuple[str, str]] = {
-    Stage.APPLYING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
+    Stage.APPLYING: ("评定办法和考评表齐了，开始以后不再改", "开始申报"),
     Stage.SCREENING: ("没有待镇初审的申报", "结束申报"),
     Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
     Stage.DELIBERATING: ("评分表已全部提交", "结束评分并计算星级"),

@@ -36,7 +36,7 @@ MOST_TICKED = 500
 
 
 class RoundForm(RulesForm, EditForm):
-    rubric_id = SelectField("指标表", coerce=int, default=NO_RUBRIC)
+    rubric_id = SelectField("考评表", coerce=int, default=NO_RUBRIC)
 
 
 class RoundStopForm(EditForm):

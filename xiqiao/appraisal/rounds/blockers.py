@@ -50,7 +50,7 @@ def _blockers_before_opening(round_: Round) -> Iterator[Blocker]:
     if round_.is_short:  # it opens with scoring
         yield from _blockers_before_scoring(round_)
     if round_.rubric_id is None:
-        yield Blocker("还没有选指标表。", part="rules")
+        yield Blocker("还没有选考评表。", part="rules")
 
 
 def _blockers_before_screening(round_: Round) -> Iterator[Blocker]:

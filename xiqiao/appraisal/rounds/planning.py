@@ -88,7 +88,7 @@ def editing_round(round_: Round, *, drawn_from: int | None, by: Person) -> Itera
     """Wrap changes to a round in preparation: check its version before the block, validate and log after it."""
     round_.check_version(drawn_from)
     if not round_.switches.sets_up:
-        raise RuleBroken(f"这一轮已进入“{round_.stage.label}”，评定办法和指标表不能再改。")
+        raise RuleBroken(f"这一轮已进入“{round_.stage.label}”，评定办法和考评表不能再改。")
     with db.session.no_autoflush:
         yield
         _refuse_faulty(round_)
@@ -103,7 +103,7 @@ def _refuse_faulty(round_: Round) -> None:
     if round_.until < round_.since:
         raise RuleBroken("考核期的结束早于开始。", "until")
     if rubric is not None and rubric.category is not round_.category:
-        raise RuleBroken(f"这份指标表是评{rubric.category.label}的。", "rubric_id")
+        raise RuleBroken(f"这份考评表是评{rubric.category.label}的。", "rubric_id")
     indicator_numbers = frozenset(indicator.number for indicator in rubric.indicators) if rubric else None
     refuse("".join(round_.rules.why_not(indicator_numbers)))
     refuse_used_title(round_)

@@ -1,4 +1,4 @@
-"""Corrections of a round's table (指标表), and their passing on to later rounds.
+"""Corrections of a round's table (考评表), and their passing on to later rounds.
 
 Corrected words are stored with the round, and a later round that chooses the table inherits them. Figures can change
 until the first mark; the round then gets a new version of its table.
@@ -48,7 +48,7 @@ def why_not_change_figures(round_: Round) -> str | None:
 
 def why_not_reword(round_: Round) -> str | None:
     """Return a refusal unless the round has opened and its scoring has not closed."""
-    return round_.why_not("指标表不能再改", unless=round_.switches.screens or round_.switches.scores)
+    return round_.why_not("考评表不能再改", unless=round_.switches.screens or round_.switches.scores)
 
 
 def last_reworded_round(rubric_id: int) -> Round | None:

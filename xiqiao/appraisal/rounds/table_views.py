@@ -59,7 +59,7 @@ def edit(round_id: int) -> Response:
     stored_values = {field.name: field.data for field in table_form(EditForm, lines, may_remove=False, formdata=None)}
     stored_values["version"] = round_.version
     if form.validate_and_run(save_table, SimpleNamespace(**stored_values)):
-        flash_message("指标表已改好。")
+        flash_message("考评表已改好。")
         return redirect_to("round.show", round_id=round_id)
     return render_page(
         "appraisal/rounds/correct_table.html",

@@ -100,9 +100,9 @@ def read_sheets(
         raise UnknownColumns(sentence, sheets, tables)
     if len({row.sheet for row in rows}) > 1:
         names = "、".join(dict.fromkeys(row.sheet for row in rows))
-        raise RuleBroken(f"有几张工作表都像指标表（{names}），一次只能导入一张，请删掉其他的再传。", "file")
+        raise RuleBroken(f"有几张工作表都像考评表（{names}），一次只能导入一张，请删掉其他的再传。", "file")
     if len(rows) > MOST_LINES:
-        raise RuleBroken(f"指标超过 {MOST_LINES} 项，请核对是不是指标表。", "file")
+        raise RuleBroken(f"指标超过 {MOST_LINES} 项，请核对是不是考评表。", "file")
     if _has_titles_as_headings(tables, sheets):
         for row in rows:
             heading = row.values.pop("heading", None)

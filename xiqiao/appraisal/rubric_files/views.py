@@ -28,12 +28,12 @@ from xiqiao.rulebook.settings import campaign_doubts
 
 class RubricUploadForm(Form):
     category = RadioField("评定对象", choices=of_enum(Category), default=Category.STATION.value)
-    name = text_field("名称", 60, if_empty="请填写名称。", hint="例如：党群服务站指标表（2026年）", autocomplete="off")
-    source = text_field("依据", 200, if_empty="请写明依据。", hint="指标表出自哪份文件，例如：党建办〔2026〕5号")
+    name = text_field("名称", 60, if_empty="请填写名称。", hint="例如：党群服务站考评表（2026年）", autocomplete="off")
+    source = text_field("依据", 200, if_empty="请写明依据。", hint="考评表出自哪份文件，例如：党建办〔2026〕5号")
     file = FileField(
-        "指标表文件",
+        "考评表文件",
         [FileRequired("请选择文件。")],
-        description=f"{'、'.join(SUFFIXES)}，一次一张指标表",
+        description=f"{'、'.join(SUFFIXES)}，一次一张考评表",
         render_kw={"accept": ",".join(SUFFIXES)},
     )
 
@@ -138,7 +138,7 @@ def check(draft_id: int) -> Response:
         return finish_draft(draft, table, drawn_from=form["version"].data, by=current_user, at=now())
 
     if request.form.get("act") != "stay" and form.validate_and_run(save_version, draft):  # 更新预览 stores nothing
-        flash_message("指标表已生成，不能再改；要改请导入新的一版。")
+        flash_message("考评表已生成，不能再改；要改请导入新的一版。")
         return redirect_to("rubric.show", rubric_id=form.action_result.id)
     return render_page(
         "appraisal/rubric_files/rubric_draft.html",
@@ -159,5 +159,5 @@ def ask_kinds(draft_id: int) -> Response:
 @rubric_drafts.post("/<int:draft_id>/removal")
 def discard(draft_id: int) -> Response:
     discard_draft(draft_or_404(draft_id), by=current_user)
-    flash_message("已放弃，没有生成指标表。")
+    flash_message("已放弃，没有生成考评表。")
     return redirect_to("rubric.index")

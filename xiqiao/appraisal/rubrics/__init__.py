@@ -1,1 +1,1 @@
-"""指标表: tables of indicators, from the office's file to a version that never changes."""
+"""考评表: tables of indicators, from the office's file to a version that never changes."""

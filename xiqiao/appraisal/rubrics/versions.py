@@ -79,7 +79,7 @@ def new_indicator(position: int, line: DraftLine) -> Indicator:
 def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
     """Yield a message for each fault that prevents these lines from becoming a version."""
     if not lines:
-        yield "指标表是空的。"
+        yield "考评表是空的。"
     for number, times in Counter(line.number for line in lines).items():
         if times > 1:
             yield f"序号“{number}”出现了 {times} 次。"

@@ -34,7 +34,7 @@ from xiqiao.core.fields import clean_text
 
 #: Version number that no mark reaches, so an entry with it is always outdated.
 NO_VERSION = 10_000
-CHANGED_TEXT = "指标表刚改过，这一项的分值或者评法变了，请看过再评。"
+CHANGED_TEXT = "考评表刚改过，这一项的分值或者评法变了，请看过再评。"
 
 
 def check_entries(

@@ -39,7 +39,7 @@ def declare_inapplicable(
     """
     refuse(why_not_change_inapplicable(station.round))
     if not indicator.is_optional:
-        raise RuleBroken(f"指标表没有写明“{indicator.title}”可不适用。")
+        raise RuleBroken(f"考评表没有写明“{indicator.title}”可不适用。")
     declared_ids = {indicator.id, *station.inapplicable}
     remaining_indicators = [other for other in judged_indicators(station.round) if other.id not in declared_ids]
     if not any(other.weight for other in remaining_indicators):

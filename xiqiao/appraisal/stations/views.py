@@ -168,8 +168,8 @@ def inapplicable(station_id: int) -> Response:
         back=(url_for("station.show", station_id=station.id), station.name),
         heading="登记不适用",
         submit="登记",
-        nothing=[] if form.indicator_id.choices else ["指标表里没有（别的）可不适用的指标。"],
-        intro=f"对{station.name}整体登记，所有评委都不评这项，其余指标按比例折算。只有指标表写明“可不适用”的指标可以登记。",
+        nothing=[] if form.indicator_id.choices else ["考评表里没有（别的）可不适用的指标。"],
+        intro=f"对{station.name}整体登记，所有评委都不评这项，其余指标按比例折算。只有考评表写明“可不适用”的指标可以登记。",
     )
 
 
