@@ -53,7 +53,7 @@ def test_the_office_is_offered_the_units_directly_below_the_town(person):
     assert unit("樵东村") in units_to_join(unit("西樵镇"))[0]
     assert (
         " ".join(branch.short_name for branch in units_to_plan_for(viewer_of(person("lin"))))
-        == "西樵镇 樵乐社区 山根社区 东碧社区 机关一支部 西樵社区 樵东村 樵西村 樵园社区 樵泰社区"
+        == "西樵镇 樵东村 樵西村 樵园社区 樵泰社区 樵乐社区 山根社区 东碧社区 机关一支部 西樵社区"
     )
 
 

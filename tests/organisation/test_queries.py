@@ -33,7 +33,7 @@ def test_the_present_tree_has_no_ended_units(village):
     lower = [(place.short_name, count) for place, count in queries.children(village)]
     assert lower == [("西一", 0), ("西五", 1), ("西厂", 0)]
     assert names(queries.former_children(village)) == "西三 西四 西二"
-    assert names(db.session.scalars(queries.branches())) == "机关一支部 东一 东二 西厂 西五 西一"
+    assert names(db.session.scalars(queries.branches())) == "东一 东二 西一 西厂 西五 机关一支部"
     full_names = dict(queries.full_names())
     assert (full_names[village.id], full_names.get(unit("西二").id)) == (village.name, None)
     assert names(queries.units_above(unit("新组"))) == "西樵镇 樵西村 西五"
@@ -75,3 +75,11 @@ def test_a_unit_belongs_to_its_village_even_to_an_ended_one_and_an_organ_to_none
     places = map(unit, ("新组", "新涌社区", "机关一支部", "西樵镇"))
     villages = [queries.village_names().get(first_level_of(place.path)) for place in places]
     assert villages == ["樵西村", "新涌社区", None, None]
+
+
+@pytest.mark.both_engines
+def test_siblings_keep_the_order_of_entry_where_their_ids_gain_a_digit(village):
+    for name, ids in (("西五", "1000/"), ("西厂", "999/"), ("新组", "1000/1001/")):
+        unit(name).path = village.path + ids
+    listed = [row.short_name for row in db.session.scalars(queries.all_units()) if village.contains(row)]
+    assert listed == ["樵西村", "西一", "西厂", "西五", "新组"]

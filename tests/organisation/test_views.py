@@ -97,7 +97,7 @@ def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
 
 def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_db):
     person, path = visitor("lin"), f"/units/{SECOND}/end"
-    assert "直接撤销 机关一支部 樵东村 / 东一 樵西村 / 西一 最后" in person.open(path).words
+    assert "直接撤销 樵东村 / 东一 樵西村 / 西一 机关一支部 最后" in person.open(path).words
     assert "2 名党员" in person.fill_in(path, successor_id="0", on=str(today()), basis="撤并", status=422)
     person.fill_in(path, successor_id=str(BRANCH), on=str(ago(1)), basis="撤并")
     with in_db:

@@ -20,6 +20,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.roles import HEADS, LOCAL
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import is_inside
 from xiqiao.resources.models import Place
@@ -40,7 +41,7 @@ def owed_sheets(account_id: int) -> Rows:
             is_to_score(),
             ~is_handed_in(),
         )
-        .order_by(Round.id, Station.unit_path, Station.id)
+        .order_by(Round.id, tree_order(Station.unit_path), Station.id)
     )
 
 
@@ -79,7 +80,7 @@ def open_applications(account: Person) -> Rows:
                 and_(Station.state == StationState.APPLIED, is_reviewer),
             ),
         )
-        .order_by(Round.id, Unit.path, Station.id)
+        .order_by(Round.id, tree_order(Unit.path), Station.id)
     )
 
 

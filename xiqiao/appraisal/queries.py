@@ -19,8 +19,8 @@ from xiqiao.core.authority import require, require_user
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import Role
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.organisation.models import path_order
 
 
 def round_for(round_id: int, *rules: str) -> Round:
@@ -59,13 +59,13 @@ def own_judge(round_: Round, account_id: int) -> Judge | None:
 def participating_stations(round_: Round) -> Select[Station]:
     """Return the query for the stations that take part, by village."""
     query = select(Station).where(Station.round_id == round_.id, Station.state == StationState.QUALIFIED)
-    return query.order_by(Station.unit_path, Station.id)
+    return query.order_by(tree_order(Station.unit_path), Station.id)
 
 
 def judged_stations(round_: Round) -> Sequence[Station]:
     """Return the stations that take part (参评), by village, with their units and round loaded."""
     query = participating_stations(round_).options(joinedload(Station.unit), joinedload(Station.round))
-    return sorted(db.session.scalars(query), key=lambda station: path_order(station.unit_path))
+    return db.session.scalars(query).all()
 
 
 def role_holders(roles: Iterable[str], on: date) -> Select[int]:

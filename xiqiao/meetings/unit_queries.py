@@ -8,13 +8,14 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
 from xiqiao.organisation.queries import all_units, is_inside
 
 
 def units_even_if_ended(unit_ids: Collection[int]) -> Sequence[Unit]:
     """Return these units in the order of the tree; also ended ones, since their meetings may be entered late."""
-    return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(Unit.path)).all()
+    return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(tree_order(Unit.path))).all()
 
 
 def existing_units_at(paths: Collection[str]) -> Sequence[Unit]:
@@ -26,7 +27,7 @@ def units_of_roles(person: Person) -> Sequence[Unit]:
     """Return the units at which a person holds a role. For the office and its readers this is the town."""
     is_of_town = holds_any(person, (*OFFICE, *READERS))
     is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
-    return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
+    return db.session.scalars(select(Unit).where(is_own).order_by(tree_order(Unit.path))).all()
 
 
 def served_paths(account: Account) -> list[str]:
@@ -57,7 +58,7 @@ def branches_not_enabled(unit: Unit) -> Sequence[str]:
         Unit.ended_on.is_(None),
         Unit.enabled_on.is_(None),
     )
-    return db.session.scalars(branches.order_by(Unit.path)).all()
+    return db.session.scalars(branches.order_by(tree_order(Unit.path))).all()
 
 
 def is_branch_or_group(unit: Unit) -> bool:

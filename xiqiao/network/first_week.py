@@ -18,6 +18,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.imports.batches.next_steps import NextStep, steps_after, steps_before
 from xiqiao.imports.batches.queries import staged_rows
 from xiqiao.imports.models import Batch, StagedRow
@@ -148,13 +149,13 @@ def waiting_accounts_by_unit() -> Sequence[Any]:
     """Return each unit with its number of accounts that wait for activation."""
     counts = select(Unit, func.count(Account.id)).join(Account, Account.unit_id == Unit.id)
     waiting = counts.where(STATES["waiting"].condition)
-    return db.session.execute(waiting.group_by(Unit.id).order_by(Unit.path)).all()
+    return db.session.execute(waiting.group_by(Unit.id).order_by(tree_order(Unit.path))).all()
 
 
 def units_to_enable() -> Sequence[Unit]:
     """Return the units that lack their 启用日期, the day from which their meetings are due."""
     return db.session.scalars(
-        select(Unit).where(_holds_meetings(), Unit.enabled_on.is_(None)).order_by(Unit.path)
+        select(Unit).where(_holds_meetings(), Unit.enabled_on.is_(None)).order_by(tree_order(Unit.path))
     ).all()
 
 
@@ -218,7 +219,7 @@ def _step(
     """Return a step that counts the units or members that meet `condition`, and lists the first unfinished ones."""
     total = _count(model, condition)
     open_count = _count(model, condition, ~is_done)
-    order = Unit.path if model is Unit else Member.id
+    order = tree_order(Unit.path) if model is Unit else Member.id
     missing = db.session.execute(
         select(model.id, model.name).where(condition, ~is_done).order_by(order).limit(MOST_NAMED)
     )

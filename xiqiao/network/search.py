@@ -15,6 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.core.search.registry import Catalogue, Hit, finds, splits_words
 from xiqiao.core.search.words import unit_word
 from xiqiao.core.storage.cache import cached
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.characters import folded
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
@@ -40,7 +41,7 @@ def _units(on: date) -> Catalogue[Any]:
     columns = Unit.id, Unit.short_name, Unit.search_key, Unit.kind, *parent_columns, secretaries.c.secretary
     units = select(*columns).outerjoin(parent, parent.id == Unit.parent_id)
     units = units.outerjoin(secretaries, secretaries.c.unit_id == Unit.id)
-    current_units = units.where(Unit.ended_on.is_(None)).order_by(func.length(Unit.short_name), Unit.path)
+    current_units = units.where(Unit.ended_on.is_(None)).order_by(func.length(Unit.short_name), tree_order(Unit.path))
     return Catalogue((unit, unit.search_key) for unit in db.session.execute(current_units))
 
 

@@ -9,6 +9,7 @@ from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from xiqiao.core.db import db
 from xiqiao.core.search.keys import unit_key_has_words
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, first_level_of, ids_above, path_order
 
 #: The aliases are shared, since SQLAlchemy takes longer to build one than the rest of a statement.
@@ -18,7 +19,7 @@ _EARLIER = aliased(Unit)
 
 def all_units() -> Select[Unit]:
     """Select the present units, each after its parent."""
-    return select(Unit).where(Unit.ended_on.is_(None)).order_by(Unit.path)
+    return select(Unit).where(Unit.ended_on.is_(None)).order_by(tree_order(Unit.path))
 
 
 def unit_labels(fits: Callable[[Unit], bool]) -> list[tuple[int, str]]:
@@ -170,7 +171,9 @@ def find_units(search_text: str, limit: int = 30) -> list[Unit]:
     if not search_text.strip():
         return []
     matches = all_units().where(unit_key_has_words(Unit.search_key, search_text))
-    return list(db.session.scalars(matches.order_by(None).order_by(func.length(Unit.path), Unit.path).limit(limit)))
+    return list(
+        db.session.scalars(matches.order_by(None).order_by(func.length(Unit.path), tree_order(Unit.path)).limit(limit))
+    )
 
 
 def states_of(unit: Unit) -> list[UnitState]:

@@ -11,6 +11,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Term, Unit
 from xiqiao.organisation.settings import AHEAD_MONTHS, TERM_NOTICE_MONTHS, TERM_YEARS, VILLAGE_KINDS, VILLAGE_TERM_YEARS
 from xiqiao.rulebook.queries import in_force
@@ -74,5 +75,5 @@ def terms_due(until: date) -> Select[Term, Unit]:
         select(Term, Unit)
         .join(Unit, Term.unit_id == Unit.id)
         .where(Term.ended_on.is_(None), Term.due_on <= until, Unit.ended_on.is_(None))
-        .order_by(Term.due_on, Unit.path)
+        .order_by(Term.due_on, tree_order(Unit.path))
     )

@@ -16,6 +16,7 @@ from xiqiao.core.authority import Person, holds_any, may
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, OFFICE
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.queries import ROW
 from xiqiao.members.models import Member, Visit
@@ -88,7 +89,7 @@ def notes_of_campaign(campaign: Event | None) -> Select[Visit]:
     """Select all notes of a campaign by village; none for None. Only `visible_notes` may be shown with their text."""
     is_of_campaign = Visit.event_id == campaign.id if campaign else false()
     notes = select(Visit).join(Visit.unit).where(is_of_campaign).options(joinedload(Visit.unit))
-    return notes.order_by(Unit.path, Visit.made_on, Visit.id)
+    return notes.order_by(tree_order(Unit.path), Visit.made_on, Visit.id)
 
 
 def readable_ids(visits: Iterable[Visit], person: Person) -> set[int]:

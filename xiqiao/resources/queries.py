@@ -13,6 +13,7 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Reference, db
 from xiqiao.core.search.keys import key_has_words
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.register.name_conditions import has_name
 from xiqiao.organisation.models import VILLAGES, Unit
@@ -27,7 +28,12 @@ ENTRIES_SHOWN = 50
 
 def all_places(kind: str = "") -> Select[Place]:
     """Select all places, or those of this kind, in the order of the tree. Closed ones are included."""
-    query = select(Place).join(Place.unit).options(joinedload(Place.unit)).order_by(Unit.path, Place.kind, Place.id)
+    query = (
+        select(Place)
+        .join(Place.unit)
+        .options(joinedload(Place.unit))
+        .order_by(tree_order(Unit.path), Place.kind, Place.id)
+    )
     return query.where(Place.kind == PlaceKind(kind)) if kind else query
 
 

@@ -24,6 +24,7 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import paginate, ticked_rows
 from xiqiao.members.register.queries import listed_members
+from xiqiao.organisation.models import path_order
 
 #: Most slips that are printed at once.
 MOST_SLIPS = 100
@@ -70,7 +71,7 @@ def ticked_accounts() -> list[Account]:
 
 def issue_and_show_slips(accounts: list[Account]) -> Response:
     """Issue slips, which voids the older ones, and show them sorted by unit for handing out."""
-    accounts = sorted(accounts, key=lambda account: account.unit_path)
+    accounts = sorted(accounts, key=lambda account: path_order(account.unit_path))
     slips = [(account, issue_slip(account, by=current_user, at=now())) for account in accounts]
     return render_page("accounts/admin/slips.html", slips=slips)
 

@@ -18,7 +18,7 @@ from xiqiao.core.http.ids import code_for, id_in, is_proved, new_nonce
 from xiqiao.core.http.outward import outward_url
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.register.queries import members_of
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Unit, path_order
 
 #: Part of the signature of a code, so that the code of a card is valid for nothing else.
 PURPOSE = "card"
@@ -94,7 +94,7 @@ def revoke_card(card: Card, reason: str, *, by: Person, at: datetime) -> None:
 def card_holders(unit: Unit) -> list[Member]:
     """Return the present members of a unit, by branch."""
     members = db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT)))
-    return sorted(members, key=lambda member: member.unit_path)
+    return sorted(members, key=lambda member: path_order(member.branch.path if member.branch else ""))
 
 
 def shared_names(unit: Unit) -> set[str]:

@@ -13,6 +13,7 @@ from xiqiao.core.clock import local, today
 from xiqiao.core.db import db, once_a_transaction
 from xiqiao.core.roles import LOCAL, OFFICE, Role
 from xiqiao.core.storage.statements import built_once
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
@@ -70,7 +71,7 @@ def open_grants_on(on: date, *conditions: ColumnElement[bool]) -> Select[Grant]:
     """Select the grants that are in force on that day or begin later, ordered by role, unit and holder."""
     grants = select(Grant).join(Grant.account).join(Grant.unit).where(is_open_grant(on), *conditions)
     statement = grants.options(contains_eager(Grant.account), contains_eager(Grant.unit))
-    return statement.order_by(Grant.role, Unit.path, *name_order())
+    return statement.order_by(Grant.role, tree_order(Unit.path), *name_order())
 
 
 def open_grants(*conditions: ColumnElement[bool]) -> list[Grant]:

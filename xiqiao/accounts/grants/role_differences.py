@@ -12,6 +12,7 @@ from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, Role
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Member, Post, PostKind
@@ -192,7 +193,7 @@ def heads_without_account() -> list[Post]:
             ~exists().where(Account.member_id == Post.member_id),
         )
         .options(contains_eager(Post.unit), joinedload(Post.member).joinedload(Member.branch))
-        .order_by(Unit.path, Post.since)
+        .order_by(tree_order(Unit.path), Post.since)
     )
     return list(db.session.scalars(posts))
 

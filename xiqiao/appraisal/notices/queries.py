@@ -20,6 +20,7 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import Deadline, add_working_days
 from xiqiao.core import clock
 from xiqiao.core.db import db
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.rulebook.queries import in_force
 
 
@@ -91,7 +92,7 @@ def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
         for station_id, decision in decisions.items()
         if decision.decided_star != published.get(station_id, 0)
     ]
-    query = select(Station).where(Station.id.in_(station_ids)).order_by(Station.unit_path, Station.name)
+    query = select(Station).where(Station.id.in_(station_ids)).order_by(tree_order(Station.unit_path), Station.name)
     return [
         UnpublishedStar(station, published_star=published.get(station.id, 0), decision=decisions[station.id])
         for station in db.session.scalars(query)

@@ -35,6 +35,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.http.ids import code_for
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 
 #: Distinguishes the codes of paper sheets from other signed codes (core/http/ids.py).
@@ -167,7 +168,7 @@ def _copies_under_way() -> Rows:
             PaperEntry.sheet_number == func.coalesce(ScoreSheet.number, 1),
             or_(ScoreSheet.id.is_(None), and_(ScoreSheet.state == SheetState.DRAFT, ~on_screen)),
         )
-        .order_by(Station.unit_path, Station.id, Judge.id, PaperEntry.number)
+        .order_by(tree_order(Station.unit_path), Station.id, Judge.id, PaperEntry.number)
     )
 
 

@@ -25,7 +25,9 @@ def case_of(round_: Round) -> Case:
     """Return the present input of a computation: sheets, shared marks, adjustments and ballots."""
     indicators = judged_indicators(round_)
     numbers_by_id = {indicator.id: indicator.number for indicator in indicators}
-    stations = db.session.scalars(participating_stations(round_).options(selectinload(Station.inapplicable))).all()
+    # The digests of stored ledgers depend on this order, which compares the paths as text.
+    in_ledger_order = participating_stations(round_).order_by(None).order_by(Station.unit_path, Station.id)
+    stations = db.session.scalars(in_ledger_order.options(selectinload(Station.inapplicable))).all()
     sheets = _marks_on_sheets(round_, numbers_by_id)
     shared_marks = _shared_marks(round_, numbers_by_id)
     reasons_aside = _reasons_aside(round_, stations, sheets)

@@ -14,7 +14,7 @@ from xiqiao.appraisal.results.review import decisions_of, is_valid_for
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.core.db import db
-from xiqiao.organisation.models import first_level_of
+from xiqiao.organisation.models import first_level_of, path_order
 from xiqiao.organisation.queries import village_names
 
 
@@ -81,7 +81,9 @@ def lines_of(results: ResultSet) -> list[ResultLine]:
             is_ranked=is_ranked,
         )
         lines.append(line)
-    return lines if is_ranked else sorted(lines, key=lambda line: (line.result.station.unit_path, line.name))
+    return (
+        lines if is_ranked else sorted(lines, key=lambda line: (path_order(line.result.station.unit_path), line.name))
+    )
 
 
 class DecidedStar(NamedTuple):
@@ -98,7 +100,7 @@ def decided_stars(round_: Round) -> list[DecidedStar]:
     decisions = decisions_of(round_.id)
     stars = {station_id: decision.decided_star for station_id, decision in decisions.items() if decision.decided_star}
     stations = db.session.scalars(select(Station).where(Station.id.in_(stars)))
-    in_order = sorted(stations, key=lambda station: (-stars[station.id], station.unit_path, station.name))
+    in_order = sorted(stations, key=lambda station: (-stars[station.id], path_order(station.unit_path), station.name))
     return [
         DecidedStar(stars[station.id], station_name=station.name, unit_name=station.unit_name) for station in in_order
     ]

@@ -17,6 +17,7 @@ from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import has_mark_of, is_counted, is_handed_in, items_to_mark
 from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.core.db import db
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 
 
@@ -45,7 +46,9 @@ def progress_of(round_: Round) -> Progress:
     owed = seats.where(Judge.round_id == round_.id, Judge.left_at.is_(None), is_to_score(), ~is_handed_in())
     lacking = [(line.station, indicator) for line in shared_lines(round_) for indicator in line.lacking]
     uncollected = Counter(station for station, indicator in lacking if indicator.is_collected)
-    stations_by_judge = grouped_rows(db.session.execute(owed.order_by(Judge.id, Station.unit_path, Station.id)))
+    stations_by_judge = grouped_rows(
+        db.session.execute(owed.order_by(Judge.id, tree_order(Station.unit_path), Station.id))
+    )
     return Progress(
         owed=list(stations_by_judge.items()),
         uncollected=uncollected,
@@ -65,7 +68,7 @@ def incomplete_sheets(round_: Round) -> list[str]:
         .join(ScoreSheet, ScoreSheet.station_id == Station.id)
         .join(ScoreSheet.judge)
         .where(Station.state == StationState.QUALIFIED, is_counted(), ~has_mark_of(Indicator.id))
-        .order_by(Station.unit_path, Station.id, Judge.id, Indicator.position)
+        .order_by(tree_order(Station.unit_path), Station.id, Judge.id, Indicator.position)
     )
     titles = grouped_rows(((station, judge), title) for station, judge, title in unmarked)
     return [

@@ -17,6 +17,7 @@ from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.core import clock
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
+from xiqiao.core.storage.tree_order import tree_order
 
 
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
@@ -37,7 +38,7 @@ def stage_warnings(round_: Round) -> list[str]:
     sentences = []
     if round_.stage is Stage.SCREENING:
         drafts = select(Station.name).where(Station.round_id == round_.id, Station.state == StationState.DRAFT)
-        if names := db.session.scalars(drafts.order_by(Station.unit_path, Station.id)).all():
+        if names := db.session.scalars(drafts.order_by(tree_order(Station.unit_path), Station.id)).all():
             sentences.append(f"{first_five(names)}的申报还是草稿，评分开始以前没有提交的不参评。")
     smallest_panel = round_.rules.smallest_panel
     is_scoring_or_next = Stage.SCORING in (round_.stage, round_.next_stage)

@@ -13,6 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
 from xiqiao.core.storage.statements import built_once
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places
@@ -35,7 +36,7 @@ def visible_stations(person: Person) -> Select[Station]:
     The office and supervisors see all stations. Units see their own and those of their subunits. Judges see the
     stations that take part in their rounds.
     """
-    query = select(Station).join(Station.unit).order_by(Unit.path, Station.id)
+    query = select(Station).join(Station.unit).order_by(tree_order(Unit.path), Station.id)
     query = query.options(contains_eager(Station.unit), joinedload(Station.round))
     if holds_any(person, (*OFFICE, *READERS)):
         return query

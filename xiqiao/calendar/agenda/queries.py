@@ -36,7 +36,8 @@ from xiqiao.calendar.models import (
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import Rows, built_once
-from xiqiao.organisation.models import Unit
+from xiqiao.core.storage.tree_order import tree_order
+from xiqiao.organisation.models import Unit, path_order
 
 #: With more different titles than this on one day, all events of a theme share one line.
 MOST_SEPARATE_TITLES = 3
@@ -234,7 +235,8 @@ def _unit_list(unit: ColumnElement[Any]) -> ColumnElement[str | None]:
 
 def _units_text(names: str | None, count: int) -> str:
     """Format a result of `_unit_list`: 东一、东二；樵东村的 8 个单位；302 个单位."""
-    units = [unit.split("\t") for unit in sorted(set(names.split("\n")))] if names else []
+    units = [unit.split("\t") for unit in set(names.split("\n"))] if names else []
+    units.sort(key=lambda unit: path_order(unit[0]))
     if units and len(units) <= MOST_NAMED:
         return "、".join(name for _path, name, _village in units)
     villages = dict.fromkeys(village for _path, _name, village in units)
@@ -336,5 +338,5 @@ def events_of_line(
             is_in_line,
         )
         .options(*_RELATIONS)
-        .order_by(case((criteria.viewer.participant_condition, 0), else_=1), Unit.path)
+        .order_by(case((criteria.viewer.participant_condition, 0), else_=1), tree_order(Unit.path))
     )

@@ -15,6 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
@@ -69,7 +70,7 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
         is_restored = and_(ActEvent.state == ActEventState.UNDONE, ActEvent.why == "")
         is_as_wanted = or_(is_restored, ActEvent.was_stopped)
     unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
-    names = select(Unit.short_name).order_by(Unit.path)
+    names = select(Unit.short_name).order_by(tree_order(Unit.path))
     succeeded, failed = (
         db.session.scalars(names.where(Unit.id.in_(unit_ids.where(outcome)))).all()
         for outcome in (is_as_wanted, ~is_as_wanted)

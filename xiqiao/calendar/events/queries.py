@@ -9,6 +9,7 @@ from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.db import db
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, branches, is_inside
 from xiqiao.resources.models import Place, PlaceKind
@@ -71,7 +72,7 @@ def units_by_ids(unit_ids: Sequence[int] | None) -> list[Unit]:
 
 def units_at(paths: Iterable[str]) -> Sequence[Unit]:
     """Return the units with these paths, sorted by path."""
-    return db.session.scalars(select(Unit).where(Unit.path.in_(paths)).order_by(Unit.path)).all()
+    return db.session.scalars(select(Unit).where(Unit.path.in_(paths)).order_by(tree_order(Unit.path))).all()
 
 
 def planner_of(event: Event) -> Unit:

@@ -20,6 +20,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.db import Model, Reference, Versioned, db, link_table
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import one_or_404
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.times.times_of_day import clock_of
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
@@ -85,8 +86,10 @@ class Series(Model, Planned, Versioned):
     kinds: Mapped[list[Kind]] = relationship(
         secondary=series_to_kind, order_by=(Kind.position, Kind.id), lazy="selectin"
     )
-    units: Mapped[list[Unit]] = relationship(secondary=series_to_unit, order_by=Unit.path, lazy="selectin")
-    audience_units: Mapped[list[Unit]] = relationship(secondary=series_to_audience, order_by=Unit.path, lazy="selectin")
+    units: Mapped[list[Unit]] = relationship(secondary=series_to_unit, order_by=tree_order(Unit.path), lazy="selectin")
+    audience_units: Mapped[list[Unit]] = relationship(
+        secondary=series_to_audience, order_by=tree_order(Unit.path), lazy="selectin"
+    )
     invitees: Mapped[list[Member]] = relationship(
         secondary=series_to_member, order_by=(Member.name_strokes, Member.id), lazy="selectin"
     )

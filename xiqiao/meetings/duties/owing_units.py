@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import or_, select
 
 from xiqiao.core.db import db
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.core.times.spans import Span, within
 from xiqiao.meetings.duties.committees import Days, committees, overlapping
@@ -93,6 +94,6 @@ def _read_states(paths: Collection[str], days: Days) -> Sequence[Any]:
             UnitState.is_functional.is_(False),
             *overlapping(UnitState, days),
         )
-        .order_by(Unit.path, UnitState.since)
+        .order_by(tree_order(Unit.path), UnitState.since)
     )
     return db.session.execute(statement).all()

@@ -12,6 +12,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.committees import Days
 from xiqiao.meetings.duties.counted_records import all_records_in, owed_records
@@ -137,7 +138,7 @@ def late_duties(paths: Collection[str], today: date) -> list[Duty]:
 def _with_merged(paths: tuple[str, ...]) -> tuple[str, ...]:
     """Return these paths and those of units that were merged into units inside them."""
     merged = select(Unit.path).where(Unit.id.in_(merged_into(ids_inside(paths))), ~is_inside(paths))
-    return *paths, *db.session.scalars(merged.order_by(Unit.path))
+    return *paths, *db.session.scalars(merged.order_by(tree_order(Unit.path)))
 
 
 def _read_waivers(paths: Collection[str], days: Days) -> Waived:
@@ -234,7 +235,7 @@ def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[D
     """Group duties by the child of this unit to which they belong, such as a village, in the order of the tree."""
     relative_paths = ((duty.debtor.path.removeprefix(unit.path), duty) for duty in duties)
     groups = grouped_rows((int(path.partition("/")[0] or unit.id), duty) for path, duty in relative_paths)
-    units = db.session.scalars(select(Unit).where(Unit.id.in_(groups)).order_by(Unit.path))
+    units = db.session.scalars(select(Unit).where(Unit.id.in_(groups)).order_by(tree_order(Unit.path)))
     return [(unit_below, groups[unit_below.id]) for unit_below in units]
 
 

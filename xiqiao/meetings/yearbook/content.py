@@ -10,6 +10,7 @@ from xiqiao.calendar.agenda.queries import lines as planned_lines
 from xiqiao.calendar.viewers import viewer_of_unit
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.queries import board_of, year_of
 from xiqiao.meetings.models import Meeting
@@ -61,7 +62,9 @@ class Yearbook:
         members = select(Member).where(Member.id.in_([line.member_id for line in self.roll_lines]))
         self.members = {member.id: member for member in db.session.scalars(members)}
         units = select(Unit).where(Unit.id.in_(unit_ids_below(unit, self.roll_day)))
-        self.groups = list(db.session.scalars(units.filter_by(kind=UnitKind.PARTY_GROUP).order_by(Unit.path)))
+        self.groups = list(
+            db.session.scalars(units.filter_by(kind=UnitKind.PARTY_GROUP).order_by(tree_order(Unit.path)))
+        )
         plan_criteria = AgendaCriteria(
             viewer_of_unit(unit), Scope.BRANCH, since=date(year, 1, 1), until=date(year, 12, 31)
         )

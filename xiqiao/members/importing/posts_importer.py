@@ -11,6 +11,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
@@ -177,7 +178,11 @@ class PostsImporter(ListImporter):
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        posts = WHOLE_POSTS.join(Post.unit).where(Post.until.is_(None)).order_by(Unit.path, Post.kind, Post.since)
+        posts = (
+            WHOLE_POSTS.join(Post.unit)
+            .where(Post.until.is_(None))
+            .order_by(tree_order(Unit.path), Post.kind, Post.since)
+        )
         for post in db.session.scalars(posts):
             unit = post.unit
             yield {

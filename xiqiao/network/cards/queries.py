@@ -9,6 +9,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.members.models import PRESENT, Member, Post
 from xiqiao.members.register.queries import posts_on
 from xiqiao.organisation.models import Unit
@@ -37,7 +38,7 @@ def pledge_cards(only_id: int | None, unit_words: str) -> Select[Member]:
         members = members.where(Member.id == only_id)
     if unit_words:
         members = members.where(of_units(Member.branch_id, unit_words))
-    return members.order_by(Unit.path, Member.name_strokes, Member.id)
+    return members.order_by(tree_order(Unit.path), Member.name_strokes, Member.id)
 
 
 def posts_of(members: Iterable[Member], on: date) -> Sequence[Post]:
