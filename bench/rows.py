@@ -75,7 +75,7 @@ def an_autosave(known: Known) -> dict[str, str]:
 
 
 def a_signature(known: Known) -> dict[str, str]:
-    """主持人已在纸质签字, of what was seen."""
+    """登记纸质签字, of what was seen."""
     return {"seen": known["ready"]["seen"], "signed_on": known["ready"]["day"]}
 
 

@@ -71,7 +71,7 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         press(page, "记入表决")
         page.get_by_text("计票依据").wait_for()
         press(page, "没有其他表决")
-        page.get_by_role("link", name="主持人已在纸质签字").wait_for()
+        page.get_by_role("link", name="登记纸质签字").wait_for()
         page.locator("#marked p", has_text="经举手").evaluate("line => line.scrollIntoView()")
         page.get_by_role("heading", name="表决", exact=True).first.evaluate("row => row.scrollIntoView()")
         photograph(page, folder / "record.png")

@@ -41,7 +41,7 @@ def test_the_bar_has_the_entries_that_hold_something_for_the_person_and_four_of_
     for login, words in (
         ("lin", "工作台 日程 会议 评定 办事 组织 更多"),
         ("feng", "工作台 日程 会议 评定 办事 组织 更多"),
-        ("gu", "工作台 日程 评分 评定 办事 组织 更多"),
+        ("gu", "工作台 日程 评分 更多"),
         ("axi", "工作台 日程 评定 办事 组织 更多"),
         ("hebo", "首页 日程 会议 我的"),
     ):
@@ -77,6 +77,17 @@ def test_a_member_still_finds_and_opens_what_their_bar_leaves_out(visitor):
         assert words in member.open(path).words
 
 
+def test_judges_and_clerks_find_the_reference_pages_of_the_office_by_the_search_alone(visitor):
+    pages = {"规则": "/rules", "权限一览": "/permissions"}
+    for login, left_out in (("feng", pages), ("gu", pages | {"各轮评定": "/rounds", "三级网络": "/network"})):
+        person = visitor(login)
+        menu = person.open("/more")
+        assert "节假日" not in menu
+        for words, path in left_out.items():
+            assert path not in links_on(menu), (login, path)
+            assert path in links_on(person.open(f"/find?words={words}")), (login, path)
+
+
 def test_one_entry_is_current_on_every_page(visitor):
     person = visitor("lin")
     pages = "/:工作台 /calendar/bell:日程 /tasks:会议 /rounds:评定 /stars:评定 /outreach:办事 /members:组织 /units/4:组织 /places:更多 /me:更多"
@@ -88,9 +99,9 @@ def test_one_entry_is_current_on_every_page(visitor):
 
 def test_more_has_the_pages_of_the_two_other_administrators(visitor):
     """The approved pages have it for everybody else."""
-    judge = set(visitor("gu").open("/more").words.split())
+    inspector = set(visitor("ji").open("/more").words.split())
     for login, words in (("aan", {"授权复核", "账号管理"}), ("ashen", {"审计日志", "系统状态"})):
-        assert set(visitor(login).open("/more").words.split()) - judge == words
+        assert set(visitor(login).open("/more").words.split()) - inspector == words
 
 
 def test_each_tab_opens_a_page_with_the_same_tabs_and_itself_marked(visitor):
@@ -130,7 +141,7 @@ def test_the_entry_of_the_stars_opens_the_present_ones_below_a_running_round(vis
 
 
 def test_the_entry_opens_the_rounds_for_people_who_see_only_published_stars(visitor):
-    for login, path in (("gu", "/rounds"), ("axi", "/rounds"), ("feng", "/stars"), ("ji", "/stars")):
+    for login, path in (("axi", "/rounds"), ("feng", "/stars"), ("ji", "/stars")):
         page = visitor(login).open(path)
         assert re.search(f'<a href="{path}" aria-current="page"><svg((?!<a ).)*评定</a>', page.html), login
 

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import ColumnElement, and_, func, or_, select
+from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.days.holidays import known_days
@@ -20,12 +20,13 @@ from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.matters.deadlines import Lamp
 from xiqiao.matters.handling.receipts import reports_to_check, reports_with_news
-from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track
+from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track, is_provisional_title
 from xiqiao.matters.queries import handled_as, has_complaint, has_open_step, is_held_by, is_to_do, needs_call
 from xiqiao.matters.reports.titles import title_of
 from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties.periods import Period
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.rulebook.queries import in_force
 
 #: One more than `first_five` shows, so that it adds 等.
@@ -152,22 +153,27 @@ def _matters_closed(track: Track, month: Period) -> Rows:
 
 def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
     """Select the first matters, each with the total number of matches."""
-    columns = day_column.label("day"), Matter.title, Matter.is_direct, func.count().over().label("total")
+    columns = day_column.label("day"), Matter.title, Matter.track, Matter.is_direct, func.count().over().label("total")
     return select(*columns).where(*conditions).limit(MOST_TITLES)
+
+
+def _overview_title(matter: Row[Any]) -> str:
+    """Return the title for the overview. That may be shown on a wall screen, so direct reports (直接交镇) get none."""
+    if matter.is_direct:
+        return town_wording("直接交镇的事项")
+    return "新反映的微实事" if is_provisional_title(matter.title, matter.track) else str(matter.title)
 
 
 def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: str, url: str) -> Iterator[TodoItem]:
     """Yield an item with the number of matters and their first titles, unless `_first_matters` finds none.
 
-    The overview may be shown on a wall screen, so the titles of direct reports (直接交镇) are hidden. Equal titles are
-    shown once, so only the number tells whether there are more matters.
+    Equal titles are shown once, so only the number tells whether there are more matters.
     """
     rows = db.session.execute(query).all()
     if not rows:
         return
     first = rows[0]
-    titles = ["直接交镇的事项" if row.is_direct else row.title for row in rows]
-    names = first_five(dict.fromkeys(titles))
+    names = first_five(dict.fromkeys(map(_overview_title, rows)))
     title = f"{state_text}：{names}" if first.total == 1 else f"{first.total} {measure_word}{state_text}"
     yield matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)
 

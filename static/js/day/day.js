@@ -145,7 +145,7 @@
         if (answer.refusal) return Promise.reject(answer);
         return forgotten().then(function () { return renew(true); }).then(open);
       }).catch(function (error) {
-        var why = error.refusal || '交上去的要有网络才能改。';
+        var why = error.refusal || '已提交的要有网络才能改。';
         if (handedIn.hidden) return xiqiao.announce('warn', link.getAttribute('data-place'), why);
         handedIn.querySelector('[data-outcome]').textContent = '△ ' + why;
         handedIn.querySelector('[data-outcome]').className = 'ready wait';

@@ -83,7 +83,7 @@ def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones
         monkeypatch.setattr("xiqiao.calendar.views.today", lambda on=on: date(2030, *on))
         page = hebo.open(f"/calendar/month/2030/3{query}")
         assert [*map(days_in, page.html.split('<h2 id="day">'))] == ["2.25 2.28 3.1 3.31", days], (on, query)
-        assert ("主题党日 2 " in page.words, "虚线" in page) == (True, False)
+        assert ("</span>主题党日</a>" in page, "cancelled by-signs" in page) == (True, False)
     monkeypatch.setattr("xiqiao.calendar.views.LINES_BESIDE_MONTH", 2)
     assert days_in(hebo.open("/calendar/month/2030/3").html.partition('<h2 id="day">')[2]) == "2.28 3.1"
     page = hebo.open("/calendar/month/2030/3?scope=village&theme=1")
@@ -91,10 +91,10 @@ def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones
 
 
 def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_it_ended(visitor, spring, monkeypatch):
-    for most, days, count, next_day in ((30, "2.25 2.28 3.1 3.31", 4, "04-01"), (2, "2.25 2.28", 2, "03-01")):
+    for most, days, next_day in ((30, "2.25 2.28 3.1 3.31", "04-01"), (2, "2.25 2.28", "03-01")):
         monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", most)
         page = visitor("hebo").open("/calendar?day=2030-1-30")
-        assert (days_in(page.html), f"主题党日 {count} " in page.words) == (days, True)
+        assert days_in(page.html) == days
         assert re.findall(r"day=([\d-]+)[^>]*>(?:更早|以后)", page.html) == ["2029-12-01", f"2030-{next_day}"]
 
 
@@ -139,7 +139,7 @@ def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor):
     page = visitor("zhou").open(f"{seen}?scope=town&day={day}")
     assert re.search(r'<li class="chip \w+ cancelled">.*取消的清塘</span>.*（已取消）', page.html)
     assert re.search(r'class="ev".*取消的清塘.*<span class="badge[^>]*>已取消</span>', page.html)
-    assert "虚线 已取消" in page.words
+    assert '<span class="sign">已取消</span>' in page
 
 
 def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor, repeat):

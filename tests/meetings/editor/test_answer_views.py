@@ -38,7 +38,7 @@ def test_a_planned_event_takes_seven_clicks_and_its_place_is_only_offered(visito
 
 def test_hours_are_optional_but_an_end_needs_a_start(visitor, in_db):
     assert "请也写开始时间" in begun(visitor, ends="21:00").page
-    answered(begun(visitor)).press("都没有").press("主持人已在纸质签字").press("登记签字并定稿")
+    answered(begun(visitor)).press("都没有").press("登记纸质签字").press("登记签字并定稿")
     assert in_db(lambda: record_of(loaded(1), reads_criticism=True).time_text).endswith("）")
 
 
@@ -89,7 +89,7 @@ def test_photographs_of_the_book_are_the_content_and_begin_closed(visitor, in_db
     pages = [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in ("red", "green")]
     feng = begun(visitor, "", file=pages)
     visitor("ji").open("/meetings/1/files/1", 403)
-    answered(feng).press("都没有").press("主持人已在纸质签字").press("登记签字并定稿")
+    answered(feng).press("都没有").press("登记纸质签字").press("登记签字并定稿")
     visitor("ji").open("/meetings/1/files/1")
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/record.docx").response.data))
     assert [shape.width.mm > 100 for shape in paper.inline_shapes] == [True, True]
@@ -98,7 +98,7 @@ def test_photographs_of_the_book_are_the_content_and_begin_closed(visitor, in_db
 @pytest.mark.parametrize(("answers", "printed"), [(["都没有"], 1), (["有对个人的批评意见", "没有表决"], 0)])
 def test_the_yearbook_prints_the_photographed_pages_unless_they_hold_criticism(answers, printed, visitor, in_db):
     feng = answered(begun(visitor, "", file=[(BytesIO(photograph("red")), "记录本.jpg")]))
-    for button in (*answers, "主持人已在纸质签字", "登记签字并定稿"):
+    for button in (*answers, "登记纸质签字", "登记签字并定稿"):
         feng = feng.press(button)
     branch_id = in_db(lambda: unit("东一").id)
     book = Document(BytesIO(feng.visitor.open(f"/meetings/books/{branch_id}/book.docx").response.data))

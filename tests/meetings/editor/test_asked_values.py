@@ -75,7 +75,7 @@ def test_the_first_forms_with_questions_still_lead_to_a_final_record(visitor, in
     feng.post("/meetings/1/absences", status=303, act="absent:0", shown="")
     clerk = Clerk(feng, "/meetings/1/minutes").press("没有 ", "criticism")
     feng.post("/meetings/1/confirmation/request", status=303, asked="y")
-    clerk.press("主持人已在纸质签字").press("登记签字并定稿")
+    clerk.press("登记纸质签字").press("登记签字并定稿")
     assert (head(clerk)["记录人"], head(clerk)["授课人"], in_db(lambda: loaded(1).is_settled)) == (
         "冯月好",
         "温家兴",
@@ -88,7 +88,7 @@ def test_the_draft_for_signing_has_the_accepted_differences(visitor):
     line = "认为记录无误。原文：潘秀珍因病请假。记录：应到 10 人"
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/record.docx").response.data))
     assert (line in feng.visitor.open(PAPER), any(line in each.text for each in paper.paragraphs)) == (True, True)
-    feng.press("主持人已在纸质签字").press("登记签字并定稿")
+    feng.press("登记纸质签字").press("登记签字并定稿")
     assert "记录无误" not in feng.visitor.open(PAPER)
 
 
@@ -108,7 +108,7 @@ def test_the_address_of_an_empty_summary_leads_to_the_sentences_or_says_that_the
 
 def test_a_record_that_an_earlier_release_made_final_keeps_its_summary(visitor, monkeypatch):
     monkeypatch.setattr(snapshot, "LAYOUT", 8)
-    feng = answered(begun(visitor)).press("都没有").press("主持人已在纸质签字").press("登记签字并定稿")
+    feng = answered(begun(visitor)).press("都没有").press("登记纸质签字").press("登记签字并定稿")
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/minutes.docx").response.data))
     assert any("温家兴在祠堂主持召开" in each.text for each in paper.paragraphs)
 

@@ -36,7 +36,7 @@ def test_she_finishes_it_after_yes_and_reads_it_no_more_once_it_was_final(by_vil
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     answered(liang).press("有 ", "criticism").press("没有表决")
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
-    liang.press("主持人已在纸质签字").press("登记签字并定稿")
+    liang.press("登记纸质签字").press("登记签字并定稿")
     liang.visitor.fill_in("/meetings/1/reopening", reason="再看看")
     assert (reads(visitor("feng")), reads(liang.visitor)) == (True, False)
 
@@ -45,7 +45,7 @@ def test_she_finishes_a_life_meeting(by_village, visitor, in_db):
     liang = by_village(kind="组织生活会")
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     liang.visitor.post("/meetings/1/answers", question="year", value=in_db(lambda: loaded(1).day.year))
-    answered(liang).press("没有表决").press("主持人已在纸质签字").press("登记签字并定稿")
+    answered(liang).press("没有表决").press("登记纸质签字").press("登记签字并定稿")
     assert in_db(lambda: loaded(1).is_settled)
 
 

@@ -147,7 +147,7 @@ def test_a_clerk_who_answers_by_her_text_reaches_the_right_record(name, has_patt
         feng.press("记录无误").press("提交主持人确认")
     assert "待主持人确认" in feng.page
     assert feng.clicks <= case.clicks or not has_patterns
-    feng.press("主持人已在纸质签字").press("登记签字并定稿")
+    feng.press("登记纸质签字").press("登记签字并定稿")
     with in_db:
         meeting = loaded(1)
         record = record_of(meeting, reads_criticism=True)
@@ -202,7 +202,7 @@ def test_answers_of_habit_lead_to_the_check(name, labels, visitor):
     )
     feng.choose("place", "党群服务站").choose("chair", "温家兴").choose("recorder", "冯月好").press("0 人")
     answer_votes(feng, None)
-    for way in ("主持人已在纸质签字", "提交主持人确认"):
+    for way in ("登记纸质签字", "提交主持人确认"):
         feng.open("/meetings/1/minutes").press(way)
         assert [difference.split("|")[0].split()[1] for difference in feng.differences] == labels
         assert feng.red_buttons == []

@@ -28,7 +28,7 @@ def test_each_missing_part_is_named_with_its_section(start):
     )
     meeting.sitting.online, meeting.chair_name, meeting.sitting.kinds = "微信", "苏雪梅", kinds_of("talk")
     meeting.sitting.items[1].points = "苏雪梅：同意。"
-    assert missing(meeting) == "recorder:记录人还没有确认。 attendance:没有一个人到会。"
+    assert missing(meeting) == "recorder:记录人还没有确认。 attendance:尚未登记出席。"
 
 
 def test_of_records_that_are_kept_elsewhere_only_a_简录_needs_its_figures():

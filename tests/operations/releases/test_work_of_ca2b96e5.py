@@ -45,7 +45,7 @@ def app(engine, monkeypatch):
 
 def signed_content(clerk, in_db):
     """Enter the chair's signature on paper, and return the content of the final record."""
-    clerk.press("主持人已在纸质签字").press("登记签字并定稿")
+    clerk.press("登记纸质签字").press("登记签字并定稿")
     with in_db:
         version = one(MeetingVersion)
         assert is_unchanged(version)

@@ -118,7 +118,7 @@ def receive(round_id: int) -> Response:
     round_ = round_for(round_id, "read_objections", "keep_objections")
     form = ObjectionForm(data={"received_on": today(), "station_id": request.args.get("station_id", type=int)})
     form.drop("version", "reason")
-    form.received_on.description = "例如 2026-7-1。公示期内收到、还没有登记的，定级以前可以补登，填实际收到的日期"
+    form.received_on.description = "公示期内收到、还没有登记的，定级以前可以补登，填实际收到的日期"
     form.set_choices(round_)
     return form_view(
         form,

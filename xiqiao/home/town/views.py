@@ -18,7 +18,6 @@ from xiqiao.home.town.lines import (
     month_of,
     motion_items,
     overdue_and_soon,
-    records_by_month,
     round_items,
     star_items,
     task_items,
@@ -72,7 +71,6 @@ def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: 
         main_jobs=main_jobs(day) if is_present else None,
         past_meetings=None if is_present else meeting_figures(month),
         rounds=[line.round for line in running if not line.is_signed],
-        records=records_by_month(month),
         answers=answers_in_time(month) if is_on("matters") else None,
         **context,
     )

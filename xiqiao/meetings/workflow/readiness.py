@@ -77,7 +77,7 @@ def _missing_attendance(meeting: Meeting) -> Iterator[tuple[str, str]]:
     if unexplained := [line for line in absent if line.absence is None and not line.note]:
         yield f"{_people_text(unexplained)}缺席，还没有写明原因。", "attendance"
     if not unmarked and not any(line.was_there for line in meeting.attendance):
-        yield "没有一个人到会。", "attendance"
+        yield "尚未登记出席。", "attendance"
 
 
 def _people_text(lines: list[Attendance]) -> str:

@@ -95,7 +95,7 @@ def confirm(meeting_id: int) -> Response:
 
 @bp.route("/confirmation/paper", methods=["GET", "POST"])
 def confirm_paper(meeting_id: int) -> Response:
-    """Register that the chair signed the paper (主持人已在纸质签字), as most chairs do."""
+    """Register that the chair signed the paper (登记纸质签字), as most chairs do."""
     meeting = kept_meeting(meeting_id)
     if has_criticism(meeting):  # nobody may finalise a text that they cannot read in full
         require("read_criticism", meeting)
