@@ -1,8 +1,10 @@
 """Slips on the public server: they open the judge's own sheets of one round, and every other route stays closed."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
+import time_machine
 from flask.sessions import SecureCookieSessionInterface
 
 from tests import engines
@@ -203,6 +205,9 @@ def test_wrong_codes_are_throttled_and_the_right_one_still_opens(outside, guest_
     statuses = [outside.test_client().get(f"{guest_slip[:-1]}x").status_code for _ in range(MOST_WRONG_CODES + 1)]
     assert statuses == [404] * MOST_WRONG_CODES + [429]
     phone_with(outside, guest_slip).open(DAY)
+    for minutes, status in ((4, 429), (5, 404)):
+        with time_machine.travel(timedelta(minutes=minutes)):
+            assert outside.test_client().get(f"{guest_slip[:-1]}x").status_code == status, minutes
 
 
 def test_a_judge_who_scans_with_wechat_is_told_how_to_go_on(outside, guest_slip):

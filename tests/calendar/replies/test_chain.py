@@ -131,7 +131,8 @@ def test_nothing_is_proposed_as_attending_below_a_heading_about_leave():
 def test_another_time_in_the_text_is_noticed():
     day, hours = date(2027, 1, 5), (14 * 60 + 30, 16 * 60 + 30)
     others = ("时间：2027年2月14日（周日）14:30–16:30", "时间：2027年1月5日（周二）19:00–20:00", "时间：2026-01-05")
-    for text in (*others, "1月5日上午开会", "12月主题党日，请回复"):
+    touching = ("时间：1月5日 16:30–18:00", "时间：1月5日 13:00–14:30")
+    for text in (*others, *touching, "1月5日上午开会", "12月主题党日，请回复"):
         assert other_time_line(f"#接龙\n{text}\n1. 王芳", day, hours) == text
     same = ("1月5日下午两点半", "1月5日2:30", "12月主题党日\n时间：2027年1月5日 14:00–16:00\n原定：12月5日")
     for text in (*same, "请1月3日前接龙", "1. 王芳 1月3日出差", ""):

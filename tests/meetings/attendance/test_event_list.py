@@ -15,6 +15,7 @@ from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import now
+from xiqiao.meetings.attendance.arrivals import follow_arrivals
 from xiqiao.meetings.attendance.models import Presence
 from xiqiao.meetings.attendance.rolls import event_list
 from xiqiao.meetings.records.creation import outline_of
@@ -73,6 +74,16 @@ def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in
     assert in_db(lambda: marks_of(key)) == before | {"李丽华": {"presence": Presence.PRESENT}}
     tick(feng, in_db, key, "undo", "李丽华", "潘秀珍")
     assert in_db(lambda: marks_of(key)) == before | {"潘秀珍": {"presence": Presence.ABSENT}}
+
+
+def test_a_tick_changes_the_record_only_for_somebody_who_may_keep_it(person):
+    key, _ = record_with_ticked_arrivals()
+    event, latecomer = loaded(loaded_record(key).sitting.event_id), member("李丽华")
+    arrive(event, latecomer, by=account("feng"), at=now())
+    before = marks_of(key)
+    for login, changes in (("hebo", {}), ("feng", {"李丽华": {"presence": Presence.PRESENT}})):
+        [sentence] = follow_arrivals(event, [latecomer.id], person(login), now())
+        assert (marks_of(key), "没有跟着改" in sentence) == (before | changes, not changes), login
 
 
 def test_a_tick_confirms_the_late_scan_of_somebody_on_leave(visitor, in_db):

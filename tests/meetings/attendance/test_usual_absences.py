@@ -11,17 +11,18 @@ from xiqiao.calendar.models import Arrival
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
+from xiqiao.meetings.workflow.actions import void
 from xiqiao.members.facts import FactKind
 
 USUAL = {"关树根": AbsenceReason.AGE, "罗耀祥": AbsenceReason.WORK_AWAY}
 
 
-def last_meeting(absent, days_ago=30, **more):
-    meeting = started("东一", day=ago(days_ago), **more)
+def last_meeting(absent, days_ago=30, branch="东一", **more):
+    meeting = started(branch, day=ago(days_ago), **more)
     for line in meeting.attendance:
         line.absence = absent.get(line.name)
         line.presence = Presence.ABSENT if line.absence else Presence.PRESENT
-    committed(meeting)
+    return committed(meeting)
 
 
 def absences(key):
@@ -51,9 +52,11 @@ def test_only_standing_reasons_of_the_last_meeting_of_these_people_are_offered(v
         last_meeting({"何炳坤": AbsenceReason.AGE}, 60)
         last_meeting(USUAL | {"潘秀珍": AbsenceReason.ILLNESS})
         last_meeting({}, 9, kinds=("committee_meeting",))
+        last_meeting({}, 8, branch="东二")
+        void(last_meeting({}, 7), "记重了", by=None, at=now())
     feng = begun(visitor).absent("郭美玲", "公出").press("保存", "attendance").press("同上次：缺席 2 人")
     assert "缺席 3 人" in feng.page
-    assert in_db(lambda: absences(4)) == USUAL | {"郭美玲": AbsenceReason.DUTY}
+    assert in_db(lambda: absences(6)) == USUAL | {"郭美玲": AbsenceReason.DUTY}
 
 
 def test_the_list_of_the_event_counts_before_the_last_meeting(visitor, in_db):
