@@ -2,7 +2,7 @@
 PYTHON ?= python3
 BIN = .venv/bin
 
-.PHONY: run install upgrade test quick check lint bench soak pictures bundle setup setup-dev setup-tests lock
+.PHONY: run install upgrade test quick smoke check lint bench soak pictures bundle setup setup-dev setup-tests lock
 
 run: setup ## start at 127.0.0.1:5000 (PORT=, HOST=, DEMO=0, PUBLIC=1, XIQIAO_INSTANCE=, DATABASE_URL=)
 	@$(BIN)/python -m xiqiao.launch
@@ -19,6 +19,9 @@ test: setup-tests ## every test: rules, pages, both engines, real browsers
 quick: setup-dev ## the tests that need no browser, office suite or second process
 	@$(BIN)/python -m pytest -n auto --dist worksteal -m "not slow"
 
+smoke: setup-dev ## the three main jobs, starting from an empty installation (about a minute)
+	@$(BIN)/python -m pytest tests/town_year/test_year.py
+
 check: setup-dev ## the fast part: lint, types, templates, conventions
 	@$(BIN)/python -m tests.check
 
@@ -28,8 +31,9 @@ lint: setup-dev ## the same without the conventions, which `make test` runs
 bench: setup-dev ## what pages cost a whole township (SCALE=10: how that grows; ENGINE=postgresql)
 	@$(BIN)/python -m bench
 
-soak: setup-tests ## everything in its long form and on both engines: new examples, crash loops, all people in all looks (hours)
+soak: setup-tests ## everything in its long form and on both engines: new examples, crash loops, all people in all looks (hours; PYTHONS=)
 	@$(BIN)/python -m tests.run --soak --postgresql
+	@bash tests/other_pythons.sh $(PYTHONS)
 
 pictures: setup-dev ## the pictures of the READMEs, from a new demonstration (needs Chromium)
 	@$(BIN)/python -m tests.pictures

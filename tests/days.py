@@ -15,7 +15,7 @@ def soon(days: int = 20) -> date:
 
 
 def stop_clock(monkeypatch, moment: datetime) -> None:
-    """Let the program's clock stand still at this moment. Files, locks and browsers keep the real time."""
+    """Let the program's clock stand still at this moment. Cookies, locks and browsers keep the time of the run."""
 
     class Stopped(datetime):
         @classmethod

@@ -19,6 +19,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from functools import cache, partial
 from importlib.metadata import version
 from pathlib import Path
@@ -26,12 +27,14 @@ from typing import Any
 from unittest.mock import patch
 from uuid import uuid4
 
+import time_machine
 from jinja2 import FileSystemBytecodeCache
 from sqlalchemy import Integer, create_engine, event, text
 from sqlalchemy.engine import URL, Engine, make_url
 from sqlalchemy.exc import DataError
 
 from tests import postgresql
+from tests.clock import START
 from tests.in_place import overwrite
 from xiqiao import create_app
 from xiqiao.config import ROOT, Settings
@@ -155,8 +158,8 @@ def refuse_what_postgresql_refuses(_connection, _cursor, statement, _parameters,
 
 @cache
 def sqlite_template() -> Path:
-    """Return a database with the cast in it. It is kept for the next run, until the program or the hour changes."""
-    state = hashlib.sha256(f"{now():%Y-%m-%d %H}".encode())
+    """Return a database with the cast in it. It is kept for the next run, until the program or `START` changes."""
+    state = hashlib.sha256(START.isoformat().encode())
     for path in sorted((ROOT / "xiqiao").rglob("*.*")):
         state.update(path.read_bytes() if path.suffix in (".py", ".csv") else b"")
     kept = ROOT / ".pytest_cache" / f"{state.hexdigest()[:16]}.sqlite"
@@ -191,7 +194,8 @@ def postgresql_template() -> str:
 
 def built(settings: Settings) -> Settings:
     app = test_app(settings)
-    with app.app_context():
+    # Before the start, so that a template that is kept holds nothing from the future of the next run.
+    with time_machine.travel(START - timedelta(minutes=5)), app.app_context():
         migrate()
         install(now())
         installation = db.session.get_one(Installation, 1)

@@ -33,7 +33,7 @@ def told_once(load: Callable[..., Any], beside: object = None, from_second: bool
     def of(story: Callable[..., Any]) -> Callable[..., Any]:
         @wraps(story)
         def tell(*args: Any, **more: Any) -> Any:
-            told = repr((args, more, beside, clock.today()))  # a run may go on past midnight
+            told = repr((args, more, beside, clock.today()))  # a test may have moved the clock
             if NOT_PLAIN.search(told) or clock.datetime.__module__ != "datetime" or not is_untouched():
                 return story(*args, **more)
             settings = current_app.config["SETTINGS"]

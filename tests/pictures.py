@@ -9,9 +9,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import time_machine
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from tests.browser import chromium
+from tests.clock import BROWSER_SCRIPT
 from tests.ports import free_port
 from xiqiao.config import ROOT
 
@@ -45,6 +47,8 @@ def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, i
         context.add_init_script(
             "addEventListener('DOMContentLoaded', () => document.querySelector('.doors-strip')?.remove())"
         )
+        if time_machine.escape_hatch.is_travelling():  # within a test run
+            context.add_init_script(BROWSER_SCRIPT)
         page = context.new_page()
         page.goto(address)
         page.get_by_role("button", name=role).click()

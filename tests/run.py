@@ -10,10 +10,7 @@ import signal
 import subprocess
 import sys
 
-import pytest
-
 from xiqiao.config import ROOT
-from xiqiao.core.clock import today
 
 #: One process more than cores: stories in a browser and tests of other programs wait a third of their time. Each begins
 #: with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
@@ -22,21 +19,16 @@ PROCESSES = str((os.cpu_count() or 1) + 1)
 ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "-rsfE", "--durations", "10")
 
 
-def run_pytest(*selection: str) -> int:
+def run_pytest() -> int:
     # Unbuffered, so that a log, too, shows how far it is.
-    command = [sys.executable, "-u", "-m", "pytest", *ARGUMENTS, *selection, *sys.argv[1:]]
+    command = [sys.executable, "-u", "-m", "pytest", *ARGUMENTS, *sys.argv[1:]]
     return subprocess.run(command, check=False).returncode
 
 
 def main() -> int:
     # An exception makes `subprocess.run` kill pytest, whose end clears PostgreSQL and the files (`engines.py`).
     signal.signal(signal.SIGTERM, lambda number, _frame: sys.exit(128 + number))
-    first_day = today()
     code = run_pytest()
-    if code == pytest.ExitCode.TESTS_FAILED and today() != first_day:
-        # The cast and the days of many tests are computed once, when the run begins.
-        print("\nMidnight passed during the run. The failed tests run again on the new day.", flush=True)
-        code = run_pytest("--last-failed")
     subprocess.run(["bash", ROOT / "tests/install_programs.sh", "--summary"], check=False)
     return code
 

@@ -11,7 +11,6 @@ from __future__ import annotations
 import os
 import re
 import secrets
-import time
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -21,6 +20,7 @@ from typing import Any
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Locator, Page, Request, Response, expect
 
+from tests.clock import BROWSER_SCRIPT, machine_time
 from tests.journeys.hands import type_over
 from tests.journeys.server import Server
 from tests.visitor import Visitor
@@ -71,6 +71,7 @@ class BrowserUser:
         self.context: BrowserContext = browser.new_context(
             base_url=house.address, viewport=measures(size), locale="zh-CN", timezone_id="Asia/Shanghai", **options
         )
+        self.context.add_init_script(BROWSER_SCRIPT)
         self.context.set_default_timeout(PATIENCE)
         self.context.on("page", self._watch)
         self.page: Page = self.context.new_page()
@@ -239,7 +240,7 @@ def let_in(context: BrowserContext, house: Server, login: str) -> None:
         "name": DEVICE_COOKIE,
         "value": secrets.token_urlsafe(24),
         "url": house.address,
-        "expires": time.time() + 3600,
+        "expires": machine_time() + 3600,
     }
     context.add_cookies([session, device])
 

@@ -12,14 +12,21 @@ from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session as DatabaseSession
-from werkzeug.serving import make_server
+from werkzeug.serving import WSGIRequestHandler, make_server
 
 from tests import engines
+from tests.clock import machine_time
 from xiqiao.accounts.models import Account, Session
 from xiqiao.config import Settings
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import own_transaction
+
+
+class _Handler(WSGIRequestHandler):
+    def date_time_string(self, timestamp: float | None = None) -> str:
+        """Date responses by the machine's time, from which a browser computes the age of a cached page."""
+        return super().date_time_string(machine_time())
 
 
 class Server:
@@ -32,7 +39,7 @@ class Server:
         self.app = self.lent.enter_context(engines.running(settings) if settings else engines.borrowed("sqlite"))
         self.app.testing = False  # a fault answers 500, as it would in the office
         logging.getLogger("werkzeug").setLevel(logging.ERROR)
-        self.server = make_server("127.0.0.1", 0, self.app, threaded=True)
+        self.server = make_server("127.0.0.1", 0, self.app, threaded=True, request_handler=_Handler)
         self.server.daemon_threads = False  # `close` waits for the last answer: the next story has the same database
         self.address = f"http://127.0.0.1:{self.server.server_port}"
         self.thread = Thread(target=self.server.serve_forever, args=(0.02,), daemon=True)

@@ -3,9 +3,16 @@
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
+from xiqiao.core.clock import now
 
 IDLE = 30 * 60
 WARNING = "还有约 2 分钟将自动退出"
+
+
+def test_pages_have_the_clock_of_the_run(walker):
+    page = walker().open("/sign-in").page
+    for reading in ("Date.now()", "new Date().getTime()"):
+        assert now().timestamp() - 1 < page.evaluate(reading) / 1000 < now().timestamp() + 1
 
 
 def test_a_page_warns_before_the_sign_in_expires(walker, house):
@@ -15,7 +22,7 @@ def test_a_page_warns_before_the_sign_in_expires(walker, house):
         feng.page.clock.fast_forward(seconds * 1000)
 
     feng = walker("feng", size=PHONE)
-    feng.page.clock.install()
+    feng.page.clock.install(time=now())
     feng.open("/suggestions/new")
     feng.fill("您的意见或建议", "写了一半的话")
     feng.page.clock.fast_forward(60_000)

@@ -11,12 +11,14 @@ from tests.appraisal.results.helpers import announced, upheld
 from tests.appraisal.rounds.helpers import JUDGES
 from tests.appraisal.short import short_round
 from tests.browser import chromium
+from tests.clock import BROWSER_SCRIPT
 from tests.journeys.browser_user import PHONE, let_in, sign_in_again
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.judging import SHORT, calm, hands_in, line, marks_of, prepare, rate, tap
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
@@ -35,6 +37,7 @@ def phone(browser, house, profile, offline: bool = False) -> Iterator[Page]:
         timezone_id="Asia/Shanghai",
         offline=offline,
     )
+    context.add_init_script(BROWSER_SCRIPT)
     context.set_default_timeout(10_000)
     faults: list[str] = []
     page = context.pages[0]
@@ -207,7 +210,7 @@ def test_two_phones_of_one_judge(walker, house):
     prepare(house.app, *SHORT)
     first, second = (walker("gu", size=PHONE) for _ in range(2))
     for each in (first, second):
-        each.page.clock.install()
+        each.page.clock.install(time=now())
         each.open("/sheets/day#s1")
     first.step("sheet")
     with second.without_network():

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """The window that WebKitWebDriver opens: nothing but its page, and a printer that writes a file.
 
-It runs in the system's own Python, which has the library (python3-gi). Its argument is the file.
+It runs in the system's own Python, which has the library (python3-gi). Its arguments are the file, and a script
+that runs first in each page.
 """
 
 import sys
@@ -30,6 +31,8 @@ def view(_session):
     sheets = WebKit2.PrintOperation(web_view=page, print_settings=printer, page_setup=paper)
     sheets.connect("finished", lambda _: unfinished.rename(printed))
     asked = page.get_user_content_manager()
+    frames, moment = WebKit2.UserContentInjectedFrames.ALL_FRAMES, WebKit2.UserScriptInjectionTime.START
+    asked.add_script(WebKit2.UserScript(sys.argv[2], frames, moment, None, None))
     asked.register_script_message_handler("printer")
     asked.connect("script-message-received::printer", lambda *_: sheets.print_())
     window = Gtk.Window(decorated=False, default_width=1280, default_height=800)

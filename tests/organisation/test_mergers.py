@@ -132,8 +132,9 @@ def test_a_merger_by_mistake_is_taken_back_whole_within_thirty_days_and_once(off
 
 def test_a_merger_is_taken_back_after_a_later_change_was_taken_back_too(office):
     old = unit("东一")
+    coming_ids = db.session.scalars(select(Event.id).where(Event.unit_id == old.id, Event.starts_at > now())).all()
     end(old, unit("东二"))
-    moved_events = select(Event.id).where(Event.unit_id == unit("东二").id, Event.starts_at > now())
+    moved_events = select(Event.id).where(Event.unit_id == unit("东二").id, Event.id.in_(coming_ids))
     event = loaded(db.session.scalars(moved_events).first())
     cancel_event(event, "会场停电", by=office, at=now())
     restore_event(event, "取消错了", by=office, at=now())

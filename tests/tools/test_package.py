@@ -11,6 +11,7 @@ from urllib.request import urlopen
 import pytest
 from click.testing import CliRunner
 
+from tests.clock import CHILD_CLOCK
 from tests.forked import until
 from tests.ports import free_port, is_listening
 from xiqiao.cli import main
@@ -60,7 +61,7 @@ def test_installed_it_serves_pages_and_backs_up_outside_the_checkout(wheel, tmp_
     with zipfile.ZipFile(wheel) as archive:
         archive.extractall(tmp_path / "site-packages")
     environment = {name: value for name, value in os.environ.items() if name not in ("XIQIAO_INSTANCE", "DATABASE_URL")}
-    environment |= {"PYTHONPATH": str(tmp_path / "site-packages"), "HOME": str(tmp_path)}
+    environment |= {"PYTHONPATH": f"{tmp_path}/site-packages:{CHILD_CLOCK}", "HOME": str(tmp_path)}
     xiqiao = [sys.executable, "-c", "from xiqiao.cli import main; main()"]
     port = free_port()
 

@@ -3,6 +3,7 @@
 They wait in a folder for a day. The form refers to each by a receipt: a random code, a space and the file name.
 """
 
+import os
 import re
 import secrets
 from contextlib import suppress
@@ -42,8 +43,8 @@ def keep_chosen(field: str) -> Response:
     if sum(1 for path in folder.iterdir() if CODE.fullmatch(path.name)) >= MOST_KEPT:
         return make_response({"refusal": "现在收不下照片，请过一会儿再试。"}, 422)
     code = secrets.token_urlsafe(16)
-    (folder / f"{code}.small").write_bytes(upload.inspected.thumbnail or b"")
-    (folder / code).write_bytes(upload.inspected.content)
+    write_waiting(folder / f"{code}.small", upload.inspected.thumbnail or b"")
+    write_waiting(folder / code, upload.inspected.content)
     return jsonify(words=f"{code} {upload.name}")
 
 
@@ -75,6 +76,13 @@ def _load_waiting(receipt: str) -> Received:
     warning = secrecy_warning(name, content, mime)
     inspected = Inspected(content, mime, thumbnail=thumbnail_path.read_bytes(), warning=warning)
     return Received(name, inspected)
+
+
+def write_waiting(path: Path, content: bytes) -> None:
+    """Write a file of the waiting folder, dated by the clock that the sweep reads: a file system may have another."""
+    path.write_bytes(content)
+    written_at = now().timestamp()
+    os.utime(path, (written_at, written_at))
 
 
 def sweep_chosen(at: datetime) -> None:

@@ -77,7 +77,7 @@ CASES = {
 def _after_the_meetings(app, monkeypatch):
     """Move the clock past the last of the minutes, unless it is there already.
 
-    `app` comes first, since the cast that all tests copy must be made by the real clock.
+    `app` comes first, since the cast that all tests copy must be made by the clock of the run.
     """
     offset = max(datetime(2027, 1, 8, 2, tzinfo=UTC), datetime.now(UTC)) - datetime.now(UTC)
 

@@ -14,7 +14,7 @@ from werkzeug.datastructures import FileStorage
 from xiqiao.core.authority import Person
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.files.chosen import sweep_chosen, waiting_folder
+from xiqiao.files.chosen import sweep_chosen, waiting_folder, write_waiting
 from xiqiao.files.settings import DOCX, IMAGES
 from xiqiao.files.store import digest_of
 from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads, sniff
@@ -92,7 +92,7 @@ def _keep_picture(name: str, picture: Inspected, person: Person) -> str:
     digest = digest_of(picture.content)
     parts = picture.content, picture.thumbnail or b"", name.encode()
     for path, part in zip(_waiting_paths(digest, person), parts, strict=True):
-        path.write_bytes(part)
+        write_waiting(path, part)
     return digest
 
 
