@@ -42,7 +42,8 @@
   document.addEventListener('DOMContentLoaded', function () {
     var notice = document.querySelector('#notices .notice');
     if (!notice || document.querySelector('[data-behaviour~="error-summary"]')) return;
-    said = notice.querySelector('strong').textContent + '：';
+    var heading = notice.querySelector('strong');
+    said = (heading ? heading.textContent : '已完成') + '：';
     say(said);
     showPlace(document.getElementById(window.location.hash.slice(1)));
     if (window.location.hash || document.querySelector('[autofocus]') || document.activeElement !== document.body) return;
