@@ -25,14 +25,23 @@ def machine_time() -> float:
 
 #: Seconds by which the run's clock is ahead of the machine's. The first process passes it on to the others.
 OFFSET = float(os.environ.setdefault("XIQIAO_TESTS_CLOCK_OFFSET", str(START.timestamp() - machine_time())))
-#: Shifts `Date` in a page. Playwright's clock would replace the timers too, and serves only one of the three browsers.
-BROWSER_SCRIPT = f"""(() => {{
-  const machineNow = Date.now;
-  const now = Date.now = () => machineNow() + {round(OFFSET * 1000)};
-  window.Date = new Proxy(Date, {{
-    construct: (target, parts, subclass) => Reflect.construct(target, parts.length ? parts : [now()], subclass),
-  }});
-}})();"""
+
+
+def date_script(offset: float) -> str:
+    """Return a script that shifts `Date` in a page by these seconds.
+
+    Playwright's clock would replace the timers too, and serves only one of the three browsers.
+    """
+    return f"""(() => {{
+      const machineNow = Date.now;
+      const now = Date.now = () => machineNow() + {round(offset * 1000)};
+      window.Date = new Proxy(Date, {{
+        construct: (target, parts, subclass) => Reflect.construct(target, parts.length ? parts : [now()], subclass),
+      }});
+    }})();"""
+
+
+BROWSER_SCRIPT = date_script(OFFSET)
 
 
 @pytest.hookimpl(tryfirst=True)
