@@ -6,9 +6,11 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
 from importlib import import_module
+from pathlib import Path
 
 import hypothesis
 import pytest
+import time_machine
 from sqlalchemy import event
 
 from tests import cast, engines, programs
@@ -146,6 +148,13 @@ def programs_started() -> Iterator[None]:
     programs.answer_apart()
     yield
     programs.answer_here()
+
+
+@pytest.fixture
+def file_clock(tmp_path: Path) -> Iterator[None]:
+    """Run at the machine's real time, by which new files are dated. The test must assert nothing about the calendar."""
+    with time_machine.travel(tmp_path.stat().st_mtime):
+        yield
 
 
 @pytest.fixture

@@ -1,6 +1,8 @@
 """Days counted from today."""
 
+import os
 from datetime import date, datetime, timedelta
+from pathlib import Path
 
 from xiqiao.core import clock
 from xiqiao.core.clock import today
@@ -12,6 +14,14 @@ def ago(days: int) -> date:
 
 def soon(days: int = 20) -> date:
     return today() + timedelta(days)
+
+
+def set_age(path: Path, age: timedelta) -> None:
+    """Date a file this long before now."""
+    wanted = (clock.now() - age).timestamp()
+    os.utime(path, (wanted, wanted))
+    shift = path.stat().st_mtime - wanted  # libfaketime shifts the times that are read, but not those that are set
+    os.utime(path, (wanted, wanted - shift))
 
 
 def stop_clock(monkeypatch, moment: datetime) -> None:

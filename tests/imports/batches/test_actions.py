@@ -1,8 +1,6 @@
 """A batch is received, confirmed or discarded."""
 
 import hashlib
-import os
-import time
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from functools import partial
@@ -12,6 +10,7 @@ from sqlalchemy import select
 
 from tests.batches import confirmed, outcomes
 from tests.cast import account, member
+from tests.days import set_age
 from tests.imports.books import HE, LU, roster
 from tests.imports.staged import read_now, staged_rows, stored_batch
 from tests.log import log_entries
@@ -120,7 +119,7 @@ def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
     old, young = take_in(roster(HE)), take_in(roster(HE))
     upload_path(0).touch()
     for path, days in ((sheets_path(old.id), 30.1), (sheets_path(young.id), 29.9), (upload_path(0), 31)):
-        os.utime(path, (0, time.time() - days * 24 * 3600))
+        set_age(path, timedelta(days))
     sweep_sheets()
     assert {*folder().iterdir()} == {sheets_path(young.id), upload_path(0)}
     for read in (lambda: read_again(old, {"columns": {"手机": ""}}, at=now()), lambda: stored_sheets(old.id)):

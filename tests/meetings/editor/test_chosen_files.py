@@ -7,6 +7,7 @@ import pytest
 from docx import Document
 from PIL import Image
 
+from tests.days import set_age
 from tests.files.samples import photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
@@ -57,7 +58,9 @@ def test_the_pictures_of_an_abandoned_form_are_deleted_and_a_late_form_is_told(v
 
     before = in_db(stored)
     feng = Clerk(visitor("feng"), "/meetings/new").press("读取原文", file=word("见下图。", photograph("teal")))
-    in_db(lambda: sweep_chosen(now() + timedelta(days=2)))
+    for path in in_db(stored) - before:
+        set_age(path, timedelta(days=2))
+    in_db(lambda: sweep_chosen(now()))
     assert in_db(stored) - before == set()
     feng.tick("主题党日").press("开始记录", day="昨天")
     assert ("第 1 张图片：时间太久，没有留住" in feng.page, files(in_db)) == (True, [])

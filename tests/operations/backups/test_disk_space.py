@@ -7,15 +7,16 @@ import resource
 import signal
 import sqlite3
 import sys
+from datetime import timedelta
 from unittest.mock import Mock
 
 import pytest
 from sqlalchemy.exc import OperationalError
 
+from tests.days import set_age
 from tests.forked import forked, until
 from tests.jobs.helpers import never_ends
 from tests.operations.helpers import Disk
-from xiqiao.core.clock import now
 from xiqiao.files import store
 from xiqiao.operations.backups import actions as backup
 from xiqiao.operations.backups import databases
@@ -62,6 +63,7 @@ def test_a_copy_that_does_not_fit_in_spite_of_all_is_a_sentence_and_leaves_nothi
 
 
 @pytest.mark.parametrize("ended_by", [signal.SIGTERM, signal.SIGHUP, signal.SIGINT, signal.SIGKILL])
+@pytest.mark.usefixtures("file_clock")
 def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
     context, settings, tmp_path, monkeypatch, ended_by
 ):
@@ -90,6 +92,7 @@ def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
 
 
 @pytest.mark.both_engines
+@pytest.mark.usefixtures("file_clock")
 def test_what_was_left_behind_goes_unless_somebody_copies(app, attachment, settings):
     """A restore's copy of the database, too: nobody else would ever remove it."""
     settings.backups.mkdir()
@@ -115,7 +118,7 @@ def test_where_folders_cannot_be_locked_only_what_is_old_goes(app, attachment, s
     for name, age in ((".part-old", 3 * 86400), (".part-young", 3600), (".part-ahead", -400 * 86400)):
         part = settings.backups / name
         part.mkdir(parents=True)
-        os.utime(part, (now().timestamp() - age,) * 2)
+        set_age(part, timedelta(seconds=age))
     with app.app_context():
         create_backup()
     assert left_in(settings) == {".part-young"}
