@@ -42,6 +42,13 @@ def test_a_name_is_found_as_it_looks(context):
     assert not db.session.scalar(select(Member).where(has_name("温家")))
 
 
+def test_a_corrected_name_is_found_and_the_former_one_is_not(context):
+    member = enrol("陆阿金")
+    member.name = "陆　金"
+    found = [db.session.scalars(select(Member).where(has_name(name))).all() for name in ("陆金", "陆阿金")]
+    assert found == [[member], []]
+
+
 def test_a_database_reads_each_character_of_a_name_as_the_program_does():
     pairs = dict(zip(TRANSLATE_FROM, TRANSLATE_TO.ljust(len(TRANSLATE_FROM)), strict=True))
     assert len(pairs) == len(TRANSLATE_FROM)

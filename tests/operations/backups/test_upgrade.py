@@ -47,7 +47,8 @@ from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.meetings.votes.actions import take_vote
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.workflow.actions import void
-from xiqiao.members.models import Fact, Visit
+from xiqiao.members.models import Fact, Member, Visit
+from xiqiao.members.register.name_conditions import has_name
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.operations import schema
 from xiqiao.operations.backups import actions as backup
@@ -305,6 +306,7 @@ def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
         connection.execute(
             text("UPDATE member SET branch_id = :new WHERE name IN ('麦小苗', '冯月好', '温家兴')"), branches
         )
+        connection.execute(text("UPDATE member SET name = '罗\u3000耀祥' WHERE name = '罗耀祥'"))
     migrate(downgrade, "0048")  # there were two rules for the days of a notice
     with db.engine.begin() as connection:
         connection.execute(
@@ -333,6 +335,7 @@ def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
     names = dict(db.session.execute(select(Kind.key, Kind.name)).all())
     assert (names["office_1"], names["outreach"]) == ("驻点直联", "驻点直联（团队）")
     assert db.session.scalars(select(Visit.unit_id)).all() == [None]
+    assert db.session.scalars(select(Member.name).where(has_name("罗耀祥"))).all() == ["罗\u3000耀祥"]
 
 
 def test_cards_that_had_expired_open_again_unless_another_replaced_them(context):

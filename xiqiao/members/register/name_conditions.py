@@ -32,7 +32,8 @@ def matches_name(query: str, model: type[Named] = Member) -> ColumnElement[bool]
     """
     text = unspaced(bare_name(re.sub(r"^\W+|\W+$", "", query)) or query)
     pinyin = _without(model.name_pinyin, f"{SPACES}0")  # zeros fill up each syllable (`name_keys.pinyin_key`)
-    conditions = [comparable(model.name).contains(text, autoescape=True), pinyin.contains(text, autoescape=True)]
+    name = Member.name_key if model is Member else comparable(model.name)
+    conditions = [name.contains(text, autoescape=True), pinyin.contains(text, autoescape=True)]
     if text.isascii() and text.isalpha():
         rest_of_syllable = "_" * 5  # each syllable has six characters
         conditions.append(model.name_pinyin.like(rest_of_syllable.join(text) + "%"))
@@ -41,7 +42,7 @@ def matches_name(query: str, model: type[Named] = Member) -> ColumnElement[bool]
 
 def has_name(name: str) -> ColumnElement[bool]:
     """SQL: members with this whole name."""
-    return comparable(Member.name) == unspaced(name)
+    return Member.name_key == unspaced(name)
 
 
 def comparable(column: InstrumentedAttribute[str]) -> ColumnElement[str]:

@@ -16,7 +16,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.characters import HAN, unspaced
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import PRESENT, Member, Standing
-from xiqiao.members.register.name_conditions import comparable, has_name
+from xiqiao.members.register.name_conditions import has_name
 
 #: Separators of names.
 BETWEEN_NAMES = re.compile(
@@ -121,8 +121,7 @@ def _people_named(typed_name: TypedName, is_candidate: ColumnElement[bool]) -> l
 def names_of(members: Iterable[Member]) -> str:
     """Return the names one a line, as `members_named` reads them. Namesakes get their month of birth, if known."""
     names = {member: unspaced(member.name) for member in members}
-    stored_name = comparable(Member.name)
-    stored_names = select(stored_name).where(stored_name.in_(names.values()), _is_candidate(names))
+    stored_names = select(Member.name_key).where(Member.name_key.in_(names.values()), _is_candidate(names))
     counts = Counter(db.session.scalars(stored_names) if names else ())
     return "\n".join(
         f"{member.name} {member.birth.iso[:7]}" if counts[name] > 1 and member.birth else member.name
