@@ -2,7 +2,7 @@
 
 SCALE=50 adds a third size; ROUNDS=9 is steadier than the default 5; RECORDS=20 makes so many records a branch instead
 of 100, RECORDS=0 none. ONLY=appraisal measures the rows with this word; TOWNSHIPS=0 does without thousands of members.
-ENGINE=postgresql measures the pages there.
+ENGINE=postgresql measures the pages there. REQUESTS=20 asks each row so often in a round instead of 40 times.
 """
 
 from __future__ import annotations
@@ -14,8 +14,9 @@ from contextlib import ExitStack
 
 from bench import report, township
 from bench.data import installation
-from bench.engines import chosen_engine, on_engine
-from bench.measuring import Subject, Throughput, first_visit, interleaved, statements, throughput
+from bench.engines import chosen_engine
+from bench.growth import SERVED, measure_pages
+from bench.measuring import Throughput, first_visit, throughput
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import Saving, saving_at_once
 from bench.serving import Server, serving
@@ -24,8 +25,6 @@ from tests.engines import create_database, drop
 from xiqiao import create_app
 from xiqiao.config import Settings
 from xiqiao.core.db import db
-
-SERVED = "bench.served:app"
 
 
 def main() -> None:
@@ -45,14 +44,7 @@ def growth(scales: list[int], rounds: int) -> None:
             print(f"generating data, {scale}× …", file=sys.stderr, flush=True)
             made[scale] = installation(scale)
             stack.callback(shutil.rmtree, made[scale].instance, ignore_errors=True)
-        subjects = {
-            scale: Subject(stack.enter_context(serving(on_engine(engine, settings, stack), SERVED)))
-            for scale, settings in made.items()
-        }
-        print(f"measuring, {rounds} rounds …", file=sys.stderr, flush=True)
-        interleaved(list(subjects.values()), rounds)
-        base = subjects[1]
-        report.pages(subjects, statements(base.server.settings, base))
+        base = measure_pages(made, engine, rounds, stack)
         report.weights(first_visit(base.browsers["hebo"], "/"), base)
         report.savings(saved_at_once(made[1], stack))
         servers = {"waitress": base.server}

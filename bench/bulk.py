@@ -14,4 +14,4 @@ from xiqiao.core.db import db
 def add(model: type[Any], rows: Iterable[dict[str, Any]]) -> None:
     left = iter(rows)
     while batch := list(islice(left, 5_000)):
-        db.session.execute(insert(model), batch)
+        db.session.execute(insert(model.__table__), batch)

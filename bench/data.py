@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import secrets
+import shutil
 import tempfile
 from collections.abc import Iterator
 from dataclasses import replace
@@ -19,7 +20,7 @@ from bench.records import fill_records
 from bench.rounds import fill_rounds
 from xiqiao import create_app
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.audit.models import ALGORITHM, NOTHING, Entry, canonical, hash_of
+from xiqiao.audit.models import ALGORITHM, NOTHING, Entry, canonical, hash_of, payload_of
 from xiqiao.audit.queries import head
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.config import Settings, load_settings
@@ -31,7 +32,7 @@ from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.demo.installing import install
 from xiqiao.home.suggestions.actions import Suggestion
 from xiqiao.launch.launcher import prepare_instance
-from xiqiao.operations.schema import migrate
+from xiqiao.operations.schema import known_revision, migrate, stored_revision
 from xiqiao.organisation.queries import branches
 
 #: Rows at scale 1.
@@ -57,7 +58,31 @@ def installation(scale: int, database_url: str = "", *, is_filled: bool = True) 
     return settings
 
 
+def kept_installation(scale: int, folder: Path) -> Settings:
+    """Return the installation of this scale in the folder, migrated to the newest schema. A missing one is made."""
+    instance = folder.resolve() / str(scale)
+    if not instance.exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        shutil.move(installation(scale).instance, instance)
+    settings = load_settings({"XIQIAO_INSTANCE": str(instance)})
+    with create_app(settings).app_context():
+        if stored_revision() != known_revision():
+            migrate()
+            _optimize()
+            db.session.commit()
+        db.engine.dispose()
+    return settings
+
+
+def _optimize() -> None:
+    """Renew the statistics of SQLite's query planner, as the nightly job does."""
+    if db.engine.dialect.name == "sqlite":
+        db.session.connection().exec_driver_sql("PRAGMA optimize")
+
+
 def fill(scale: int) -> None:
+    if db.engine.dialect.name == "sqlite":
+        db.session.connection().exec_driver_sql("PRAGMA cache_size=-500000")  # KB; keeps the growing indexes in memory
     first = (db.session.scalar(select(func.max(Account.id))) or 0) + 1
     accounts = range(first, first + ACCOUNTS * scale)
     add(Account, (account(number) for number in accounts))
@@ -70,8 +95,7 @@ def fill(scale: int) -> None:
     fill_matters(scale)
     newest = head()
     add(Entry, entries(newest.seq, newest.hash, ENTRIES * scale))
-    if db.engine.dialect.name == "sqlite":
-        db.session.connection().exec_driver_sql("PRAGMA optimize")  # as the nightly job does
+    _optimize()
     db.session.commit()
 
 
@@ -156,19 +180,19 @@ def entries(seq: int, prev: str, count: int) -> Iterator[dict[str, Any]]:
     edited = canonical({"changes": {"姓名": ["何小明", "何晓明"], "手机": ["138****0001", "138****0002"]}})
     for number in range(count):
         is_edit = number % 4 == 3
-        entry = Entry(
-            seq=seq + 1 + number,
-            at=begin + number * step,
-            act="account.edited" if is_edit else "account.signed_in",
-            actor_id=1000 + number % 200,
-            actor_name=name_of(number % 150),
-            unit_path=NOTHING,
-            ref_kind="account" if is_edit else NOTHING,
-            ref_id=1 + number % 300 if is_edit else 0,
-            ref_title=name_of(number) if is_edit else NOTHING,
-            details=edited if is_edit else signed_in,
-            algorithm=ALGORITHM,
-            prev=prev,
-        )
-        prev = hash_of(entry.payload())
-        yield {**entry.payload(), "at": entry.at, "hash": prev}
+        entry = {
+            "seq": seq + 1 + number,
+            "at": begin + number * step,
+            "act": "account.edited" if is_edit else "account.signed_in",
+            "actor_id": 1000 + number % 200,
+            "actor_name": name_of(number % 150),
+            "unit_path": NOTHING,
+            "ref_kind": "account" if is_edit else NOTHING,
+            "ref_id": 1 + number % 300 if is_edit else 0,
+            "ref_title": name_of(number) if is_edit else NOTHING,
+            "details": edited if is_edit else signed_in,
+            "algorithm": ALGORITHM,
+            "prev": prev,
+        }
+        prev = hash_of(payload_of(entry))
+        yield {**entry, "hash": prev}

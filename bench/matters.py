@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
+from functools import cache
 from typing import Any
 
 from sqlalchemy import func, select
@@ -19,6 +20,7 @@ from xiqiao.organisation.queries import branches
 #: Of a year ago, when none of the demonstration's began: numbers are counted by year.
 YEARS_AGO, OPEN_ONE_IN = 1, 20
 TEXTS = ("村口的路灯不亮，晚上看不见路。", "排水沟堵了，下雨就淹到门口。", "井盖松了，小孩跑过去很危险。")
+_steps_of = cache(steps_of)
 
 
 def fill_matters(scale: int) -> None:
@@ -76,7 +78,9 @@ def matter(number: int, units: Sequence[Unit], villages: dict[str, int]) -> dict
 
 
 def steps(number: int) -> Iterator[dict[str, Any]]:
-    for step in steps_of(Track.SMALL, None, today()):
+    begun_on = begun(number)
+    done_on, entered_at = (None, None) if is_open(number) else (begun_on, now())
+    for step in _steps_of(Track.SMALL, None, today()):
         yield {
             "matter_id": number,
             "position": step.position,
@@ -86,9 +90,9 @@ def steps(number: int) -> Iterator[dict[str, Any]]:
             "skipping": step.skipping,
             "days": step.days,
             "more_days": 0,
-            "due_on": begun(number) + timedelta(days=9),
-            "done_on": None if is_open(number) else begun(number),
-            "entered_at": None if is_open(number) else now(),
+            "due_on": begun_on + timedelta(days=9),
+            "done_on": done_on,
+            "entered_at": entered_at,
             "by_name": "文书",
             "unit_name": "村里",
             "is_skipped": False,

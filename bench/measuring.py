@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import itertools
+import os
 import re
 import threading
 import time
@@ -34,7 +35,7 @@ from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit
 
 #: How often a row is asked in one round; the cheap ones more often, as the CPU clock ticks in hundredths.
-CHEAP, DEAR = 600, 40
+CHEAP, DEAR = 600, int(os.environ.get("REQUESTS", "40"))
 #: Not counted as statements: they carry no data and are the same for every request.
 CONTROL = ("BEGIN", "PRAGMA", "SET ", "SAVEPOINT", "RELEASE", "COMMIT", "ROLLBACK")
 
@@ -106,15 +107,18 @@ class Subject:
     def warm_up(self) -> None:
         for row in ROWS:
             for _ in range(5):
-                answer = row.ask(self.browsers[row.login], self.known)
-                if answer.status not in GOOD:
-                    raise RuntimeError(f"{row.name}: {answer.status}")
+                self._ask(row)
+
+    def _ask(self, row: Row) -> None:
+        answer = row.ask(self.browsers[row.login], self.known)
+        if answer.status not in GOOD:
+            raise RuntimeError(f"{row.name}: {answer.status}")
 
     def measure(self, row: Row) -> None:
-        browser, count = self.browsers[row.login], CHEAP if row.path.startswith("/-/") else DEAR
+        count = CHEAP if row.path.startswith("/-/") else DEAR
         before = self.server.cpu_seconds()
         for _ in range(count):
-            row.ask(browser, self.known)
+            self._ask(row)
         self.cpu[row.name].append((self.server.cpu_seconds() - before) * 1000 / count)
 
     def milliseconds(self, row: Row) -> float:

@@ -5,16 +5,20 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
+from functools import cache
 from typing import Any
 
-from sqlalchemy import func, insert, select
+from sqlalchemy import func, insert, select, true
 
+from bench.bulk import add
 from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.models import Attendance, Presence
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Sitting, Source, sitting_to_kind
-from xiqiao.meetings.search.index import index_sittings
+from xiqiao.meetings.search.index import ROW_IDS_PER_PASSAGE, SITTING_COLUMNS, SearchPassage, SearchRow
+from xiqiao.meetings.search.terms import token_rows
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import branches
@@ -31,7 +35,7 @@ SAID = (
 READY, TYPED_BY = 400, "文书"
 #: In one record of many, to be searched for.
 RARE = "百滘桥头驿站"
-
+_token_rows = cache(token_rows)
 
 Numbers = Sequence[tuple[int, int, int]]
 People = dict[int, list[tuple[int, str]]]
@@ -68,14 +72,40 @@ def add_records(numbers: Numbers, kinds: dict[str, int], people: People, more: d
     for start in range(0, len(numbers), AT_ONCE):
         some = numbers[start : start + AT_ONCE]
         of_kinds = [{"sitting_id": key, "kind_id": kinds[KINDS[number % len(KINDS)]]} for key, _, number in some]
-        db.session.execute(insert(Sitting), [sitting(key, number) for key, _, number in some])
+        sittings = [sitting(key, number) for key, _, number in some]
+        items = [item(key) for key, _, _ in some]
+        add(Sitting, sittings)
         db.session.execute(insert(sitting_to_kind), of_kinds)
-        db.session.execute(insert(Meeting), [{**meeting(*each), **more} for each in some])
-        db.session.execute(insert(AgendaItem), [item(key) for key, _, _ in some])
-        lines = [line for key, unit_id, _ in some for line in attendance(key, people.get(unit_id, ()))]
-        if lines:
-            db.session.execute(insert(Attendance), lines)
-        index_sittings(db.session.connection(), [key for key, _, _ in some])
+        add(Meeting, ({**meeting(*each), **more} for each in some))
+        add(AgendaItem, items)
+        _index(sittings, items)
+    for unit_id, keys in grouped_rows((unit_id, key) for key, unit_id, _ in numbers).items():
+        add(Attendance, attendance(keys[0], people.get(unit_id, ())))
+        _copy_attendance(keys[0], keys[1:])
+
+
+def _copy_attendance(source_id: int, meeting_ids: Sequence[int]) -> None:
+    """Give these records the attendance of another one. The database copies the rows, since there are millions."""
+    columns = [column for column in Attendance.__table__.c if column.name not in ("id", "meeting_id")]
+    lines = select(Meeting.id, *columns).join_from(Meeting, Attendance, true())
+    lines = lines.where(Meeting.id.in_(meeting_ids), Attendance.meeting_id == source_id)
+    in_order = lines.order_by(Meeting.id, Attendance.position)
+    db.session.execute(insert(Attendance).from_select(["meeting_id", *columns], in_order))
+
+
+def _index(sittings: Sequence[dict[str, Any]], items: Sequence[dict[str, Any]]) -> None:
+    """Write what `index_sittings` would, in bulk, and splitting each of the few different texts only once."""
+    texts = [(row["id"], None, "\n".join(row[name] for name in SITTING_COLUMNS)) for row in sittings]
+    texts += [(row["sitting_id"], row["id"], f"{row['title']}\n{row['text']}") for row in items]
+    first = (db.session.scalar(select(func.max(SearchPassage.id))) or 0) + 1
+    passages, rows = [], []
+    for key, (sitting_id, item_id, text) in enumerate(texts, first):
+        passages.append({"id": key, "sitting_id": sitting_id, "item_id": item_id, "is_criticism": False})
+        for number, tokens in enumerate(_token_rows(text), 1):
+            rows.append({"id": key * ROW_IDS_PER_PASSAGE + number, "passage_id": key, "tokens": tokens})
+    add(SearchPassage, passages)
+    # RETURNING makes SQLAlchemy send many rows in one statement. FTS5 writes to its index after each statement.
+    db.session.connection().execute(insert(SearchRow).returning(SearchRow.id), rows)
 
 
 def members_by_branch() -> People:
@@ -133,6 +163,7 @@ def meeting(key: int, unit_id: int, number: int) -> dict[str, Any]:
 def item(key: int) -> dict[str, Any]:
     said = SAID[key % len(SAID)] * 3 + (f"{RARE}。" if key % 9973 == 0 else "")
     return {
+        "id": key,
         "sitting_id": key,
         "position": 1,
         "title": "议事",

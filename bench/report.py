@@ -35,7 +35,7 @@ def pages(subjects: dict[int, Subject], sql: dict[str, int]) -> None:
     scales = sorted(subjects)
     base = subjects[scales[0]]
     constants = {scale: subject.milliseconds(ROWS[1]) for scale, subject in subjects.items()}
-    growths = "".join(f"{f'{scale}×/1×':>10}" for scale in scales[1:])
+    growths = "".join(f"{f'ms {scale}×':>9}{f'{scale}×/1×':>10}" for scale in scales[1:])
     print(f"\n{'page':36}{'CPU ms':>8}{'ratio':>11}{'SQL':>6}{growths}{'HTML':>9}{'gzip':>8}")
     for row in ROWS:
         ratio = base.milliseconds(row) / constants[scales[0]]
@@ -44,7 +44,7 @@ def pages(subjects: dict[int, Subject], sql: dict[str, int]) -> None:
             line += f"{sql[row.name]:4} {mark(sql[row.name] <= MOST_SQL)}"
             for scale in scales[1:]:
                 growth = subjects[scale].milliseconds(row) / constants[scale] / ratio
-                line += f"{growth:8.2f} {mark(growth <= MOST_GROWTH)}"
+                line += f"{subjects[scale].milliseconds(row):9.1f}{growth:8.2f} {mark(growth <= MOST_GROWTH)}"
             if row.post is None:
                 answer = row.ask(base.browsers[row.login], base.known)
                 line += f"{len(answer.body):9,}{len(answer.sent):8,}"

@@ -1,9 +1,14 @@
 """What `make bench` measures with."""
 
 import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import selectinload
 
-from bench import data, engines, morning
+from bench import data, engines, morning, records
 from xiqiao.config import load_settings
+from xiqiao.core.db import db
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.search.repair import meeting_differences
 
 
 def test_an_installation_that_is_kept_can_be_opened_again(monkeypatch, tmp_path):
@@ -25,3 +30,16 @@ def test_a_mistyped_engine_is_refused(monkeypatch):
 def test_a_page_that_is_not_served_is_not_timed(app, settings):
     with pytest.raises(RuntimeError, match="/c/unknown: 404"):
         morning.page_milliseconds(settings, [("/sign-in", {}), ("/c/unknown", {})])
+
+
+def test_records_that_are_made_in_bulk_have_their_attendance_and_are_indexed(context, monkeypatch):
+    monkeypatch.setattr(records, "EACH", 3)
+    monkeypatch.setattr(records, "READY", 1)
+    records.fill_records()
+    people = records.members_by_branch()
+    meetings = db.session.scalars(select(Meeting).options(selectinload(Meeting.attendance))).all()
+    assert meetings
+    for meeting in meetings:
+        lines = [(line.member_id, line.name) for line in meeting.attendance]
+        assert lines == people.get(meeting.unit_id, [])[: records.LINES]
+    assert not list(meeting_differences())

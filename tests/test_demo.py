@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.cast import unit
+from tests.cast import person, unit
 from tests.days import ago
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import Round
@@ -17,19 +17,23 @@ from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.stars.queries import star_records
+from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.models import Event, EventChange, EventUnit
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
+from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.demo.installing import add_work
 from xiqiao.demo.random_township import TownshipMaker
 from xiqiao.demo.township import CAST, open_cast_account
 from xiqiao.meetings.duties.queries import late_duties
 from xiqiao.members.facts import contradictions
-from xiqiao.members.models import Sex
+from xiqiao.members.models import Member, Sex
+from xiqiao.members.register.derived_columns import update_derived_columns
 from xiqiao.members.register.fact_queries import facts_of
 from xiqiao.operations.installation import Installation
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Unit, UnitKind
 
 
 class Fixed(random.Random):
@@ -102,3 +106,31 @@ def test_a_round_is_told_in_each_stage(context):
     assert latest_publication(rounds[Stage.DECIDED].id, PublicationKind.CERTIFICATES)
     stars = {(each.decision.decided_star, each.star) for each in star_records()}
     assert (4, 3) in stars, "one has lost a star since"
+
+
+def test_members_that_are_stored_in_bulk_agree_with_their_facts(context):
+    maker = TownshipMaker(random.Random(0), "", now())
+    maker.make_branch(UnitKind.COOPERATIVE_BRANCH, "东九", "东九支部", unit("樵东村"))
+    members = db.session.scalars(select(Member).where(Member.branch_id == unit("东九").id)).all()
+    assert len({member.group_id for member in members}) > 1
+    for member in members:
+        facts = facts_of(member.id)
+        update_derived_columns(member, facts, today())
+        assert not db.session.is_modified(member), member.name
+        assert not list(contradictions(facts, member.birth)), member.name
+
+
+def test_branches_with_copies_of_a_series_have_the_same_events_as_the_others(context, monkeypatch):
+    monkeypatch.setattr("xiqiao.demo.calendar._MOST_PLANNED", 2)
+    maker = CalendarMaker({"zhou": person("zhou")}, now())
+    units = [unit(name) for name in ("东一", "东二", "西一")]
+    plan = replace(maker.plan("每月5日主题党日", today()), title="季度学习")
+    maker.repeat(plan, RepeatRule(Repeat.QUARTERLY, day=15, month=1), today(), units)
+    rows = (
+        select(Event.starts_at, Event.state, Event.layer, EventUnit.part, EventChange.sentence)
+        .join(Event.parts)
+        .outerjoin(EventChange, EventChange.event_id == Event.id)
+        .where(Event.title == "季度学习", EventUnit.unit_id == Event.unit_id)
+    )
+    _, planned, copied = (set(db.session.execute(rows.where(Event.unit_id == branch.id))) for branch in units)
+    assert copied == planned != set()

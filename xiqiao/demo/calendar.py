@@ -29,12 +29,16 @@ from xiqiao.core.clock import at_minute, local, minute_of
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.demo.material import picture, rows_of
+from xiqiao.demo.story.bulk import extend_series
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import branches
 from xiqiao.resources.lessons.actions import save_lesson
 from xiqiao.resources.models import Lecturer, Lesson, Place, Route
+
+#: Most units for which a series is planned by its action. The hundreds of a township get copies, which is faster.
+_MOST_PLANNED = 10
 
 
 class CalendarMaker:
@@ -111,11 +115,13 @@ class CalendarMaker:
             until=until,
             starts_minute=starts_minute,
             ends_minute=starts_minute + minutes,
-            units=units,
+            units=units[:_MOST_PLANNED],
             window_days=window_days,
             is_published=is_published,
         )
         plan_series(series, by=self.office, at=self.at, today=self.today, at_once=True)
+        if other_units := units[_MOST_PLANNED:]:
+            extend_series(series, units[0], other_units)
 
 
 def make_year(people: dict[str, Account], at: datetime) -> None:

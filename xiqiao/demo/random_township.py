@@ -1,21 +1,23 @@
 """Generator of a whole township: villages and communities whose branches have about twenty invented members each."""
 
 import random
+from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import select
 
+from xiqiao.audit.record import SYSTEM, audit_log
 from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
+from xiqiao.core.display import formatting
 from xiqiao.demo.cast_members import ELECTED_ON, ROSTER
 from xiqiao.demo.material import progress, rows_of
+from xiqiao.demo.story.bulk import Row, add_rows
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Member, PostKind, Sex
-from xiqiao.members.party_age import period_of
-from xiqiao.members.posts.actions import take_post
-from xiqiao.members.register.actions import enrol_member
+from xiqiao.members.models import Fact, Member, Post, PostKind, Sex, Standing
+from xiqiao.members.party_age import party_age_start, period_of
 from xiqiao.members.register.affiliations import transfer_member
 from xiqiao.members.register.fact_actions import add_fact, new_fact
 from xiqiao.organisation.actions import create_unit
@@ -95,6 +97,8 @@ GROUPS_FROM = 15
 COMMITTEE_FROM = 7
 COMMITTEE_POSTS = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY_OFFICER)
 NUMERALS = "一二三四五六七八九十"
+#: Day since which those who joined earlier belong to their branch.
+_FIRST_ROLL = date(2012, 1, 1)
 
 
 def make_township(number: int, at: datetime) -> None:
@@ -158,15 +162,17 @@ class TownshipMaker:
         self.branches.append(unit)
         count = self.rng.randint(LEAST_MEMBERS, MOST_MEMBERS)
         groups = self.make_groups(unit) if count >= GROUPS_FROM else [None]
-        people = [
-            self.enrol(invent_member(self.rng, self.used_identities, self.today), unit, self.rng.choice(groups))
-            for _ in range(count)
+        invented = [
+            (invent_member(self.rng, self.used_identities, self.today), self.rng.choice(groups)) for _ in range(count)
         ]
+        people = self._enrol_all(invented, unit)
         full_members = [member for member in people if member.party_age_from is not None]
         posts = COMMITTEE_POSTS if len(full_members) >= COMMITTEE_FROM else (PostKind.SECRETARY,)
-        for member, post in zip(full_members, posts, strict=False):
+        for member, post_kind in zip(full_members, posts, strict=False):
             since = max(ELECTED_ON, member.party_age_from.first if member.party_age_from else self.today)
-            take_post(member, unit, post, since=since, basis=ROSTER, by=None)
+            post = Post(unit=unit, member=member, kind=post_kind, since=since, basis=ROSTER)
+            db.session.add(post)
+            audit_log("post.taken", by=None, about=post, post=post.title, since=formatting.day(since), basis=ROSTER)
         began_on = ELECTED_ON if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
         begin_term(unit, began_on=began_on, due_on=None, basis=ROSTER, by=None)
         self.add_life_events(people[len(COMMITTEE_POSTS) :])  # spares the first few, who mostly hold the posts
@@ -183,8 +189,38 @@ class TownshipMaker:
         ]
 
     def enrol(self, person: dict[str, Any], unit: Unit, group: Unit | None) -> Member:
-        since = max(person["joined"].first, date(2012, 1, 1))
-        return enrol_member(**person, branch=unit, since=since, group=group, basis=ROSTER, by=None, at=self.at)
+        return self._enrol_all([(person, group)], unit)[0]
+
+    def _enrol_all(self, people: list[tuple[dict[str, Any], Unit | None]], unit: Unit) -> list[Member]:
+        """Store people, each with their group, as `enrol_member` would. Its checks would take most of the time."""
+        members = []
+        for person, group in people:
+            party_age_from = party_age_start(person["joined"], person["confirmed"])
+            members.append(
+                Member(
+                    **person,
+                    standing=Standing.FULL if party_age_from else Standing.PROBATIONARY,
+                    party_age_from=party_age_from,
+                    branch=unit,
+                    group=group,
+                )
+            )
+        db.session.add_all(members)
+        db.session.flush()
+        add_rows(Fact.__table__, [fact for member in members for fact in self._first_facts(member)])
+        for member in members:
+            audit_log("member.enrolled", by=None, about=member, unit=unit.name, basis=ROSTER)
+        return members
+
+    def _first_facts(self, member: Member) -> Iterator[Row]:
+        entry = {"member_id": member.id, "basis": ROSTER, "entered_at": self.at, "entered_by_name": SYSTEM}
+        since = max(member.joined.first, _FIRST_ROLL) if member.joined else _FIRST_ROLL
+        for kind, unit_id in ((FactKind.AFFILIATION, member.branch_id), (FactKind.GROUP, member.group_id)):
+            if unit_id:
+                yield {**entry, "kind": kind, "unit_id": unit_id, "since": since, "is_rough": False}
+        for kind, day in ((FactKind.JOINED, member.joined), (FactKind.CONFIRMED, member.confirmed)):
+            if day:
+                yield {**entry, "kind": kind, "unit_id": None, "since": day.first, "is_rough": day.is_rough}
 
     def add_life_events(self, people: list[Member]) -> None:
         """Let a few members go away, move to another branch or die."""

@@ -3,14 +3,12 @@
 import random
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
-from uuid import uuid4
 
 from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import actor_name
 from xiqiao.calendar.events.series import series_to_unit
-from xiqiao.calendar.models import Event, EventUnit, event_to_kind
 from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
@@ -20,7 +18,7 @@ from xiqiao.demo.material import progress
 from xiqiao.demo.random_township import invent_member
 from xiqiao.demo.record_maker import RecordMaker
 from xiqiao.demo.story.briefs import Branch, record_month
-from xiqiao.demo.story.bulk import add_rows, column_values, insert_with_ids
+from xiqiao.demo.story.bulk import add_rows, copy_event
 from xiqiao.demo.story.calendar import PARTY_DAY, events_of
 from xiqiao.demo.story.days import first_recorded_day
 from xiqiao.demo.township import units_by_short_name
@@ -61,7 +59,7 @@ def fill_branches(office: Account, at: datetime) -> None:
     add_rows(series_to_unit, [{"series_id": party_days[0].series_id, "unit_id": unit.id} for unit in units])
     maker = RecordMaker(office, units[0], at)
     for party_day in party_days:
-        record_month(maker, party_day, dict(zip(filled, _copy_event(party_day, units), strict=True)))
+        record_month(maker, party_day, dict(zip(filled, copy_event(party_day, units), strict=True)))
 
 
 def _invent_branch(unit: Unit, months_behind: int, rng: random.Random, today: date) -> Branch:
@@ -124,17 +122,3 @@ def _add_posts(filled: Sequence[Branch], members: Sequence[Member], elected_on: 
     due_on = later(elected_on, years=in_force(VILLAGE_TERM_YEARS, elected_on))
     term = {"began_on": elected_on, "due_on": due_on, "basis": ROSTER}
     add_rows(Term.__table__, [{**term, "unit_id": branch.unit.id} for branch in filled])
-
-
-def _copy_event(event: Event, units: Sequence[Unit]) -> list[int]:
-    """Copy an event to each unit, and return the ids of the copies."""
-    values = column_values(event)
-    ids = insert_with_ids(Event, [{**values, "unit_id": unit.id, "uid": uuid4().hex} for unit in units])
-    add_rows(event_to_kind, [{"event_id": key, "kind_id": kind.id} for key in ids for kind in event.kinds])
-    parts = [
-        {"event_id": key, "unit_id": unit.id, "part": link.part}
-        for key, unit in zip(ids, units, strict=True)
-        for link in event.parts
-    ]
-    add_rows(EventUnit.__table__, parts)
-    return ids

@@ -2,10 +2,15 @@
 
 from collections.abc import Sequence
 from typing import Any
+from uuid import uuid4
 
 from sqlalchemy import func, inspect, select
+from sqlalchemy.orm import selectinload
 
+from xiqiao.calendar.events.series import Series, series_to_unit
+from xiqiao.calendar.models import Event, EventChange, EventUnit, event_to_kind
 from xiqiao.core.db import Base, Model, db
+from xiqiao.organisation.models import Unit
 
 Row = dict[str, Any]
 
@@ -26,3 +31,28 @@ def column_values(instance: Base) -> Row:
     """Return the values of an instance, without its id."""
     names = (column.key for column in inspect(type(instance)).column_attrs)
     return {name: getattr(instance, name) for name in names if name != "id"}
+
+
+def copy_event(event: Event, units: Sequence[Unit]) -> list[int]:
+    """Copy an event to each unit, and return the ids of the copies."""
+    values = column_values(event)
+    ids = insert_with_ids(Event, [{**values, "unit_id": unit.id, "uid": uuid4().hex} for unit in units])
+    add_rows(event_to_kind, [{"event_id": key, "kind_id": kind.id} for key in ids for kind in event.kinds])
+    parts = [
+        {"event_id": key, "unit_id": unit.id, "part": link.part}
+        for key, unit in zip(ids, units, strict=True)
+        for link in event.parts
+    ]
+    add_rows(EventUnit.__table__, parts)
+    return ids
+
+
+def extend_series(series: Series, model_unit: Unit, units: Sequence[Unit]) -> None:
+    """Let these units hold the series too, with copies of the events and notices of `model_unit`."""
+    add_rows(series_to_unit, [{"series_id": series.id, "unit_id": unit.id} for unit in units])
+    events = select(Event).where(Event.series_id == series.id, Event.unit_id == model_unit.id).order_by(Event.id)
+    for event in db.session.scalars(events.options(selectinload(Event.kinds), selectinload(Event.parts))).all():
+        ids = copy_event(event, units)
+        for notice in db.session.scalars(select(EventChange).where(EventChange.event_id == event.id)).all():
+            add_rows(EventChange.__table__, [{**column_values(notice), "event_id": key} for key in ids])
+    db.session.expire(series)
