@@ -47,6 +47,14 @@ def listed(person, words):
 
 
 @pytest.mark.both_engines
+def test_a_date_finds_open_reports_and_the_titles_of_finished_ones(person):
+    reported("2019年3月5日起井盖松了")
+    dropped(reported("路灯不亮"))
+    assert found(person("lin"), "2019年3月5日") == ["2019年3月5日起井盖松了"]
+    assert found(person("lin"), f"{today().month}月{today().day}日") == ["2019年3月5日起井盖松了", "路灯不亮"]
+
+
+@pytest.mark.both_engines
 def test_one_finds_what_one_reported_oneself(person):
     own = reported(account=account("hebo"))
     with current_app.test_request_context():

@@ -86,6 +86,7 @@ def _matters_held_by(account: Person, on: date) -> Rows:
     flags = (is_to_do().label("is_to_do"), has_open_step(ACCEPT).label("is_new"), has_complaint().label("is_complaint"))
     return (
         select(Matter.id, Matter.title, Matter.stage, Matter.due_on, *flags)
+        .where(Matter.state.in_((MatterState.OPEN, MatterState.DROPPED)))  # lets an index skip the finished ones
         .where(is_held_by(account, on), or_(is_to_do(), and_(may_need_call, needs_call())))
         .order_by(Matter.due_on, Matter.id)
     )

@@ -13,6 +13,7 @@ from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import LOCAL, OFFICE, READERS
 from xiqiao.core.storage.statements import built_once
+from xiqiao.core.storage.subqueries import is_among
 from xiqiao.matters.deadlines import Countdown, Lamp
 from xiqiao.matters.models import (
     ACCEPT,
@@ -82,7 +83,7 @@ def _may_read_reporter_on(person: Person, on: date) -> ColumnElement[bool]:
 
 def has_open_step(entry: str) -> ColumnElement[bool]:
     """Return the condition that a step with this entry is open."""
-    return exists().where(Step.matter_id == Matter.id, Step.entry == entry, Step.done_on.is_(None))
+    return exists(Step.id).where(Step.matter_id == Matter.id, Step.entry == entry, Step.done_on.is_(None))
 
 
 def is_answered() -> ColumnElement[bool]:
@@ -146,8 +147,10 @@ def was_accepted() -> ColumnElement[bool]:
 
 def public_decisions(branch: Unit | None) -> Select[Matter]:
     """Select the finished decisions of the village of this branch, the newest first. Their notices were public."""
+    # Decisions are few among the finished matters, so they are looked up first.
+    decision_ids = select(Matter.id).where(Matter.track.in_(DECISION_TRACKS)).correlate(None)
     decisions = select(Matter).where(
-        Matter.track.in_(DECISION_TRACKS),
+        is_among(Matter.id, decision_ids),
         Matter.state == MatterState.DONE,
         Matter.unit_id.in_(ids_in_village(branch)),
     )

@@ -6,18 +6,35 @@ The original text of a report is searched only for its reporter, and for people 
 from collections.abc import Iterator, Sequence
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Select, String, and_, case, cast, false, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    String,
+    and_,
+    bindparam,
+    case,
+    cast,
+    false,
+    literal,
+    or_,
+    select,
+    union_all,
+)
 
 from xiqiao.core.authority import Person, verdict
-from xiqiao.core.search.conditions import find_rows, has_all_words, has_word, is_unit, word_parameters
+from xiqiao.core.db import db
+from xiqiao.core.search.conditions import find_rows, has_all_words, has_word, is_latin, is_unit, word_parameters
 from xiqiao.core.search.registry import Hit, finds
+from xiqiao.core.search.words import is_one_date
 from xiqiao.core.storage.statements import Rows
+from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.characters import folded
 from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.reports.texts import known_object
 from xiqiao.matters.reports.titles import title_of
 from xiqiao.matters.search_index import with_terms
+from xiqiao.meetings.search.index import passages_with, phrase_of
 from xiqiao.meetings.search.terms import terms_of
 from xiqiao.organisation.models import Unit
 
@@ -28,14 +45,16 @@ def _has_words(word_count: int, person: Person) -> ColumnElement[bool]:
     The words themselves are bound later as parameters, so that the statement can be cached.
     """
     code = cast(Matter.year, String) + "-" + cast(Matter.serial, String)
-    track_label = case(*((Matter.track == track, track.label) for track in Track))
     may_read = may_read_reporter_condition(person)
     conditions = []
     for number in range(word_count):
-        in_title = has_word(number, Matter.title, code, track_label)
+        in_title = or_(has_word(number, Matter.title), and_(is_latin(number), has_word(number, code)))
+        # As a subquery, the labels are compared once instead of for each matter.
+        tracks = (select(literal(track.value)).where(has_word(number, literal(track.label))) for track in Track)
+        in_track = Matter.track.in_(union_all(*tracks))
         in_holder = Matter.holder_id.in_(select(Unit.id).where(is_unit(number, Unit.short_name)))
         in_report = and_(may_read, has_word(number, Matter.text, Matter.place))
-        conditions.append(or_(in_title, in_holder, in_report))
+        conditions.append(or_(in_title, in_track, in_holder, in_report))
     return and_(*conditions)
 
 
@@ -60,10 +79,26 @@ def _matching_matters(word_count: int, person: Person) -> Rows:
     return rows.order_by(rank, Matter.state != MatterState.OPEN, Matter.id.desc())
 
 
+def _matters_with_date(word_count: int, person: Person, _engine: str) -> Rows:
+    """Select `_matching_matters` for a single date, among the open ones and those with `phrase` in the full-text index.
+
+    So a date that stands only in the original text of a finished report is found by the list of matters alone.
+    `_engine` only keys the cache, because the SQL differs by engine.
+    """
+    ids = select(Matter.id).correlate(None)
+    has_phrase = Matter.passage_id.in_(passages_with(bindparam("phrase", type_=String())))
+    candidates = union_all(ids.where(Matter.state == MatterState.OPEN), ids.where(has_phrase))
+    return _matching_matters(word_count, person).where(is_among(Matter.id, candidates))
+
+
 @finds("办事", "read_matters", "matter.index", state="all")
 def matters_with_words(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find the matters that the person may read. A report without a title is named by its first sentence."""
-    for matter_id, title, track, state, holder, text in find_rows(_matching_matters, words, person):
+    if is_one_date(words):
+        rows = find_rows(_matters_with_date, words, person, db.engine.name, phrase=phrase_of(terms_of(words[0])[0]))
+    else:
+        rows = find_rows(_matching_matters, words, person)
+    for matter_id, title, track, state, holder, text in rows:
         name = title_of(text) if text and is_provisional_title(title, track) else title
         yield Hit(name, url_for("matter_step.show", matter_id=matter_id), f"{track.label}，{holder}，{state.label}")
 

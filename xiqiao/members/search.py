@@ -18,7 +18,7 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import OFFICE
 from xiqiao.core.search.conditions import find_rows, has_word, is_called, is_unit, word_parameters
 from xiqiao.core.search.registry import Hit, finds
-from xiqiao.core.search.words import spellings, words_of
+from xiqiao.core.search.words import is_one_date, spellings, words_of
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
@@ -116,6 +116,8 @@ def _posts_of_members(on: date) -> Select[Post]:
 
 @finds("人", "list_members", "member.index", list_label="党员", standing="all")
 def members_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    if is_one_date(words):  # nobody is called so, and each name would be read
+        return
     names, kinds = split_posts(words)
     members = find_rows(_ranked_members, names, person, kinds)
     if not members:

@@ -9,7 +9,6 @@ from typing import Any
 
 from flask import url_for
 from sqlalchemy import ColumnElement, and_, exists, func, select
-from sqlalchemy.orm import aliased
 
 from xiqiao.accounts.grants.queries import is_open_grant
 from xiqiao.accounts.models import Account, Grant
@@ -122,13 +121,10 @@ def _grouping_step() -> FirstWeekStep:
 
 def _clerks_step(is_branch: ColumnElement[bool], on: date) -> FirstWeekStep:
     """Count the branches for which somebody has the role 支部文书 or 书记, there or at a unit above."""
-    granted_unit = aliased(Unit)
-    has_clerk = exists().where(
-        Grant.role.in_((Role.RECORDER, Role.SECRETARY)),
-        is_open_grant(on),
-        Grant.unit_id == granted_unit.id,
-        Unit.path.startswith(granted_unit.path),
-    )
+    granted = select(Grant.unit_id).where(Grant.role.in_((Role.RECORDER, Role.SECRETARY)), is_open_grant(on))
+    served = granted.cte(recursive=True)
+    served = served.union(select(Unit.id).join(served, Unit.parent_id == served.c.unit_id))
+    has_clerk = Unit.id.in_(select(served.c.unit_id))
     url = url_for("imports.upload", kind="accounts") if may("import_accounts") else ""
     step = _step("党支部的文书或书记有账号", Unit, is_branch, is_done=has_clerk, action="导入账号", url=url)
     return replace(step, hint="系统管理员开通账号，安全管理员授予“支部文书”。在这以前，党建办可以替支部记录。")
@@ -220,9 +216,8 @@ def _step(
     total = _count(model, condition)
     open_count = _count(model, condition, ~is_done)
     order = tree_order(Unit.path) if model is Unit else Member.id
-    missing = db.session.execute(
-        select(model.id, model.name).where(condition, ~is_done).order_by(order).limit(MOST_NAMED)
-    )
+    first_open = select(model.id, model.name).where(condition, ~is_done).order_by(order).limit(MOST_NAMED)
+    missing = db.session.execute(first_open).all() if open_count else []
     links = (
         (name, url_for("network.show", unit_id=key) if model is Unit else url_for("member.show", member_id=key))
         for key, name in missing

@@ -1,6 +1,9 @@
 """Each finds exactly what they may read, and learns nothing of the rest."""
 
+from datetime import date
+
 import pytest
+from flask import current_app
 
 from tests.actions import give_task, start_record
 from tests.cast import member
@@ -12,7 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.demo.township import CAST
 from xiqiao.meetings.models import MeetingState, Task
 from xiqiao.meetings.queries import visible_meetings, without_void
-from xiqiao.meetings.search.results import HITS_PER_PAGE, with_words
+from xiqiao.meetings.search.results import HITS_PER_PAGE, find_records, with_words
 from xiqiao.meetings.tasks.actions import note_progress
 
 #: The office, and those who read or keep the drafts of 东一.
@@ -106,3 +109,27 @@ def test_a_sitting_of_two_branches_is_one_hit_and_each_reads_it_in_their_own_rec
         ("wen", "量路", "", [second] * 2),
     ):
         assert [hit.meeting for hit in found(person(login), words, unit=unit).rows] == records, (login, words)
+
+
+@pytest.mark.both_engines
+def test_the_office_finds_a_date_in_any_year_and_in_titles(start, person):
+    days = {
+        "甲会": date(2025, 3, 5),
+        "乙会": date(2024, 3, 5),
+        "补3月5日的会": date(2024, 4, 1),
+        "丙会": date(2025, 3, 15),
+    }
+    for unit, (title, day) in zip(("东一", "东二", "西一", "第一小组"), days.items(), strict=True):
+        meeting = start(unit)
+        meeting.sitting.title, meeting.sitting.day, meeting.day = title, day, day
+    db.session.commit()
+    cases = {
+        "3月5日": "甲会 补3月5日的会 乙会",
+        "2025年3月": "丙会 甲会",
+        "东二 3月": "乙会",
+        "丙": "丙会",
+        "3月6日": "",
+    }
+    with current_app.test_request_context():
+        for words, titles in cases.items():
+            assert [hit.title for hit in find_records(person("lin"), words.split())] == titles.split(), words

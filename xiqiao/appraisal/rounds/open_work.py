@@ -33,7 +33,7 @@ def running_rounds() -> list[RunningRound]:
     """Return the rounds that are neither decided nor stopped, the oldest first. Signed short rounds are included."""
     to_screen = select(func.count()).where(Station.round_id == Round.id, Station.state == StationState.REVIEWED)
     seats = select(func.count()).select_from(Judge).join(Station, Station.round_id == Judge.round_id)
-    owed_sheets = seats.where(Judge.round_id == Round.id, Judge.left_at.is_(None), is_to_score(), ~is_handed_in())
+    owed_sheets = seats.where(Judge.round_id == Round.id, Judge.left_at.is_(None), ~is_handed_in(), is_to_score())
     is_open_objection = and_(Objection.round_id == Round.id, Objection.state == ObjectionState.OPEN)
     valid_number = select(ResultSet.number).where(ResultSet.round_id == Round.id, ResultSet.state == SetState.VALID)
     is_list_signed = Round.signed_number == valid_number.scalar_subquery()

@@ -11,7 +11,7 @@ from datetime import date
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import Boolean, ColumnElement, String, and_, bindparam, cast, func, or_
+from sqlalchemy import BindParameter, Boolean, ColumnElement, Select, String, and_, bindparam, cast, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.core.authority import Person
@@ -27,10 +27,12 @@ AMBIGUOUS_IN_TITLES = re.compile(r"[12]月|\d[日号]")
 BuildStatement = Callable[..., Any]  # a Select, whose type would name each column
 
 
-def find_rows(build: BuildStatement, words: Sequence[str], person: Person, *arguments: Hashable) -> Sequence[Any]:
-    """Return the first `HITS_READ` rows of the statement that `build` returns."""
+def find_rows(
+    build: BuildStatement, words: Sequence[str], person: Person, *arguments: Hashable, **parameters: str
+) -> Sequence[Any]:
+    """Return the first `HITS_READ` rows of the statement that `build` returns. `parameters` are bound too."""
     statement = _first_rows(build, person, arguments, count=len(words), _today=today())
-    return db.session.execute(statement, word_parameters(words)).all()
+    return db.session.execute(statement, {**word_parameters(words), **parameters}).all()
 
 
 @built_once
@@ -84,6 +86,29 @@ def is_on(index: int, *days: Any) -> ColumnElement[bool]:
     return and_(day_pattern_of_word != "", or_(*(cast(day, String).like(day_pattern_of_word) for day in days)))
 
 
+def days_like(column: InstrumentedAttribute[date], pattern: str | BindParameter[str]) -> Select[date]:
+    """Select the days in an indexed column that match a `day_pattern`.
+
+    A pattern without a year is no single range. So the query steps through the index from one day to the next, and
+    compares each day once, however many rows it has.
+    """
+    first_day = select(func.min(column).label("day"))
+    days = first_day.cte(recursive=True)
+    next_day = first_day.where(column > days.c.day).correlate(days).scalar_subquery()
+    days = days.union_all(select(next_day).select_from(days).where(days.c.day.is_not(None)))
+    return select(days.c.day).where(cast(days.c.day, String).like(pattern))
+
+
+def days_named(index: int, column: InstrumentedAttribute[date]) -> Select[date]:
+    """Select the days in an indexed column that the word at this index names."""
+    return days_like(column, bindparam(f"day{index}", type_=String()))
+
+
+def is_latin(index: int) -> ColumnElement[bool]:
+    """SQL: the word at this index has only ASCII characters."""
+    return bindparam(f"is_latin{index}", type_=Boolean())
+
+
 def is_called(model: Any, index: int) -> ColumnElement[bool]:
     """SQL: the name of a person (`Named`) or its pinyin contains the word, or the word is its initials.
 
@@ -91,4 +116,4 @@ def is_called(model: Any, index: int) -> ColumnElement[bool]:
     """
     initials = model.name_pinyin.like(bindparam(f"initials{index}", type_=String()))
     spelt = or_(initials, has_word(index, func.replace(model.name_pinyin, "0", "")))
-    return or_(has_word(index, model.name), and_(bindparam(f"is_latin{index}", type_=Boolean()), spelt))
+    return or_(has_word(index, model.name), and_(is_latin(index), spelt))

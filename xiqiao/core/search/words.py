@@ -50,6 +50,12 @@ def day_called(word: str) -> date | None:
     return None
 
 
+def is_one_date(words: Sequence[str]) -> bool:
+    """Return whether only a date with its month and day was typed: 12月28日."""
+    match = DAY.fullmatch(" ".join(words))
+    return bool(match and match[3])
+
+
 def unit_word(word: str) -> str:
     """Return the part of a spoken name that the stored names contain: 东一 for 东一党支部."""
     name = UNIT_SUFFIX.sub("", COUNCIL.sub("", PARTY_PREFIX.sub("", word)))

@@ -63,6 +63,9 @@ def filtered_matters(form: MatterFilter, person: Person) -> Select[Matter]:
         matters = matters.where(queries.is_held_by(person, today()))
     if form.words.data:
         matters = with_words(matters, person, form.words.data)
+    if form.state.data not in (MatterState.OPEN.value, "all"):
+        # These all have the same `due_on`. Naming it lets the database read `ix_matter_due` backwards, without sorting.
+        return matters.order_by(Matter.due_on.desc(), Matter.id.desc())
     return matters.order_by(Matter.due_on, Matter.id.desc())  # finished matters have no deadline, and come last
 
 

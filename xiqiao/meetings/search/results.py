@@ -16,7 +16,6 @@ from sqlalchemy import (
     String,
     and_,
     bindparam,
-    cast,
     false,
     func,
     or_,
@@ -30,8 +29,8 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import brief_day
 from xiqiao.core.paging import Page
-from xiqiao.core.roles import BRANCH, LOCAL, OFFICE
-from xiqiao.core.search.conditions import find_rows, has_word, is_on, is_unit
+from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.search.conditions import days_like, find_rows, has_word, is_on, is_unit
 from xiqiao.core.search.registry import CONTENT, HITS_READ, Hit, finds
 from xiqiao.core.search.words import day_pattern
 from xiqiao.core.storage.statements import Rows, built_once
@@ -39,6 +38,7 @@ from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import SETTLED, Meeting, Sitting, Task
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in, is_sole_writer
 from xiqiao.meetings.queries import HEAD_RELATIONS, LISTED, NO_MEMBER, is_of_unit, visible_meetings, without_void
+from xiqiao.meetings.search.days import days_with_word
 from xiqiao.meetings.search.excerpts import Piece, excerpts
 from xiqiao.meetings.search.index import (
     KEYS,
@@ -136,7 +136,7 @@ def with_words(meetings: Select[Meeting], person: Person, search_text: str) -> S
     for word in search_text.split()[:MOST_TERMS]:
         phrases = [*map(phrase_of, terms_of(word))]  # none for a word of punctuation alone
         in_text = Meeting.id.in_(_with_passages(select(Meeting.id), person, phrases)) if phrases else false()
-        on_day = cast(Meeting.day, String).like(day_pattern(word))
+        on_day = Meeting.day.in_(days_like(Meeting.day, pattern)) if (pattern := day_pattern(word)) else false()
         meetings = meetings.where(or_(is_of_unit(word), in_text, on_day))
     return meetings
 
@@ -190,9 +190,14 @@ def _hit(passage: SearchPassage, meeting: Meeting, terms: Sequence[SearchTerm]) 
     return PassageHit(meeting, "名称、地点和列席", excerpts(columns_text(meeting.sitting, SITTING_COLUMNS), terms))
 
 
-def _records(word_count: int, person: Person) -> Rows:
-    """Select the records that have every word in title, unit or day. The words are bind parameters."""
+def _records(word_count: int, person: Person, day_index: int | None, _engine: str) -> Rows:
+    """Select the records that have every word in title, unit or day. The words are bind parameters.
+
+    `day_index` is that of a word that names a day. `_engine` only keys the cache, because the SQL differs by engine.
+    """
     records = without_void(visible_meetings(person)).join(Meeting.sitting).join(Meeting.unit)
+    if holds_any(person, (*OFFICE, *READERS)):  # the few records of others are found by their units
+        records = records.where(Meeting.day.in_(days_with_word(day_index or 0, is_day=day_index is not None)))
     for number in range(word_count):
         is_of_unit_named = Meeting.unit_id.in_(select(Unit.id).where(is_unit(number, Unit.search_key)))
         records = records.where(or_(has_word(number, Sitting.title), is_of_unit_named, is_on(number, Meeting.day)))
@@ -202,10 +207,14 @@ def _records(word_count: int, person: Person) -> Rows:
 @finds("会议", "list_meetings", list_of_all="meeting.index", argument="search")
 def find_records(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find records by title, unit and day."""
-    day_words = " ".join(filter(day_pattern, words))  # a typed day ranks like a name of the record
-    for meeting_id, title, held_on, unit_name, state in find_rows(_records, words, person):
+    day_words = [*filter(day_pattern, words)]
+    day_index = words.index(day_words[0]) if day_words else None
+    phrase = phrase_of(terms_of(day_words[0])[0]) if day_words else ""
+    rows = find_rows(_records, words, person, day_index, db.engine.name, phrase=phrase)
+    names = " ".join(day_words)  # a typed day ranks like a name of the record
+    for meeting_id, title, held_on, unit_name, state in rows:
         note = f"{brief_day(held_on)}，{unit_name}，{state.label}"
-        yield Hit(title, url_for("meeting.show", meeting_id=meeting_id), note, names=day_words)
+        yield Hit(title, url_for("meeting.show", meeting_id=meeting_id), note, names=names)
 
 
 @built_once

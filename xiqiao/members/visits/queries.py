@@ -30,8 +30,7 @@ def visible_visits(person: Person) -> Select[Visit]:
     not shown.
     """
     visible_ids = visible_members(person).with_only_columns(Member.id).order_by(None)
-    present_ids = select(Member.id).where(Member.standing.in_(PRESENT))
-    is_made_or_possible = or_(Visit.made_on.is_not(None), Visit.member_id.in_(present_ids))
+    is_made_or_possible = or_(Visit.made_on.is_not(None), Visit.member.has(Member.standing.in_(PRESENT)))
     is_own = true() if holds_any(person, OFFICE) else ~_was_at_other_branch(person.reach(*LOCAL))
     return (
         select(Visit)
