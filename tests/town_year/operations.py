@@ -3,16 +3,16 @@
 import re
 
 from tests.town_year.person import manuals
-from tests.town_year.setup import grant
 
 
 def install(town):
     """Do what `install.sh` does to the data; its user and services are tested in `operations/`."""
-    slips = dict(re.findall(r"账号 (\w+)  激活码 (\S+)", town.command("prepare")))
+    output = town.command("prepare")
+    assert "请先用“党建办”（dangjian）的那一张" in output
+    slips = dict(re.findall(r"账号 (\w+)  激活码 (\S+)", output))
     assert list(slips) == ["xitong", "anquan", "shenji", "dangjian"]
     town.start()
-    for code in slips.values():
-        town.activate(code)
+    town.activate(slips["dangjian"])  # the year needs no administrator
 
 
 def open_to_phones(town):
@@ -31,10 +31,6 @@ def open_to_phones(town):
 
 
 def let_judges_score_outside(town):
-    security = town.signed_in("anquan")
-    security.click("更多", "账号管理")
-    grant(security, "党建办", "党建办主任")
-
     office = town.signed_in("dangjian")
     office.click("更多", "规则", "评委在外网评分", "修改")
     office.fill("内容", "是")

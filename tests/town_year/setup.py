@@ -3,7 +3,7 @@
 import re
 
 from tests.town_year import material
-from tests.town_year.material import CLERK, FIRST, SECRETARY
+from tests.town_year.material import CLERK, SECRETARY
 
 
 def preview(person, name, content):
@@ -36,27 +36,63 @@ def enter_town(town):
     office.click("导入")
 
 
+def read_slip(town, office, name):
+    """Note the login on this person's slip, and return its code."""
+    town.logins[name], code = re.search(rf"{name} .*?账号名 (\w+) (\S+)", office.text).groups()
+    return code
+
+
+def open_clerks_account(town, office, name):
+    office.click("更多", "账号管理", "开通账号")
+    office.fill("姓名", name)
+    office.click("开通并打印激活条")
+    return town.activate(read_slip(town, office, name))
+
+
 def open_accounts(town):
-    administrator = town.signed_in("xitong")
-    security = town.signed_in("anquan")
-    for name, role in ((CLERK, "支部文书"), (SECRETARY, "书记")):
-        administrator.click("更多", "账号管理", "开通账号")
-        administrator.fill("姓名", name)
-        administrator.select("所属单位", FIRST)
-        administrator.click("开通", "打印激活条")
-        town.logins[name], code = re.search(r"账号名 (\w+) (\S+)", administrator.text).groups()
+    office = town.signed_in("dangjian")
+    clerk = open_clerks_account(town, office, CLERK)
+    clerk.click("组织", "党员名单")
+    assert all(name in clerk.text for name in material.FIRST_NAMES)
 
-        security.click("工作台", "待授权")
-        grant(security, name, role)
-        town.activate(code)
+    office.click("更多", "账号管理", "给书记开通", "开通并打印激活条")
+    town.activate(read_slip(town, office, SECRETARY))
+
+    office.click("更多", "建档进度")
+    assert "重置密码" in office.row("系统管理员（xitong）")
+    assert "xiqiao admin-slip xitong" in office.text
 
 
-def grant(security, name, role):
-    security.click_name(name)
-    security.click("授权")
-    security.select("角色", role)
-    security.fill("依据或原因", "党工委的分工")
-    security.click("授权")
+def open_page_of_account(office, name):
+    office.click("更多", "账号管理")
+    office.click_name(name)
+
+
+def reset_forgotten_password(town):
+    office = town.signed_in("dangjian")
+    open_page_of_account(office, SECRETARY)
+    office.click("更多操作", "打印激活条")
+    secretary = town.activate(read_slip(town, office, SECRETARY))
+    secretary.click("更多", "我的账号")
+    assert "由党建办制发，已使用" in secretary.text
+
+
+def replace_clerk(town):
+    office = town.signed_in("dangjian")
+    successor = open_clerks_account(town, office, material.NEWCOMER)
+    open_page_of_account(office, CLERK)
+    office.click("交接")
+    office.select("接手的人", material.NEWCOMER)
+    office.fill("依据", "支委会的分工")
+    office.click("送出交接", "确认交接")
+    open_page_of_account(office, CLERK)
+    assert "还没有授权" in office.text
+    office.click("更多操作", "停用账号")
+    office.fill("原因", "不再担任文书")
+    office.click_name("停用")
+    assert "账号已停用" in office.text
+    successor.click("工作台")
+    assert f"{CLERK}交接：支部文书" in successor.text
 
 
 def print_cards(town):

@@ -62,3 +62,7 @@ def test_a_town_works_through_its_first_year_by_the_manuals(town):
         meetings.read_year(town)
         appraisal.read_feedback(town)
         calendar.read_card(town, cards)
+    with town.part("a forgotten password", month=12, day=30):
+        setup.reset_forgotten_password(town)
+    with town.part("a new clerk", month=12, day=31):
+        setup.replace_clerk(town)

@@ -104,6 +104,7 @@ class Town:
         person.fill("新密码", PASSWORD)
         person.fill("再输一次", PASSWORD)
         person.click("保存密码")
+        return person
 
     def signed_in(self, name):
         person = self.at_computer()

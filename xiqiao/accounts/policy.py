@@ -1,23 +1,19 @@
 """Rules of authority for accounts, grants and personal cards."""
 
 from xiqiao.accounts.grants.queries import has_lost_rights, members_with_working_role, present_and_future_roles
+from xiqiao.accounts.local_accounts import has_seat, keeps_local_accounts, looks_after
 from xiqiao.accounts.models import Account, Grant
+from xiqiao.accounts.settings import DENGBAO_MODE, OFFICE_KEEPS_ACCOUNTS
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.core.clock import today
 from xiqiao.core.roles import ADMINISTRATORS, BRANCH, OFFICE, Role, serves
 from xiqiao.core.storage.undo import RememberedAct
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import VILLAGES, Unit
+from xiqiao.rulebook.queries import in_force
 
 by_roles("keep_own_account", "查看和管理自己的账号、登录和密码：所有登录人员。")
 by_roles("read_permissions", "查看权限一览：所有登录人员。")
-by_roles(
-    "list_accounts",
-    "查看账号名单：系统管理员、安全管理员；支部文书只看本支部。",
-    roles=("system_admin", "security_admin", "recorder"),
-    refusal="账号名单由系统管理员和安全管理员查看。",
-)
-by_roles("open_account", "开通账号：系统管理员。", roles=["system_admin"], refusal="账号由系统管理员开通。")
 by_roles("edit_account", "修改账号资料：系统管理员。", roles=["system_admin"], refusal="账号资料由系统管理员修改。")
 by_roles("import_accounts", "批量开通账号：系统管理员。", roles=["system_admin"], refusal="账号由系统管理员导入。")
 by_roles(
@@ -29,9 +25,44 @@ by_roles(
 
 
 @rule
+def may_list_accounts(person: Person) -> Verdict:
+    """查看账号名单：系统管理员、安全管理员；支部文书只看本支部；规则允许时，党建办主任看村和支部的。"""
+    if holds_any(person, ("system_admin", "security_admin", "recorder")) or keeps_local_accounts(person):
+        return True
+    return _refusal(person, "账号名单由系统管理员和安全管理员查看。")
+
+
+@rule
+def may_open_account(person: Person) -> Verdict:
+    """开通账号：系统管理员；规则允许时，党建办主任开通村和支部的。"""
+    return person.holds("system_admin") or keeps_local_accounts(person) or _refusal(person, "账号由系统管理员开通。")
+
+
+def _refusal(person: Person, sentence: str) -> No:
+    """Return a refusal that tells the office how it could look after accounts itself."""
+    if not holds_any(person, OFFICE) or in_force(DENGBAO_MODE):
+        return No(sentence)
+    if in_force(OFFICE_KEEPS_ACCOUNTS):
+        return No(f"{sentence}有“党建办主任”角色的，可以管理村和支部的账号。")
+    return No(f"{sentence}系统管理员可以打开规则“{OFFICE_KEEPS_ACCOUNTS.label}”。")
+
+
+@rule
+def may_give_local_grant(person: Person) -> Verdict:
+    """授予村和支部的角色（党员、支部文书、书记、审核人）：安全管理员；规则允许时，党建办主任。"""
+    return person.holds("security_admin") or keeps_local_accounts(person) or No("授权由安全管理员办理。")
+
+
+@rule
+def may_change_grants(person: Person, account: Account) -> Verdict:
+    """变动一个账号的授权：安全管理员；规则允许时，党建办主任只办村和支部的账号。"""
+    return person.holds("security_admin") or looks_after(person, account) or No("这个账号的授权由安全管理员办理。")
+
+
+@rule
 def may_read_account(person: Person, account: Account) -> Verdict:
-    """查看账号：系统管理员、安全管理员；本人；支部文书看本支部。"""
-    if person.id == account.id:
+    """查看账号：系统管理员、安全管理员；本人；支部文书看本支部；规则允许时，党建办主任看村和支部的。"""
+    if person.id == account.id or looks_after(person, account):
         return True
     administrators = ("system_admin", "security_admin")
     return serves(person, account.unit, roles=["recorder"], town=administrators) or No("只能查看自己的账号。")
@@ -39,26 +70,26 @@ def may_read_account(person: Person, account: Account) -> Verdict:
 
 @rule
 def may_disable_account(person: Person, account: Account) -> Verdict:
-    """停用和恢复账号、结束其登录：系统管理员，不能停用自己。"""
+    """停用和恢复账号、结束其登录：系统管理员，不能停用自己；规则允许时，党建办主任办村和支部的。"""
     if person.id == account.id:
         return No("不能停用自己的账号。")
-    return person.holds("system_admin") or No("账号由系统管理员停用和恢复。")
+    return person.holds("system_admin") or looks_after(person, account) or No("账号由系统管理员停用和恢复。")
 
 
 @rule
 def may_issue_slip(person: Person, account: Account) -> Verdict:
-    """制发激活条（重置密码）：系统管理员；支部文书只为本支部的党员制发。不能给自己制发。"""
+    """制发激活条（重置密码）：系统管理员；支部文书只为本支部的党员；规则允许时，党建办主任为村和支部。不能给自己。"""
     if person.id == account.id:
         return No("不能给自己制发激活条，请找系统管理员。")
     if not account.is_active:
         return No("账号已停用，请先恢复。")
-    if person.holds("system_admin"):
+    if person.holds("system_admin") or looks_after(person, account):
         return True
     if account.unit is None or not person.holds("recorder", at=account.unit):
         return No("激活条由系统管理员或本支部文书制发。")
     # The issuer could use the slip, and so get every role of the account, including future ones.
     roles = present_and_future_roles(account.id, today())
-    return roles <= {Role.MEMBER} or No("该账号另有工作角色，激活条由系统管理员制发。")
+    return (roles <= {Role.MEMBER} and not has_seat(account)) or No("该账号另有工作角色，激活条由系统管理员制发。")
 
 
 @rule
@@ -91,4 +122,5 @@ def may_print_cards(person: Person, unit: Unit) -> Verdict:
 @rule
 def may_undo_own_act(person: Person, act: RememberedAct) -> Verdict:
     """撤回自己刚办的事：本人，办理以后权限没有变动的。"""
-    return not has_lost_rights(person, act.at) or No("办理以后您的权限或单位有变动，不能再撤回。请找党建办改过来。")
+    advice = "请到原来的页面改过来。" if holds_any(person, OFFICE) else "请找党建办改过来。"
+    return not has_lost_rights(person, act.at) or No(f"办理以后您的权限或单位有变动，不能再撤回。{advice}")

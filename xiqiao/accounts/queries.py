@@ -5,10 +5,12 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
 from sqlalchemy.orm import joinedload
 
+from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition
 from xiqiao.accounts.models import HERE, Account, ActivationSlip, Grant, normal_login
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.phones import phone_digits
 from xiqiao.members.importing.people import is_member_of
@@ -22,13 +24,15 @@ from xiqiao.organisation.queries import ids_inside
 def visible_accounts(person: Person) -> Select[Account]:
     """Select the accounts that a person may see.
 
-    The system and security administrators see all. Other people see their own, and a 支部文书 also those of the branch.
+    The system and security administrators see all. Other people see their own, a 支部文书 also those of the branch,
+    and the 党建办主任 the local ones if the rule allows it.
     """
     with_branch = joinedload(Account.member).joinedload(Member.branch)
     accounts = select(Account).options(joinedload(Account.unit), with_branch).order_by(*name_order(), Account.id)
     if holds_any(person, ("system_admin", "security_admin")):
         return accounts
-    return accounts.where(or_(Account.id == person.id, Account.unit_id.in_(ids_inside(person.reach("recorder")))))
+    is_visible = or_(Account.id == person.id, Account.unit_id.in_(ids_inside(person.reach("recorder"))))
+    return accounts.where(or_(is_visible, local_account_condition()) if keeps_local_accounts(person) else is_visible)
 
 
 def filtered_accounts(person: Person, *, search_text: str, state: str) -> Select[Account]:
@@ -62,6 +66,18 @@ def has_valid_slip() -> ColumnElement[bool]:
 
 def ids_with_valid_slip() -> set[int]:
     return set(db.session.scalars(select(Account.id).where(has_valid_slip())))
+
+
+def last_slip_text(account_id: int) -> str:
+    """Return who issued the account's last slip and when, and whether it was used; "" if there was none."""
+    slips = select(ActivationSlip, Account.name).outerjoin(Account, Account.id == ActivationSlip.issued_by_id)
+    newest_first = slips.where(ActivationSlip.account_id == account_id).order_by(ActivationSlip.id.desc())
+    row = db.session.execute(newest_first.limit(1)).first()
+    if row is None:
+        return ""
+    slip, issuer_name = row
+    issuer = f"由{issuer_name}" if issuer_name else "在服务器上"
+    return f"{moment(slip.issued_at)} {issuer}制发，{'已使用' if slip.used_at else '未使用'}"
 
 
 def name_order() -> tuple[Any, ...]:

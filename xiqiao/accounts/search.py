@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from flask import url_for
 from sqlalchemy import Select, or_
 
+from xiqiao.accounts.local_accounts import keeps_local_accounts
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import visible_accounts
 from xiqiao.core.authority import Person, verdict
@@ -13,10 +14,11 @@ from xiqiao.core.search.registry import Hit, finds
 from xiqiao.core.search.words import spellings
 
 
-def _matching_accounts(word_count: int, person: Person) -> Select[int, str, str, str]:
+def _matching_accounts(word_count: int, person: Person, _keeps_local: bool) -> Select[int, str, str, str]:
     """Select the accounts whose name or login contains each search word. The words are bound later, by number.
 
     A person who may list members finds them in another group of results, so their accounts are left out here.
+    `_keeps_local` is part of the key under which the statement is cached, since a rule changes what is visible.
     """
     accounts = visible_accounts(person)
     for number in range(word_count):
@@ -29,7 +31,7 @@ def _matching_accounts(word_count: int, person: Person) -> Select[int, str, str,
 
 @finds("人", "list_accounts", "account.index", list_label="账号")
 def find_accounts(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for account_id, name, pinyin, login in find_rows(_matching_accounts, words, person):
+    for account_id, name, pinyin, login in find_rows(_matching_accounts, words, person, keeps_local_accounts(person)):
         yield Hit(
             title=name,
             url=url_for("account.show", account_id=account_id),

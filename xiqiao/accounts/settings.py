@@ -95,6 +95,18 @@ ADMIN_SPLIT = declare(
     first=[First("three", DENGBAO)],
     explanation="等保二级单位人手不足时，可以由一人兼任系统管理员和安全管理员。",
 )
+#: The first start of a new installation switches this on, so that an upgrade gives nobody a right.
+OFFICE_KEEPS_ACCOUNTS = declare(
+    "accounts.office_keeps_accounts",
+    "党建办主任管理村和支部的账号",
+    group=GROUP,
+    owner=SYSTEM,
+    kind=YES_NO,
+    first=[First(False, DENGBAO)],
+    explanation="打开后：村和支部的党员、支部文书、书记、审核人，由党建办主任开通账号、授权、重置密码、停用，并确认他们的交接。"
+    "风险：能重置密码的人，就能以这位书记的名义登录。每次制发激活条都留痕，本人看得到是谁制发的。"
+    "另有其他角色或正在担任评委的账号，仍只由三员管理。等保模式下这一条不起作用。",
+)
 #: Number of failed attempts on an account within `GUESS_MINUTES` after which further ones are refused.
 GUESSES_PER_ACCOUNT = 5
 GUESS_MINUTES = 15

@@ -7,6 +7,7 @@ from typing import Any
 from flask import url_for
 from sqlalchemy import ColumnElement, Select, and_, or_, select
 
+from xiqiao.accounts.grants.manager_reminders import manager_source
 from xiqiao.accounts.models import HERE, Account
 from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.bulk.queries import lacking_events
@@ -181,5 +182,5 @@ TODO_SOURCES = (
         feature="artworks",
     ),
     TodoSource(_missing_guide, OFFICE),
-    TodoSource(_missing_holidays, ("manager",)),
+    manager_source(_missing_holidays),
 )

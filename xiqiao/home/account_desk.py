@@ -10,6 +10,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grants.essential_roles import vacancies
 from xiqiao.accounts.grants.queries import expiring_grants, grants_of
 from xiqiao.accounts.grants.role_differences import heads_needing_account
+from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
 from xiqiao.audit.queries import head
@@ -45,6 +46,14 @@ def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
         yield administration_todo(
             f"{count} 个账号待授权", detail=detail, action="查看名单", url=url_for("account.index", state="bare")
         )
+
+
+def _awaited_local_role_lines(account: Account) -> Iterator[TodoItem]:
+    if not keeps_local_accounts(account):
+        return
+    if count := db.session.scalar(select(func.count(Account.id)).where(awaits_role(), local_account_condition())):
+        url = url_for("account.index", state="bare")
+        yield administration_todo(f"{count} 个账号待授权", detail="只看只回复的给“党员”", action="查看名单", url=url)
 
 
 def _account_lines(_account: Account) -> Iterator[TodoItem]:
@@ -114,7 +123,7 @@ def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
-    """Name the 书记 who cannot sign in yet. Only the system administrator can open their accounts."""
+    """Name the 书记 who cannot sign in yet. The security administrator cannot open their accounts."""
     may_open = account.holds("system_admin")
     if secretary_posts := heads_needing_account():
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
@@ -142,6 +151,7 @@ def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
 TODO_SOURCES = (
     TodoSource(_vacancy_lines, roles=("system_admin", "security_admin")),
     TodoSource(_awaited_role_lines, roles=("system_admin", "security_admin")),
+    TodoSource(_awaited_local_role_lines, roles=("manager",)),
     TodoSource(_account_lines, roles=("system_admin",)),
     TodoSource(_job_lines, roles=("system_admin",)),
     TodoSource(_grant_lines, roles=("security_admin",)),

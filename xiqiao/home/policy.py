@@ -3,6 +3,7 @@
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.core.roles import LOCAL, OFFICE, by_unit, serves
 from xiqiao.home.handovers.handover import Handover
+from xiqiao.home.handovers.reserved_roles import looks_after_handover
 from xiqiao.home.suggestions.actions import Suggestion
 
 by_roles("open_desk", "打开我的工作台：所有登录人员。")
@@ -14,7 +15,7 @@ by_roles("read_manuals", "查看使用说明：所有登录人员。")
 by_roles("make_suggestion", "向党建办提意见建议：所有登录人员。")
 by_unit(
     "hand_over",
-    "办理交接：党建办；本单位或上级的书记、文书、审核人。涉及授权的，由安全管理员确认。",
+    "办理交接：党建办；本单位或上级的书记、文书、审核人。涉及授权的，还要经过确认。",
     "交接由本单位、上级或党建办办理。",
 )
 
@@ -50,13 +51,15 @@ def may_read_handover(person: Person, handover: Handover) -> Verdict:
 
 @rule
 def may_confirm_handover(person: Person, handover: Handover) -> Verdict:
-    """确认交接中的授权：安全管理员。"""
-    return person.holds("security_admin") or No("交接中的授权由安全管理员确认。")
+    """确认交接中的授权：安全管理员；规则允许时，双方都是村和支部账号的，也可以由党建办主任确认。"""
+    if person.holds("security_admin") or looks_after_handover(person, handover):
+        return True
+    return No("交接中的授权由安全管理员确认。")
 
 
 @rule
 def may_withdraw_handover(person: Person, handover: Handover) -> Verdict:
-    """撤回交接：办理的单位、党建办；授权已经移交的，由安全管理员撤回。别人办理的，移交的人自己不能撤回。"""
+    """撤回交接：办理的单位、党建办；授权已经移交的，由能确认的人撤回。别人办理的，移交的人自己不能撤回。"""
     if person.id == handover.account_id and person.id != handover.sent_by_id:
         return No("这份交接由办理的单位撤回。")
     if handover.done_at is not None and handover.changes_authority:

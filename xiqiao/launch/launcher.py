@@ -169,6 +169,8 @@ def make_database(app: Intranet) -> None:
                 print("\n三位管理员和党建办的一次性激活条（只显示这一次，请分别交给四个人）：")
                 print("One-time slips for the three administrators and the office, shown only now:")
                 print("\n".join(first_slips(now())))
+                print("请先用“党建办”（dangjian）的那一张：建档、给文书和书记开通账号，有它就够。")
+                print("Begin with the slip of dangjian, the office. The administrators are needed later.")
         if is_other_key():  # ask before the present key is noted
             print(OTHER_KEY.format(instance_folder() / "secret_key"), file=sys.stderr)
         note_key()

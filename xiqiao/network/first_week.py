@@ -10,13 +10,15 @@ from typing import Any
 from flask import url_for
 from sqlalchemy import ColumnElement, and_, exists, func, select
 
+from xiqiao.accounts.grants.essential_roles import RoleUse, undelegated_grants, use_of
 from xiqiao.accounts.grants.queries import is_open_grant
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.queries import STATES
-from xiqiao.core.authority import may
+from xiqiao.accounts.queries import STATES, visible_accounts
+from xiqiao.core.authority import Person, may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.roles import Role
+from xiqiao.core.roles import ADMINISTRATORS, Role
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.imports.batches.next_steps import NextStep, steps_after, steps_before
 from xiqiao.imports.batches.queries import staged_rows
@@ -32,6 +34,12 @@ from xiqiao.organisation.town_names import TownNames, town_names
 MOST_NAMED = 10
 #: Name of a town within the name of a unit: 青河街道 in 中共江州市滨湖区青河街道工作委员会.
 TOWN_IN_NAME = re.compile(r"[^共党省市区县\s]{2,5}?(?:镇|乡|街道)")
+#: Work for which an office needs each administrator.
+_ADMINISTRATORS_WORK = {
+    Role.SYSTEM_ADMIN: "给党建办、评委、复核人和镇领导开通账号、重置密码，查看备份，修改登录规则",
+    Role.SECURITY_ADMIN: "授予党建办、评委、复核人和镇领导的角色，确认党建办自己的交接",
+    Role.AUDIT_ADMIN: "查看日志，核对谁办了什么",
+}
 
 
 @dataclass(frozen=True)
@@ -127,7 +135,10 @@ def _clerks_step(is_branch: ColumnElement[bool], on: date) -> FirstWeekStep:
     has_clerk = Unit.id.in_(select(served.c.unit_id))
     url = url_for("imports.upload", kind="accounts") if may("import_accounts") else ""
     step = _step("党支部的文书或书记有账号", Unit, is_branch, is_done=has_clerk, action="导入账号", url=url)
-    return replace(step, hint="系统管理员开通账号，安全管理员授予“支部文书”。在这以前，党建办可以替支部记录。")
+    if not url and may("open_account"):
+        step = replace(step, action="开通账号", url=url_for("account.new"))
+    who = "党建办主任开通账号，同时授予角色" if is_left_to_office() else "系统管理员开通账号，安全管理员授予“支部文书”"
+    return replace(step, hint=f"{who}。在这以前，党建办可以替支部记录。")
 
 
 def _activation_step() -> FirstWeekStep:
@@ -146,6 +157,19 @@ def waiting_accounts_by_unit() -> Sequence[Any]:
     counts = select(Unit, func.count(Account.id)).join(Account, Account.unit_id == Unit.id)
     waiting = counts.where(STATES["waiting"].condition)
     return db.session.execute(waiting.group_by(Unit.id).order_by(tree_order(Unit.path))).all()
+
+
+def units_with_slips_to_print(person: Person) -> set[int | None]:
+    """Return the ids of the units with accounts that wait for activation, and that this person sees."""
+    waiting = visible_accounts(person).where(STATES["waiting"].condition)
+    return set(db.session.scalars(waiting.with_only_columns(Account.unit_id).order_by(None)))
+
+
+def waiting_administrators(on: date) -> list[tuple[Grant, str]]:
+    """Return the grants of administrators who have not activated their account, each with the work that needs them."""
+    grants = sorted(undelegated_grants(ADMINISTRATORS), key=lambda grant: grant.id)
+    waiting = [grant for grant in grants if grant.is_effective(on) and use_of(grant) is RoleUse.NOT_ACTIVATED]
+    return [(grant, _ADMINISTRATORS_WORK[grant.role]) for grant in waiting]
 
 
 def units_to_enable() -> Sequence[Unit]:

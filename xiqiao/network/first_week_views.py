@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
 
-from xiqiao.core.authority import require
+from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
@@ -23,7 +23,9 @@ from xiqiao.network.first_week import (
     proposed_first_day,
     setup_steps,
     units_to_enable,
+    units_with_slips_to_print,
     waiting_accounts_by_unit,
+    waiting_administrators,
 )
 from xiqiao.network.main_jobs import main_jobs
 from xiqiao.organisation.actions import enable_units, name_town
@@ -42,6 +44,8 @@ def first_week() -> Response:
         jobs=main_jobs(),
         steps=setup_steps(today()),
         waiting_accounts_by_unit=waiting_accounts_by_unit(),
+        printable_unit_ids=units_with_slips_to_print(current_user) if may("open_account") else (),
+        waiting_administrators=waiting_administrators(today()),
     )
 
 

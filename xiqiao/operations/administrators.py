@@ -7,6 +7,7 @@ from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.accounts.grants.queries import effective_grants
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_identifier
+from xiqiao.accounts.settings import OFFICE_KEEPS_ACCOUNTS
 from xiqiao.accounts.sign_in.authentication import is_open_to
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -16,6 +17,8 @@ from xiqiao.core.roles import Role
 from xiqiao.organisation.actions import create_unit, propose_town_name
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import town
+from xiqiao.rulebook.actions import change_rule
+from xiqiao.rulebook.queries import last_row_id
 
 #: Login, name and role of the administrators whom a new installation has.
 FIRST_ADMINISTRATORS = (
@@ -23,11 +26,14 @@ FIRST_ADMINISTRATORS = (
     ("anquan", "安全管理员", Role.SECURITY_ADMIN),
     ("shenji", "审计管理员", Role.AUDIT_ADMIN),
 )
-FIRST_ACCOUNTS = (*FIRST_ADMINISTRATORS, ("dangjian", "党建办", Role.CLERK))
+FIRST_ACCOUNTS = (*FIRST_ADMINISTRATORS, ("dangjian", "党建办", Role.MANAGER))
 
 
 def first_slips(at: datetime) -> list[str]:
-    """Open the accounts of the three administrators and of the office, and return their slips. Commits."""
+    """Open the accounts of the three administrators and of the office, and return their slips. Commits.
+
+    The office may look after the accounts of branches and villages, so that one person can begin alone.
+    """
     known_town = town()
     town_unit = known_town or create_unit(UnitKind.TOWN, name="本镇（街道）", short_name="本镇（街道）", parent=None)
     slip_texts = []
@@ -35,6 +41,16 @@ def first_slips(at: datetime) -> list[str]:
         account = open_account(login, name, unit=town_unit, by=None, at=at)
         give_grant(account, role, town_unit, since=local(at).date(), until=None, reason="系统初始化", by=None, at=at)
         slip_texts.append(_issue_slip_text(account, "系统初始化", at))
+    change_rule(
+        OFFICE_KEEPS_ACCOUNTS,
+        True,
+        local(at).date(),
+        source="新安装时的设置：党建办常常只有一个人",
+        reason="系统初始化",
+        drawn_from=last_row_id(OFFICE_KEEPS_ACCOUNTS),
+        by=None,
+        at=at,
+    )
     if known_town is None:
         propose_town_name(town_unit)
     db.session.commit()

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import Any
 
-from xiqiao.audit.record import audit_log
+from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
 from xiqiao.core.display.formatting import day
@@ -21,7 +21,7 @@ def change_rule(
     source: str,
     reason: str,
     drawn_from: int,
-    by: Person,
+    by: Person | None,
     at: datetime,
 ) -> RuleRow:
     """Store a new value or source of a rule. Raises RuleBroken if nothing would change.
@@ -39,8 +39,8 @@ def change_rule(
         valid_from=valid_from,
         source=source,
         reason=reason,
-        changed_by_id=by.id,
-        changed_by_name=by.name,
+        changed_by_id=by.id if by else 0,  # no account has the id 0
+        changed_by_name=actor_name(by),
         changed_at=at,
     )
     db.session.add(row)

@@ -10,6 +10,7 @@ from textwrap import wrap
 from sqlalchemy import select, update
 
 from xiqiao.accounts.grants.essential_roles import keeping_essential_roles
+from xiqiao.accounts.grants.office_access import may_be_office
 from xiqiao.accounts.grants.queries import grants_lent_by
 from xiqiao.accounts.models import LOGIN, Account, ActivationSlip, digest, normal_login
 from xiqiao.accounts.queries import account_by_identifier, account_of_member
@@ -75,9 +76,14 @@ def _refuse_malformed(login: str) -> None:
         raise RuleBroken("账号名以字母开头，只用字母、数字、点和横线，长 2 到 40 位。", "login")
 
 
+def roster_phone(member: Member | None) -> str | None:
+    """Return the member's phone for a new account; None if another account has it, as happens in families."""
+    return member.phone if member and member.phone and not account_by_identifier(member.phone) else None
+
+
 def open_account_for(member: Member, *, by: Person, at: datetime) -> Account:
-    """Open an account with the data of a member. A phone that another account has, as in families, is left out."""
-    phone = None if member.phone and account_by_identifier(member.phone) else member.phone
+    """Open an account with the data of a member."""
+    phone = roster_phone(member)
     return open_account(login=None, name=member.name, unit=member.branch, member=member, phone=phone, by=by, at=at)
 
 
@@ -112,6 +118,7 @@ def issue_slip(
     db.session.execute(update(ActivationSlip).where(ActivationSlip.account_id == account.id).values(is_void=True))
     slip = ActivationSlip(digest=digest(code), account_id=account.id, issued_at=at, expires_at=expires_at)
     slip.issued_by_id = by.id if by else None
+    slip.is_from_office = by is not None and may_be_office(by)
     db.session.add(slip)
     if command_reason:
         audit_log(

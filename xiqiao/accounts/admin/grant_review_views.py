@@ -3,9 +3,11 @@
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
+from xiqiao.accounts.grants.office_access import access_warning
 from xiqiao.accounts.grants.queries import open_grants
 from xiqiao.accounts.grants.role_differences import all_differences, heads_without_account
 from xiqiao.accounts.grants.role_review import accept_difference, grant_missing_roles, open_questions
+from xiqiao.accounts.local_accounts import is_local_unit
 from xiqiao.accounts.settings import MOST_UNFOLDED
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import audit_log
@@ -28,10 +30,13 @@ def review() -> Response:
         audit_log("grant.reviewed", by=current_user, count=len(grants))
         flash_message("已记录本次授权复核。")
         return redirect_to("grant_review.review")
+    differences = all_differences()
+    town_heads = [line.account for line in differences if line.post and not is_local_unit(line.unit)]
     return render_page(
         "accounts/admin/review.html",
         grants=grants,
-        differences=all_differences(),
+        differences=differences,
+        warning=access_warning(town_heads, "授予管全镇的角色以后"),
         heads=heads_without_account(),
         most_unfolded=MOST_UNFOLDED,
         log_head=head(),

@@ -5,15 +5,19 @@ from flask_login import current_user
 from wtforms import SelectField
 from wtforms.validators import Optional
 
+from xiqiao.accounts.admin.local_actions import refuse_unless_local
 from xiqiao.accounts.admin.views import NO_CHOICE, account_or_404, back_to_account
 from xiqiao.accounts.grants.actions import default_unit, delegate, end_grant, give_grant
+from xiqiao.accounts.grants.office_access import ACCESS_ENDS, access_warning, has_office_access
 from xiqiao.accounts.grants.queries import GRANTS_WITH_UNIT_AND_ACCOUNT, grants_lent_by
+from xiqiao.accounts.local_accounts import LOCAL_ROLES, is_local_role, local_unit_names
+from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_identifier
-from xiqiao.core.authority import require, require_user
+from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
-from xiqiao.core.fields import DayField, DeadlineField, choices, enum_field, not_blank, text_field
+from xiqiao.core.fields import DayField, DeadlineField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404, one_or_404
@@ -35,6 +39,12 @@ class GrantForm(Form):
     until = DeadlineField("到", [Optional()], start_field="since", description="不填表示长期有效")
     reason = text_field("依据或原因", 200, "请写明原因。")
 
+    def offer_local_roles(self) -> None:
+        """Offer only the roles and units for which the 党建办主任 gives grants."""
+        self.role.choices = of_enum(LOCAL_ROLES)
+        self.unit_id.choices = choices([(NO_CHOICE, "本人的所属单位"), *local_unit_names()])
+        self.unit_id.description = ""
+
 
 class DelegationForm(Form):
     login = text_field("受委托人的账号或手机号", 60, "请填写受委托人的账号或手机号。", autocapitalize="none")
@@ -50,20 +60,29 @@ bp = Blueprint("grants", __name__)
 @bp.route("/accounts/grants", methods=["GET", "POST"])
 def give(account_id: int | None = None) -> Response:
     """Give a role to one account, or to those that were ticked in the list (`?accounts=`)."""
-    require("give_grant")
+    require("give_local_grant")
     ticked_account_ids = ticked_ids("accounts")
     accounts = [account_or_404(account_id)] if account_id else [account_or_404(key) for key in ticked_account_ids]
+    for account in accounts:
+        require("change_grants", account)
     names = "、".join(account.display_name for account in accounts)
     none_ticked = "" if accounts else "没有勾选账号。请在账号名单里勾选。"
     form = GrantForm(since=today())
+    may_give_any_role = may("give_grant")
+    if not may_give_any_role:
+        form.offer_local_roles()
+    activated = [account for account in accounts if account.is_activated]
 
     def give_each() -> None:
         refuse(none_ticked)
         for account in accounts:
+            unit = db.session.get(Unit, form.unit_id.data) or default_unit(form.role.data, account)
+            if not may_give_any_role:
+                refuse_unless_local(form.role.data, unit)
             give_grant(
                 account,
                 form.role.data,
-                db.session.get(Unit, form.unit_id.data) or default_unit(form.role.data, account),
+                unit,
                 since=form.since.data,
                 until=form.until.data,
                 reason=form.reason.data,
@@ -74,9 +93,11 @@ def give(account_id: int | None = None) -> Response:
     return form_view(
         form,
         give_each,
-        lambda _: f"已授权：{names}，{form.role.data.label}。",
+        lambda _: f"已授权：{names}，{form.role.data.label}。{_slip_reminder(activated)}",
         back_to_account(accounts[0]) if account_id else (url_for("account.index"), "账号管理"),
         then=_next_path(),
+        template="accounts/admin/grant.html",
+        warning=access_warning(accounts, "授予评委或管全镇的角色以后") if may_give_any_role else "",
         heading="授权",
         submit="授权",
         intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对全镇有效。对方下一次操作时生效。",
@@ -87,8 +108,9 @@ def give(account_id: int | None = None) -> Response:
 
 @bp.route("/grants/<int:grant_id>/end", methods=["GET", "POST"])
 def end(grant_id: int) -> Response:
-    require("give_grant")
+    require("give_local_grant")
     grant = one_or_404(GRANTS_WITH_UNIT_AND_ACCOUNT, grant_id)
+    require("change_grants", grant.account)
     intro = f"终止 {grant.account.display_name} 的“{grant.title}”。对方下一次操作时即失效，由此委托出去的权限一并终止。"
     form = ReasonForm()
     return form_view(
@@ -109,6 +131,7 @@ def lend(grant_id: int) -> Response:
     grant = find_or_404(require_user().effective, grant_id)
     require("delegate_grant", grant)
     form = DelegationForm(since=today())
+    may_end_password = not is_local_role(grant.role, grant.unit) and has_office_access()
     return form_view(
         form,
         lambda: delegate(
@@ -120,8 +143,12 @@ def lend(grant_id: int) -> Response:
             by=current_user,
             at=now(),
         ),
-        lambda loan: f"已委托给{loan.account.name}。",
+        lambda loan: f"已委托给{loan.account.name}。{_slip_reminder([loan.account] if may_end_password else [])}",
         (url_for("me.show"), "我的账号"),
+        template="accounts/admin/grant.html",
+        warning=f"对方的激活条如果是党建办（或它开通的文书）制发的，一经委托，{ACCESS_ENDS}"
+        if may_end_password
+        else "",
         heading="临时委托",
         submit="委托",
         intro=f"把“{grant.title}”委托给别人几天，到期自动收回。最长三个月，随时可以提前收回。双方的操作都会留痕。",
@@ -143,6 +170,12 @@ def end_delegation(grant_id: int) -> Response:
         danger=True,
         intro=f"收回后，对方马上不能再以“{grant.title}”办理。",
     )
+
+
+def _slip_reminder(accounts: list[Account]) -> str:
+    """Return a sentence that names those of the accounts that are now without a password, or ""."""
+    names = "、".join(account.name for account in accounts if not account.is_activated)
+    return f"{names}要用系统管理员打印的激活条重设密码。" if names else ""
 
 
 def _next_path() -> str:

@@ -5,7 +5,9 @@ from flask_login import current_user
 
 from xiqiao.accounts.admin.actions import issue_slip, open_account_for
 from xiqiao.accounts.admin.views import AccountFilter, member_choices
-from xiqiao.accounts.grants.role_differences import heads_needing_account
+from xiqiao.accounts.grants.role_differences import heads_needing_account, local_heads_needing_account
+from xiqiao.accounts.grants.role_review import grant_missing_roles
+from xiqiao.accounts.local_accounts import keeps_local_accounts
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import (
     account_of_member,
@@ -85,11 +87,13 @@ class MembersForm(Form):
 def new_for(member_id: int | None = None) -> Response:
     """Open accounts and print their slips: for one member, or without `member_id` for the 书记 who have none.
 
-    If that one member already has an account, go to it.
+    If that one member already has an account, go to it. The 党建办主任 also gives the role 书记 to those in office.
     """
     require("open_account")
+    is_by_office = keeps_local_accounts(current_user)
+    posts = local_heads_needing_account() if is_by_office else heads_needing_account()
     if member_id is None:
-        members = {post.member_id: post.member for post in heads_needing_account()}
+        members = {post.member_id: post.member for post in posts}
     elif account := account_of_member(member_id):
         return redirect_to("account.show", account_id=account.id)
     else:
@@ -98,16 +102,22 @@ def new_for(member_id: int | None = None) -> Response:
     form.members.choices = choices(member_choices(members.values()))
 
     def open_accounts() -> list[Account]:
-        return [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]
+        accounts = [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]
+        if is_by_office:
+            grant_missing_roles({post.id for post in posts}, by=current_user, at=now())
+        return accounts
 
     if form.validate_and_run(open_accounts):
+        for account in form.action_result:
+            require("issue_slip", account)
         return issue_and_show_slips(form.action_result)
+    role_text = "现任书记同时得到“书记”角色" if is_by_office else "角色由安全管理员授予"
     return render_page(
         "ui/ask.html",
         form.status,
         form=form,
         heading="给党员开通账号",
-        intro="姓名、手机和支部按名册填好。激活条随即打印；角色由安全管理员授予。",
+        intro=f"姓名、手机和支部按名册填好。激活条随即打印；{role_text}。",
         submit="开通并打印激活条",
         back=(url_for("account.index"), "账号管理"),
         nothing=() if members else ("书记都有账号了。",),

@@ -1,33 +1,46 @@
-"""Pages of 账号管理, for the system administrator."""
+"""Pages of 账号管理, for the system administrator and, for local accounts, the 党建办主任."""
 
 from collections.abc import Iterable
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from wtforms import SelectField, StringField
+from wtforms import RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts.admin.actions import (
     disable_account,
     edit_account,
     enable_account,
+    issue_slip,
     open_account,
     reset_second_factor,
+    roster_phone,
 )
+from xiqiao.accounts.admin.local_actions import open_local_account
 from xiqiao.accounts.grants.queries import grants_of
+from xiqiao.accounts.grants.role_differences import local_heads_needing_account
+from xiqiao.accounts.local_accounts import LOCAL_ROLES, keeps_local_accounts, local_unit_names
 from xiqiao.accounts.models import Account, normal_login
-from xiqiao.accounts.queries import STATES, filtered_accounts, member_of_account, namesakes, visible_accounts
+from xiqiao.accounts.queries import (
+    STATES,
+    filtered_accounts,
+    last_slip_text,
+    member_of_account,
+    namesakes,
+    visible_accounts,
+)
 from xiqiao.accounts.sign_in.sessions import sign_out_sessions
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.fields import ParsedField, choices, field_of, label_of, phone_field
+from xiqiao.core.fields import NOT_A_CHOICE, ParsedField, choices, field_of, label_of, of_enum, phone_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ReasonForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import count_all, paginate
+from xiqiao.core.roles import Role
 from xiqiao.core.text.names import plain_name
 from xiqiao.members.models import Member
 from xiqiao.members.register.fact_queries import standing_text
@@ -99,6 +112,20 @@ class OpenAccountForm(AccountForm):
     )
 
 
+class LocalAccountForm(OpenAccountForm):
+    """Form with which the 党建办主任 opens an account and gives its role."""
+
+    role = RadioField(
+        "角色", coerce=Role, choices=of_enum(LOCAL_ROLES), default=Role.RECORDER, invalid_value_message=NOT_A_CHOICE
+    )
+    unit_id = SelectField(
+        label_of(Account.unit_id),
+        coerce=int,
+        choices=lambda: choices([(NO_CHOICE, "名册里本人所在的支部"), *local_unit_names()]),
+        description="角色对这个单位及其下级有效。管整个村（社区）的，请选村（社区）",
+    )
+
+
 class StateForm(ReasonForm, EditForm):
     """Form for disabling or restoring an account. Its version keeps a second press from doing the opposite."""
 
@@ -123,7 +150,16 @@ def index() -> Response:
     accounts = filtered_accounts(current_user, search_text=form.words.data, state=form.state.data)
     listed_accounts = paginate(accounts, form.number.data)
     total = count_all(accounts, listed_accounts, form.number.data)
-    return render_page("accounts/admin/index.html", accounts=listed_accounts, form=form, total=total)
+    is_local_list = keeps_local_accounts(current_user)
+    heads = local_heads_needing_account() if is_local_list else []
+    return render_page(
+        "accounts/admin/index.html",
+        accounts=listed_accounts,
+        form=form,
+        total=total,
+        is_local_list=is_local_list,
+        has_heads_without_account=bool(heads),
+    )
 
 
 def account_or_404(account_id: int) -> Account:
@@ -144,6 +180,7 @@ def show(account_id: int) -> Response:
         account=account,
         standing_text=standing_text(account.member) if account.member else "",
         grants=grants_of(account.id),
+        last_slip=last_slip_text(account.id),
     )
 
 
@@ -151,16 +188,19 @@ def show(account_id: int) -> Response:
 def new() -> Response:
     """Open an account. It is linked to the member of that name in the chosen unit, if there is one."""
     require("open_account")
+    if keeps_local_accounts(current_user):
+        return _new_local_account()
     form = OpenAccountForm()
 
     def save() -> Account:
         unit = db.session.get(Unit, form.unit_id.data)
+        member = member_of_account(form.name.data, unit, form.birth_month.data)
         return open_account(
             login=form.login.data,
             name=form.name.data,
             unit=unit,
-            member=member_of_account(form.name.data, unit, form.birth_month.data),
-            phone=form.phone.data,
+            member=member,
+            phone=form.phone.data or roster_phone(member),
             birth_month=form.birth_month.data,
             by=current_user,
             at=now(),
@@ -175,6 +215,30 @@ def new() -> Response:
         heading="开通账号",
         submit="开通",
     )
+
+
+def _new_local_account() -> Response:
+    """Open an account with its role, and show its slip."""
+    form = LocalAccountForm()
+
+    def save() -> Account:
+        return open_local_account(
+            form.name.data,
+            form.role.data,
+            unit=db.session.get(Unit, form.unit_id.data),
+            login=form.login.data,
+            phone=form.phone.data,
+            birth_month=form.birth_month.data,
+            by=current_user,
+            at=now(),
+        )
+
+    if not form.validate_and_run(save):
+        return render_page("accounts/admin/new_local.html", form.status, form=form)
+    account = form.action_result
+    remark = "" if account.member_id else "这个单位的名册里没有此人，按非党员开通。"
+    flash_message(f"已开通账号：{account.name}，{form.role.data.label}（{account.unit.short_name}）。{remark}")
+    return render_page("accounts/admin/slips.html", slips=[(account, issue_slip(account, by=current_user, at=now()))])
 
 
 @bp.route("/<int:account_id>/edit", methods=["GET", "POST"])
@@ -242,7 +306,8 @@ def change_state(account_id: int) -> Response:
 def end_all_sessions(account_id: int) -> Response:
     account = account_or_404(account_id)
     require("disable_account", account)
-    count = sign_out_sessions(account, reason="系统管理员结束", by=current_user, at=now())
+    reason = "系统管理员结束" if current_user.holds("system_admin") else "党建办主任结束"
+    count = sign_out_sessions(account, reason=reason, by=current_user, at=now())
     flash_message(f"已结束 {count} 处登录。")
     return redirect_to("account.show", account_id=account.id)
 
@@ -251,6 +316,7 @@ def end_all_sessions(account_id: int) -> Response:
 def reset_factor(account_id: int) -> Response:
     account = account_or_404(account_id)
     require("disable_account", account)
+    require("edit_account", account)  # not the office: a second factor keeps out whoever issues the slips
     reset_second_factor(account, by=current_user, at=now())
     flash_message("动态口令已重置。")
     return redirect_to("account.show", account_id=account.id)

@@ -5,7 +5,9 @@ from datetime import date, datetime
 from sqlalchemy import or_
 
 from xiqiao.accounts.grants.essential_roles import is_shut_out, keeping_essential_roles
+from xiqiao.accounts.grants.office_access import end_office_access
 from xiqiao.accounts.grants.queries import open_grants, present_and_future_roles
+from xiqiao.accounts.local_accounts import is_local_role
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
 from xiqiao.audit.record import actor_name, audit_log
@@ -50,7 +52,8 @@ def give_grant(
 ) -> Grant:
     """Give a role at a unit. Raises RuleBroken, for example against the separation of 三员.
 
-    Only `delegate` passes `lent_from`, which makes the new grant a loan of that one.
+    Only `delegate` passes `lent_from`, which makes the new grant a loan of that one. A role that is not local
+    ends a password that the office may know.
     """
     if by is not None and by.id == account.id:
         raise RuleBroken("不能给自己授权。")
@@ -84,6 +87,8 @@ def give_grant(
         until=day(until) if until else "长期",
         reason=reason,
     )
+    if not is_local_role(role, unit):
+        end_office_access(account, by=by, at=at)
     return grant
 
 

@@ -8,6 +8,7 @@ from sqlalchemy import and_, exists, or_, select
 from sqlalchemy.orm import contains_eager, defaultload, joinedload
 
 from xiqiao.accounts.grants.queries import open_grants_on
+from xiqiao.accounts.local_accounts import is_local_unit
 from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -201,3 +202,8 @@ def heads_without_account() -> list[Post]:
 def heads_needing_account() -> list[Post]:
     """Return the posts of `heads_without_account`, except those that were accepted as they are."""
     return [post for post in heads_without_account() if not post.accepted]
+
+
+def local_heads_needing_account() -> list[Post]:
+    """Return the posts of `heads_needing_account` at units below the town."""
+    return [post for post in heads_needing_account() if is_local_unit(post.unit)]

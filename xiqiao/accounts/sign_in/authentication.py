@@ -11,6 +11,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.grants.essential_roles import is_shut_out
 from xiqiao.accounts.grants.queries import effective_grants, with_grants
+from xiqiao.accounts.local_accounts import needs_administrators_slip
 from xiqiao.accounts.models import Account, ActivationSlip, Session, digest
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.settings import DENGBAO_MODE, GUESS_MINUTES, PASSWORD_DAYS
@@ -69,6 +70,8 @@ def check_password(login: str, password: str, at: datetime) -> Account:
         reason = "账号已停用，或者本人已离开"
     elif is_locked(account, at):
         reason = "账号已锁定"
+    elif needs_administrators_slip(account):
+        raise RuleBroken("这个账号现在另有角色或正在担任评委，原来的密码不能用了。请向系统管理员要一张激活条。")
     else:
         return account
     record_failure(login, account, reason=reason, at=at)
@@ -212,4 +215,5 @@ def activate_account(account: Account, slip_id: int | None, password: str, at: d
     if not _is_still_authorised(slip, at):
         raise RuleBroken(OUTDATED_SLIP, "password")
     set_password(account, password, act="account.activated", at=at)
+    account.has_office_password = slip.is_from_office
     slip.used_at = at

@@ -5,6 +5,7 @@ from flask_login import current_user
 from wtforms import PasswordField
 
 from xiqiao.accounts.grants.queries import future_grants, grants_lent_by
+from xiqiao.accounts.queries import last_slip_text
 from xiqiao.accounts.sign_in import authentication
 from xiqiao.accounts.sign_in.sessions import (
     current_session,
@@ -39,6 +40,7 @@ def show() -> Response:
     return render_page(
         "accounts/sign_in/me.html",
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
+        last_slip=last_slip_text(current_user.id),
         future_grants=future_grants(current_user.id),
         lent_grants=grants_lent_by(current_user.id),
         sessions=open_sessions(current_user.id, now()),

@@ -15,6 +15,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.grants.essential_roles import is_shut_out
 from xiqiao.accounts.grants.queries import with_grants
+from xiqiao.accounts.local_accounts import needs_administrators_slip
 from xiqiao.accounts.models import Account, Session, digest
 from xiqiao.accounts.settings import (
     ABSOLUTE_HOURS,
@@ -95,6 +96,8 @@ def session_of(secret: str, at: datetime) -> Session | None:
     """Return the open session with this secret and its account; None if the account is closed."""
     session = db.session.scalar(_SESSION, {"digest": digest(secret)})
     if session is None or not session.is_open(at) or not session.account.is_active:
+        return None
+    if not session.pending and needs_administrators_slip(session.account):  # a pending one may be using that slip
         return None
     return None if is_shut_out(session.account, local(at).date()) else session
 

@@ -11,6 +11,7 @@ from flask_login import current_user
 from wtforms import BooleanField, HiddenField, PasswordField
 from wtforms.validators import EqualTo, Length
 
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Session
 from xiqiao.accounts.settings import ADMINISTRATOR_EXTRA_LENGTH, PASSWORD_LENGTH
 from xiqiao.accounts.sign_in import authentication
@@ -220,6 +221,8 @@ def activate(code: str = "") -> Response:
     if not form.validate_and_run(lambda: authentication.usable_slip(form.code.data, now())):
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"
         intro += "没有激活条的，请系统管理员或本支部文书打印一张。"
+        if is_left_to_office():
+            intro += "村和支部的文书、书记，请找党建办主任。"
         return render_page(
             "accounts/sign_in/step.html",
             form.status,

@@ -2,6 +2,7 @@
 
 The office or the unit sends a handover, the security administrator confirms its authority, and it is done on its day:
 at once, or by the nightly job. For a week it can be taken back as a whole. `parts` lists the kinds of work.
+Between local accounts, the 党建办主任 may confirm it too (`reserved_roles`).
 """
 
 from collections.abc import Mapping
@@ -9,8 +10,10 @@ from datetime import date, datetime
 
 from xiqiao.accounts.grants.actions import may_hold, why_no_role
 from xiqiao.accounts.grants.essential_roles import keeping_essential_roles
-from xiqiao.accounts.grants.queries import open_grants
+from xiqiao.accounts.grants.office_access import end_office_access
+from xiqiao.accounts.grants.queries import open_grants, with_grants
 from xiqiao.accounts.models import Account, Grant
+from xiqiao.accounts.sign_in.authentication import is_open_to
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day
@@ -21,6 +24,7 @@ from xiqiao.core.storage.undo import remembered, remembered_act, take_back
 from xiqiao.home.handovers.handover import Handover
 from xiqiao.home.handovers.parts import GRANT_PREFIX, HandoverAct, HandoverWay, Leaver, parts_of
 from xiqiao.home.handovers.queries import all_handovers, open_handover_of, open_handovers
+from xiqiao.home.handovers.reserved_roles import looks_after_handover, reserved_grants, reserved_grants_passed_on
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 
 
@@ -87,6 +91,8 @@ def confirm_handover(handover: Handover, *, by: Person, at: datetime) -> None:
         raise RuleBroken("不能确认自己的交接，请另一位安全管理员确认。没有另一位的，请先授权一位。")
     handover.confirmed_at = at
     handover.confirmed_by_id = by.id
+    handover.is_confirmed_by_office = handover.changes_authority and by.holds("manager")
+    handover.trouble = ""
     audit_log("handover.confirmed", by=by, about=handover, since=day(handover.since))
     if handover.since <= local(at).date():
         carry_out(handover, by=by, at=at)
@@ -112,6 +118,8 @@ def carry_out(handover: Handover, *, by: Person, at: datetime) -> None:
     is_way_impossible = any(handover.way_of(part.key) not in (*part.actions, HandoverWay.STAYS) for part in parts)
     if has_role_ended or is_way_impossible:
         raise RuleBroken("要移交的事后来有变动。请撤回这一份，按现在的情况另办。")
+    if reserved_grants_passed_on(handover):
+        end_office_access(act.successor, by=by, at=at)  # outside the act, so that no undo brings the password back
     done_parts = []  # as `Handover.taken` stores them: the number handed on (0 if the part ended) and the label
     with remembered(_act_key(handover), at):
         for part in parts:
@@ -135,12 +143,12 @@ def withdraw_handover(handover: Handover, *, by: Person, at: datetime) -> None:
     if handover.withdrawn_at is not None:
         raise RuleBroken("这份交接已经撤回。")
     if handover.done_at is not None:
-        _restore(handover, at)
+        _restore(handover, by=by, at=at)
     handover.withdrawn_at = at
     audit_log("handover.withdrawn", by=by, about=handover)
 
 
-def _restore(handover: Handover, at: datetime) -> None:
+def _restore(handover: Handover, *, by: Person, at: datetime) -> None:
     """Undo all changes of a done handover.
 
     Raises RuleBroken if it is too old, if a part was changed since, or if somebody may no longer have a role that
@@ -155,6 +163,8 @@ def _restore(handover: Handover, at: datetime) -> None:
                 raise RuleBroken(
                     f"{grant.account.name}现在不能再有“{grant.title}”，所以没有撤回。请按现在的情况另办一份。"
                 )
+    for grant in reserved_grants(handover):
+        end_office_access(grant.account, by=by, at=at)
     # The undo has expired all objects, and these relationships do not load lazily.
     db.session.scalars(all_handovers().where(Handover.id == handover.id)).one()
 
@@ -164,8 +174,17 @@ def carry_out_due(at: datetime) -> None:
     due = open_handovers().where(Handover.confirmed_at.is_not(None), Handover.since <= local(at).date())
     for handover in db.session.scalars(due).all():
         by = db.session.get_one(Account, handover.confirmed_by_id)
+        if handover.is_confirmed_by_office and not _may_still_confirm(by, handover, at):
+            handover.confirmed_at = None
+            handover.confirmed_by_id = None
+            handover.trouble = "确认以后，角色或规则有变动。请安全管理员重新确认。"
+            continue
         try:
             with db.session.begin_nested():
                 carry_out(handover, by=by, at=at)
         except RuleBroken as broken:
             handover.trouble = broken.sentence[:300]  # the length of the column
+
+
+def _may_still_confirm(manager: Account, handover: Handover, at: datetime) -> bool:
+    return is_open_to(manager, at) and looks_after_handover(with_grants(manager, local(at).date()), handover)

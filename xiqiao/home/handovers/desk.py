@@ -9,7 +9,7 @@ from sqlalchemy import Select
 
 from xiqiao.accounts.grants.role_differences import differences
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
@@ -47,8 +47,8 @@ def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _handovers_to_watch(account: Person, _on: date) -> Select[Handover]:
-    """Select all open handovers for the security administrator; for others their own that failed."""
-    if account.holds("security_admin"):
+    """Select all open handovers for those who may confirm some; for others their own that failed."""
+    if holds_any(account, ("security_admin", "manager")):
         return open_handovers()
     return open_handovers().where(Handover.sent_by_id == account.id, Handover.trouble != "")
 
@@ -56,6 +56,9 @@ def _handovers_to_watch(account: Person, _on: date) -> Select[Handover]:
 def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
     """Yield a line for each handover that failed or waits for confirmation; none for one that waits for its day."""
     for handover in db.session.scalars(_handovers_to_watch(account, today())):
+        has_own_failed = handover.sent_by_id == account.id and handover.trouble
+        if not has_own_failed and not verdict("confirm_handover", account, handover):
+            continue
         url = url_for("handover.show", handover_id=handover.id)
         if handover.trouble:
             yield administration_todo(

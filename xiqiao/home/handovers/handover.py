@@ -45,6 +45,8 @@ class Handover(Model):
     sent_by_name: Mapped[str] = mapped_column(String(64))
     confirmed_at: Mapped[datetime | None]
     confirmed_by_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
+    #: The 党建办主任 confirmed the change of roles, and must still have that right on its day.
+    is_confirmed_by_office: Mapped[bool] = mapped_column(default=False)
     done_at: Mapped[datetime | None]
     withdrawn_at: Mapped[datetime | None]
     #: Why the nightly job could not do the handover; empty if it has not failed.
@@ -92,5 +94,5 @@ class Handover(Model):
 
     @property
     def changes_authority(self) -> bool:
-        """Return whether a role is handed on or ends, which the security administrator has to confirm."""
+        """Return whether a role is handed on or ends, which needs a confirmation."""
         return bool(self.changed_grant_ids)

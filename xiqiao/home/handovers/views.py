@@ -4,6 +4,7 @@ from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
@@ -18,6 +19,7 @@ from xiqiao.home.handovers.handover import Handover
 from xiqiao.home.handovers.papers import handover_paper
 from xiqiao.home.handovers.parts import HandoverPart, HandoverWay, Leaver
 from xiqiao.home.handovers.queries import all_handovers, leaver_or_404, open_handover_of, parts_handed_over
+from xiqiao.home.handovers.reserved_roles import confirmer_label, warnings_before_sending, warnings_of
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 
@@ -53,6 +55,8 @@ def _handover_form(leaver: Leaver, parts: list[HandoverPart]) -> HandoverForm:
     form: HandoverForm = form_class(data={**defaults, "heir_id": next(holder_ids, NO_SUCCESSOR)})
     accounts = ((account.id, account.display_name) for account in colleagues)
     form.heir_id.choices = choices([(NO_SUCCESSOR, "（没有，只终止）"), *accounts])
+    if is_left_to_office():
+        form.heir_id.description = "没有账号的要先开通：村和支部的由党建办主任开通，其他的由系统管理员开通"
     return form
 
 
@@ -72,13 +76,22 @@ def new(member_id: int = 0, account_id: int = 0) -> Response:
     if form.validate_and_run(lambda: _send(form, leaver, parts)):
         handover: Handover = form.action_result
         flash_message(
-            "交接已办好。" if handover.done_at else "已送出。涉及授权的等安全管理员确认，以后的日期到那天自动生效。"
+            "交接已办好。"
+            if handover.done_at
+            else f"已送出。涉及授权的等{confirmer_label(handover)}确认，以后的日期到那天自动生效。"
         )
         return redirect_to("handover.show", handover_id=handover.id)
     leaver = leaver_or_404(member_id=member_id, account_id=account_id)  # a refusal has expired its rows
+    warnings = warnings_before_sending(leaver, colleagues_of(leaver, proposed_id=0))
     days = WITHDRAWN_WITHIN.days
     return render_page(
-        "home/handovers/handover_new.html", form.status, form=form, leaver=leaver, parts=parts, days=days
+        "home/handovers/handover_new.html",
+        form.status,
+        form=form,
+        leaver=leaver,
+        parts=parts,
+        days=days,
+        warnings=warnings,
     )
 
 
@@ -104,7 +117,13 @@ def _readable_handover(handover_id: int) -> Handover:
 @bp.get("/handovers/<int:handover_id>")
 def show(handover_id: int) -> Response:
     handover = _readable_handover(handover_id)
-    return render_page("home/handovers/handover.html", handover=handover, parts=parts_handed_over(handover))
+    return render_page(
+        "home/handovers/handover.html",
+        handover=handover,
+        parts=parts_handed_over(handover),
+        confirmer=confirmer_label(handover),
+        warnings=warnings_of(handover),
+    )
 
 
 @bp.post("/handovers/<int:handover_id>/confirmation")

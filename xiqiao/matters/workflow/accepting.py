@@ -75,7 +75,7 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
     if handover is None or rating_step(matter.steps) or holder_at(handover, matter) == matter.holder:
         raise RuleBroken("只有交办来、还没有答复的事能退回。")
     if any(step.entry == MatterEvent.RETURN.value for step in matter.steps):
-        raise RuleBroken("这件事已经退回过一次，不能再退。职责有争议的，请党建办协调。")
+        raise RuleBroken("这件事已经退回过一次，不能再退。职责有争议的，由党建办协调。")
     add_event(matter, MatterEvent.RETURN, text=text, edit=edit)
     if not any(step.entry == HAND for step in steps_now(matter.steps)):  # a new round has its own 交办
         matter.steps.append(open_copy(handover, handover.position))

@@ -5,13 +5,14 @@ from datetime import date, datetime
 
 from flask import url_for
 
+from xiqiao.accounts.grants.manager_reminders import manager_source
 from xiqiao.appraisal.objections.forgetting import forget_objectors, objections_ended_by
 from xiqiao.appraisal.results.models import Objection
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
+from xiqiao.core.desk import TodoItem, administration_todo
 from xiqiao.matters.models import Matter
 from xiqiao.matters.reports.forgetting import forget_reporters, reports_ended_by
 from xiqiao.operations.privacy.settings import FORGETTING, LAW, MONTHS_KEPT
@@ -56,14 +57,15 @@ def decide(*, is_on: bool, by: Person, at: datetime) -> None:
     )
 
 
-def _proposal_lines(_person: Person) -> Iterator[TodoItem]:
+def _proposal_lines(person: Person) -> Iterator[TodoItem]:
     if is_undecided():
+        rule_url = url_for("rules.show", key=FORGETTING.key)
         yield administration_todo(
             "是否到期删除反映人、异议人的姓名和电话",
             detail=f"现在长期保存；建议办结满 {in_force(MONTHS_KEPT)} 个月后删除",
             action="办理",
-            url=url_for("privacy.propose_forgetting"),
+            url=url_for("privacy.propose_forgetting") if person.holds("manager") else rule_url,
         )
 
 
-TODO_SOURCES = (TodoSource(_proposal_lines, roles=("manager",)),)
+TODO_SOURCES = (manager_source(_proposal_lines),)

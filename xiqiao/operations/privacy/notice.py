@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.core.db import db
 from xiqiao.imports.settings import KEPT_DAYS
 from xiqiao.operations.privacy.settings import FORGETTING, MONTHS_KEPT
@@ -151,11 +152,12 @@ def _kinds_of_members() -> list[DataKind]:
 
 
 def _kinds_of_users() -> list[DataKind]:
+    office = "；村和支部的账号，还有党建办主任" if is_left_to_office() else ""
     return [
         DataKind(
             "账号：姓名、账号名、单位、角色；手机、出生年月（可以不填）",
             "登录，确认由谁办理",
-            "本人、系统管理员、安全管理员、本支部或上级的文书。经办人的姓名随所办的事显示",
+            f"本人、系统管理员、安全管理员、本支部或上级的文书{office}。经办人的姓名随所办的事显示",
             "长期，停用以后也保留；手机可以要求清空",
         ),
         DataKind(

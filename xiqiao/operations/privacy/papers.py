@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from xiqiao.accounts import settings as sign_in
 from xiqiao.accounts.grants.queries import open_grants
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.sign_in.passwords import LEAST_CLASSES
 from xiqiao.audit.models import Entry
@@ -126,6 +127,8 @@ def _account_items(at: datetime) -> list[Item]:
         if role in ADMINISTRATORS
     )
     split = sign_in.ADMIN_SPLIT.kind.show(in_force(sign_in.ADMIN_SPLIT))
+    if is_left_to_office():
+        split += f"；{sign_in.OFFICE_KEEPS_ACCOUNTS.label}"
     is_default = Account.login.in_([login for login, _, _ in FIRST_ACCOUNTS])
     defaults = db.session.scalars(select(Account.login).where(is_default, Account.disabled_at.is_(None))).all()
     review = _last_entry("grant.reviewed")

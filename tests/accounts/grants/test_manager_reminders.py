@@ -1,0 +1,14 @@
+"""Reminders of the 党建办主任 reach the office's clerks while nobody has that role."""
+
+from tests.accounts.access import end_role
+
+
+def test_the_clerks_are_asked_for_the_holidays_only_without_a_manager(lin, visitor, in_db, monkeypatch):
+    monkeypatch.setattr("xiqiao.calendar.desk.missing_festivals", lambda _year: ["国庆节"])
+    clerk = visitor("zhou")
+    assert "放假安排未录" in lin.open("/")
+    assert "放假安排未录" not in clerk.open("/")
+    in_db(lambda: end_role("lin"))
+    desk = clerk.open("/")
+    assert "放假安排未录" in desk
+    assert "由“党建办主任”办理" in desk

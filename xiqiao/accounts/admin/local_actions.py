@@ -1,0 +1,45 @@
+"""Actions by which the 党建办主任 opens an account with its role."""
+
+from datetime import datetime
+
+from xiqiao.accounts.admin.actions import open_account, roster_phone
+from xiqiao.accounts.grants.actions import give_grant
+from xiqiao.accounts.local_accounts import is_local_role
+from xiqiao.accounts.models import Account
+from xiqiao.accounts.queries import member_of_account
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import local
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.roles import Role
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import town
+
+
+def refuse_unless_local(role: Role, unit: Unit) -> None:
+    if not is_local_role(role, unit):
+        raise RuleBroken("请选择村（社区）或支部。管全镇的角色由安全管理员授予。", "unit_id")
+
+
+def open_local_account(
+    name: str,
+    role: Role,
+    *,
+    unit: Unit | None,
+    login: str | None,
+    phone: str | None,
+    birth_month: str | None,
+    by: Person,
+    at: datetime,
+) -> Account:
+    """Open an account with a role at its unit, by default the branch of the member of that name. Raises RuleBroken."""
+    if unit is None and role is Role.VILLAGE_REVIEWER:
+        raise RuleBroken("请选择审核哪个村（社区）。", "unit_id")
+    member = member_of_account(name, unit or town(), birth_month)
+    unit = unit or (member.branch if member else None)
+    if unit is None:
+        raise RuleBroken(f"名册里没有找到{name}。请核对姓名；不在名册里的，请选择所属单位。", "unit_id")
+    refuse_unless_local(role, unit)
+    phone = phone or roster_phone(member)
+    account = open_account(login, name, unit=unit, member=member, phone=phone, birth_month=birth_month, by=by, at=at)
+    give_grant(account, role, unit, since=local(at).date(), until=None, reason="开通账号时授予", by=by, at=at)
+    return account
