@@ -1,16 +1,24 @@
-"""Hooks for a unit that ends or is merged: its events, series and feeds."""
+"""Hooks for a unit that is founded, ends or is merged: its events, series and feeds."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, update
 
 from xiqiao.audit.record import audit_log
+from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.actions import drop_events, tell_change
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import Feed
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState, EventUnit, Part
 from xiqiao.calendar.queries import WHOLE_EVENTS
+from xiqiao.calendar.series.holders import (
+    is_held_as_branch,
+    is_in_use,
+    release_holders,
+    running_series_for_all,
+    update_holders,
+)
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -19,16 +27,39 @@ from xiqiao.organisation.unit_hooks import UnitHooks
 
 
 class EventsOnUnits(UnitHooks):
-    """Hooks for the end of a unit; past events stay with the unit that held them."""
+    """Hooks for changes of units; past events stay with the unit that held them."""
+
+    def follow_tree(self, by: Person | None) -> None:
+        update_holders(by=by, at=now())
+
+    def new_branches_text(self, parents: Collection[Unit]) -> str:
+        running = db.session.scalars(running_series_for_all(now())).unique()
+        titles = dict.fromkeys(f"“{series.title}”" for series in running if any(map(series.unit.contains, parents)))
+        return f"新的党支部一起排上{''.join(titles)}以后的活动。" if titles else ""
+
+    def why_not_release(self, units: Sequence[Unit]) -> list[str]:
+        events = select(Unit.short_name, Event.day, Event.title).join_from(Event, Unit, Event.unit_id == Unit.id)
+        used = events.where(is_held_as_branch([unit.id for unit in units]), is_in_use()).order_by(Event.day, Event.id)
+        return [
+            f"{name}：{short_day(day)}的“{title}”已经有回复、签到、记录或附件。"
+            for name, day, title in db.session.execute(used)
+        ]
+
+    def release(self, units: Sequence[Unit], by: Person) -> None:
+        release_holders(units, by=by, at=now())
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        """Return a refusal if an open event or a series of the unit goes on after the day `on`; else None."""
+        """Return a refusal if an open event or a series of the unit goes on after the day `on`; else None.
+
+        A series for all branches is no obstacle, since the unit leaves it by ending.
+        """
         event_count = select(func.count(Event.id)).where(
-            _event_involves(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
+            _event_involves(unit), Event.last_day > on, Event.state.in_(OPEN_STATES), ~is_held_as_branch([unit.id])
         )
         # A series that was ended before it began has `until` before `since`.
         is_running = or_(Series.until.is_(None), and_(Series.until > on, Series.until >= Series.since))
-        series_count = select(func.count(Series.id)).where(_series_involves(unit), is_running)
+        is_named = or_(~Series.is_for_all_branches, Series.unit_id == unit.id)
+        series_count = select(func.count(Series.id)).where(_series_involves(unit), is_running, is_named)
         counts = [(db.session.scalar(event_count), "项活动"), (db.session.scalar(series_count), "个系列活动")]
         uses = "、".join(f"{count} {noun}" for count, noun in counts if count)
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None

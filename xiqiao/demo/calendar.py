@@ -15,7 +15,7 @@ from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.actions import cancel_event, move_event, plan_event, publish_event
 from xiqiao.calendar.events.plan import Plan
-from xiqiao.calendar.events.queries import place_called
+from xiqiao.calendar.events.queries import branches_below, place_called
 from xiqiao.calendar.events.series import new_series
 from xiqiao.calendar.guides.actions import publish_guide, save_guide
 from xiqiao.calendar.lectures.actions import ask_lecturer
@@ -118,6 +118,7 @@ class CalendarMaker:
             units=units[:_MOST_PLANNED],
             window_days=window_days,
             is_published=is_published,
+            is_for_all_branches=set(units) == set(branches_below(template_plan.unit)),
         )
         plan_series(series, by=self.office, at=self.at, today=self.today, at_once=True)
         if other_units := units[_MOST_PLANNED:]:

@@ -45,6 +45,7 @@ def make_members(accounts: dict[str, Account], at: datetime, *, is_for_any_day: 
     units = units_by_short_name()
     for unit in units.values():
         unit.enabled_on = date(today.year, 1, 1) if unit.is_branch else None
+    units["西樵镇"].enabled_on = today  # so that imported units are enabled too
     for name in ("第一小组", "第二小组"):
         units[name] = create_unit(
             UnitKind.PARTY_GROUP, name=f"东一经济社党支部{name}", short_name=name, parent=units["东一"]

@@ -28,6 +28,10 @@ class MembersOnUnits(UnitHooks):
         advice = "或在最后一天以后才离开，请先办理转接、编入别的党小组，或改用较晚的日期。"
         return f"还有 {count} 名党员在这里，{advice}" if count else None
 
+    def has_members(self, unit: Unit) -> bool:
+        stays = select(Fact.id).where(Fact.unit_id == unit.id, Fact.superseded_at.is_(None))
+        return db.session.scalar(stays.limit(1)) is not None
+
     def why_not_functional(self, unit: Unit, since: date) -> str | None:
         count = len(_members_at(unit, since, (FactKind.AFFILIATION,)))
         return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None

@@ -15,7 +15,7 @@ from xiqiao.organisation.actions import is_taken, refuse_ended, set_parent
 from xiqiao.organisation.models import BRANCH_FORMS, Ending, Unit, UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.terms import terms_of
-from xiqiao.organisation.unit_hooks import HOOKS
+from xiqiao.organisation.unit_hooks import HOOKS, follow_tree
 
 
 def why_not_merge(unit: Unit, successor: Unit) -> str | None:
@@ -115,6 +115,7 @@ def end_unit_with_undo(unit: Unit, successor: Unit | None, *, on: date, basis: s
     """End a unit so that `undo_ending` can take it back."""
     with remembered(_act_key(unit), at):
         end_unit(unit, successor, on=on, basis=basis, by=by)
+        follow_tree(by)
 
 
 def undoable_ending(unit: Unit, at: datetime) -> RememberedAct | None:
@@ -130,5 +131,6 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
+    follow_tree(by)
     # The log's sentence lists in `stayed` the changes that were not undone: none, since the undo is all or nothing.
     audit_log("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

@@ -1,5 +1,6 @@
-"""Hooks by which other features take part when a unit ends, merges or becomes 功能型."""
+"""Hooks by which other features take part when a unit is founded, ends, merges or becomes 功能型."""
 
+from collections.abc import Collection, Sequence
 from datetime import date
 
 from xiqiao.core.authority import Person
@@ -23,6 +24,24 @@ class UnitHooks:
     def end(self, unit: Unit, on: date, reason: str) -> None:
         """End the rows that stay at a dissolved or merged unit, with `on` as their last day."""
 
+    def has_members(self, unit: Unit) -> bool:
+        """Return whether anybody's 组织关系 is or was at the unit."""
+        return False
+
+    def follow_tree(self, by: Person | None) -> None:
+        """Adapt the feature's rows after units were founded, changed, moved or ended."""
+
+    def new_branches_text(self, parents: Collection[Unit]) -> str:
+        """Return a sentence for a preview about what `follow_tree` gives to new branches below these units, or ""."""
+        return ""
+
+    def why_not_release(self, units: Sequence[Unit]) -> list[str]:
+        """Return a sentence for each row from `follow_tree` that people have used since."""
+        return []
+
+    def release(self, units: Sequence[Unit], by: Person) -> None:
+        """Delete the rows that `follow_tree` gave to these units, whose import is taken back."""
+
 
 #: Hooks by class name, so that a second application in one process replaces them.
 HOOKS: dict[str, UnitHooks] = {}
@@ -30,3 +49,26 @@ HOOKS: dict[str, UnitHooks] = {}
 
 def register_unit_hooks(hooks: UnitHooks) -> None:
     HOOKS[type(hooks).__name__] = hooks
+
+
+def follow_tree(by: Person | None) -> None:
+    """Let all features follow the changed tree. Call it once after an act, however many units that changed."""
+    for hooks in HOOKS.values():
+        hooks.follow_tree(by)
+
+
+def new_branches_text(parents: Collection[Unit]) -> str:
+    return "".join(hooks.new_branches_text(parents) for hooks in HOOKS.values())
+
+
+def has_members(unit: Unit) -> bool:
+    return any(hooks.has_members(unit) for hooks in HOOKS.values())
+
+
+def why_not_release(units: Sequence[Unit]) -> list[str]:
+    return [sentence for hooks in HOOKS.values() for sentence in hooks.why_not_release(units)]
+
+
+def release_units(units: Sequence[Unit], by: Person) -> None:
+    for hooks in HOOKS.values():
+        hooks.release(units, by)

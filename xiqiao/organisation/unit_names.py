@@ -114,7 +114,11 @@ class UnitFinder:
             self.add(unit)
 
     def add(self, unit: Unit) -> None:
-        """Add a unit whose parents were added before."""
+        """Add a unit whose parents were added before. It replaces one with the same id, under the old names too."""
+        if self.by_id.get(unit.id, unit) is not unit:
+            for units in (*self.by_stored_name.values(), *self.by_own_name.values(), *self.by_full_name.values()):
+                if unit.id in units:
+                    units[unit.id] = unit
         self.by_id[unit.id] = unit
         self._results.clear()
         for name in (unit.name, unit.short_name):

@@ -30,6 +30,7 @@ from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.policy import kinds_to_found
 from xiqiao.organisation.town_names import town_wording
 from xiqiao.organisation.unit_choice import back_to, offer_units, unit_or_404
+from xiqiao.organisation.unit_hooks import follow_tree, new_branches_text
 
 BASIS_HINT = "批复或会议，例如：组字〔2026〕12号"
 
@@ -102,9 +103,9 @@ def found(unit_id: int) -> Response:
     kinds = kinds_to_found(current_user, parent)
     form.kind.choices = of_enum(kinds)
     form.offer_forms(kinds)
-    return form_view(
-        form,
-        lambda: create_unit(
+
+    def found_unit() -> Unit:
+        unit = create_unit(
             kind=form.kind.data,
             name=form.name.data,
             short_name=form.short_name.data,
@@ -115,12 +116,19 @@ def found(unit_id: int) -> Response:
             parent=parent,
             enabled_on=form.enabled_on.data,
             phone=form.phone.data,
-        ),
+        )
+        follow_tree(current_user)
+        return unit
+
+    effects = "" if parent.is_branch else new_branches_text([parent])
+    return form_view(
+        form,
+        found_unit,
         lambda unit: f"已设立：{unit.name}。",
         back_to(parent),
         heading="设立下级单位",
         submit="设立",
-        intro=f"上级：{parent.name}",
+        intro=f"上级：{parent.name}" + (f"。{effects}" if effects else ""),
     )
 
 
@@ -131,9 +139,9 @@ def edit(unit_id: int) -> Response:
     form.offer_forms([unit.kind])
     if unit.kind is UnitKind.TOWN:
         form.form.choices = choices((possible.value, town_wording(possible.label)) for possible in FORMS[unit.kind])
-    return form_view(
-        form,
-        lambda: edit_unit(
+
+    def save() -> None:
+        edit_unit(
             unit,
             name=form.name.data,
             short_name=form.short_name.data,
@@ -146,7 +154,12 @@ def edit(unit_id: int) -> Response:
             basis=form.basis.data,
             drawn_from=form.version.data,
             by=current_user,
-        ),
+        )
+        follow_tree(current_user)
+
+    return form_view(
+        form,
+        save,
         "已保存。",
         back_to(unit),
         record=unit,
@@ -185,6 +198,7 @@ def move(unit_id: int) -> Response:
     def move_to_parent() -> None:
         parent = unit_or_404(form.parent_id.data)
         move_unit(unit, to=parent, since=form.since.data, basis=form.basis.data, by=current_user)
+        follow_tree(current_user)
 
     return form_view(
         form,

@@ -71,6 +71,8 @@ class Series(Model, Planned, Versioned):
     window_days: Mapped[int] = mapped_column(default=0)
     #: If false, the events are planned as drafts, and each branch publishes its own.
     is_published: Mapped[bool] = mapped_column(default=True)
+    #: 下级全部党支部: `units` follows the branches below the planning unit (`series/holders.py`).
+    is_for_all_branches: Mapped[bool] = mapped_column(default=False)
     #: Last day for which events exist. The nightly job continues from here.
     planned_until: Mapped[date]
     created_at: Mapped[datetime]
@@ -267,6 +269,7 @@ def new_series(
     units: Sequence[Unit],
     window_days: int = 0,
     is_published: bool = True,
+    is_for_all_branches: bool = False,
 ) -> Series:
     """Return an unsaved series with the values of a sample event, held by each of `units`."""
     series = Series(
@@ -281,6 +284,7 @@ def new_series(
         units=list(units),
         window_days=window_days,
         is_published=is_published,
+        is_for_all_branches=is_for_all_branches,
     )
     write_shared_values(series, sample)
     return series

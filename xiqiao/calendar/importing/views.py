@@ -8,12 +8,17 @@ from typing import Any
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
-from xiqiao.calendar.events.queries import branches_below
 from xiqiao.calendar.importing.rows import PlanRegister
 from xiqiao.calendar.importing.series_offers import SERIES, rhythm_values
 from xiqiao.calendar.importing.times import CLOCK
 from xiqiao.calendar.models import PARTY_DAY
-from xiqiao.calendar.series.forms import ALL_BELOW, SeriesForm, blank_series_values, fill_series_choices
+from xiqiao.calendar.series.forms import (
+    ALL_BELOW,
+    SeriesForm,
+    blank_series_values,
+    fill_series_choices,
+    may_plan_for_branches,
+)
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
@@ -66,7 +71,7 @@ def series() -> Response:
 
 def _form_values(offer: dict[str, Any], unit: Unit) -> dict[str, Any]:
     starts, ends = (minutes_of(text) if text and CLOCK.fullmatch(text) else None for text in offer["hours"])
-    is_for_branches = offer["kind_id"] == kind_of(PARTY_DAY).id and bool(branches_below(unit))
+    is_for_branches = offer["kind_id"] == kind_of(PARTY_DAY).id and may_plan_for_branches(unit)
     values = blank_series_values(unit) | rhythm_values(offer["day"])
     return values | {
         "title": offer["title"],

@@ -27,7 +27,7 @@ from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.times.times_of_day import MINUTES_PER_DAY
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Unit, UnitForm
 
 #: Value in the field `units` that selects all branches below the planning unit.
 ALL_BELOW = 0
@@ -116,6 +116,11 @@ class SeriesForm(PlannedForm):
         return RepeatRule(repeat, day=self.on_day.data, month=self.month.data)
 
 
+def may_plan_for_branches(unit: Unit) -> bool:
+    """Return whether the unit has branches below it, or is a 党委 or 党总支 whose branches are still to come."""
+    return unit.form in (UnitForm.COMMITTEE, UnitForm.GENERAL_BRANCH) or bool(branches_below(unit))
+
+
 def fill_series_choices(form: SeriesForm, unit: Unit, series: Series | None = None) -> None:
     """Set the choices of the form: a village plans for its branches, the town for all."""
     form.old_series = series
@@ -126,8 +131,10 @@ def fill_series_choices(form: SeriesForm, unit: Unit, series: Series | None = No
     branches_of_unit = branches_below(unit)
     listed_branches = branches_of_unit if len(branches_of_unit) <= MOST_NAMED else []
     chosen_units = series.units if series and len(series.units) <= MOST_NAMED else []
-    all_branches = [(ALL_BELOW, f"下级全部党支部（{len(branches_of_unit)} 个）")] if branches_of_unit else []
-    if branches_of_unit and series is None:
+    label = f"下级全部党支部（{len(branches_of_unit)} 个）" if branches_of_unit else "下级全部党支部（还没有）"
+    is_offered = may_plan_for_branches(unit) or (series is not None and series.is_for_all_branches)
+    all_branches = [(ALL_BELOW, label)] if is_offered else []
+    if is_offered and series is None:
         form.units.description = f"不选的，主题党日由下级全部党支部各自举行，其他活动由{unit.short_name}举行"
     offered_units = dict.fromkeys([unit, *listed_branches, *chosen_units])
     form.units.choices = choices([*all_branches, *((holder.id, holder.short_name) for holder in offered_units)])
@@ -144,11 +151,11 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
     if not form.units.data:
         is_party_day = kind_of(PARTY_DAY).id in (form.kinds.data or ())
         is_for_members = form.chosen_audience() is Audience.UNITS
-        form.units.data = [ALL_BELOW if is_party_day and is_for_members and branches_below(unit) else unit.id]
-    branches_of_unit = branches_below(unit) if ALL_BELOW in (form.units.data or ()) else []
-    if branches_of_unit:  # its members attend in their branches, so the unit itself gets no event
-        form.units.data = [unit_id for unit_id in form.units.data if unit_id != unit.id]
-    units = list(dict.fromkeys([*units_by_ids(form.units.data), *branches_of_unit]))
+        form.units.data = [ALL_BELOW if is_party_day and is_for_members and may_plan_for_branches(unit) else unit.id]
+    is_for_all_branches = ALL_BELOW in form.units.data
+    if is_for_all_branches:
+        form.units.data = [ALL_BELOW]
+    units = (branches_below(unit) or [unit]) if is_for_all_branches else units_by_ids(form.units.data)
     midnight = start_of_day(form.since.data)  # a series ignores the times of its sample plan
     return new_series(
         common_plan(form, unit, form.chosen_audience(), starts_at=midnight, ends_at=midnight),
@@ -161,6 +168,7 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
         ends_minute=form.ends_minute,
         units=units,
         window_days=form.window_days.data or 0,
+        is_for_all_branches=is_for_all_branches,
     )
 
 
@@ -171,6 +179,7 @@ def blank_series_values(unit: Unit) -> dict[str, Any]:
 
 def series_values(series: Series) -> dict[str, Any]:
     """Return the values of a series for the form that changes it."""
+    is_named = not series.is_for_all_branches and len(series.units) <= MOST_NAMED
     return planned_form_values(series) | {
         "repeat": series.repeat.value,
         "on_day": series.day,
@@ -181,7 +190,7 @@ def series_values(series: Series) -> dict[str, Any]:
         "until": series.until,
         "starts": series.starts_minute,
         "ends": series.ends_minute,
-        "units": [unit.id for unit in series.units] if len(series.units) <= MOST_NAMED else [ALL_BELOW],
+        "units": [unit.id for unit in series.units] if is_named else [ALL_BELOW],
         "window_days": series.window_days,
         "is_published": series.is_published,
         "audience_units": [unit.id for unit in series.audience_units],

@@ -14,6 +14,7 @@ from xiqiao.calendar.events.series import Series, occurrences, planning_horizon
 from xiqiao.calendar.models import OPEN_STATES, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series.events import new_series_event, set_window
+from xiqiao.calendar.series.holders import update_holders
 from xiqiao.calendar.series.rewriting import is_to_come
 from xiqiao.calendar.settings import MONTHS_AHEAD, MOST_PLANNED_PER_NIGHT
 from xiqiao.core.clock import now, today
@@ -173,6 +174,8 @@ def keep_up() -> None:
         for start in range(0, len(event_ids), BATCH_SIZE):
             set_provisional(event_ids[start : start + BATCH_SIZE], is_provisional=is_provisional, at=now())
             db.session.commit()
+    update_holders(by=None, at=now())  # an undo may have brought back a series that missed new branches
+    db.session.commit()
     for series_id in due:
         extend_series(db.session.get_one(Series, series_id), today(), now())
         db.session.commit()

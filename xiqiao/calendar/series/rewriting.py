@@ -34,6 +34,8 @@ from xiqiao.organisation.models import Unit
 
 #: Kind of the job that writes the events of further units.
 REWRITE = "calendar.series"
+#: Kind of the job that writes the events of further branches that joined a series (`holders.py`).
+JOIN = "calendar.series_join"
 #: Approximate number of events that one transaction writes, which takes about a second.
 BATCH_SIZE = 240
 
@@ -216,7 +218,7 @@ def continue_rewriting(
 
 def units_waiting(series: Series) -> int:
     """Count the units whose events the worker still has to write for this series."""
-    queue = select(Job.arguments).where(Job.kind == REWRITE, Job.state == JobState.WAITING)
+    queue = select(Job.arguments).where(Job.kind.in_((REWRITE, JOIN)), Job.state == JobState.WAITING)
     calls = db.session.scalars(queue)
-    to_rewrite = sum(len(call["unit_ids"]) for call in calls if series.id in (call["series_id"], call["former_id"]))
+    to_rewrite = sum(len(call["unit_ids"]) for call in calls if series.id in (call["series_id"], call.get("former_id")))
     return to_rewrite + units_in_acts(series)

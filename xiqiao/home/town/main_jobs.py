@@ -1,4 +1,4 @@
-"""Figures of the three main jobs, for the cards of the office's desk and of 全镇概览. They name no unit."""
+"""Figures of the three main jobs, for the cards of the office's desk and of 全镇概览."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -21,6 +21,8 @@ from xiqiao.meetings.duties.rules import Debtor
 from xiqiao.meetings.policy import parent_path
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import branches
+from xiqiao.resources.models import Place, PlaceKind
+from xiqiao.resources.queries import places
 
 #: Number of months, with the present one, in which the next party day is looked for.
 MONTHS_AHEAD = 3
@@ -32,6 +34,8 @@ class StarFigures(NamedTuple):
     starred: int
     stations: int
     counts_text: str
+    #: Number of 党群服务中心, which are appraised apart from the stations.
+    centres: int = 0
 
 
 class MeetingFigures(NamedTuple):
@@ -53,6 +57,8 @@ class PartyDayFigures(NamedTuple):
     topic: str
     planned: int
     moved: int
+    #: Short names of the branches without a party day in that month. Only the desk shows them.
+    unplanned: Sequence[str] = ()
 
 
 class MainJobs(NamedTuple):
@@ -68,11 +74,22 @@ def main_jobs(day: date) -> MainJobs:
     stars = station_stars(day)
     held_stars = [star for star in stars if star]
     return MainJobs(
-        stars=StarFigures(starred=len(held_stars), stations=len(stars), counts_text=star_counts_text(held_stars)),
+        stars=StarFigures(
+            starred=len(held_stars),
+            stations=len(stars),
+            counts_text=star_counts_text(held_stars),
+            centres=_centre_count(day),
+        ),
         meetings=meeting_figures(month_of(day)),
         late_branches=_late_branch_count(day, in_use_since()),
         party_day=next_party_day(day),
     )
+
+
+@cached(Place, Unit)
+def _centre_count(day: date) -> int:
+    centres = places(day).where(Place.kind == PlaceKind.SERVICE_CENTRE).with_only_columns(Place.id)
+    return len(db.session.scalars(centres).all())
 
 
 def meeting_figures(month: Period) -> MeetingFigures:
@@ -128,12 +145,15 @@ def next_party_day(today: date) -> PartyDayFigures | None:
     day = min(days)
     rows = rows_by_month[day.month]
     guide = published_guide(day)
+    planned_paths = {row.branch_path for row in rows}
+    names = db.session.execute(branches().with_only_columns(Unit.path, Unit.short_name))
     return PartyDayFigures(
         day=day,
         is_provisional=all(row.is_provisional for row in rows if row.day == day),
         topic=guide.topic if guide else "",
-        planned=len({row.branch_path for row in rows}),
+        planned=len(planned_paths),
         moved=len({row.branch_path for row in rows if row.is_moved}),
+        unplanned=[name for path, name in names if path not in planned_paths],
     )
 
 

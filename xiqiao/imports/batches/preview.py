@@ -202,6 +202,18 @@ def waiting_for(batch: Batch) -> dict[str, list[str]]:
     return grouped_rows((question, name) for changes, name in db.session.execute(rows) for question in changes[ASKS])
 
 
+def refused_answers(batch: Batch) -> dict[str, str]:
+    """Return a sentence for each question that is still open although the user has answered it."""
+    answers = {question: answer for question, answer in batch.given_answers.items() if question in batch.questions}
+    rows = staged_rows(batch).with_only_columns(StagedRow.changed).where(_has_change(ASKS), _has_change(REASON))
+    all_changes = db.session.scalars(rows) if answers else ()
+    reasons = {question: changes[REASON][1] for changes in all_changes for question in changes[ASKS]}
+    return {
+        question: f"“{answer}”没有采用：{reasons.get(question, '和系统里的对不上，请核对。')}"
+        for question, answer in answers.items()
+    }
+
+
 def first_lines(batch: Batch, *keys: str) -> list[PreviewLine]:
     """Return the first rows of these groups."""
     return [_line(row) for row in db.session.scalars(rows_in(batch, *keys).limit(ROWS_SHOWN))]

@@ -152,6 +152,8 @@ def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
     rows = _as_staged_rows(batch.id, outcomes) + sheet_rows
     questions = _open_questions(outcomes)
     units = [question for question in questions if isinstance(question, UnitWord)]
+    with reading_aside():
+        day_sentences = importers()[batch.kind].day_sentences(outcomes)
     _store_reading(
         batch.id,
         rows,
@@ -162,7 +164,7 @@ def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
             "units": units,
             "units_before": batch.unclear_units,
             "new_units": _new_units(outcomes, questions),
-            "days": importers()[batch.kind].day_sentences(outcomes),
+            "days": day_sentences,
         },
         day=batch.day,
         headings=[*map(heading_as_json, tables.headings.values())],

@@ -54,6 +54,11 @@ def question_for_all(label: str) -> str:
     return f"表里没有{label}，都是？"
 
 
+def owner_question(sheet: str) -> str:
+    """Return the question for the unit of a whole sheet. Its answer is stored under it, so do not reword it."""
+    return f"“{sheet}”是哪个单位的名单？"
+
+
 def row_key(sheet: str, number: int) -> str:
     """Return the key under which a batch stores the answer that a row is included. Do not change its form."""
     return f"{sheet} {number}"

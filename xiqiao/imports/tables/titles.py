@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import Any
 
 from xiqiao.core.text.characters import plain_signs
-from xiqiao.imports.cells.columns import UNIT, Column, plain_header, spaceless
+from xiqiao.imports.cells.columns import HIGHER_KEY, UNIT, Column, plain_header, spaceless
 from xiqiao.imports.cells.plan_dates import in_figures
 from xiqiao.imports.cells.readers import Value, shown_text
 from xiqiao.imports.tables.sections import LEFT_WORDS, NO_MEMBERS
@@ -34,9 +34,10 @@ MONTH_ALONE = re.compile(r"(?:20\d\d年)?(\d{1,2}月)份?")
 
 def values_in_titles(titles: Sequence[str], *, sheet: str, file: str, missing: Sequence[Column]) -> dict[str, Value]:
     """Return values for missing columns, read from the titles, the sheet name or the file name."""
-    unit = _unit_in(titles, sheet=sheet, file=file)
     values = dict[str, Value]()
     for column in missing:
+        # A list of places founds the units in this column, and the name of a file is too weak a reason for that.
+        unit = _unit_in(titles, sheet=sheet, file="" if column.replaced_by == HIGHER_KEY else file)
         kinds = [kind for name in (*titles, sheet, file) if (kind := kind_in(name, column))]
         if kinds:
             values[column.key] = column.read(kinds[0])

@@ -44,11 +44,12 @@ from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import ListImporter
+from xiqiao.organisation.importing.founding import founded_units, founding_sentences, restore_villages, why_not_unfound
 from xiqiao.organisation.importing.higher_column import HIGHER_COLUMN
-from xiqiao.organisation.importing.new_units import founded_units
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
+from xiqiao.organisation.unit_hooks import release_units
 
 SEXES = {"男": "male", "女": "female", "男性": "male", "女性": "female"}
 STANDINGS = {"正式": "full", "预备": "probationary"}
@@ -159,7 +160,7 @@ class MembersImporter(ListImporter):
                 arrivals["入党那天" if joined and joined.first == since else day_text(since)] += 1
         sentences = [f"新增的 {count} 人从{since}起在支部。" for since, count in sorted(arrivals.items())]
         sentences += [f"转接的 {count} 人从{since}起在新支部。" for since, count in moves.items()]
-        return [*sentences, "在这以前的会议名单不变。"] if sentences else []
+        return [*sentences, "在这以前的会议名单不变。", *founding_sentences(outcomes)] if sentences else []
 
     def record_url(self, record_id: int) -> str:
         return url_for("member_fact.choose", member_id=record_id)
@@ -195,7 +196,7 @@ class MembersImporter(ListImporter):
         return RosterWriting(outcomes, confirmed).write
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
-        return find_changes(traces, load_records(traces, select(Member)))
+        return find_changes(traces, load_records(traces, select(Member))) + why_not_unfound(traces)
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         """Delete the new members, restore the updated ones, and remove the units that came with the roster.
@@ -214,6 +215,7 @@ class MembersImporter(ListImporter):
             copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace=trace, confirmed=confirmed)
         db.session.flush()  # save the superseded facts first: the database allows one open group for each member
         db.session.add_all(copies)
+        release_units(founded_units(traces), confirmed.by)
         ended_units = list[Unit]()
         for unit in founded_units(traces):
             # Superseded facts of older members may still refer to the unit. Then it is ended, not deleted.
@@ -225,6 +227,7 @@ class MembersImporter(ListImporter):
                 ended_units.append(unit)
             else:
                 unmake_unit(unit)
+        restore_villages(traces, confirmed)
 
 
 @steps_before("units", "places")

@@ -32,7 +32,7 @@ from xiqiao.members.importing.people import (
 )
 from xiqiao.members.models import PRESENT, Fact
 from xiqiao.organisation.importing.higher_column import find_within
-from xiqiao.organisation.importing.new_units import NewUnits, why_no_unit
+from xiqiao.organisation.importing.new_units import NewUnits
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, ids_above, path_order
 from xiqiao.organisation.unit_names import FoundUnits
 
@@ -83,8 +83,8 @@ class Roster(NameRegister[KnownMember]):
         self.present_by_branch: dict[int, list[KnownMember]] = grouped_rows(
             (member.branch_id, member) for member in present_members
         )
-        #: Branches that the rows name.
-        self.branch_ids: set[int] = set()
+        #: Branches that the rows name, or that the roster splits.
+        self.branch_ids = {*self.new_units.reformed_ids}
         #: Members whom some row may mean. They are not reported as missing.
         self.mentioned_ids: set[int] = set()
         #: Members whom a row with an unclear branch may mean. They are not reported as missing either.
@@ -115,7 +115,7 @@ class Roster(NameRegister[KnownMember]):
             self.unplaced_ids.update(member.id for member in self.namesakes(row))
             if not match.answer_key:
                 return conflict(row, "没有写是哪个支部，请补上。")
-            return conflict(row, why_no_unit(row, match, "支部"), match.asks)
+            return conflict(row, self.new_units.why_not(row, "支部"), match.asks)
         self.branch_ids.add(branch.id)
         if reason := self._why_refused(row):
             self.mentioned_ids.update(member.id for member in self.namesakes(row) if member.branch_id == branch.id)

@@ -22,7 +22,7 @@ from xiqiao.members.register.derived_columns import update_derived_columns
 from xiqiao.members.register.fact_actions import copy_of
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.probation import is_recently_confirmed
-from xiqiao.organisation.importing.new_units import found_units
+from xiqiao.organisation.importing.founding import write_units
 from xiqiao.organisation.models import UnitForm, UnitKind
 
 FACT_KIND_BY_KEY = {"joined": FactKind.JOINED, "confirmed": FactKind.CONFIRMED}
@@ -200,8 +200,6 @@ class RosterWriting:
                     since=date.fromisoformat(plan["since"]),
                     confirmed=self.confirmed,
                 )
-        if stored_ids:
-            traces[0]["founded"] = [*stored_ids.values()]
         return traces
 
     def _found_units(self) -> dict[int, int]:
@@ -209,7 +207,9 @@ class RosterWriting:
         as_group = {"kind": UnitKind.PARTY_GROUP.value, "form": UnitForm.GROUP.value}
         units = [unit for plan in self.plans for unit in plan.get("units", ())]
         groups = [plan["founds"] | as_group for plan in self.plans if "founds" in plan]
-        stored_ids = found_units([*units, *groups], self.confirmed)
+        stored_ids, trace = write_units([*units, *groups], self.confirmed)
+        if trace:
+            self.traces[0] |= trace
         for member, fact in self.new_facts:
             if stored_id := stored_ids.get(fact.unit_id or 0):
                 fact.unit_id = stored_id

@@ -12,15 +12,17 @@ from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.model_columns import attributes_of, column_of
-from xiqiao.imports.importers import Confirmed, RowOutcome
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, load_records
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.actions import create_unit, edit_unit, unmake_unit
 from xiqiao.organisation.importing.base import ModelImporter
 from xiqiao.organisation.importing.derived_facts import is_higher_name
+from xiqiao.organisation.importing.founding import first_enabled_day, new_branch_sentences
 from xiqiao.organisation.importing.matches import CORRECTABLE, KINDS, UnitRegister
-from xiqiao.organisation.models import Term, Unit, UnitKind
+from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.terms import begin_term, delete_term
+from xiqiao.organisation.unit_hooks import follow_tree, release_units, why_not_release
 from xiqiao.organisation.unit_names import normalised_name
 
 #: Column headings such as 下设支部, in lists that have a village and its branches in one row.
@@ -91,14 +93,27 @@ class UnitsImporter(ModelImporter):
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
         return [*UnitRegister(today).outcomes([row for row in rows if row.is_sound])]
 
+    def day_sentences(self, outcomes: Sequence[RowOutcome]) -> list[str]:
+        plans = {outcome.plan["name"]: outcome.plan for outcome in outcomes if outcome.action is Action.NEW}
+
+        def stored_parent_id(plan: dict[str, Any]) -> int:
+            return plan.get("parent_id") or stored_parent_id(plans[plan["parent_name"]])
+
+        branches = (plan for plan in plans.values() if UnitForm(plan["form"]) in BRANCH_FORMS)
+        return new_branch_sentences({stored_parent_id(plan) for plan in branches if not plan.get("is_functional")})
+
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Unit:
         # A parent that the same import creates had no id when the plan was made.
         is_parent = Unit.id == plan["parent_id"] if "parent_id" in plan else Unit.name == plan["parent_name"]
+        parent = db.session.scalars(all_units().where(is_parent)).one()
+        values = attributes_of(Unit, {key: plan[key] for key in CORRECTABLE if plan.get(key) is not None})
+        if not values.get("is_functional"):
+            values.setdefault("enabled_on", first_enabled_day(parent, values["form"]))
         return create_unit(
             UnitKind(plan["kind"]),
             short_name=plan["short_name"],
-            parent=db.session.scalars(all_units().where(is_parent)).one(),
-            **attributes_of(Unit, {key: plan[key] for key in CORRECTABLE if plan.get(key) is not None}),
+            parent=parent,
+            **values,
             by=confirmed.by,
         )
 
@@ -122,7 +137,11 @@ class UnitsImporter(ModelImporter):
                 began_on = date.fromisoformat(elected_on)
                 begin_term(unit, began_on=began_on, due_on=None, basis=confirmed.basis, by=confirmed.by)
             traces[number] = trace
+        follow_tree(confirmed.by)
         return [traces[number] for number in sorted(traces)]
+
+    def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
+        return super().why_not_undo(traces) + why_not_release(_new_units(traces))
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         """Delete the imported terms, take corrections back, and delete the new units.
@@ -132,4 +151,10 @@ class UnitsImporter(ModelImporter):
         for trace in traces:
             if "elected_on" in trace:
                 delete_term(trace["id"], date.fromisoformat(trace["elected_on"]))
+        release_units(_new_units(traces), confirmed.by)
         super().undo(sorted(traces, key=lambda trace: int(trace["id"]), reverse=True), confirmed)
+        follow_tree(confirmed.by)
+
+
+def _new_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
+    return [*load_records([trace for trace in traces if "old" not in trace], select(Unit)).values()]

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from xiqiao.imports.tables.rows import Row
+from xiqiao.imports.tables.texts import owner_question
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.town_names import TownNames
 from xiqiao.organisation.unit_names import MOST_PROPOSALS, Fits, FoundUnits, UnitFinder, normalised_name
@@ -162,7 +163,7 @@ class ListedUnits(UnitFinder):
             lower_units = [unit for unit in self.by_id.values() if title_unit.contains(unit) and fits(unit)]
             return FoundUnits(title_unit.short_name, units=(), similar=tuple(lower_units[:MOST_PROPOSALS]))
         sheet_name = titles[-2] if len(titles) > 1 else titles[0]  # the last one is the file name
-        return FoundUnits("", units=(), question=f"“{sheet_name}”是哪个单位的名单？")
+        return FoundUnits("", units=(), question=owner_question(sheet_name))
 
     def _is_name_without_village(self, word: str, unit: Unit) -> bool:
         """Return whether the word names the unit without its village, so that it could also mean another unit."""

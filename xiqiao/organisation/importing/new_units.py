@@ -1,29 +1,29 @@
-"""Units that a roster or a list of places names and that do not exist: propose, found and remove them.
+"""Units that a roster or a list of places names and that do not exist, as proposals for `founding`.
 
 Their parents come from the list's own column, or like their kinds from the names, as in a list of units.
-Nothing is founded without the user's answer.
+A stored village without lower units takes the form that the list names. Nothing is written without the user's answer.
 """
 
 import re
-from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from xiqiao.core.db import db
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells.names import likely_unit
-from xiqiao.imports.importers import Confirmed
 from xiqiao.imports.tables.rows import NewUnit, Row
 from xiqiao.imports.tables.texts import ANSWER_FOUND, founding_question, kind_question, parent_question
-from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.importing.derived_facts import (
     GENERIC_NAME,
+    form_by_names,
     is_higher_name,
     is_same_unit,
     likely_kind,
     unit_above,
 )
 from xiqiao.organisation.importing.higher_column import (
+    ONE_VILLAGE,
     VILLAGE_PREFIX,
     find_higher,
     higher_name_of,
@@ -32,7 +32,17 @@ from xiqiao.organisation.importing.higher_column import (
 )
 from xiqiao.organisation.importing.listed_units import ListedUnits, names_in
 from xiqiao.organisation.importing.matches import CATEGORY, KINDS, UnitRegister
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, WITHIN_VILLAGES, Unit, UnitForm, UnitKind, ids_above
+from xiqiao.organisation.models import (
+    BRANCH_FORMS,
+    FORMS,
+    VILLAGES,
+    WITHIN_VILLAGES,
+    Unit,
+    UnitForm,
+    UnitKind,
+    ids_above,
+)
+from xiqiao.organisation.unit_hooks import has_members
 from xiqiao.organisation.unit_names import FoundUnits, form_meant, is_group_name
 
 #: Name of a place without 村 or 社区, as lists abbreviate them: 岩门, 湖滨居委会.
@@ -70,6 +80,8 @@ class _Planner(UnitRegister):
         self.villages: set[str] = set()
         #: Cells of the column for village or parent.
         self.higher_names: set[str] = set()
+        #: Former forms of the stored villages that the list changes, by id. The index has changed copies of these.
+        self.former_forms: dict[int, UnitForm] = {}
 
     def village_in(self, name: str) -> str:
         match = VILLAGE_PREFIX.match(self.units.core(name))
@@ -77,6 +89,8 @@ class _Planner(UnitRegister):
 
     def plan(self, wanted: _Wanted, *, parent_name: str = "", kind_label: str = "") -> Unit | None:
         """Return the proposed unit; None if no new unit of this name can hold the rows."""
+        if not (parent_name or kind_label) and (village := self._village_as_branch(wanted)):
+            return village
         name = wanted.name
         parent = self._higher_unit(parent_name) if parent_name else self._likely_parent(wanted)
         if parent is None or is_group_name(name):
@@ -85,6 +99,74 @@ class _Planner(UnitRegister):
         full_name = self._distinct_name(wanted)
         unit = self._planned(full_name, parent, kind=KINDS.get(kind_label), is_branch=is_bare_branch)
         return unit if unit and unit.id < 0 and (unit.is_branch or not self.needs_branch) else None
+
+    def _village_as_branch(self, wanted: _Wanted) -> Unit | None:
+        """Return the stored village as a branch, if the name means the village itself and it is still empty."""
+        name = wanted.name
+        core = self.units.core(name)
+        is_bare_branch = self.needs_branch and not form_meant(name) and core not in self.villages
+        village = find_higher(name, self.units) if is_bare_branch or form_meant(name) == BRANCH_FORMS else None
+        if village and village.is_branch:  # the list spells it in two ways
+            return village if village.id in self.former_forms else None
+        if village is None or not _is_childless_village(village, self.units) or has_members(village):
+            return None
+        if wanted.higher_name:
+            is_own_village = find_higher(wanted.higher_name, self.units) is village
+            is_lower_unit = is_higher_name(wanted.higher_name) if is_own_village else not ONE_VILLAGE.search(core)
+            if is_lower_unit:  # 岩门村党支部 of 岩门村党总支, or 岩门党支部 of another village
+                return None
+        if is_bare_branch:
+            return self._reformed(village, UnitForm.BRANCH, name="")
+        return self._reformed(village, form_by_names(village.kind, name), name=name)
+
+    def raise_villages(self, wanted_units: Iterable[_Wanted], *, named_ids: Collection[int]) -> None:
+        """Make a 党总支 or 党委 of each village to which the list gives its first branches.
+
+        A village that some row names as its own unit (`named_ids`) stays. One with members changes only if a roster
+        splits it into several branches.
+        """
+        pairs = ((self.village_in(wanted.name) or wanted.higher_name, wanted) for wanted in wanted_units)
+        by_village = grouped_rows((find_higher(name, self.units), wanted) for name, wanted in pairs if name)
+        for village, lower in by_village.items():
+            if village is None or village.id in named_ids or not _is_childless_village(village, self.units):
+                continue
+            is_split = self.needs_branch and village.is_branch and len(lower) > 1
+            if not is_split and has_members(village):
+                continue
+            name = lower[0].higher_name
+            if is_higher_name(name) and find_higher(name, self.units) is village:
+                form = form_by_names(village.kind, name)
+                if form is not village.form or not form_meant(village.name):
+                    self._reformed(village, form, name=name)
+            elif village.is_branch:
+                self._reformed(village, FORMS[village.kind][0], name="")
+
+    def _reformed(self, village: Unit, form: UnitForm, *, name: str) -> Unit:
+        """Replace a stored village in the index by a copy with this form. Without a name, it gets one without a form."""
+        name = name or (village.short_name if form_meant(village.name) else village.name)
+        copy = Unit(
+            id=village.id,
+            parent_id=village.parent_id,
+            path=village.path,
+            kind=village.kind,
+            form=form,
+            name=name if self.ids_by_full_name.setdefault(name, village.id) == village.id else village.name,
+            short_name=village.short_name,
+            is_functional=False,
+            founded_on=village.founded_on,
+        )
+        self.former_forms.setdefault(village.id, village.form)
+        self.units.add(copy)
+        return copy
+
+    def note(self, unit: Unit) -> str:
+        """Return the words beside a unit in the tree; none for a stored one that stays as it is."""
+        if former_form := self.former_forms.get(unit.id):
+            change = "" if former_form is unit.form else f"由{former_form.label}改为{unit.form.label}，"
+            return f"已有，{change}全称写作“{unit.name}”"
+        if unit.id > 0:
+            return ""
+        return unit.kind.label if unit.kind.label.endswith(unit.form.label) else f"{unit.kind.label}，{unit.form.label}"
 
     def _distinct_name(self, wanted: _Wanted) -> str:
         """Return the name with the row's village or parent before it, if another one has or may get a namesake."""
@@ -170,6 +252,8 @@ class NewUnits:
         needs_branch: bool,
     ) -> None:
         self._units = units
+        #: Ids of the stored villages whose change the user agreed to.
+        self.reformed_ids: set[int] = set()
         self._matches = {id(row): find(row) for row in rows}
         rows_by_wanted: dict[_Wanted, list[Row]] = {}
         first_wanted: dict[tuple[str, str], _Wanted] = {}
@@ -185,6 +269,8 @@ class NewUnits:
         planner.higher_names = {wanted.higher_name for wanted in rows_by_wanted}
         for wanted in rows_by_wanted:  # names that several villages have get their village in front
             planner.parents_by_name.setdefault(wanted.name, []).append(wanted.higher_name or wanted.title_name)
+        named_ids = {unit.id for row in rows if not row.is_left_out for unit in self.of_row(row).units}
+        planner.raise_villages(rows_by_wanted, named_ids=named_ids)
         proposed_count = 0
         for wanted in sorted(rows_by_wanted, key=lambda wanted: len(units.core(wanted.name))):  # parents first
             its_rows = rows_by_wanted[wanted]
@@ -196,10 +282,24 @@ class NewUnits:
         return self._matches[id(row)]
 
     def plans_for(self, unit_id: int) -> list[dict[str, Any]]:
-        """Return what `found_units` needs for this unit and the new ones above it; nothing for a stored unit."""
+        """Return what `write_units` needs for this unit and those above it, as far as they are new or changed."""
         unit = self._units.by_id[unit_id]
-        lineage = [*(self._units.by_id[key] for key in ids_above(unit)), unit] if unit_id < 0 else []
-        return [_plan_of(unit) for unit in lineage if unit.id < 0]
+        lineage = [*(self._units.by_id[key] for key in ids_above(unit)), unit]
+        return [_plan_of(unit) for unit in lineage if unit.id < 0 or unit.id in self.reformed_ids]
+
+    def why_not(self, row: Row, noun: str = "单位") -> str:
+        """Return why a row waits for its unit. If the user has named one, say what is wrong with that answer."""
+        match = self.of_row(row)
+        answer = row.answers.get(match.answer_key)
+        if not answer or row.new_unit:
+            return why_no_unit(row, match, noun)
+        if match.units:
+            return replace(match, word=answer, question="").why_not(noun)
+        unit = self._units.find(answer).unit or find_higher(answer, self._units)
+        if unit is None:
+            return f"没有这个{noun}，也不能按这个名称设立。请写全称。"
+        form_text = "功能型党支部" if unit.is_functional else unit.form.label
+        return f"{unit.short_name}在系统里是{form_text}。请另写一个{noun}；登记错了的，请先在它的页面点“变更”。"
 
     def _wanted(self, row: Row) -> _Wanted | None:
         """Return the unknown unit of a row. Its name is the user's answer, or else what the list says."""
@@ -214,7 +314,8 @@ class NewUnits:
             return None  # a heading such as 其他人员, which was appended to the branch above it
         is_generic = GENERIC_NAME.fullmatch(self._units.core(name))
         may_have_namesakes = is_generic or (match.parts and not answer)
-        if self._units.find(name).units and not may_have_namesakes:  # it exists, but cannot hold these rows
+        is_taken = any(not _is_childless_village(unit, self._units) for unit in self._units.find(name).units)
+        if is_taken and not may_have_namesakes:  # it exists, but cannot hold these rows
             return None
         title_unit = self._units.title_unit(row.list_names)
         title_names = [title_unit.name] if title_unit else [word for text in row.list_names for word in names_in(text)]
@@ -235,6 +336,7 @@ class NewUnits:
             refusal = (
                 f"不能按“{'、'.join(filter(None, (parent_name, kind_label)))}”设立。"
                 "上级要是镇（街道）、村、社区、党总支或党委；经济社、小区党支部要在村、社区下面。"
+                "本身是党支部的村，请先在它的页面变更组织形式。"
             )
         if unit is None:
             return
@@ -246,12 +348,14 @@ class NewUnits:
             name=wanted.label,
             parent=lineage[-2].name,
             kinds=[kind.label for kind in KINDS_TO_CHOOSE],
-            path=[] if is_likely_stored else [[place.short_name, _note(place)] for place in lineage],
+            path=[] if is_likely_stored else [[place.short_name, planner.note(place)] for place in lineage],
             is_agreed=is_agreed,
             refusal=refusal,
         )
         for place in lineage if is_agreed else ():
-            if place.id not in self._units.by_id:
+            if place.id in planner.former_forms:
+                self.reformed_ids.add(place.id)
+            if place.id not in self._units.by_id or place.id in self.reformed_ids:
                 self._units.add(place)
         for row in rows:
             row.new_unit = proposal
@@ -266,11 +370,9 @@ def why_no_unit(row: Row, match: FoundUnits, noun: str = "单位") -> str:
     return match.why_not(noun).replace("，或先导入单位", "")
 
 
-def _note(unit: Unit) -> str:
-    """Return the words beside a unit in the tree; none for a stored one."""
-    if unit.id > 0:
-        return ""
-    return unit.kind.label if unit.kind.label.endswith(unit.form.label) else f"{unit.kind.label}，{unit.form.label}"
+def _is_childless_village(unit: Unit, units: ListedUnits) -> bool:
+    """Return whether this is a stored village or community with no unit below it, not even a proposed one."""
+    return unit.id > 0 and unit.kind in VILLAGES and all(other.parent_id != unit.id for other in units.by_id.values())
 
 
 def _plan_of(unit: Unit) -> dict[str, Any]:
@@ -282,25 +384,3 @@ def _plan_of(unit: Unit) -> dict[str, Any]:
         "name": unit.name,
         "short_name": unit.short_name,
     }
-
-
-def found_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[int, int]:
-    """Found the planned units, each once, and return their stored ids by their temporary ones. Parents come first."""
-    stored_ids: dict[int, int] = {}
-    for plan in plans:
-        if plan["id"] not in stored_ids:
-            stored_ids[plan["id"]] = create_unit(
-                UnitKind(plan["kind"]),
-                name=plan["name"],
-                short_name=plan["short_name"],
-                parent=db.session.get_one(Unit, stored_ids.get(plan["below"], plan["below"])),
-                form=UnitForm(plan["form"]),
-                by=confirmed.by,
-            ).id
-    return stored_ids
-
-
-def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
-    """Return the units that came with an import, each before its parent."""
-    unit_ids = [unit_id for trace in traces for unit_id in trace.get("founded", ())]
-    return [db.session.get_one(Unit, unit_id) for unit_id in sorted(unit_ids, reverse=True)]

@@ -13,11 +13,21 @@ from xiqiao.imports.cells.columns import HIGHER_KEY, UNIT, also
 from xiqiao.imports.cells.model_columns import attributes_of, changes_between, column_of, values_of
 from xiqiao.imports.importers import Confirmed, RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
+from xiqiao.imports.tables.texts import owner_question
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import Register
+from xiqiao.organisation.importing.founding import (
+    founded_units,
+    founding_sentences,
+    restore_villages,
+    why_not_unfound,
+    write_units,
+)
 from xiqiao.organisation.importing.higher_column import HIGHER_COLUMN, find_higher, find_within, higher_name_of
-from xiqiao.organisation.importing.new_units import NewUnits, found_units, founded_units, why_no_unit
+from xiqiao.organisation.importing.listed_units import names_in
+from xiqiao.organisation.importing.new_units import NewUnits
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.unit_hooks import release_units
 from xiqiao.organisation.unit_names import FoundUnits, normalised_name
 from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
@@ -55,7 +65,7 @@ class _PlaceRegister(Register):
         """Find the unit of a row. It is the village if the row names no other, or if the place is registered there."""
         word = str(row.values.get("unit") or row.values.get(HIGHER_KEY) or "")
         if not word or (word == row.sheet and not row.values.get(HIGHER_KEY)):
-            return self.units.of_row(row) if word else FoundUnits("", ())
+            return self._unit_of_list(row) if word else FoundUnits("", ())
         match = find_within(row, word, self.units)
         name = str(row.values.get("name"))
         higher_name = higher_name_of(row, self.units)
@@ -66,6 +76,24 @@ class _PlaceRegister(Register):
         if higher and any(place.unit is higher and place.name == name for place in self.places.find(name, higher)):
             return FoundUnits(word, (higher,))
         return match
+
+    def _unit_of_list(self, row: Row) -> FoundUnits:
+        """Find the unit of a list that has no column for it, or ask, proposing the town.
+
+        Only a branch in the title or the sheet's name is offered for founding, never a word of the file's name.
+        """
+        match = self.units.of_row(row)
+        names = [name for title in row.list_names if title != row.list_names[-1] for name in names_in(title)]
+        if match.units or match.word in names:
+            return match
+        question = owner_question(row.sheet)
+        if answer := row.answers.get(question):
+            return FoundUnits("", self.units.find(answer).units, question=question)
+        town = self.units.town_unit
+        if names or town is None:
+            return FoundUnits("", (), question=question)
+        is_known = any(place.unit is town for place in self.places.find(str(row.values.get("name")), town))
+        return FoundUnits("", (town,)) if is_known else FoundUnits("", (), similar=(town,), question=question)
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         """Compare the row with the place of that name at or below the unit.
@@ -177,25 +205,34 @@ class PlacesImporter(ResourcesImporter):
                     outcome.plan["units"] = plans
                 outcomes.append(outcome)
             elif row.is_sound:
-                outcomes.append(conflict(row, why_no_unit(row, match), match.asks))
+                outcomes.append(conflict(row, new_units.why_not(row), match.asks))
             elif row.is_asked and row.values.get("unit") and not match.unit:  # all open questions are asked at once
                 row.asks |= match.asks
         return outcomes
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        stored_ids = found_units((plan for outcome in outcomes for plan in outcome.plan.get("units", ())), confirmed)
-        for outcome in outcomes:
-            if "units" in outcome.plan:
-                outcome.plan["new"]["unit_id"] = stored_ids[outcome.plan["new"]["unit_id"]]
+        plans = [plan for outcome in outcomes for plan in outcome.plan.get("units", ())]
+        stored_ids, trace = write_units(plans, confirmed)
+        for values in (outcome.plan["new"] for outcome in outcomes):
+            if values.get("unit_id") in stored_ids:
+                values["unit_id"] = stored_ids[values["unit_id"]]
         traces = super().write(outcomes, confirmed)
-        if stored_ids:
-            traces[0]["founded"] = [*stored_ids.values()]
+        if trace:
+            traces[0] |= trace
         return traces
+
+    def day_sentences(self, outcomes: Sequence[RowOutcome]) -> list[str]:
+        return founding_sentences(outcomes)
+
+    def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
+        return super().why_not_undo(traces) + why_not_unfound(traces)
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         super().undo(traces, confirmed)
+        release_units(founded_units(traces), confirmed.by)
         for unit in founded_units(traces):
             unmake_unit(unit)
+        restore_villages(traces, confirmed)
 
     def instances(self) -> Select[Any]:
         return all_places()

@@ -1,0 +1,174 @@
+"""Holders of a series for 下级全部党支部, which follow the tree of units.
+
+A new branch gets the coming events, and a unit that is no longer such a branch loses them. While the planning unit has
+no branch at all, it holds the series itself, so that the calendar works before any roster.
+"""
+
+from collections.abc import Collection, Sequence
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import ColumnElement, Row, Select, delete, exists, or_, select
+
+from xiqiao.audit.record import audit_log
+from xiqiao.calendar.days.recurrence import Occurrence
+from xiqiao.calendar.events.actions import cancel_event, restore_event, unavailable_resources
+from xiqiao.calendar.events.plan import set_times
+from xiqiao.calendar.events.queries import branches_below
+from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventChange, EventState
+from xiqiao.calendar.queries import WHOLE_EVENTS
+from xiqiao.calendar.series.events import new_series_event
+from xiqiao.calendar.series.rewriting import BATCH_SIZE, JOIN
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import local, now
+from xiqiao.core.db import Base, db
+from xiqiao.core.display.formatting import first_five
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.jobs.queue import job, queue_job
+from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place
+
+#: Stored with the cancelled events of a former holder, and found again if it returns. Do not reword it.
+_LEAVING_REASON = "党组织设置调整"
+#: Tables that only describe an event. A row in any other table that refers to it is somebody's work.
+_PLAN_TABLES = ("event_unit", "event_to_kind", "event_invitee", "event_change")
+
+_Sibling = Row[*tuple[Any, ...]]
+
+
+def running_series_for_all(at: datetime) -> Select[Series]:
+    """Select the series for all branches that have not ended."""
+    has_coming_event = exists().where(
+        Event.series_id == Series.id, Event.starts_at > at, Event.state != EventState.CANCELLED
+    )
+    is_running = or_(Series.until.is_(None), Series.until > Series.planned_until, has_coming_event)
+    return select(Series).where(Series.is_for_all_branches, is_running).order_by(Series.id)
+
+
+def is_held_as_branch(unit_ids: Collection[int]) -> ColumnElement[bool]:
+    """SQL: one of these units holds the event because a higher unit planned it for all its branches."""
+    is_planned_above = exists().where(
+        Series.id == Event.series_id, Series.is_for_all_branches, Series.unit_id != Event.unit_id
+    )
+    return Event.unit_id.in_(unit_ids) & is_planned_above
+
+
+def is_in_use() -> ColumnElement[bool]:
+    """SQL: the event has replies, arrivals, files, a record or the like, in this package or a later one."""
+    tables = (table for table in Base.metadata.tables.values() if table.name not in _PLAN_TABLES)
+    columns = (key.parent for table in tables for key in table.foreign_keys if key.target_fullname == "event.id")
+    return or_(*(exists().where(column == Event.id) for column in columns))
+
+
+def update_holders(*, by: Person | None, at: datetime, without: Collection[Unit] = ()) -> None:
+    """Let the present branches, except those in `without`, hold each running series for all branches."""
+    for series in db.session.scalars(running_series_for_all(at)).unique().all():
+        holders = [unit for unit in branches_below(series.unit) if unit not in without] or [series.unit]
+        joining = [unit for unit in holders if unit not in series.units]
+        leaving = [unit for unit in series.units if unit not in holders]
+        if not (joining or leaving) or series.unit.ended_on:
+            continue
+        series.units = [*series.units, *joining]  # the events of those that leave still serve as examples
+        _add_events(series, joining, by=by, at=at)
+        _drop_events(series, leaving, by=by, at=at)
+        series.units = holders
+        series.bump_version()
+        audit_log("series.holders_changed", by=by, about=series, new=_names_text(joining), old=_names_text(leaving))
+    db.session.flush()
+
+
+def release_holders(units: Sequence[Unit], *, by: Person | None, at: datetime) -> None:
+    """Remove units from all series for all branches, with their unused events, past ones too."""
+    unit_ids = [unit.id for unit in units]
+    update_holders(by=by, at=at, without=units)
+    _delete_unused(is_held_as_branch(unit_ids))
+    ended_series = select(Series).where(Series.is_for_all_branches, Series.units.any(Unit.id.in_(unit_ids)))
+    for series in db.session.scalars(ended_series).unique().all():
+        series.units = [unit for unit in series.units if unit not in units]
+    db.session.flush()
+
+
+def _names_text(units: Sequence[Unit]) -> str:
+    return first_five(unit.short_name for unit in units) or "无"
+
+
+@job(JOIN)
+def continue_joining(series_id: int, unit_ids: list[int]) -> None:
+    """Write the events of further new holders, unless they have left again."""
+    series = db.session.get_one(Series, series_id)
+    _add_events(series, [unit for unit in series.holders if unit.id in unit_ids], by=None, at=now())
+
+
+def _add_events(series: Series, units: Sequence[Unit], *, by: Person | None, at: datetime) -> None:
+    """Give the first units the coming dates that the other holders have, and queue a job for the rest."""
+    siblings_by_date = _coming_dates(series, at)
+    count = max(1, BATCH_SIZE // max(1, len(siblings_by_date)))
+    schedule = series.schedule
+    for unit in units[:count]:
+        of_unit = select(Event).where(Event.series_id == series.id, Event.unit_id == unit.id)
+        own_events = {event.nominal: event for event in db.session.scalars(of_unit.options(*WHOLE_EVENTS)).unique()}
+        for nominal, siblings in siblings_by_date.items():
+            actual = schedule.actual_date(nominal)
+            if event := own_events.get(nominal):
+                if event.reason == _LEAVING_REASON and not any(unavailable_resources(event)):
+                    restore_event(event, "", by=by, at=at)
+            elif series.theme.is_active_in(actual.day.year):
+                event = new_series_event(series, unit, Occurrence(nominal, actual), by=by, at=at, is_strict=False)
+                if len(siblings) > 1 or siblings[0].unit_id == series.unit_id:
+                    _take_common_changes(event, siblings)
+                if event.starts_at > at:
+                    db.session.add(event)
+    if later_units := units[count:]:
+        queue_job(JOIN, at, series_id=series.id, unit_ids=[unit.id for unit in later_units])
+
+
+def _coming_dates(series: Series, at: datetime) -> dict[date, list[_Sibling]]:
+    """Return the events of the holders by their date in the series, for each date on which any is still to come."""
+    coming = select(Event.nominal).where(Event.series_id == series.id, Event.day >= local(at).date())
+    events = select(Event.__table__).where(
+        Event.series_id == series.id,
+        Event.unit_id.in_([unit.id for unit in series.units]),
+        Event.nominal.in_(coming.correlate(None)),
+        Event.nominal <= (series.until or date.max),
+    )
+    db.session.flush()
+    return grouped_rows((row.nominal, row) for row in db.session.execute(events.order_by(Event.nominal)))
+
+
+def _take_common_changes(event: Event, siblings: Sequence[_Sibling]) -> None:
+    """Give a new event the time, place, text and cancellation that all other events of its date share."""
+    first = siblings[0]
+    if first.is_own_way and len({(row.starts_at, row.ends_at) for row in siblings}) == 1:
+        set_times(event, first.starts_at, first.ends_at, is_whole_day=first.is_whole_day)
+        event.is_own_way = True
+        event.is_provisional = False
+    if len({(row.place_id, row.place_words) for row in siblings}) == 1:
+        event.place = db.session.get(Place, first.place_id) if first.place_id else None
+        event.place_words = first.place_words
+    if len({(row.title, row.content) for row in siblings}) == 1:
+        event.title = first.title
+        event.content = first.content
+    if all(row.state is EventState.CANCELLED for row in siblings):
+        event.state = EventState.CANCELLED
+        event.reason = first.reason
+        event.published_at = event.created_at
+        event.is_provisional = False
+
+
+def _drop_events(series: Series, units: Sequence[Unit], *, by: Person | None, at: datetime) -> None:
+    """Delete the coming events of former holders. Those that are in use are cancelled instead."""
+    is_coming = (Event.series_id == series.id, Event.unit_id.in_([unit.id for unit in units]), Event.starts_at > at)
+    _delete_unused(*is_coming)
+    published = select(Event).where(*is_coming, Event.state.in_(PUBLISHED_STATES))
+    for event in db.session.scalars(published.options(*WHOLE_EVENTS)).unique().all():
+        cancel_event(event, _LEAVING_REASON, by=by, at=at)
+
+
+def _delete_unused(*conditions: ColumnElement[bool]) -> None:
+    """Delete events together with their dependent rows, which an undo would not see if the database deleted them."""
+    events = db.session.scalars(select(Event).where(*conditions, ~is_in_use()).options(*WHOLE_EVENTS)).unique().all()
+    db.session.execute(delete(EventChange).where(EventChange.event_id.in_([event.id for event in events])))
+    for event in events:
+        db.session.delete(event)
+    db.session.flush()

@@ -1,0 +1,118 @@
+"""Write the units that come with a list, say so in its preview, and take them back.
+
+A plan with a negative id is a new unit. A plan with a stored id gives a village another form and full name.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date
+from typing import Any
+
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day
+from xiqiao.imports.cells.model_columns import attributes_of, values_of
+from xiqiao.imports.importers import Confirmed, RowOutcome
+from xiqiao.organisation.actions import create_unit, edit_unit
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm, UnitKind
+from xiqiao.organisation.queries import children
+from xiqiao.organisation.unit_hooks import follow_tree, has_members, new_branches_text, why_not_release
+
+
+def first_enabled_day(parent: Unit, form: UnitForm) -> date | None:
+    """Return the 启用日期 of a unit that is imported today: none unless its parent has one, and no past day."""
+    if parent.enabled_on is None or form in (UnitForm.GROUP, UnitForm.OFFICE):
+        return None
+    return max(parent.enabled_on, today())
+
+
+def new_branch_sentences(parent_ids: Collection[int]) -> list[str]:
+    """Return what the preview says about new branches, given the nearest stored unit above each."""
+    parents = [db.session.get_one(Unit, parent_id) for parent_id in parent_ids]
+    first_days = {first_enabled_day(parent, UnitForm.BRANCH) for parent in parents}
+    sentences = [new_branches_text(parents)] if parents else []
+    if days_text := "、".join(map(day, sorted(filter(None, first_days)))):
+        sentences.append(f"上级已经启用、自己还没有启用日期的，从{days_text}起启用，计应开的会。")
+    return [*filter(None, sentences)]
+
+
+def founding_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
+    """Return `new_branch_sentences` for the branches that a roster or a list of places brings along."""
+    lineages = (outcome.plan["units"] for outcome in outcomes if "units" in outcome.plan)
+    return new_branch_sentences(
+        {plans[0]["below"] for plans in lineages if UnitForm(plans[-1]["form"]) in BRANCH_FORMS}
+    )
+
+
+def write_units(plans: Sequence[dict[str, Any]], confirmed: Confirmed) -> tuple[dict[int, int], dict[str, Any]]:
+    """Carry out the plans. Return the stored ids by the temporary ones, and the keys to add to the first trace."""
+    if not plans:
+        return {}, {}
+    villages = {plan["id"]: plan for plan in plans if plan["id"] > 0}
+    reformed = [_reform(plan, confirmed) for plan in villages.values()]
+    stored_ids = found_units(plans, confirmed)
+    follow_tree(confirmed.by)
+    return stored_ids, {"founded": [*stored_ids.values()], "reformed": reformed}
+
+
+def _reform(plan: dict[str, Any], confirmed: Confirmed) -> dict[str, Any]:
+    """Change a village, and return its trace. One with members changes from today on; any other is corrected."""
+    village = db.session.get_one(Unit, plan["id"])
+    old = values_of(village, ("name", "form", "enabled_on"))
+    form = UnitForm(plan["form"])
+    edit_unit(
+        village,
+        name=plan["name"],
+        form=form,
+        enabled_on=village.enabled_on or first_enabled_day(db.session.get_one(Unit, plan["below"]), form),
+        since=today() if has_members(village) else None,
+        basis=confirmed.basis,
+        drawn_from=village.version,
+        by=confirmed.by,
+    )
+    new = {key: value for key, value in values_of(village, old).items() if value != old[key]}
+    return {"id": village.id, "old": {key: old[key] for key in new}, "new": new}
+
+
+def found_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[int, int]:
+    """Found the planned units, each once, and return their stored ids by their temporary ones. Parents come first."""
+    stored_ids: dict[int, int] = {}
+    for plan in plans:
+        if plan["id"] < 0 and plan["id"] not in stored_ids:
+            parent = db.session.get_one(Unit, stored_ids.get(plan["below"], plan["below"]))
+            stored_ids[plan["id"]] = create_unit(
+                UnitKind(plan["kind"]),
+                name=plan["name"],
+                short_name=plan["short_name"],
+                parent=parent,
+                enabled_on=first_enabled_day(parent, UnitForm(plan["form"])),
+                form=UnitForm(plan["form"]),
+                by=confirmed.by,
+            ).id
+    return stored_ids
+
+
+def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
+    """Return the units that came with an import, each before its parent."""
+    unit_ids = [unit_id for trace in traces for unit_id in trace.get("founded", ())]
+    return [db.session.get_one(Unit, unit_id) for unit_id in sorted(unit_ids, reverse=True)]
+
+
+def _reformed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, Any]]]:
+    changes = (change for trace in traces for change in trace.get("reformed", ()))
+    return [(db.session.get_one(Unit, change["id"]), change) for change in changes]
+
+
+def why_not_unfound(traces: Sequence[dict[str, Any]]) -> list[str]:
+    """Return why the units of an import cannot be taken back."""
+    new_branches = [village for village, _ in _reformed(traces) if village.is_branch]
+    return why_not_release([*founded_units(traces), *new_branches])
+
+
+def restore_villages(traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
+    """Give villages their former form back, unless they were changed since, or later entries rely on the new one."""
+    for village, change in _reformed(traces):
+        is_needed = children(village) or (village.is_branch and has_members(village))
+        if not (is_needed or village.ended_on) and values_of(village, change["new"]) == change["new"]:
+            old = attributes_of(Unit, change["old"])
+            edit_unit(village, since=None, basis=confirmed.basis, drawn_from=village.version, by=confirmed.by, **old)
+    follow_tree(confirmed.by)
