@@ -24,8 +24,7 @@ def enter_town(town):
     office.click("好了", "导入")
     assert "导入了 15 人" in office.text
 
-    office.click("导入职务")
-    preview(office, "党员花名册.xlsx", material.roster())
+    office.click("导入职务", "从这份名册读取")
     office.fill("任职日期", "2024-6-1")
     office.click("好了", "导入")
 

@@ -240,3 +240,38 @@ def test_stations_go_to_the_branch_of_their_village_and_known_ones_stay(lin, in_
 
 def test_a_roster_among_the_units_is_shown_its_way(lin):
     assert 'href="/imports/members/new"' in lin.open(uploaded(lin, roster_of("岩门村党支部"), "units")).html
+
+
+def test_the_roster_corrects_the_guessed_forms_of_empty_villages(lin, new_units):
+    villages = "|".join(f"{name} {name}党群服务中心" for name in ("岩门村", "坪上村", "大湾村"))
+    import_as_proposed(lin, book(f"村（社区） 站点名称|{villages}", "Sheet"), "places")
+    guessed = new_units()
+    content = roster_with("上级", "岩门村党委/第一支部", "坪上村/村党支部", "/坪上村支部", "大湾村党总支/大湾村党支部")
+    assert "由党总支改为党委" in lin.open(uploaded(lin, content))
+    path = import_as_proposed(lin, content)
+    assert [line for line in new_units() if "村党组织" in line] == [
+        "坪上村党支部 村党组织 党支部 西樵镇",
+        "大湾村党总支 村党组织 党总支 西樵镇",
+        "岩门村党委 村党组织 党委 西樵镇",
+    ]
+    lin.fill_in(f"{path}/roll-back")
+    assert new_units() == guessed
+
+
+def test_an_answer_that_is_not_accepted_says_why(lin):
+    path = uploaded(lin, roster_of("樵东村"))
+    assert "没有采用" not in lin.open(path)
+    for answer in ("樵东村", "樵东村党支部"):
+        assert f"“{answer}”没有采用：樵东村在系统里是党" in answered_page(lin, path, unit_0=answer)
+
+
+def test_the_name_of_a_file_founds_no_unit_for_stations(lin, in_db, new_units):
+    for name, station in (("党群服务站一览表.xlsx", "柳塘党群服务站"), ("岩门村党支部.xlsx", "锦华党群服务站")):
+        content = book(f"序号 名称 地址|1 {station} 沿河路1号", "Sheet")
+        path = uploaded(lin, content, "places", name=name)
+        answered_page(lin, path)
+        confirmed_page(lin, path)
+        with in_db:
+            assert one(Place, name=station).unit_id == unit("西樵镇").id
+        assert "系统里都有了" in lin.open(uploaded(lin, content, "places", name=name))
+    assert new_units() == []

@@ -19,7 +19,7 @@ from xiqiao.calendar.announcements.texts import (
 )
 from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.events.texts import audience_text
-from xiqiao.calendar.guides.local_facts import local_facts, local_place_label
+from xiqiao.calendar.guides.local_facts import local_facts, local_facts_of
 from xiqiao.calendar.links import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import changes_of, read_event
@@ -98,7 +98,7 @@ def sheet(event_id: int, form: str) -> Response:
     back_link = (url_for("reply.index", event_id=event_id), "回复和签到")
     name = f"签到表 {event.title[:30]} {event.day}"
     labels = {"docx": "签到表（Word）"}
-    paper = own_sign_in_sheet(event, local_place_label(event))
+    paper = own_sign_in_sheet(event, local_facts_of(event).hall)
     return papers_page(form, "签到表", [paper], file_name=name, labels=labels, back=back_link)
 
 

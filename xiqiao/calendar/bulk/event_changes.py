@@ -28,6 +28,7 @@ from xiqiao.calendar.events.actions import (
     unavailable_resources,
 )
 from xiqiao.calendar.events.bookings import events_with
+from xiqiao.calendar.events.halls import local_place_text, own_halls
 from xiqiao.calendar.events.plan import plan_of, set_times
 from xiqiao.calendar.events.queries import hall_of
 from xiqiao.calendar.models import Audience, Change, Event, EventState
@@ -206,7 +207,7 @@ def _write_back(event: Event, values: Mapping[str, Any]) -> None:
 
 
 def _later_change_text(event: Event) -> str:
-    return f"后来又改过，现在是{short_day(event.day)}，{event.place_text}，{event.state.label}。"
+    return f"后来又改过，现在是{short_day(event.day)}，{local_place_text(event)}，{event.state.label}。"
 
 
 def _notice_of_undo(kind: ActKind, event: Event) -> tuple[Change, str]:
@@ -214,5 +215,5 @@ def _notice_of_undo(kind: ActKind, event: Event) -> tuple[Change, str]:
     if event.state is EventState.CANCELLED:
         return Change.CANCELLED, f"{event_time_text(event)}的活动仍然取消。原因：{event.reason}"
     if kind is ActKind.PLACE:
-        return Change.EDITED, f"地点改回{event.place_label or '未定'}。"
-    return Change.RESTORED, f"照原来的安排举行：{event_time_text(event)}，{event.place_text}。"
+        return Change.EDITED, f"地点改回{own_halls([event]).get(event.id, event.place_label) or '未定'}。"
+    return Change.RESTORED, f"照原来的安排举行：{event_time_text(event)}，{local_place_text(event)}。"

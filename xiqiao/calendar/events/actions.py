@@ -14,6 +14,7 @@ from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.digest import queue_urgent_message
+from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.events.plan import (
     Plan,
     fill_event,
@@ -72,7 +73,7 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
     event.refusal = ""
     event.asked_at = None
     event.bump_version()  # `changed_at` stays, since the plan is the same
-    tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{event.place_text}。", by=by, at=at)
+    tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{local_place_text(event)}。", by=by, at=at)
     audit_log("event.published", by=by, about=event, when=event_time_text(event))
 
 
@@ -232,7 +233,7 @@ def _closing_text(reason: str, *sentences: str) -> str:
 def _note_on_change(event: Event, change: Change, old_hours: Hours) -> str:
     """Return a further sentence: the place of a restored event, or that people must sign up again."""
     if change is Change.RESTORED:
-        return f"照原来的时间举行，{event.place_text}。"
+        return f"照原来的时间举行，{local_place_text(event)}。"
     is_asked_again = event.audience is Audience.OPEN and not event.is_answered_by(old_hours)
     return "报过名的，要来请再报一次。" if is_asked_again else ""
 
@@ -271,7 +272,7 @@ def move_event(
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)
         if was_cancelled:  # replaces the notice that it does not take place
             change = Change.RESTORED
-            sentence = f"活动照常举行：{event_time_text(event)}，{event.place_text}{_closing_text(reason, note)}"
+            sentence = f"活动照常举行：{event_time_text(event)}，{local_place_text(event)}{_closing_text(reason, note)}"
         else:
             ending = _closing_text(reason, note, _note_on_change(event, change, old_hours))
             sentence = f"时间：{old_time} → {event_time_text(event)}{ending}"
@@ -317,7 +318,7 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
     event.state = EventState.PUBLISHED
     event.reason = ""
     _touch(event, at)
-    sentence = f"活动照常举行：{event_time_text(event)}，{event.place_text}。{reason}"
+    sentence = f"活动照常举行：{event_time_text(event)}，{local_place_text(event)}。{reason}"
     tell_change(event, Change.RESTORED, sentence, by=by, at=at)
     audit_log("event.restored", by=by, about=event, reason=reason)
     promote(event, at)  # people may have withdrawn while it was cancelled

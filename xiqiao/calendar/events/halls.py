@@ -1,4 +1,7 @@
-"""Own halls of units, which stand for the place of a series that another unit planned for them."""
+"""Own halls of units, which stand for the place of a series that another unit planned for them.
+
+A branch without a hall meets in that of its village, if the village has exactly one.
+"""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -12,10 +15,13 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.models import VILLAGES, Unit, first_level_of
 from xiqiao.resources.models import Place, PlaceKind
 
 #: A series' place that means each unit's own hall: 各支部党群服务站.
 OWN_HALL = re.compile("各.*(服务站|服务中心|活动室|阵地)")
+#: Shown instead of a hall until the unit enters a place.
+OPEN_PLACE = "地点待定"
 
 
 class _Hall(NamedTuple):
@@ -25,19 +31,42 @@ class _Hall(NamedTuple):
 
 
 def own_halls(events: Iterable[Event]) -> dict[int, str]:
-    """Return the name of the unit's hall by event id, for the events whose series leaves the place to each unit."""
+    """Return the name of the hall, or `OPEN_PLACE`, by event id, where the series leaves the place to each unit."""
     candidates = [event for event in events if event.series_id and not event.place_id and _means_own_hall(event)]
     if not candidates:
         return {}
     series, halls = _series_and_halls()
+    village_ids = _village_ids()
     names: dict[int, str] = {}
     for event in candidates:
         planner_id, place_words = series.get(event.series_id, (None, None))
         if planner_id != event.unit_id and place_words == event.place_words:
-            for hall in halls.get(event.unit_id, ()):
-                if hall.first_day <= event.day <= hall.last_day:
-                    names.setdefault(event.id, hall.name)
+            own = _names_on(halls.get(event.unit_id, ()), event.day)
+            shared = _names_on(halls.get(village_ids.get(event.unit_id, 0), ()), event.day)
+            names[event.id] = own[0] if own else shared[0] if len(shared) == 1 else OPEN_PLACE
     return names
+
+
+def has_open_place(event: Event) -> bool:
+    """Return whether the series leaves the place to a unit that has no hall and has not entered a place."""
+    return own_halls([event]).get(event.id) == OPEN_PLACE
+
+
+def local_place_text(event: Event) -> str:
+    """Return the place for sentences, with the unit's hall for 各支部党群服务站."""
+    return own_halls([event]).get(event.id, event.place_text)
+
+
+def _names_on(halls: Iterable[_Hall], day: date) -> list[str]:
+    return [hall.name for hall in halls if hall.first_day <= day <= hall.last_day]
+
+
+@cached(Unit)
+def _village_ids() -> Mapping[int, int]:
+    """Return the id of the village or community of each unit that lies in one."""
+    units = db.session.execute(select(Unit.id, Unit.path, Unit.kind)).all()
+    villages = {unit.path: unit.id for unit in units if unit.kind in VILLAGES}
+    return {unit.id: village_id for unit in units if (village_id := villages.get(first_level_of(unit.path)))}
 
 
 def _means_own_hall(event: Event) -> bool:

@@ -10,8 +10,8 @@ from xiqiao.calendar.models import Event
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.db import db
 from xiqiao.core.storage.tree_order import tree_order
-from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import all_units, branches, is_inside
+from xiqiao.organisation.models import VILLAGES, Unit, UnitKind
+from xiqiao.organisation.queries import all_units, branches, is_inside, village_of
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places
 
@@ -23,9 +23,13 @@ ROOM = re.compile(r"[\s，,、（(].*|第?[\d一二三四五六七八九十]+[�
 
 
 def hall_of(unit: Unit) -> Place | None:
-    """Return the unit's own 党群服务站 or 党群服务中心."""
+    """Return the unit's own 党群服务站 or 党群服务中心; else that of its village, if that has exactly one."""
     halls = (PlaceKind.SERVICE_CENTRE, PlaceKind.SERVICE_STATION)
-    return db.session.scalar(places().where(Place.unit_id == unit.id, Place.kind.in_(halls)).limit(1))
+    if own_hall := db.session.scalar(places().where(Place.unit_id == unit.id, Place.kind.in_(halls)).limit(1)):
+        return own_hall
+    village = village_of(unit)
+    shared = db.session.scalars(places().where(Place.unit_id == village.id, Place.kind.in_(halls))).unique().all()
+    return shared[0] if village.kind in VILLAGES and len(shared) == 1 else None
 
 
 def place_called(text: str) -> tuple[Place | None, str]:

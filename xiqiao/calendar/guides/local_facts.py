@@ -10,7 +10,7 @@ from typing import Any
 
 from sqlalchemy import Row, and_, bindparam, extract, select
 
-from xiqiao.calendar.events.halls import own_halls
+from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.guides.actions import MonthlyGuide
 from xiqiao.calendar.models import PARTY_DAY, Event, Kind
@@ -25,7 +25,7 @@ class LocalFacts:
     is_party_day: bool
     #: Theme of the published 月度指引, for a party day; else "".
     topic: str
-    #: Name of the unit's hall, if that stands for the place of the series; else "".
+    #: Name of the unit's hall or 地点待定, if that stands for the place of the series; else "".
     hall: str
     contact: str
     phone: str
@@ -49,8 +49,9 @@ def local_facts_of(event: Event) -> LocalFacts:
 
 
 def local_place_label(event: Event) -> str:
-    """Return the place of an event, with the unit's own hall for 各支部党群服务站."""
-    return own_halls([event]).get(event.id, event.place_label)
+    """Return the place of an event, with the unit's own hall for 各支部党群服务站; "" while it is open."""
+    label = own_halls([event]).get(event.id, event.place_label)
+    return "" if label == OPEN_PLACE else label
 
 
 @built_once

@@ -6,6 +6,7 @@ from typing import Literal
 
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.announcements.views import notice_url
+from xiqiao.calendar.events.halls import has_open_place
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
 from xiqiao.calendar.settings import BEGUN_AHEAD
@@ -19,6 +20,8 @@ class EventSteps:
     notice_text: str
     attendance: AttendanceList
     due: Step | None
+    #: Whether the first step asks for the place before the notice.
+    asks_for_place: bool = False
 
 
 def steps_of(event: Event, at: datetime) -> EventSteps | None:
@@ -26,7 +29,9 @@ def steps_of(event: Event, at: datetime) -> EventSteps | None:
     if event.state is EventState.DRAFT or not may("keep_replies", event):
         return None
     attendance = own_attendance_list(event)
-    return EventSteps(event_text(event, notice_url(event)), attendance, _due_step(event, attendance, at))
+    asks_for_place = event.is_coming(at) and has_open_place(event) and bool(may("keep_event", event))
+    due = "notice" if asks_for_place and at < event.starts_at - BEGUN_AHEAD else _due_step(event, attendance, at)
+    return EventSteps(event_text(event, notice_url(event)), attendance, due, asks_for_place=asks_for_place)
 
 
 def _due_step(event: Event, attendance: AttendanceList, at: datetime) -> Step | None:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.calendar.days.texts import clock_text, event_time_text, short_day
 from xiqiao.calendar.events.announced_changes import NOTICE_KINDS, change_sentence, changes_for, merged_changes
-from xiqiao.calendar.events.halls import own_halls
+from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Answer,
@@ -183,7 +183,7 @@ def _tomorrow_notice(event: Event, sign_up: SignUp | None, *, has_signed_up: boo
 
 
 def _time_and_place_text(event: Event) -> str:
-    return f"{event_time_text(event)}，{own_halls([event]).get(event.id, event.place_text)}。"
+    return f"{event_time_text(event)}，{local_place_text(event)}。"
 
 
 @built_once

@@ -274,7 +274,7 @@ def at_the_door(event_id: int, code: str) -> Response:
         "ui/ask.html",
         form=Form(),
         heading=event.title,
-        intro=f"{event_time_text(event)}，{event.place_text}。",
+        intro=f"{event_time_text(event)}。",
         submit="我到了",
         back=link_to(event),
         cancel_url="",

@@ -4,11 +4,11 @@ import random
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.events.series import series_to_unit
+from xiqiao.calendar.events.series import Series, series_to_unit
 from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
@@ -57,6 +57,7 @@ def fill_branches(office: Account, at: datetime) -> None:
     _add_posts(filled, _add_members(filled, rng, at), election_day(today))
     party_days = events_of(units_by_short_name()[MODEL_BRANCH], PARTY_DAY)
     add_rows(series_to_unit, [{"series_id": party_days[0].series_id, "unit_id": unit.id} for unit in units])
+    db.session.execute(update(Series).where(Series.id == party_days[0].series_id).values(is_for_all_branches=True))
     maker = RecordMaker(office, units[0], at)
     for party_day in party_days:
         record_month(maker, party_day, dict(zip(filled, copy_event(party_day, units), strict=True)))

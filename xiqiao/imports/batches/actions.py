@@ -18,6 +18,7 @@ from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.core.storage.statements import Rows
+from xiqiao.imports.batches.contained_lists import contains_list
 from xiqiao.imports.batches.files import delete_files, folder, upload_path
 from xiqiao.imports.batches.queries import staged_rows
 from xiqiao.imports.batches.staging import READ_JOB, compare_rows, rows_as_staged
@@ -85,7 +86,8 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     traces = zip(outcomes, write(), strict=True)
     row_traces = [{"id": outcome.row.staged_id, "trace": trace} for outcome, trace in traces if outcome.row]
     db.session.execute(update(StagedRow), row_traces)
-    delete_files(batch.id)
+    if not any(contains_list(batch, other) for other in importers().values()):
+        delete_files(batch.id)
     batch.state = BatchState.CONFIRMED
     batch.confirmed_at = at
     counts = {action: sum(outcome.action is action for outcome in outcomes) for action in WRITTEN}

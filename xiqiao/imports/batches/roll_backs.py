@@ -12,6 +12,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches.actions import refuse_unless
+from xiqiao.imports.batches.files import delete_files
 from xiqiao.imports.importers import Confirmed, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 
@@ -40,6 +41,7 @@ def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
         raise RuleBroken("别的记录用到了这一批的内容，不能整批撤回，请逐条办理。") from error
     batch.state = BatchState.ROLLED_BACK
     batch.rolled_back_at = at
+    delete_files(batch.id)
     _renew_earlier_traces(batch, traces)
     audit_log("import.rolled_back", by=by, about=batch.reference, kind=importer.title)
 

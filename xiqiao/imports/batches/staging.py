@@ -2,7 +2,7 @@
 
 The job may be killed at any moment, and then starts again; all rows are written in one transaction. It also runs
 again when the user answers a question about the list (`rereading`). For that, the sheets are kept in a file until
-the batch is confirmed or discarded, without ID numbers and addresses.
+the batch is confirmed or discarded (but see `contained_lists`), without ID numbers and addresses.
 """
 
 from collections.abc import Collection, Sequence

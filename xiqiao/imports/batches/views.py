@@ -12,11 +12,12 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import DayField, YearField, choices, not_blank
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
-from xiqiao.core.http.ids import ticked_ids
+from xiqiao.core.http.ids import id_of, ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page, render_partial
 from xiqiao.core.paging import paginate
 from xiqiao.imports.batches.actions import RegisterChanged, confirm, discard, receive, refuse_stale_preview
+from xiqiao.imports.batches.contained_lists import latest_source, receive_from
 from xiqiao.imports.batches.forms import AnswersForm, answers_form, column_answers, settled_answers
 from xiqiao.imports.batches.next_steps import first_steps, next_steps
 from xiqiao.imports.batches.preview import (
@@ -103,6 +104,9 @@ def importer_or_404(kind: str) -> Importer:
 @bp.route("/<kind>/new", methods=["GET", "POST"])
 def upload(kind: str) -> Response:
     importer = importer_or_404(kind)
+    if request.method == "POST" and "source" in request.args:
+        source = batch_or_404(id_of(request.args["source"]) or 0)
+        return redirect_to("imports.show", batch_id=receive_from(source, importer, by=current_user, at=now()).id)
     year = importer.likely_year(today())
     form = YearlyUploadForm() if year else UploadForm()
     suffixes = [*SUFFIXES]
@@ -123,6 +127,7 @@ def upload(kind: str) -> Response:
         form.status,
         form=form,
         importer=importer,
+        source=latest_source(importer, current_user),
         is_of_one_year=bool(year),
         largest=LARGEST_MEGABYTES,
         largest_text=LARGEST_TEXT_MEGABYTES,
@@ -250,6 +255,7 @@ def _preview_page(batch: Batch, form: AnswersForm | None = None) -> Response:
     counts = count_groups(batch)
     is_ready = batch.state is BatchState.READY
     importer = importers()[batch.kind]
+    departures = importer.departures(batch.id) if is_ready or batch.state is BatchState.CONFIRMED else None
     all_findings = sheet_findings(batch)
     if form is None and is_ready and (batch.questions or batch.day_sentences):
         form = answers_form(batch)
@@ -270,7 +276,8 @@ def _preview_page(batch: Batch, form: AnswersForm | None = None) -> Response:
         # Once nothing can be answered any more, rows that waited for an answer count as wrong.
         wrong_lines=first_lines(batch, "wrong") if is_ready else first_lines(batch, "wrong", "asked"),
         left_out_lines=first_lines(batch, "out"),
-        groups=groups(batch, counts),
+        groups=[group for group in groups(batch, counts) if not (departures and group.key == "absent")],
+        departures=departures,
         sheet_findings=[
             finding for finding in all_findings if finding.kind not in (FindingKind.UNREAD, FindingKind.PRIVATE)
         ],

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
+from xiqiao.calendar.events.halls import has_open_place
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
@@ -168,6 +169,8 @@ class Questions:
     def _defaults(self, question: str) -> Iterator[tuple[str, str]]:
         meeting = self.meeting
         if question == "place":
+            if meeting.sitting.event and has_open_place(meeting.sitting.event):
+                return
             yield planned_place(meeting), "活动安排的地点"
             yield usual_place(meeting.unit), "上次地点"
         elif question == "chair":

@@ -13,8 +13,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
-from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.batches.next_steps import NAMED, NextStep, steps_after, steps_before
+from xiqiao.imports.batches.next_steps import NextStep, steps_after, steps_before
 from xiqiao.imports.batches.preview import headers_of, sheet_findings
 from xiqiao.imports.batches.roll_backs import traces_of
 from xiqiao.imports.cells import dates as date_cells
@@ -27,19 +26,21 @@ from xiqiao.imports.importers import (
     KEYS_AT_ONCE,
     Action,
     Confirmed,
+    Departures,
     RowOutcome,
     find_changes,
     load_records,
     split_keys,
 )
-from xiqiao.imports.models import Batch, StagedRow
+from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import Row
 from xiqiao.imports.tables.texts import FIRST_DAY, NO_MEMBER_YET, FindingKind
 from xiqiao.members.importing.changes import SEX_LABEL
+from xiqiao.members.importing.departures import departures_of
 from xiqiao.members.importing.matches import Roster
 from xiqiao.members.importing.people import known_facts, known_members, parse_date, year_alone
 from xiqiao.members.importing.rows import RosterWriting, checked_outcome, detached_members, restore_facts
-from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.actions import unmake_unit
@@ -165,6 +166,9 @@ class MembersImporter(ListImporter):
     def record_url(self, record_id: int) -> str:
         return url_for("member_fact.choose", member_id=record_id)
 
+    def departures(self, batch_id: int) -> Departures:
+        return departures_of(db.session.get_one(Batch, batch_id))
+
     def download_page(self) -> str:
         town_unit = town()
         return url_for("list_roll.ask", unit_id=town_unit.id) if town_unit else url_for("member.index")
@@ -245,23 +249,3 @@ def handover_after_moves(batch: Batch) -> Iterator[NextStep]:
     member_ids = [trace["id"] for trace in traces_of(batch) if trace.get("moved")]
     if member_ids and (url := handover_url(member_ids[:KEYS_AT_ONCE])):
         yield NextStep("办理交接", url, action="办理", detail="转接的人在原支部还有工作")
-
-
-@steps_after("members")
-def departures_to_enter(batch: Batch) -> Iterator[NextStep]:
-    """Yield a step for each of the first `NAMED` present members who died or left according to the list.
-
-    No import ends a membership, so a person has to enter it.
-    """
-    rows = select(StagedRow.action, StagedRow.target_id).where(
-        StagedRow.batch_id == batch.id, StagedRow.target_id.isnot(None)
-    )
-    member_ids = grouped_rows(db.session.execute(rows))
-    # A row with an error has a target only if it says that the member has left (`Roster.skip`).
-    departed_ids = {*member_ids[Action.ERROR]} - {*member_ids[Action.SAME], *member_ids[Action.UPDATE]}
-    members = select(Member).where(Member.id.in_([*departed_ids][:KEYS_AT_ONCE]), Member.standing.in_(PRESENT))
-    for member in db.session.scalars(members.order_by(Member.id).limit(NAMED)):
-        url = url_for("member_fact.choose", member_id=member.id)
-        yield NextStep(
-            f"登记{member.name}的变动", url, action="登记", detail="名册里写着已经不在或不是党员，系统里还在册"
-        )

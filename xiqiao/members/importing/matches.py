@@ -30,7 +30,7 @@ from xiqiao.members.importing.people import (
     known_members,
     may_be_same_month,
 )
-from xiqiao.members.models import PRESENT, Fact
+from xiqiao.members.models import PRESENT, Fact, Standing
 from xiqiao.organisation.importing.higher_column import find_within
 from xiqiao.organisation.importing.new_units import NewUnits
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, ids_above, path_order
@@ -180,17 +180,21 @@ class Roster(NameRegister[KnownMember]):
     def skip(self, row: Row) -> None:
         """Handle a row with errors: ask for its branch, and do not report its member as missing.
 
-        If the row says that a member has left, set `row.target_id` to that member.
+        If the row says that a member has left, set `row.target_id` to that member. If it is unclear who is meant, the
+        namesakes whom no other row names count as missing.
         """
         match = self._branch(row)
         branch_ids = {branch.id for branch in match.units}
         self.branch_ids |= branch_ids
         if row.is_asked and match.answer_key and not match.unit:  # all open questions of a row are asked at once
             row.asks |= match.asks
-        self.mentioned_ids.update(member.id for member in self.by_name[name_alone(row.values.get("name"))])
-        if any(finding.kind in LEFT_OUT_SENTENCES for finding in row.findings):
-            targets = [member.id for member in self.namesakes(row) if member.branch_id in branch_ids]
-            row.target_id = targets[0] if len(targets) == 1 else None
+        if not any(finding.kind in LEFT_OUT_SENTENCES for finding in row.findings):
+            self.mentioned_ids.update(member.id for member in self.by_name[name_alone(row.values.get("name"))])
+            return
+        targets = [member.id for member in self.namesakes(row) if not branch_ids or member.branch_id in branch_ids]
+        if len(targets) == 1:
+            row.target_id = targets[0]
+            self.mentioned_ids.add(targets[0])
 
     def drop_sex_question(self, row: Row) -> None:
         """Remove the question about a missing sex if the member is known, because the register has it."""
@@ -269,6 +273,9 @@ class Roster(NameRegister[KnownMember]):
     def _conflict_elsewhere(self, row: Row, member: KnownMember) -> RowOutcome:
         """Return the conflict for a member whom the roster has in another branch too, or one who left."""
         self.mentioned_ids.add(member.id)
+        if member.standing not in (*PRESENT, Standing.MOVED_OUT):
+            advice = "请从名册里删去；登记错了的，请在党员页面撤回；是另一个人的，请补上出生年月。"
+            return conflict(row, f"系统里这个人{member.standing.label}。{advice}")
         branch = self.units.by_id.get(member.branch_id or 0)
         place = f"在{branch.name}" if branch and member.standing in PRESENT else member.standing.label
         return conflict(row, f"系统里这个人{place}。转过来了的，请办理转接；是另一个人的，请补上出生年月。")

@@ -156,6 +156,7 @@ class PostsImporter(ListImporter):
     title = "职务"
     rule = "import_posts"
     register = PostRegister
+    contained_in = ("members", "(党内|支部|^)职务")
     page_endpoint = "network.index"
     measure_word = "人"
     explanation = "书记、委员、党小组组长。新书记、新组长从任职日期起接替现任的；委员不再任职的，在单位页面登记换届。"

@@ -20,7 +20,7 @@ from xiqiao.members.register.fact_queries import facts_of
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.members.register.probation import kinds_not_offered, refuse_odd_probation, usual_confirmation
 from xiqiao.members.register.queries import groups_of
-from xiqiao.members.roster.views import back_to_member, member_for
+from xiqiao.members.roster.views import back_to_member, departures_url, member_for, roster_batch_id
 from xiqiao.organisation.unit_choice import offer_units
 
 #: Facts that are entered on a member's page. 组织关系 has a page of its own, 转接.
@@ -66,7 +66,9 @@ def choose(member_id: int) -> Response:
     hidden_kinds = kinds_not_offered(member)
     frequent = [kind for kind in FREQUENT_KINDS if kind not in hidden_kinds]
     rare = [kind for kind in REGISTERED_KINDS if kind not in (*FREQUENT_KINDS, *hidden_kinds)]
-    return render_page("members/roster/choose_fact.html", member=member, frequent=frequent, rare=rare)
+    return render_page(
+        "members/roster/choose_fact.html", member=member, frequent=frequent, rare=rare, batch_id=roster_batch_id()
+    )
 
 
 @bp.route("/facts/new/<kind>", methods=["GET", "POST"])
@@ -84,14 +86,17 @@ def add(member_id: int, kind: str) -> Response:
         form,
         lambda: add_fact(member, _checked_fact(form, member, fact_kind, corrected=None), by=current_user, at=now()),
         f"已登记：{name}，{fact_kind.label}。",
-        (url_for("member_fact.choose", member_id=member.id), "登记变动"),
-        then=lambda _: (handover_url([member_id]) if fact_kind in LEAVING_KINDS else "") or member_url,
+        (url_for("member_fact.choose", member_id=member.id, batch=roster_batch_id()), "登记变动"),
+        form_url=url_for("member_fact.add", member_id=member_id, kind=kind, batch=roster_batch_id()),
+        then=lambda _: (
+            departures_url() or (handover_url([member_id]) if fact_kind in LEAVING_KINDS else "") or member_url
+        ),
         template="members/roster/fact.html",
         heading=fact_kind.label,
         intro=f"{name}（{member.standing.label}，{branch_name}）",
         kind=fact_kind,
         submit="登记",
-        cancel_url=member_url,
+        cancel_url=departures_url() or member_url,
     )
 
 

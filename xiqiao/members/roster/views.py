@@ -5,7 +5,7 @@ The other pages about one member load it with `member_for`, and lead back with `
 
 from collections.abc import Iterator
 
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import BooleanField, IntegerField, RadioField, SelectField
 from wtforms.validators import NumberRange, Optional
@@ -19,6 +19,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, choices, enum_field, field_of, not_blank, phone_field, text_field
 from xiqiao.core.filters import page_number
 from xiqiao.core.forms import EditForm, form_view
+from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
@@ -178,6 +179,17 @@ def edit(member_id: int) -> Response:
         intro="入党、转正、支部等有日期的事项，在“登记变动”里办理。",
         draft=f"member:{member_id}",
     )
+
+
+def roster_batch_id() -> int | None:
+    """Return `?batch=`: the imported roster from whose list of departures the person came."""
+    return id_of(request.args.get("batch", ""))
+
+
+def departures_url() -> str:
+    """Return the way back to the list of departures; "" if the person did not come from one."""
+    batch_id = roster_batch_id()
+    return url_for("imports.show", batch_id=batch_id) if batch_id else ""
 
 
 def back_to_member(member: Member) -> tuple[str, str]:

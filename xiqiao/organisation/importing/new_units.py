@@ -134,7 +134,7 @@ class _Planner(UnitRegister):
             if not is_split and has_members(village):
                 continue
             name = lower[0].higher_name
-            if is_higher_name(name) and find_higher(name, self.units) is village:
+            if is_higher_name(name) and (higher := find_higher(name, self.units)) and higher.id == village.id:
                 form = form_by_names(village.kind, name)
                 if form is not village.form or not form_meant(village.name):
                     self._reformed(village, form, name=name)
@@ -142,7 +142,7 @@ class _Planner(UnitRegister):
                 self._reformed(village, FORMS[village.kind][0], name="")
 
     def _reformed(self, village: Unit, form: UnitForm, *, name: str) -> Unit:
-        """Replace a stored village in the index by a copy with this form. Without a name, it gets one without a form."""
+        """Replace a stored village in the index by a copy with this form. Its default name has no form."""
         name = name or (village.short_name if form_meant(village.name) else village.name)
         copy = Unit(
             id=village.id,

@@ -1,14 +1,14 @@
 """series for all branches, also those to come
 
-Revision ID: 0099
-Revises: 0098
+Revision ID: 0102
+Revises: 0101
 """
 
 import sqlalchemy as sa
 from alembic import op
 
-revision = '0099'
-down_revision = '0098'
+revision = '0102'
+down_revision = '0101'
 branch_labels = None
 depends_on = None
 

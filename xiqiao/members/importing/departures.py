@@ -1,0 +1,55 @@
+"""Members whom a roster marks as gone or lacks. No import ends a membership, so a person enters each departure."""
+
+from flask import url_for
+from sqlalchemy import exists, select
+
+from xiqiao.core.db import db
+from xiqiao.imports.importers import Action, Departure, Departures
+from xiqiao.imports.models import Batch, StagedRow
+from xiqiao.imports.tables.texts import LEFT_OUT_SENTENCES, FindingKind
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.members.register.hooks import handover_url
+from xiqiao.organisation.models import Unit
+
+
+def departures_of(batch: Batch) -> Departures:
+    """Return those who are still on the roll and were not transferred since the upload, the marked ones first."""
+    staying_ids = select(StagedRow.target_id).where(
+        StagedRow.batch_id == batch.id, StagedRow.action.in_((Action.SAME, Action.UPDATE))
+    )
+    is_transferred = exists().where(
+        Fact.member_id == Member.id,
+        Fact.kind == FactKind.AFFILIATION,
+        Fact.superseded_at.is_(None),
+        Fact.replaces_id.is_(None),
+        Fact.entered_at > batch.received_at,
+    )
+    rows = (
+        select(StagedRow, Member, Unit.short_name, is_transferred)
+        .join_from(StagedRow, Member, Member.id == StagedRow.target_id)
+        .outerjoin(Unit, Unit.id == Member.branch_id)
+        # A row with an error has a target only if it says that the member has left (`Roster.skip`).
+        .where(StagedRow.batch_id == batch.id, StagedRow.action.in_((Action.ERROR, Action.ABSENT)))
+        .where(Member.id.not_in(staying_ids.correlate(None)))
+        .order_by(StagedRow.action == Action.ABSENT, Unit.path, Member.id)
+    )
+    people: dict[int, Departure] = {}
+    entered_ids = set()
+    for row, member, branch_name, has_moved in db.session.execute(rows):
+        if has_moved or member.standing not in PRESENT:
+            entered_ids.add(member.id)
+        else:
+            url = url_for("member_fact.choose", member_id=member.id, batch=batch.id)
+            detail = f"{branch_name}，{_reason_text(row)}"
+            people[member.id] = Departure(member.name, detail, url=url, is_marked=row.action is Action.ERROR)
+    return Departures([*people.values()], handover_url(entered_ids) if entered_ids else "")
+
+
+def _reason_text(row: StagedRow) -> str:
+    finding = next((finding for finding in row.row_findings if finding.kind in LEFT_OUT_SENTENCES), None)
+    if finding is None:
+        return "不在表里"
+    if finding.kind == FindingKind.STRUCK:
+        return "表里划掉了"
+    return f"表里写着“{finding.cell_text}”" if finding.cell_text not in ("", row.title) else "表里标着不在了"
