@@ -35,7 +35,8 @@ THREADS = 16
 #: Open connections of each process. Each may take three of a service's 1,024 descriptors: its socket, and temporary
 #: files for a large request and a large answer. On Windows more than 512 sockets would end the server.
 CONNECTIONS = 300
-#: Settings of waitress. The application decides which proxies it trusts.
+#: Settings of waitress. The application decides which proxies it trusts. waitress takes larger bodies than
+#: the application, into temporary files: its own refusal closes the connection, which browsers show as a network error.
 OPTIONS: dict[str, Any] = {
     "connection_limit": CONNECTIONS, "asyncore_use_poll": True, "max_request_body_size": 64 << 20,
     "clear_untrusted_proxy_headers": False,

@@ -30,11 +30,12 @@ def serving(app):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor):
+@pytest.mark.parametrize("is_chunked", [False, True])
+def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor, is_chunked):
     person = visitor("hebo")
     with serving(app) as port:
-        post(port, person, keep=0.6)
-        assert post(port, person).startswith("HTTP/1.1 303")
+        post(port, person, keep=0.6, is_chunked=is_chunked)
+        assert post(port, person, is_chunked=is_chunked).startswith("HTTP/1.1 303")
     with app.app_context():
         assert db.session.query(Suggestion.text).filter(Suggestion.text.startswith("同意")).all() == [(TEXT,)]
 
@@ -45,14 +46,17 @@ def test_a_body_without_an_announced_end_is_refused(app):
         refuse_invalid_post()
 
 
-def post(port: int, person: Visitor, keep: float = 1.0) -> str:
+def post(port: int, person: Visitor, keep: float = 1.0, is_chunked: bool = False) -> str:
     """Send this share of a suggestion and close our side; the server's answer, if there was anybody to hear it."""
     token = person.token()
     body = urlencode({"page": "/", "text": TEXT}).encode()
     cookie = "; ".join(f"{cookie_row.key}={cookie_row.value}" for cookie_row in person.client._cookies.values())
+    framing = "Transfer-Encoding: chunked" if is_chunked else f"Content-Length: {len(body)}"
+    if is_chunked:
+        body = b"%x\r\n%s\r\n0\r\n\r\n" % (len(body), body)
     head = (
         f"POST /suggestions/new HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nCookie: {cookie}\r\nX-CSRFToken: {token}\r\n"
-        f"Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {len(body)}\r\n\r\n"
+        f"Content-Type: application/x-www-form-urlencoded\r\n{framing}\r\n\r\n"
     ).encode()
     with socket.create_connection(("127.0.0.1", port), timeout=120) as line:
         line.sendall(head + body[: int(len(body) * keep)])

@@ -106,7 +106,8 @@ def test_a_slip_leads_outside_only_while_the_rule_is_on(outside, guest_slip, lin
     phone = phone_with(outside, guest_slip)
     in_db(lambda: set_rule(SCORES_OUTSIDE, False))
     for path in (guest_slip, DAY):
-        phone.open(path, status=404)
+        assert "党建办关闭了" in phone.open(path, status=404)
+        assert "党建办关闭了" not in Visitor(outside).open(path, status=404)
     assert "先连单位的无线网" in lin.open(SLIPS)
     assert "还没有打开" in judge.post(OWN, status=409)
 
@@ -217,3 +218,15 @@ def test_a_judge_who_scans_with_wechat_is_told_how_to_go_on(outside, guest_slip)
     wechat.fill_in(guest_slip)
     assert "请再用微信扫一次" in Visitor(outside).open(guest_slip, status=404)
     wechat.fill_in(guest_slip)
+
+
+def test_a_lost_answer_does_not_spend_the_slip(outside, guest_slip):
+    phone, other_phone = Visitor(outside), Visitor(outside)
+    page, other_page = phone.open(guest_slip), other_phone.open(guest_slip)
+    fields = page.form(guest_slip)["fields"]
+    cookies = dict(phone.client._cookies)
+    assert phone.client.post(guest_slip, data=fields).location == DAY
+    phone.client._cookies = cookies  # those of the answer never arrived
+    assert phone.client.post(guest_slip, data=fields).location == DAY
+    assert "何佩珊" in phone.open(DAY)
+    assert "别的手机" in other_phone.submit(other_page, guest_slip, status=404)

@@ -39,10 +39,15 @@ def known_device(account: Account | None) -> str | None:
     return db.session.scalar(select(KnownDevice.digest).filter_by(digest=digest(device), account_id=account.id))
 
 
+def new_device() -> str:
+    """Return a value for the device cookie. It proves nothing until an account has signed in with it."""
+    return secrets.token_urlsafe(24)
+
+
 def remember_device(account: Account, at: datetime) -> str | None:
     """Remember this browser for the account. Return a new device cookie to set; None if the browser has one."""
     stored_device = request.cookies.get(DEVICE_COOKIE)
-    device = stored_device or secrets.token_urlsafe(24)
+    device = stored_device or new_device()
     if known_device(account) is None:
         db.session.add(KnownDevice(digest=digest(device), account_id=account.id, known_since=at))
     return None if stored_device else device

@@ -113,16 +113,20 @@ def go_to_next_step(session: Session, target: str | None) -> Response:
         return redirect_to(f"sign_in.{session.pending}")  # the endpoint has the name of the step
     response = redirect_to_path(path or url_for("home.desk"))
     if device := remember_device(session.account, now()):
-        response.set_cookie(
-            DEVICE_COOKIE,
-            device,
-            max_age=DEVICE_COOKIE_AGE,
-            path=cookie_path(),
-            httponly=True,
-            samesite="Lax",
-            secure=request.is_secure,
-        )
+        set_device_cookie(response, device)
     return response
+
+
+def set_device_cookie(response: Response, device: str) -> None:
+    response.set_cookie(
+        DEVICE_COOKIE,
+        device,
+        max_age=DEVICE_COOKIE_AGE,
+        path=cookie_path(),
+        httponly=True,
+        samesite="Lax",
+        secure=request.is_secure,
+    )
 
 
 def pending_session(*steps: str) -> Session:

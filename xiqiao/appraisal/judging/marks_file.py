@@ -21,6 +21,8 @@ from xiqiao.core.fields import clean_text
 FORMAT = "xiqiao-marks/1"
 #: Upper limit of marks in a file; no judge has this many.
 MOST_MARKS = 5000
+#: Largest file in megabytes. JSON takes many times its size in memory, and is read under the write lock.
+_LARGEST_MB = 4
 
 
 class QueuedMark(NamedTuple):
@@ -34,6 +36,8 @@ class QueuedMark(NamedTuple):
 
 def read_marks_file(file_bytes: bytes) -> tuple[str, list[QueuedMark]]:
     """Return the public id of the judge, and the marks. Raises RuleBroken if it is not a file of marks."""
+    if len(file_bytes) > _LARGEST_MB << 20:
+        raise RuleBroken(f"文件超过 {_LARGEST_MB} MB，不是从评分页面导出的文件。", "file")
     try:
         content = json.loads(file_bytes.decode("utf-8-sig"))
     except (ValueError, RecursionError) as error:

@@ -4,8 +4,9 @@ from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
+from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE, new_device
 from xiqiao.accounts.sign_in.sessions import open_session
-from xiqiao.accounts.sign_in.views import go_to_next_step
+from xiqiao.accounts.sign_in.views import go_to_next_step, set_device_cookie
 from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.panel.slips import (
     appoint_guest,
@@ -27,6 +28,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form, form_view, reason_form
+from xiqiao.core.http.outward import proved_by
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.organisation.models import Unit
@@ -72,6 +74,7 @@ def add(round_id: int) -> Response:
 
 @bp.route("/judge-slips/<code>", methods=["GET", "POST"], endpoint="open")
 @by_code
+@proved_by(lambda code: not why_not_use(slip_for_code(code)))
 def open_sheets(code: str) -> Response:
     """Sign the judge in with the code of a slip, and open the sheets. A GET only shows the button that does so."""
     slip = slip_for_code(code)
@@ -86,7 +89,7 @@ def open_sheets(code: str) -> Response:
             slip.judge.account, remember=True, pending=None, at=now(), slip_round_id=slip.judge.round_id
         )
         return go_to_next_step(session, url_for("day.show"))
-    return render_page(
+    response = render_page(
         "appraisal/panel/open_slip.html",
         form.status,
         form=form,
@@ -94,6 +97,10 @@ def open_sheets(code: str) -> Response:
         why_not=None,
         is_in_wechat="MicroMessenger" in request.headers.get("User-Agent", ""),
     )
+    # The button binds the slip to this cookie. If it came only with the answer, a lost answer would spend the slip.
+    if not request.cookies.get(DEVICE_COOKIE):
+        set_device_cookie(response, new_device())
+    return response
 
 
 @bp.get("/rounds/<int:round_id>/judge-slips")

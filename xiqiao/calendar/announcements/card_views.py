@@ -25,6 +25,7 @@ from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
 from xiqiao.core.forms import Form
+from xiqiao.core.http.outward import proved_by
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import file_or_404, send
 
@@ -85,6 +86,7 @@ def outward_event_page(event: Event, card: Card | None = None, form: Form | None
 @cards.post("/events/<int:event_id>/sign-up", defaults={"act": "sign-up"})
 @cards.post("/events/<int:event_id>/reply", defaults={"act": "reply"})
 @outward
+@proved_by(card_of)
 def answer(code: str, event_id: int, act: AnswerAct) -> Response:
     """Store the reply of a card's holder. The log says that it came by card."""
     card = card_or_404(code)

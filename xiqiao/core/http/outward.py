@@ -2,16 +2,26 @@
 
 It serves only views that are marked `outward`, and those that a feature admits (`admit_outward`). Nobody can sign in
 there, and its cookie is its own. A test walks all routes.
+
+A request may write, or send more than a small form, only after its sender is proved: by the code in its address
+(`proved_by`), or else by a session.
 """
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
 
-from flask import Flask, abort, current_app, has_request_context, request, url_for
+from flask import Flask, abort, current_app, g, has_request_context, request, url_for
 from flask.sessions import SecureCookieSessionInterface
+from flask_login import current_user
+from werkzeug.exceptions import RequestEntityTooLarge
 
 from xiqiao.config import Settings
-from xiqiao.core.authority import is_outward_endpoint, serves_anonymous
+from xiqiao.core.authority import SignInNeeded, is_outward_endpoint, serves_anonymous
+from xiqiao.core.db import db
+from xiqiao.core.http import bodies
+from xiqiao.core.locking.transactions import SAFE_METHODS, allow_writing
+
+_View = TypeVar("_View", bound=Callable[..., Any])
 
 
 class OutwardCookies(SecureCookieSessionInterface):
@@ -26,17 +36,18 @@ def outward_paths(app: Flask) -> list[str]:
 
 
 def init_outward(app: Flask) -> None:
-    """Answer 404 in 对外模式 for all other views. Call this before other functions are added to requests."""
+    """Check address, sender and body of each request. Call this before other functions are added to requests."""
     app.extensions["outward_admissions"] = []
     if app.config["OUTWARD"]:
         _use_own_cookie(app, app.config["SETTINGS"])
 
     @app.before_request
-    def only_outward() -> None:
-        if not app.config["OUTWARD"] or is_outward_endpoint(app, request.endpoint):
-            return
-        if not any(is_admitted() for is_admitted in app.extensions["outward_admissions"]):
-            abort(404)
+    def check_request() -> None:
+        if app.config["OUTWARD"]:
+            _refuse_closed_address()
+            _check_sender()
+        else:
+            bodies.parse_body(bodies.INTRANET)
 
     @app.context_processor
     def outward_context() -> dict[str, Any]:
@@ -47,6 +58,64 @@ def init_outward(app: Flask) -> None:
 def admit_outward(app: Flask, is_admitted: Callable[[], bool]) -> None:
     """Let the public server answer the requests for which `is_admitted` returns true."""
     app.extensions["outward_admissions"].append(is_admitted)
+
+
+def proved_by(find: Callable[[str], object]) -> Callable[[_View], _View]:
+    """Decorate a view that may write on the public server if `find` returns something for the `code` in its address.
+
+    The view must still check the code itself: it also runs for a wrong one, in a read-only transaction.
+    """
+
+    def mark(view: _View) -> _View:
+        view.find_by_code = find  # type: ignore[attr-defined]  # functions take attributes
+        return view
+
+    return mark
+
+
+def _refuse_closed_address() -> None:
+    if is_outward_endpoint(current_app, request.endpoint):
+        return
+    if not any(is_admitted() for is_admitted in current_app.extensions["outward_admissions"]):
+        bodies.discard_body()
+        abort(404)
+
+
+def _check_sender() -> None:
+    """Parse as much of the body as this sender may send, and then let a proved sender write."""
+    limits = None if request.method in SAFE_METHODS else _proved_limits()
+    if limits is None:
+        _parse_body_of_stranger()
+        return
+    db.session.rollback()
+    # A slip may be voided meanwhile, so its session is loaded again under the write lock.
+    g.pop("account_session", None)
+    g.pop("_login_user", None)  # Flask-Login caches `current_user` here
+    bodies.parse_body(limits)
+    allow_writing()
+
+
+def _proved_limits() -> bodies.BodyLimits | None:
+    """Return the limits for a sender with a valid code or session; None for a stranger."""
+    if find := _code_finder():
+        return bodies.PUBLIC_WITH_CODE if find((request.view_args or {})["code"]) else None
+    return bodies.PUBLIC_WITH_SESSION if current_user.is_authenticated else None
+
+
+def _parse_body_of_stranger() -> None:
+    """Parse a small body. An upload is told that its code or session has ended, rather than that it is too large."""
+    try:
+        bodies.parse_body(bodies.STRANGER)
+    except RequestEntityTooLarge:
+        if bodies.is_multipart() and _code_finder():
+            abort(404)
+        if bodies.is_multipart() and not serves_anonymous(current_app, request.endpoint):
+            raise SignInNeeded from None
+        raise
+
+
+def _code_finder() -> Callable[[str], object] | None:
+    return getattr(current_app.view_functions[request.endpoint or ""], "find_by_code", None)
 
 
 def _use_own_cookie(app: Flask, settings: Settings) -> None:

@@ -39,6 +39,11 @@ def reading(*, only: bool = True) -> Iterator[None]:
         _reading.reset(token)
 
 
+def allow_writing() -> None:
+    """Let transactions write that begin from now on, until the enclosing `reading` block ends."""
+    _reading.set(False)
+
+
 def is_reading() -> bool:
     """Return whether transactions that begin now are read-only."""
     return _reading.get()

@@ -12,7 +12,7 @@ from flask_login import current_user
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
-from xiqiao.core.http.outward import outward_url
+from xiqiao.core.http.outward import outward_url, proved_by
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import RatingForm
@@ -34,14 +34,18 @@ stations = Blueprint("station_report", __name__, url_prefix="/s/<code>")
 receipts = Blueprint("report_receipt", __name__, url_prefix="/m/<code>")
 
 
-def station_or_404(code: str) -> Place:
+def _open_station(code: str) -> Place | None:
     """Return the station of this code, if the office has enabled the public form."""
-    station = find_station(code) if in_force(PUBLIC_FORM) else None
-    return station or abort(404)
+    return find_station(code) if in_force(PUBLIC_FORM) else None
+
+
+def station_or_404(code: str) -> Place:
+    return _open_station(code) or abort(404)
 
 
 @stations.route("", methods=["GET", "POST"])
 @outward
+@proved_by(_open_station)
 def report(code: str) -> Response:
     """Take a report from somebody who has scanned the code of a station, and lead to its receipt."""
     station_or_404(code)  # refuse a wrong code before the slow check of the photographs
@@ -72,6 +76,7 @@ def report(code: str) -> Response:
 
 @stations.post("/photographs")
 @outward
+@proved_by(_open_station)
 def send_photograph(code: str) -> Response:
     """Take one photograph of a report that is still being written."""
     station_or_404(code)
@@ -87,6 +92,7 @@ def report_and_handled_matter(code: str) -> tuple[Matter, Matter]:
 @receipts.get("")
 @receipts.post("/rating", endpoint="give_rating")  # the form of the page posts here, objections too
 @outward
+@proved_by(find_by_receipt)
 def show(code: str) -> Response:
     """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped.
 
