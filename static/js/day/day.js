@@ -20,6 +20,7 @@
     var ofNone = handedIn.innerHTML;
     var isCarried = xiqiao.dayCopy.isKept() || window.matchMedia('(pointer: coarse)').matches;
     var hasMarks = false;
+    var refusal = ''; /* Why the server refused the last refresh. */
     var renewing = null;
     var isAskedAgain = false;
     var renewed = 0;
@@ -83,10 +84,20 @@
       if (!record) return ['', '✓ 已提交 ' + told.submitted];
       if (record.state === 'refused') return ['wait', '△ 未提交。' + record.refusal];
       if (record.state === 'saved') return ['', '✓ 已提交 ' + record.sentence];
+      if (xiqiao.queue.trouble()) return ['wait', '△ 还没有交上。' + xiqiao.queue.trouble()];
       return ['wait', xiqiao.queue.isCutOff() ? '✓ 交了。没有网络，先存在手机里，有网络自己发出去。' : '正在提交…'];
     }
 
     function canTakeBack(link, record) { return Boolean(record ? record.state !== 'saved' || record.mends : toldOf(link).mends); }
+
+    /* Name the photographs that were given up. They do not hold up the submission. */
+    function showMissing(photographs, canMend) {
+      var line = handedIn.querySelector('[data-missing-photographs]');
+      var titles = photographs.filter(function (each) { return each.state === 'refused'; }).map(function (each) { return each.title; });
+      line.hidden = !titles.length;
+      line.textContent = line.hidden ? '' : '△ 有 ' + titles.length + ' 张照片没有传上去：' + Array.from(new Set(titles)).join('、') +
+        '。照片还在这台手机上' + (canMend ? '，要补传请点“修改评分”。' : '。');
+    }
 
     function showHandedIn(link, records, marks, photographs) {
       var record = records.filter(function (each) { return isHere(each, link); })[0];
@@ -98,6 +109,7 @@
       if (!record && !toldOf(link).submitted) return window.location.replace('#s' + link.getAttribute('data-station')); /* The sheet is open again. */
       handedIn.querySelector('[data-outcome]').textContent = said[1];
       handedIn.querySelector('[data-outcome]').className = 'ready ' + said[0];
+      showMissing(photographs.filter(isOfStation), canTakeBack(link, record));
       following.textContent = '';
       if (next) following.appendChild(make('li', {}, [copyOf(next)]));
       takeBack.hidden = !canTakeBack(link, record);
@@ -140,7 +152,8 @@
         return;
       }
       xiqiao.queue.post(address + '/' + station + '/withdrawal', new window.URLSearchParams({ token: toldOf(link).token })).then(function (response) {
-        return response.json();
+        if (response.ok || response.status === 422) return response.json();
+        return xiqiao.queue.reasonOf(response).then(function (reason) { return { refusal: reason }; });
       }).then(function (answer) {
         if (answer.refusal) return Promise.reject(answer);
         return forgotten().then(function () { return renew(true); }).then(open);
@@ -221,6 +234,7 @@
       var isCutOff = xiqiao.queue.isCutOff();
       document.body.classList.toggle('cut-off', isCutOff);
       if (isCutOff) say('wait', '△ 没有网络，照样评。评过的存在手机里，有网络自己发出去。');
+      else if (refusal || xiqiao.queue.trouble()) say('wait', '△ ' + (refusal || xiqiao.queue.trouble()));
       else say.apply(null, say.known || ['', '']); /* An expired session is reported by the dialog. */
     }
 
@@ -242,11 +256,17 @@
     function takeMarks() {
       var asked = Date.now();
       return xiqiao.queue.get(day.getAttribute('data-marks')).then(function (response) {
-        if (!response.ok) throw new Error('no marks');
-        return response.json();
+        refusal = '';
+        if (response.ok) return response.json();
+        return xiqiao.queue.reasonOf(response).then(function (reason) {
+          if (response.status === 403 || response.status === 404) refusal = reason;
+          throw new Error('no marks');
+        });
       }).then(function (answer) {
         if (answer.account !== xiqiao.account()) {
-          window.location.reload(); /* This is the cached page of the previous user. */
+          /* This is a page of the previous user. Show the list, so that an open sheet never turns into another judge's. */
+          window.history.replaceState(null, '', address);
+          window.location.reload();
           throw new Error('another account');
         }
         return xiqiao.marks.take(answer.marks.map(function (mark) {
@@ -432,6 +452,7 @@
     var behind = null; /* Debounce timer for redrawing the list while a sheet covers it. */
     xiqiao.queue.listen(function (unsent, record) {
       hear(record);
+      if (refusal && record && record.state === 'saved') renew(true); /* The server takes marks again. */
       window.clearTimeout(behind);
       if (list.hidden && handedIn.hidden) behind = window.setTimeout(draw, QUIET);
       else draw();

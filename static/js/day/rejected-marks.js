@@ -75,7 +75,8 @@
       ]);
     }
     return xiqiao.notice('warn', record.place + '　' + record.title, record.refusal, [
-      make('a', { 'class': 'button', href: '#s' + record.station, 'data-to': record.indicator }, ['修改评分'])
+      make('a', { 'class': 'button', href: '#s' + record.station, 'data-to': record.indicator }, ['修改评分']),
+      xiqiao.button('重新上传', function () { xiqiao.queue.again(record); })
     ]);
   }
 

@@ -119,7 +119,7 @@
         }).then(function () { return record; });
       }
       if (response.status === 422) return response.json().then(function (answer) { return change(record, { state: 'refused', refusal: answer.refusal, closed: answer.closed }); });
-      if (response.status === 404) return change(record, { state: 'refused', refusal: '这张评分表已经不在了。' });
+      if (response.status === 404) return change(record, { state: 'refused', refusal: '这张评分表已经不在了。', closed: true });
       if (response.status === 413) return change(record, { state: 'refused', refusal: '照片太大，没有收。' });
       return Promise.resolve(null);
     }

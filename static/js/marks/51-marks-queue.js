@@ -12,7 +12,8 @@
   var asked = {};
   var wait = 0;
   var timer = null;
-  var trouble = '';
+  var trouble = ''; /* Why the server takes nothing at present. */
+  var isUnheard = false;
   var held = {};
   var lastUnsent = [];
   var isPersistent = false;
@@ -20,6 +21,12 @@
   /* How often a photograph may fail while the server is reachable before it stops blocking the queue. */
   var MOST_MISSES = 3;
   var misses = {};
+
+  var TROUBLES = {
+    401: '登录已过期，分数都在这台设备上',
+    409: '现在登录的是另一个账号，没有上传',
+    503: '系统正忙，稍后自动再传'
+  };
 
   var PATIENCE = 20000;
   var PATIENCE_FOR_PICTURES = 60000; /* Plus one second per 2 kB, which even the weakest network manages. */
@@ -53,6 +60,7 @@
         request.headers = { 'HX-Request': 'true', 'X-CSRFToken': xiqiao.token(), 'X-Drawn-For': xiqiao.account(), 'X-Saves-Itself': '1' };
         return window.fetch(url, request).then(function (response) {
           if (!xiqiao.isOurs(response)) throw new Error('foreign');
+          isUnheard = false;
           return response;
         });
       }, !listeners.length).then(resolve, reject);
@@ -62,6 +70,17 @@
   function post(url, body, patience) { return ask(url, { method: 'POST', body: body }, patience); }
 
   function isJson(response) { return (response.headers.get('Content-Type') || '').indexOf('application/json') === 0; }
+
+  /* Return whether the office has switched scoring from outside off. That 404 says nothing about the sheet. */
+  function isPaused(response) { return /scoring-paused/.test(response.headers.get('HX-Trigger')); }
+
+  /* Resolve with the sentence of an error notice (errors/_facts.html). */
+  function reasonOf(response) {
+    return response.text().catch(function () { return ''; }).then(function (html) {
+      var sentence = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-sentence]');
+      return sentence ? sentence.textContent : response.status === 401 ? '登录已过期。' : '服务器没有收。';
+    });
+  }
 
   function saved(record, answer) {
     return marks.settle(record,
@@ -86,17 +105,18 @@
         return marks.settle(record, { state: 'refused', refusal: answer.refusal, closed: answer.closed, stored: null }, {});
       }).then(goOn);
     }
-    if (response.status === 404) return marks.settle(record, { state: 'refused', refusal: '这张评分表已经不在了。', stored: null }, {}).then(goOn);
+    if (response.status === 404 && !isPaused(response)) return marks.settle(record, { state: 'refused', refusal: '这张评分表已经不在了。', closed: true, stored: null }, {}).then(goOn);
     return stopped(response);
   }
 
-  /* Stop the queue after a response that decides nothing about the record: no session, another account or a server
-     error. */
+  /* Stop the queue after a response that decides nothing about the record: no session, another account, an expired
+     slip or a server error. A 403 is not retried by the timer, since the server logs each one. */
   function stopped(response) {
-    if (response.status === 401) trouble = '登录已过期，分数都在这台设备上';
-    else if (response.status === 409) trouble = '现在登录的是另一个账号，没有上传';
-    else later();
-    return stop();
+    if ([401, 403, 409].indexOf(response.status) < 0) later();
+    return reasonOf(response).then(function (reason) {
+      trouble = TROUBLES[response.status] || reason;
+      return stop();
+    });
   }
 
   function goOn(record) {
@@ -113,6 +133,7 @@
   }
 
   function unheard() {
+    isUnheard = true;
     later();
     return false;
   }
@@ -133,6 +154,7 @@
       var body = new FormData();
       body.append('photograph', blob, 'photograph');
       return post(record.url, body, PATIENCE_FOR_PICTURES + blob.size / 2).then(function (response) {
+        if (isPaused(response)) return stopped(response);
         return photographs.settle(record, response).then(function (settled) {
           return settled ? goOn(settled) : response.status >= 500 ? missed(record) : stopped(response);
         });
@@ -151,7 +173,10 @@
   function missed(record) {
     return ask(xiqiao.root + '/sheets/worker.js', { method: 'HEAD', cache: 'no-store' }, PATIENCE).then(function () {
       misses[record.key] = (misses[record.key] || 0) + 1;
-      if (misses[record.key] < MOST_MISSES) return unheard();
+      if (misses[record.key] < MOST_MISSES) {
+        later();
+        return stop();
+      }
       delete misses[record.key];
       return photographs.change(record, { state: 'refused', refusal: '传了几次都没有传上去。' }).then(goOn);
     }, unheard);
@@ -163,8 +188,8 @@
     body.append('token', record.token);
     body.append('seen', JSON.stringify(record.seen));
     return post(record.url, body, PATIENCE).then(function (response) {
-      if (!isJson(response) && response.status !== 404) return stopped(response);
-      return (response.status === 404 ? Promise.resolve({ refusal: '这张评分表已经不在了。' }) : response.json()).then(function (answer) {
+      if (isPaused(response) || (!isJson(response) && response.status !== 404)) return stopped(response);
+      return (response.status === 404 ? Promise.resolve({ refusal: '这张评分表已经不在了。', closed: true }) : response.json()).then(function (answer) {
         return submissions.change(record, answer.refusal ? { state: 'refused', refusal: answer.refusal, closed: answer.closed } :
           { state: 'saved', sentence: answer.sentence, mends: answer.mends });
       }).then(goOn);
@@ -219,8 +244,10 @@
 
   xiqiao.queue = {
     send: send,
-    /* navigator.onLine detects only a missing network, so a pending retry also counts as offline. */
-    isCutOff: function () { return !navigator.onLine || wait > 0; },
+    /* navigator.onLine detects only a missing network, so a request without an answer also counts as offline. */
+    isCutOff: function () { return !navigator.onLine || isUnheard; },
+    trouble: function () { return trouble; },
+    reasonOf: reasonOf,
     again: again,
     get: function (url) { return ask(url, { cache: 'no-store' }, PATIENCE); },
     post: function (url, body) { return post(url, body, PATIENCE); },
@@ -255,6 +282,7 @@
 
   function comeBack() {
     wait = 0;
+    isUnheard = false;
     trouble = '';
     marks.takeTyped().then(send);
   }

@@ -15,7 +15,7 @@
     var waiting = unsent.length - refused;
     if (!unsent.length && queue.holding()) return queue.holding();
     if (isSaving(unsent, trouble)) return '正在保存';
-    return [waiting && '待上传 ' + waiting, refused && refused + ' 项没有收', trouble].filter(Boolean).join('，') || '已保存';
+    return [waiting && '待上传 ' + waiting, refused && refused + ' 项没有收'].filter(Boolean).join('，') || (trouble ? '待上传' : '已保存');
   }
 
   /* Return whether the card of a rejected record is on this page, where the user can resolve it. If not (another
@@ -66,7 +66,8 @@
 
   queue.isOnPage = isOnPage;
 
-  /* Where the status line has little room, its buttons and the rejected records go into [data-queue-help]. */
+  /* Where the status line has little room, its buttons, the reason for a stop and the rejected records go into
+     [data-queue-help]. */
   xiqiao.behaviour('mark-queue', function (element) {
     var line = element.querySelector('[data-queue-line]') || element.appendChild(xiqiao.make('p', { 'class': 'queue-line', role: 'status', 'data-queue-line': '' }));
     var apart = element.querySelector('[data-queue-help]');
@@ -75,17 +76,22 @@
     });
     var buttons = xiqiao.make('span', { 'class': 'queue-buttons', hidden: '' }, [xiqiao.button('立即上传', sendNow), toFile]);
     var said = xiqiao.make('span', {});
+    var reason = xiqiao.make('p', { 'class': 'queue-reason', role: 'status', 'data-queue-reason': '', hidden: '' });
     var refusals = xiqiao.make('ul', { 'class': 'refusals', hidden: '' });
     /* After going back, the page that was left may have heard the answer to its last mark itself. */
     var mayBeStale = window.performance.navigation.type === window.performance.navigation.TYPE_BACK_FORWARD;
     line.appendChild(said);
+    if (apart) apart.appendChild(reason);
     (apart || line).appendChild(buttons);
     if (apart) apart.appendChild(refusals);
     else line.parentNode.insertBefore(refusals, line.nextSibling);
 
     queue.listen(function (unsent, record, trouble) {
       if (!document.body.contains(element)) return;
-      var text = words(unsent, trouble);
+      reason.hidden = !apart || !queue.trouble();
+      element.classList.toggle('has-reason', !reason.hidden);
+      if (reason.textContent !== queue.trouble()) reason.textContent = queue.trouble();
+      var text = words(unsent, trouble) + (trouble && reason.hidden ? '，' + trouble : '');
       if (said.textContent !== text) said.textContent = text;
       line.classList.toggle('waiting', !isSaving(unsent, trouble) && (unsent.length > 0 || Boolean(trouble)));
       line.classList.toggle('saved-state', !unsent.length && !trouble && !queue.holding());

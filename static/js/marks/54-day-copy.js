@@ -57,7 +57,8 @@
       if (!link || link.getAttribute('href').charAt(0) === '#' || !xiqiao.queue.isCutOff()) return;
       if (copy && link.pathname === copy.address && window.location.pathname !== copy.address) return;
       event.preventDefault();
-      xiqiao.announce('warn', '没有网络', '这一页要有网络才打得开。');
+      xiqiao.announce('warn', '没有网络', link.classList.contains('leave') ?
+        '有网络才能退出或换人。评过的分都留在这台手机上；不是本人的，请不要在这里评。' : '这一页要有网络才打得开。');
     }, true);
   };
 

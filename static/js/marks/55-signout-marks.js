@@ -11,6 +11,11 @@
     return Promise.race([promise, new Promise(function (resolve) { window.setTimeout(resolve, milliseconds); })]);
   }
 
+  function isUnsent(record) { return record.state === 'waiting' || record.state === 'refused' || (record.state !== 'saved' && Boolean(record.entry || record.reason)); }
+
+  /* Identify one state of a record. Another tab may change it while this page is open. */
+  function stampOf(record) { return record.key + '@' + record.at; }
+
   function sendFirst(element) {
     return xiqiao.button('立即上传', function () { xiqiao.queue.send().then(function () { look(element); }); });
   }
@@ -72,9 +77,8 @@
      the exported text are kept. */
   function look(element) {
     return Promise.all([xiqiao.marks.mine(), xiqiao.photographs.unsent(), xiqiao.submissions.mine()]).then(function (found) {
-      var unsent = found[0].filter(function (each) { return each.state === 'waiting' || (each.state !== 'saved' && (each.entry || each.reason)); })
-        .concat(found[1], found[2].filter(function (each) { return each.state !== 'saved'; }));
-      var drawn = unsent.map(function (each) { return each.key; }).join(' ');
+      var unsent = found[0].concat(found[1], found[2]).filter(isUnsent);
+      var drawn = unsent.map(stampOf).join(' ');
       if (unsent.length && drawn !== element.getAttribute('data-drawn')) draw(element, unsent);
       element.setAttribute('data-drawn', drawn);
       element.hidden = !unsent.length;
@@ -86,8 +90,14 @@
     var form = element.closest('form');
     var isCleared = false;
 
+    /* An unsent record is deleted only if the user saw it and ticked the box. Any other waits for the next sign-in. */
+    function mayForget(record) {
+      var tick = document.getElementById('discard-marks');
+      return !isUnsent(record) || Boolean(tick && tick.checked && element.getAttribute('data-drawn').split(' ').indexOf(stampOf(record)) >= 0);
+    }
+
     function forget(store, records) {
-      return records.then(function (all) { return store.remove(all.map(function (each) { return each.key; })); }).catch(function () {});
+      return records.then(function (all) { return store.remove(all.filter(mayForget).map(function (each) { return each.key; })); }).catch(function () {});
     }
 
     function leave(button) {

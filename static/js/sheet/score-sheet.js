@@ -281,7 +281,7 @@
         var wrong = here.filter(function (each) { return each.state === 'refused' && !each.isPhotograph && xiqiao.queue.isOnPage(each); })[0];
         if (waiting.length || wrong) xiqiao.remove(underWay);
         isWaitedFor = waiting.length > 0;
-        if (isWaitedFor) xiqiao.announce('warn', '还有 ' + waiting.length + ' 项没有上传', '都在这台设备上。有网络后会自动上传，全部上传以后才能提交。');
+        if (isWaitedFor) xiqiao.announce('warn', '还有 ' + waiting.length + ' 项没有上传', xiqiao.queue.trouble() || '都在这台设备上。有网络后会自动上传，全部上传以后才能提交。');
         else if (wrong) byIndicator[wrong.indicator].scrollIntoView({ block: 'center' });
         else if (isSubmit && xiqiao.queue.isCutOff()) {
           xiqiao.remove(underWay);
