@@ -25,6 +25,7 @@ OUTWARD = {
     "announcement_schedule.answer": "本人回复、报名和退出",
     "announcement_poster.show_poster": "海报二维码打开的活动页，地址猜不到",
     "announcement_poster.photograph": "其中一张可以对外的照片",
+    "feed.card_file": "个人卡上一次活动的日历文件",
     "feed.read": "订阅，地址里有密码",
     "station_report.report": "党群服务站门口的二维码：群众反映一件事，党建办打开以后才有",
     "station_report.send_photograph": "同一张表单的照片，一张一张上传",

@@ -96,6 +96,8 @@ AROUND_DAY = timedelta(days=3)
 LONGEST_SEASON = timedelta(days=55)
 #: How often calendar programs should read a feed.
 FEED_REFRESH_INTERVAL = timedelta(hours=6)
+#: Minute of the evening before an event at which a member's own calendar reminds her.
+ALARM_MINUTE = 19 * 60
 #: How long a notice is shown.
 NEWS_KEPT = timedelta(days=30)
 #: How long a cancellation or move is listed above other notices.

@@ -4,7 +4,7 @@ import os
 import re
 import shutil
 import subprocess
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import ics
 import pytest
@@ -12,9 +12,11 @@ import vobject
 
 from tests.calendar.feeds.helpers import PARTY_DAY, WHOLE_DAY, event, feed, moment
 
+AHEAD = timedelta(hours=24, minutes=30)
 WITH_HOURS = (
     PARTY_DAY,
     event(5, title="重温入党誓词🎉；" * 24, starts=moment(12, 30, 23, 30), ends=moment(12, 31, 0, 30)),
+    event(6, title="有提醒的", alarm_ahead=AHEAD),
 )
 CONTENT = feed(*WITH_HOURS, WHOLE_DAY).decode()
 SEEN = {(each.title, each.starts, each.ends) for each in WITH_HOURS}
@@ -29,6 +31,14 @@ def test_vobject_validates_the_feed_and_sees_its_events():
 def test_ics_sees_the_events():
     events = ics.Calendar(CONTENT).events
     assert {(each.name, each.begin.datetime, each.end.datetime) for each in events if not each.all_day} == SEEN
+
+
+def test_vobject_and_ics_read_the_one_alarm():
+    events = vobject.readOne(CONTENT, validate=True).vevent_list
+    alarms = [alarm for each in events for alarm in each.contents.get("valarm", ())]
+    assert [(alarm.description.value, alarm.trigger.value) for alarm in alarms] == [("明天：有提醒的", -AHEAD)]
+    alarms = [alarm for each in ics.Calendar(CONTENT).events for alarm in each.alarms]
+    assert [(alarm.display_text, alarm.trigger) for alarm in alarms] == [("明天：有提醒的", -AHEAD)]
 
 
 @pytest.mark.skipif(not shutil.which("calcurse") and os.environ.get("CI") != "true", reason="!!! calcurse 没有安装")
@@ -46,3 +56,4 @@ def test_calcurse_sees_the_events_in_another_time_zone(tmp_path):
         (title, datetime.fromtimestamp(int(start), UTC), datetime.fromtimestamp(int(end), UTC))
         for title, start, end in re.findall(r"(.+) (\d+) (\d+)\n", listed)
     } == SEEN
+    assert re.findall(r"!(.+)", (tmp_path / "apts").read_text("utf-8")) == ["有提醒的"], "its mark of an alarm"

@@ -1,16 +1,24 @@
 """Conversion of an event into what calendar programs show of it. `ical` writes the result."""
 
+from dataclasses import replace
 from datetime import timedelta
 
+from xiqiao.calendar.announcements.card_schedule import CLOSED_TITLE, is_closed
 from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus
+from xiqiao.calendar.guides.local_facts import local_facts_of
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.settings import ALARM_MINUTE
+from xiqiao.core.clock import at_minute
+from xiqiao.core.dates import eve
 
 
-def as_feed_event(event: Event, url: str = "", hall: str = "", topic: str = "") -> FeedEvent:
+def as_feed_event(
+    event: Event, url: str = "", hall: str = "", topic: str = "", *, has_alarm: bool = False
+) -> FeedEvent:
     """Convert an event for calendar programs, without its participants and the contact's phone.
 
     `url` is its public page, if it has one. `hall` replaces its place. An event without a fixed day is put on the last
-    possible day.
+    possible day, and gets no alarm.
     """
     day = event.last_day if event.has_open_day else event.day
     status = FeedStatus.TENTATIVE if event.is_provisional else FeedStatus.CONFIRMED
@@ -31,7 +39,21 @@ def as_feed_event(event: Event, url: str = "", hall: str = "", topic: str = "") 
         contact=event.contact,
         categories=tuple(dict.fromkeys((event.theme.name, *(kind.name for kind in event.kinds)))),
         url=url,
+        alarm_ahead=_since_evening_before(event) if has_alarm and not event.has_open_day else None,
     )
+
+
+def as_card_event(event: Event) -> FeedEvent:
+    """Convert an event for the holder of a 个人卡, with nothing that the card does not show and without any address."""
+    if is_closed(event):
+        return replace(as_feed_event(event, has_alarm=True), title=CLOSED_TITLE, description="", categories=())
+    local = local_facts_of(event)
+    description = "\n".join(filter(None, (local.topic, event.content)))
+    return replace(as_feed_event(event, hall=local.hall, has_alarm=True), description=description, contact="")
+
+
+def _since_evening_before(event: Event) -> timedelta:
+    return event.starts_at - at_minute(eve(event.day), ALARM_MINUTE)
 
 
 def _description(event: Event, topic: str) -> str:

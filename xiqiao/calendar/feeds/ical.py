@@ -9,12 +9,12 @@ import hashlib
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from enum import Enum
 from pathlib import Path
 
 import icalendar
-from icalendar import Calendar, Event, Timezone, vDuration, vText
+from icalendar import Alarm, Calendar, Event, Timezone, vDuration, vText
 
 from xiqiao.calendar.settings import FEED_REFRESH_INTERVAL
 from xiqiao.core.clock import SHANGHAI
@@ -69,6 +69,8 @@ class FeedEvent:
     contact: str = ""
     categories: tuple[str, ...] = ()
     url: str = ""
+    #: How long before the start the alarm rings; None for no alarm.
+    alarm_ahead: timedelta | None = None
 
 
 def render_feed(name: str, events: Sequence[FeedEvent]) -> bytes:
@@ -132,6 +134,12 @@ def _component(event: FeedEvent) -> Event:
     ):
         if value:
             component.add(name, value)
+    if event.alarm_ahead is not None and not is_cancelled:
+        alarm = Alarm()
+        alarm.add("ACTION", vText("DISPLAY"))
+        alarm.add("DESCRIPTION", _one_line(f"明天：{event.title}"))
+        alarm.add("TRIGGER", -event.alarm_ahead)
+        component.add_component(alarm)
     return component
 
 

@@ -2,10 +2,11 @@
 
 from collections.abc import Sequence
 
-from flask import Blueprint, Response, request
+from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 from wtforms import SelectField
 
+from xiqiao.calendar.announcements.card_views import card_or_404
 from xiqiao.calendar.announcements.views import poster_url, published_event
 from xiqiao.calendar.events.queries import units_at
 from xiqiao.calendar.feeds.actions import (
@@ -19,10 +20,11 @@ from xiqiao.calendar.feeds.actions import (
     make_feed,
     revoke_feed,
 )
-from xiqiao.calendar.feeds.events import as_feed_event
+from xiqiao.calendar.feeds.events import as_card_event, as_feed_event
 from xiqiao.calendar.feeds.ical import MEDIA_TYPE, FeedEvent, render_event, render_feed, version_of
 from xiqiao.calendar.guides.local_facts import local_facts
-from xiqiao.calendar.models import Event, Theme
+from xiqiao.calendar.models import Event, EventState, Theme
+from xiqiao.calendar.queries import event_of_member
 from xiqiao.calendar.themes.queries import themes
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, require
@@ -49,7 +51,7 @@ def read(code: str) -> Response:
     feed = feed_by_code(code)
     if feed is None:
         return Response("没有找到\n", 404, content_type="text/plain; charset=utf-8")
-    events = _feed_events(events_in(feed, today()))
+    events = _feed_events(events_in(feed, today()), has_alarm=feed.kind is FeedKind.PERSONAL)
     version = version_of(feed.title, events)
     is_unchanged = request.if_none_match.contains_weak(version)
     content = b"" if is_unchanged else render_feed(feed.title, events)
@@ -61,13 +63,29 @@ def read(code: str) -> Response:
 @bp.get("/calendar/events/<int:event_id>/event.ics")
 def event_file(event_id: int) -> Response:
     event = published_event(event_id)
-    content = render_event(_feed_events([event])[0])
+    content = render_event(_feed_events([event], has_alarm=True)[0])
     return _response(content, digest_of(content), file_name=f"event-{event.id}.ics", inline=False)
 
 
-def _feed_events(events: Sequence[Event]) -> list[FeedEvent]:
+@bp.get("/c/<code>/events/<int:event_id>/event.ics")
+@outward
+def card_file(code: str, event_id: int) -> Response:
+    """Send an event to the holder of a card. WeChat saves no files, so it is told to open this address in a browser."""
+    event = event_of_member(card_or_404(code).member_id, event_id)
+    if event.state is EventState.DRAFT:
+        abort(404)
+    if "MicroMessenger" in request.headers.get("User-Agent", ""):
+        return render_page("calendar/feeds/in_wechat.html", code=code)
+    content = render_event(as_card_event(event))
+    return _response(content, digest_of(content), file_name=f"event-{event.id}.ics", inline=False)
+
+
+def _feed_events(events: Sequence[Event], *, has_alarm: bool) -> list[FeedEvent]:
     facts = local_facts(events)
-    return [as_feed_event(event, poster_url(event), facts[event.id].hall, facts[event.id].topic) for event in events]
+    return [
+        as_feed_event(event, poster_url(event), facts[event.id].hall, facts[event.id].topic, has_alarm=has_alarm)
+        for event in events
+    ]
 
 
 def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> Response:
