@@ -3,6 +3,7 @@
 import re
 from datetime import date
 
+from tests.calendar.answers import answer as reply_herself
 from tests.calendar.answers import excuse, member
 from tests.calendar.helpers import loaded, published
 from tests.days import ago
@@ -153,3 +154,18 @@ def test_one_button_sets_the_other_named_lines_but_none_in_doubt_also_after_the_
     page = feng.post(f"{path}/chain", status=200, text="时间：2020年1月5日\n1. 冯月好")
     assert ("不是这次活动的时间" in page, "人选参加" in page) == (True, False)
     assert "没有要登记的回复" in feng.submit(page, f"{path}/chain", status=422, act=None)
+
+
+def test_a_second_chain_proposes_leave_over_what_the_branch_entered_and_lists_the_open_lines(visitor):
+    key, feng = published(wants_reply=True).id, visitor("feng")
+    reply_herself(loaded(key), "罗耀祥")
+    path = f"/calendar/events/{key}/chain"
+    feng.submit(feng.post(path, text="1. 关树根\n2. 李丽华\n3. 麦小苗\n4. 郭美玲 请假"), path, status=303)
+    open_lines = ["6. 罗耀祥 请假", "7. 郭美玲", "8. 黄国权 ✗", "9. 阿坤"]
+    text = "1. 关树根\n2. 李丽华 请假 发烧\n3. 麦小苗\n4. 何炳坤\n5. 麦小苗 临时有事请假\n" + "\n".join(open_lines)
+    page = feng.post(path, text=text)
+    assert "有变化：李丽华由参加改为请假；麦小苗由参加改为请假。" in page
+    assert f"不选就不登记：{'；'.join(open_lines)}。" in page
+    assert f"还有 4 行没有登记：{'；'.join(open_lines)}。" in feng.open(feng.submit(page, path).location)
+    leaves = {"李丽华": "请假发烧", "麦小苗": "请假临时有事", "郭美玲": "请假"}
+    assert replies(key) == dict.fromkeys(("关树根", "何炳坤", "罗耀祥"), "参加") | leaves

@@ -15,6 +15,7 @@ from xiqiao.calendar.replies.forms import ChainForm, refuse_answer_to_old_time
 from xiqiao.calendar.replies.participants import own_expected_people
 from xiqiao.calendar.replies.views import event_with_own_lists
 from xiqiao.core.clock import minute_of, now
+from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -24,6 +25,8 @@ from xiqiao.members.register.typed_names import names_of
 #: A line without a known name offers the people who are not named, if they are no more than this.
 MOST_OFFERED = 100
 MOST_LINES = 400
+#: Most characters of open lines in the message after entering, which travels in a cookie.
+_LONGEST_LISTING = 300
 
 bp = Blueprint("reply_chain", __name__, url_prefix="/calendar/events/<int:event_id>")
 
@@ -48,7 +51,7 @@ def _other_time(event: Event, text: str) -> str:
 
 
 def _rows(event: Event, people: Sequence[Member], text: str, present: Mapping[int, Reply]) -> list[ChainRow]:
-    """Return the rows as the form sent them, else as proposed. No change of a present reply is proposed."""
+    """Return the rows as the form sent them, else as proposed."""
     by_id = {member.id: member for member in people}
     unit_names = [unit.short_name for unit in event.units_as(Part.AUDIENCE)]
     lines = read_chain(text, {member.id: member.name for member in people}, unit_names)
@@ -63,7 +66,7 @@ def _rows(event: Event, people: Sequence[Member], text: str, present: Mapping[in
         offered = [by_id[key] for key in line.member_ids] or (unnamed if len(unnamed) <= MOST_OFFERED else [])
         offered = [] if line.is_remark else offered
         member = offered[0] if len(line.member_ids) == 1 else None
-        answer = None if member and member.id in present and present[member.id].answer != line.answer else line.answer
+        answer = _proposed_answer(line, present.get(member.id) if member else None)
         if "seen" in request.form:
             chosen = by_id.get(id_of(request.form.get(f"member-{number}", "")) or 0)
             member = chosen if chosen in offered else None
@@ -73,6 +76,28 @@ def _rows(event: Event, people: Sequence[Member], text: str, present: Mapping[in
             answer, is_rest = Answer.ATTEND, False
         rows.append(ChainRow(line, offered, member, answer, is_rest))
     return rows
+
+
+def _proposed_answer(line: ChainLine, stored: Reply | None) -> Answer | None:
+    """Return the answer to propose. The only change that is proposed is 请假 over a 参加 that the branch entered."""
+    if stored is None or stored.answer is line.answer or (stored.entered_by and line.answer is Answer.EXCUSED):
+        return line.answer
+    return None
+
+
+def _open_rows(rows: Sequence[ChainRow]) -> list[ChainRow]:
+    """Return the rows that enter nothing, except those of people for whom another row is chosen."""
+    answered = {row.member for row in rows if row.member and row.answer}
+    return [row for row in rows if not row.line.is_remark and row.member not in answered]
+
+
+def _change_texts(rows: Sequence[ChainRow], present: Mapping[int, Reply]) -> list[str]:
+    """Describe each stored reply that the chosen answers replace."""
+    return [
+        f"{row.member.name}由{stored.answer.label}改为{row.answer.label}"
+        for row in rows
+        if row.member and row.answer and (stored := present.get(row.member.id)) and stored.answer is not row.answer
+    ]
 
 
 def _present_replies(event: Event, people: Sequence[Member]) -> dict[int, Reply]:
@@ -90,7 +115,8 @@ def _enter(event: Event, rows: Sequence[ChainRow], present: Mapping[int, Reply])
         members = [member for member, (chosen_answer, _) in chosen.items() if chosen_answer is answer]
         refuse_unseen_replies(summary_of(event, members), answer, drawn_at=request.form["seen"], by=current_user)
     for member, (answer, reason) in chosen.items():
-        if member.id not in present or present[member.id].answer is not answer:
+        stored = present.get(member.id)
+        if stored is None or stored.answer is not answer or (reason and stored.entered_by and not stored.reason):
             reply(event, member, answer, reason=reason, by=current_user, at=now(), is_on_behalf=True, is_copied=True)
     return len(chosen)
 
@@ -117,12 +143,14 @@ def enter(event_id: int) -> Response:
         return undoable("接龙登记", lambda: _enter(event, rows, present), by=current_user, about=event.reference)
 
     if form.validate_and_run(read_and_enter) and form.action_result:
-        left_count = sum(not (row.line.is_remark or (row.member and row.answer)) for row in rows)
-        left_text = f"还有 {left_count} 行没有登记。" if left_count else ""
+        left_lines = dict.fromkeys(row.line.text for row in _open_rows(rows))
+        listing = shortened("；".join(left_lines), _LONGEST_LISTING)
+        left_text = f"还有 {len(left_lines)} 行没有登记：{listing}。" if left_lines else ""
         flash_message(f"已登记 {form.action_result} 人的回复。{left_text}")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since a refusal rolls the action back
     people = own_expected_people(event)
+    present = _present_replies(event, people)
     return render_page(
         "calendar/replies/chain.html",
         form.status,
@@ -131,6 +159,8 @@ def enter(event_id: int) -> Response:
         rows=rows,
         other_time=_other_time(event, form.text.data or ""),
         labels=dict(zip((member.id for member in people), names_of(people).splitlines(), strict=True)),
-        present=_present_replies(event, people),
+        present=present,
+        changes=_change_texts(rows, present),
+        open_rows=_open_rows(rows),
         drawn_at=now().isoformat(),
     )
