@@ -23,6 +23,11 @@
       });
     }
 
+    /* 全选 leaves out the boxes that are only ticked one by one, such as those of people on leave. */
+    function boxesOfAll() {
+      return boxes().filter(function (box) { return !box.hasAttribute('data-by-name'); });
+    }
+
     function ticked() {
       if (everything && everything.checked) return Number(everything.value);
       return boxes().filter(function (box) { return box.checked; }).length;
@@ -31,15 +36,14 @@
     function count() {
       var number = ticked();
       if (bar) bar.hidden = !number;
-      var total = everything && everything.checked ? number : boxes().length;
-      allBox.checked = total > 0 && number === total;
-      allBox.indeterminate = number > 0 && number < total;
+      allBox.checked = number > 0 && boxesOfAll().every(function (box) { return box.checked; });
+      allBox.indeterminate = number > 0 && !allBox.checked;
       tally.textContent = '已选 ' + number + ' 项';
     }
 
     all.hidden = boxes().length < 2;
     allBox.addEventListener('change', function () {
-      boxes().forEach(function (box) { box.checked = allBox.checked; });
+      (allBox.checked ? boxesOfAll() : boxes()).forEach(function (box) { box.checked = allBox.checked; });
     });
     form.addEventListener('change', function (event) {
       if (event.target === everything) boxes().forEach(function (box) { box.checked = everything.checked; });

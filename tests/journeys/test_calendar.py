@@ -5,8 +5,10 @@ from datetime import timedelta
 from playwright.sync_api import expect
 
 from tests.actions import cancel_event
+from tests.calendar.answers import excuse
 from tests.calendar.helpers import at, loaded, published
 from tests.journeys.hands import type_chinese
+from tests.members.people import enrol
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -69,3 +71,22 @@ def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walk
     feng.sees(f"已登记 {len(names)} 人的回复。")
     feng.open(f"/calendar/month/{SOON.year}/{SOON.month}/text").press("保存为图片")
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)
+
+
+def test_a_branch_of_thirty_with_two_leaves_is_ticked_in_three_taps(walker, house):
+    with house.app.app_context():
+        for given_name in "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉":
+            enrol(f"陆{given_name}", short="东一")
+        event = published("东一", today(), starts="0:00", ends="23:59", wants_reply=True)
+        excuse(event, "何炳坤", "去医院复查", is_copied=True)
+        excuse(event, "郭美玲", "在深圳上班", is_copied=True)
+        key = event.id
+        db.session.commit()
+    feng = walker("feng", size="360x740").open(f"/calendar/events/{key}")
+    feng.follow("登记到场")
+    feng.page.get_by_label("全选").check()
+    feng.step("door")
+    feng.press("到场")
+    feng.sees("已登记 28 人到场。")
+    feng.press("开始记录")
+    feng.sees("实到 28 人，缺席 2 人")

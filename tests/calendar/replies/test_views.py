@@ -248,3 +248,37 @@ def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_bac
     assert logged(about=event)[3::2] == [
         f"冯月好活动 十二月主题党日：{act}" for act in ("罗耀祥 到场（冯月好）", "撤销 罗耀祥 的到场")
     ]
+
+
+def take_back(clerk, path):
+    clerk.fill_in(re.findall(r"/undo/\d+", clerk.open(path).html)[-1])
+
+
+def test_replies_for_many_keep_reasons_or_can_be_taken_back(visitor):
+    event, feng = published(wants_reply=True), visitor("feng")
+    excuse(event, "何炳坤", "去医院复查")
+    path, before = path_of(event, "replies"), replies(event)
+    feng.fill_in(path, chosen=ticks("何炳坤", "潘秀珍"), act="attend")
+    assert set(replies(event).values()) == {(Answer.ATTEND, "")}
+    take_back(feng, path)
+    assert replies(event) == before
+    feng.fill_in(path, chosen=ticks("何炳坤", "潘秀珍"), act="excused")
+    assert replies(event) == before | {member("潘秀珍").id: (Answer.EXCUSED, "")}
+
+
+def test_at_the_door_a_leave_is_overruled_only_by_name_and_entered_only_for_one(visitor):
+    event, feng = published(day=today(), starts="23:58", ends="23:59", wants_reply=True), visitor("feng")
+    path, leave = path_of(event, "replies"), path_of(event, "leave")
+    page = feng.open(path)
+    assert {"参加", "请假"}.isdisjoint(page.document.texts["button"])
+    excuse(event, "何炳坤", is_copied=True)
+    feng.submit(page, path, chosen=ticks("何炳坤", "潘秀珍"), act="arrive")
+    assert ("何炳坤刚请了假" in feng.open(path), came(event)) == (True, {"潘秀珍"})
+    feng.fill_in(path, chosen=ticks("何炳坤", "罗耀祥"), act="arrive")
+    assert came(event) == {"潘秀珍", "何炳坤", "罗耀祥"}
+    take_back(feng, path)
+    assert came(event) == {"潘秀珍"}
+    assert "请选择请假人。" in feng.fill_in(path, leave, status=422)
+    feng.fill_in(path, leave, status=422, member_id=member("谭永福").id)
+    feng.fill_in(path, leave, member_id=member("潘秀珍").id, reason="发烧")
+    assert (came(event), replies(event)[member("潘秀珍").id]) == (set(), (Answer.EXCUSED, "发烧"))

@@ -3,14 +3,14 @@
 import re
 from functools import partial
 
-from tests.actions import start_record
+from tests.actions import confirm, start_record
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import loaded, published
 from tests.cast import account, member, unit
 from tests.days import ago
 from tests.meetings.helpers import at, committed
 from tests.meetings.helpers import loaded as loaded_record
-from tests.meetings.ready import finalised
+from tests.meetings.ready import finalised, made_ready
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.calendar.themes.queries import kind_of
@@ -136,3 +136,22 @@ def test_a_record_begun_without_its_event_takes_the_list_of_the_one_that_fits(vi
     assert begin("party_day", str(ago(501))) == (None, False)
     assert begin("party_lecture", str(day)) == (None, False)
     assert begin("party_day", f"{day} 14:30") == (event_id, True)
+
+
+def test_a_tick_is_taken_back_with_its_marks_but_not_from_a_final_record(visitor, in_db):
+    key, _ = in_db(record_with_ticked_arrivals)
+    feng, before = visitor("feng"), in_db(lambda: marks_of(key))
+    feng.fill_in(re.search(r"/undo/\d+", tick(feng, in_db, key, "arrive", "李丽华").html)[0])
+    assert in_db(lambda: marks_of(key)) == before
+    undo = re.search(r"/undo/\d+", tick(feng, in_db, key, "arrive", "李丽华").html)[0]
+    in_db(lambda: setattr(loaded_record(key).sitting, "place", "祠堂"))
+    in_db(lambda: confirm(made_ready(loaded_record(key), absent=0)))
+    assert "不能撤回" in feng.fill_in(undo, status=422)
+
+
+def test_ticks_from_which_a_record_was_begun_are_not_taken_back(visitor, in_db):
+    event_id, member_id = in_db(lambda: (published("东一", ago(1)).id, member("潘秀珍").id))
+    feng = visitor("feng")
+    page = feng.open(feng.fill_in(f"/calendar/events/{event_id}/replies", chosen=member_id, act="arrive").location)
+    in_db(lambda: begun(loaded(event_id)))
+    assert "不能撤回" in feng.fill_in(re.search(r"/undo/\d+", page.html)[0], status=422)

@@ -53,7 +53,8 @@ def reply(
     reason = reason if answer is Answer.EXCUSED else ""
     key = {"event_id": event.id, "member_id": member.id, "day": event.day}
     row = db.session.get(Reply, key) or Reply(**key)
-    if (row.answer, row.reason) == (answer, reason) and event.is_answered_by(row):
+    keeps_reason = reason == row.reason or (is_on_behalf and not reason)
+    if row.answer is answer and keeps_reason and event.is_answered_by(row):
         return row
     row.answer = answer
     row.reason = reason

@@ -19,6 +19,11 @@ class AttendanceList:
     arrived_ids: set[int]
     is_asked: bool
 
+    @property
+    def on_leave_ids(self) -> set[int]:
+        """Return the ids of those who asked for leave and did not come after all."""
+        return {row.member_id for row in self.replies.excused} - self.arrived_ids
+
     def rows(self, *, is_brief: bool) -> list[tuple[int, str, str]]:
         """Return id, name and state of each person. A brief row does not say who entered the reply."""
         notes = namesake_notes(self.people)

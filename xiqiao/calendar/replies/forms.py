@@ -1,8 +1,11 @@
 """Forms with which members answer an event, when signed in or by personal card."""
 
+from collections.abc import Sequence
 from typing import Literal
 
 from flask import request
+from wtforms import SelectField
+from wtforms.validators import DataRequired
 
 from xiqiao.calendar.days.texts import near_day_text
 from xiqiao.calendar.models import Answer, Event, EventState, SignUp, SignUpState
@@ -11,9 +14,10 @@ from xiqiao.calendar.replies import sign_ups
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import enum_field, text_field
+from xiqiao.core.fields import choices, enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.members.models import Member
+from xiqiao.members.register.typed_names import names_of
 
 AnswerAct = Literal["reply", "sign-up", "withdrawal"]
 
@@ -26,6 +30,16 @@ class AnswerForm(Form):
 
 class ReplyForm(AnswerForm):
     answer = enum_field("答复", Answer)
+
+
+class LeaveForm(AnswerForm):
+    """Leave of one person, which the branch enters while it takes arrivals."""
+
+    member_id = SelectField("请假人", [DataRequired("请选择请假人。")], coerce=int)
+
+    def offer(self, people: Sequence[Member]) -> None:
+        names = zip((member.id for member in people), names_of(people).splitlines(), strict=True)
+        self.member_id.choices = choices([(0, "请选择"), *names])
 
 
 class ChainForm(Form):

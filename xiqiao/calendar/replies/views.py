@@ -7,6 +7,7 @@ from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 
 from xiqiao.audit.record import audit_log
+from xiqiao.audit.undo import undoable
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.links import link_to
 from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, SignUp
@@ -25,6 +26,7 @@ from xiqiao.calendar.replies.attendance_list import own_attendance_list
 from xiqiao.calendar.replies.forms import (
     AnswerForm,
     ChainForm,
+    LeaveForm,
     refuse_answer_to_old_time,
     sign_up_confirmation,
 )
@@ -38,6 +40,7 @@ from xiqiao.calendar.settings import BEGUN_AHEAD
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
@@ -88,15 +91,21 @@ def list_page(event: Event, form: Form, phones: dict[int, str] | None = None, do
     Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`.
     """
     takes_replies = event.asks_for_reply and event.state in PUBLISHED_STATES and not door_url
+    attendance = own_attendance_list(event)
+    is_arriving = bool(door_url) or event.day <= today()
+    leave_form = form if isinstance(form, LeaveForm) else LeaveForm(formdata=None)
+    if takes_replies and is_arriving:
+        leave_form.offer(attendance.people[: attendance.expected_count])
     return render_page(
         "calendar/replies/replies.html",
         form.status,
         event=event,
-        attendance=own_attendance_list(event),
+        attendance=attendance,
+        leave_form=leave_form,
         form=form,
         chain_form=ChainForm(formdata=None) if takes_replies else None,
         is_replying=takes_replies and event.is_coming(now()),
-        is_arriving=bool(door_url) or event.day <= today(),
+        is_arriving=is_arriving,
         has_begun=event.starts_at - BEGUN_AHEAD <= now(),
         door_url=door_url,
         phones=phones,
@@ -201,11 +210,43 @@ def answer_for(event_id: int) -> Response:
             )
         return len(people)
 
-    if form.validate_and_run(enter_all):
+    if form.validate_and_run(lambda: undoable("代为回复", enter_all, by=current_user, about=event.reference)):
         flash_message(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return redirect_to("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)  # read again, since the refusal rolled the action back
     return list_page(event, form)
+
+
+@bp.post("/leave")
+def enter_leave(event_id: int) -> Response:
+    """Enter one person's leave, also after the start. It removes an arrival, which would count before it."""
+    event = event_with_own_lists(event_id)
+    form = LeaveForm()
+    form.offer(own_expected_people(event))
+
+    def enter() -> str:
+        refuse_answer_to_old_time(event)
+        member = db.session.get_one(Member, form.member_id.data)
+        replies.reply(
+            event,
+            member,
+            Answer.EXCUSED,
+            form.reason.data,
+            by=current_user,
+            at=now(),
+            is_on_behalf=True,
+            is_copied=True,
+        )
+        if member not in people_who_came(event):
+            return f"已登记{member.name}请假。"
+        undo_arrival(event, member, by=current_user)
+        consequences = run_arrival_hooks(event, [member.id], by=current_user, at=now())
+        return f"已登记{member.name}请假，撤销了到场。{''.join(consequences)}"
+
+    if form.validate_and_run(lambda: undoable("请假登记", enter, by=current_user, about=event.reference)):
+        flash_message(form.action_result)
+        return redirect_to("reply.index", event_id=event_id)
+    return list_page(event_with_own_lists(event_id), form)
 
 
 @bp.post("/promotion")
@@ -229,6 +270,14 @@ def arrivals_page(event: Event, form: Form) -> Response:
     return list_page(event, form, door_url=door_url)
 
 
+def _on_unseen_leave(event: Event, members: Sequence[Member]) -> list[Member]:
+    """Return the members who asked for leave after the page was drawn, so that 全选 could not leave them out."""
+    drawn_at = request.form.get("seen")
+    return [
+        row.member for row in replies.summary_of(event, members).excused if drawn_at and row.at.isoformat() > drawn_at
+    ]
+
+
 @bp.post("/arrivals")
 def tick_arrivals(event_id: int) -> Response:
     """Enter or undo the arrivals of the ticked members, as the pressed button says."""
@@ -240,6 +289,8 @@ def tick_arrivals(event_id: int) -> Response:
         """Return the message: how many arrivals were added or removed, and what follows for the record."""
         came_before = set(people_who_came(event))
         members = ticked_members(own_listed_people(event))
+        left_out = [] if is_undo else _on_unseen_leave(event, members)
+        members = [member for member in members if member not in left_out]
         for member in members:
             if is_undo:
                 undo_arrival(event, member, by=current_user)
@@ -247,11 +298,14 @@ def tick_arrivals(event_id: int) -> Response:
                 arrive(event, member, by=current_user, at=now())
         changed_ids = [member.id for member in came_before ^ set(people_who_came(event))]
         message = f"已撤销 {len(changed_ids)} 人的到场。" if is_undo else f"已登记 {len(changed_ids)} 人到场。"
+        if left_out:
+            message += f"{first_five(member.name for member in left_out)}刚请了假，不在其内；来了的请点名字。"
         # A tick also confirms a scan at the door, which by itself changes no mark of a record.
         member_ids = changed_ids if is_undo else [member.id for member in members]
         return message + "".join(run_arrival_hooks(event, member_ids, by=current_user, at=now()))
 
-    if form.validate_and_run(tick_all):
+    act_name = "到场的撤销" if is_undo else "到场登记"
+    if form.validate_and_run(lambda: undoable(act_name, tick_all, by=current_user, about=event.reference)):
         flash_message(form.action_result)
         return redirect_to(
             "reply.arrivals" if request.endpoint == "reply.tick_arrivals" else "reply.index", event_id=event_id

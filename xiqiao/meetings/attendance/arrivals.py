@@ -1,17 +1,19 @@
-"""Hook that carries ticks from the list of an event into its records, once these are begun."""
+"""Hooks that keep records, once they are begun, in step with the list of their event."""
 
 from collections.abc import Collection
 from datetime import datetime
+from functools import cache
 
-from sqlalchemy import select
+from sqlalchemy import exists, func, select
 
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Arrival, Event
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
+from xiqiao.core.storage.statements import Rows
 from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
 from xiqiao.meetings.attendance.models import Attendance, Presence, counts
 from xiqiao.meetings.attendance.rolls import event_answers
-from xiqiao.meetings.models import Meeting, Sitting
+from xiqiao.meetings.models import OPEN, Meeting, Sitting
 from xiqiao.meetings.queries import load_meeting, without_void
 
 
@@ -51,3 +53,18 @@ def _mark_by_list(
             marks.append(AttendanceMark(row.member_id, presence, note=note))
     mark_attendance(meeting, marks, by=by, at=at)
     return kept_names
+
+
+@cache
+def marks_without_arrival() -> Rows:
+    """Select the people whom an open record has as present without an arrival. The undo of a tick must add none."""
+    has_arrived = exists().where(Arrival.event_id == Sitting.event_id, Arrival.member_id == Attendance.member_id)
+    marks = select(Meeting.id, Attendance.member_id).join(Meeting.attendance).join(Meeting.sitting)
+    return marks.where(Meeting.state.in_(OPEN), Attendance.presence == Presence.PRESENT, ~has_arrived)
+
+
+@cache
+def closed_head_counts() -> Rows:
+    """Select the number of people present in each record that is no longer open. No undo may change it."""
+    present = select(Meeting.id, func.count().filter(Attendance.presence == Presence.PRESENT)).join(Meeting.attendance)
+    return present.where(Meeting.state.not_in(OPEN)).group_by(Meeting.id)
