@@ -12,13 +12,24 @@ from xiqiao.accounts.models import HERE, Account
 from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.bulk.queries import lacking_events
 from xiqiao.calendar.days.holidays import HOLIDAYS, missing_festivals
-from xiqiao.calendar.days.texts import near_day_text
+from xiqiao.calendar.days.texts import near_day_text, time_text
 from xiqiao.calendar.guides.actions import month_without_guide
-from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
+from xiqiao.calendar.joint_days import PAIR, is_replaced, stays_apart, was_given_up
+from xiqiao.calendar.models import (
+    OPEN_STATES,
+    PARTY_DAY,
+    PUBLISHED_STATES,
+    Audience,
+    Event,
+    EventState,
+    EventUnit,
+    Kind,
+    Part,
+)
 from xiqiao.calendar.replies.actions import excuses_of_lecturers
 from xiqiao.calendar.settings import ARTWORK_REMINDER_LENGTH
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo
@@ -81,6 +92,41 @@ def _with_unchosen_artworks(account: Person, on: date) -> Select[Event]:
     return _own_events(account, is_unchosen, is_over, Event.state != EventState.CANCELLED)
 
 
+def _unanswered_joint_days(account: Person, on: date) -> Select[Event]:
+    """Select the coming joint party days of which the person's branch has not said whether they replace its own."""
+    joint_ids = select(PAIR.joint_id).where(PAIR.unit_id.in_(account.own_units(*LOCAL)), PAIR.is_open)
+    return select(Event).where(Event.id.in_(joint_ids), Event.last_day >= on).order_by(Event.day, Event.id)
+
+
+def _given_up_in_vain(account: Person, on: date) -> Select[Event]:
+    """Select party days of this month or later that were given up for a joint one which no longer replaces them."""
+    return _own_events(account, Event.day >= on.replace(day=1), was_given_up(), ~is_replaced())
+
+
+def _party_days_on(account: Person, on: date) -> Select[Event]:
+    is_holder = EventUnit.part == Part.HOLDER, EventUnit.unit_id.in_(account.own_units(*LOCAL))
+    return (
+        select(Event)
+        .join(Event.parts)
+        .where(
+            *is_holder,
+            Event.day == on,
+            Event.state.in_(PUBLISHED_STATES),
+            ~Event.is_without_day(),
+            Event.kinds.any(Kind.key == PARTY_DAY),
+            ~stays_apart(),
+        )
+    )
+
+
+def _party_days_today(account: Account) -> Iterator[TodoItem]:
+    """Put today's party day first until it ends. From then on the desk asks for its record."""
+    events = _party_days_on(account, today()).where(Event.ends_at > now()).order_by(Event.starts_at)
+    for event in db.session.scalars(events).unique():
+        url = url_for("reply.arrivals" if event.audience is Audience.OPEN else "reply.index", event_id=event.id)
+        yield calendar_todo(event.title, time_text(event), action="登记到场", url=url, due=event.day, is_first=True)
+
+
 def _missing_guide(_account: Account) -> Iterator[TodoItem]:
     if month := month_without_guide(today()):
         url = url_for("guide.edit", year=month.year, month=month.month)
@@ -135,6 +181,21 @@ def _event_source(
 
 
 TODO_SOURCES = (
+    TodoSource(_party_days_today, LOCAL, _party_days_on),
+    _event_source(
+        LOCAL,
+        _unanswered_joint_days,
+        title_for_one="是否一起办：{}",
+        title_for_several="{} 次联合主题党日待答复",
+        action="答复",
+    ),
+    _event_source(
+        LOCAL,
+        _given_up_in_vain,
+        title_for_one="不再联合举行，请恢复或改期：{}",
+        title_for_several="{} 次主题党日不再联合举行，请恢复或改期",
+        action="查看活动",
+    ),
     _event_source(
         LOCAL,
         _without_place,

@@ -12,6 +12,7 @@ from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import Feed
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState, EventUnit, Part
 from xiqiao.calendar.queries import WHOLE_EVENTS
+from xiqiao.calendar.replies.carrying import carry_answers
 from xiqiao.calendar.series.holders import (
     is_held_as_branch,
     is_in_use,
@@ -80,6 +81,7 @@ class EventsOnUnits(UnitHooks):
         dates_of_successor = _dates_of_series(successor)
         for event in events:
             if event.unit_id == unit.id and (event.series_id, event.nominal) in dates_of_successor:
+                carry_answers(event, dates_of_successor[event.series_id, event.nominal])
                 drop_events([event], reason, by=by, at=at)
                 continue
             _replace_unit(event, unit, successor)
@@ -123,10 +125,10 @@ def _with_successor(units: Sequence[Unit], unit: Unit, successor: Unit) -> list[
     return list(dict.fromkeys(successor if holder.id == unit.id else holder for holder in units))
 
 
-def _dates_of_series(unit: Unit) -> set[tuple[int | None, date | None]]:
-    """Return series id and nominal date of each of the unit's events that belong to a series."""
-    dates = select(Event.series_id, Event.nominal).where(Event.unit_id == unit.id, Event.series_id.is_not(None))
-    return {(series_id, nominal) for series_id, nominal in db.session.execute(dates)}
+def _dates_of_series(unit: Unit) -> dict[tuple[int | None, date | None], Event]:
+    """Return the unit's events that belong to a series, by series id and nominal date."""
+    events = select(Event).where(Event.unit_id == unit.id, Event.series_id.is_not(None))
+    return {(event.series_id, event.nominal): event for event in db.session.scalars(events)}
 
 
 def _replace_unit(event: Event, unit: Unit, successor: Unit) -> None:

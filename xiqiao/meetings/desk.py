@@ -21,9 +21,9 @@ from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.meetings.duties.models import DutyReminder
 from xiqiao.meetings.duties.queries import asked_period, board_of
-from xiqiao.meetings.duties.rules import DutyBoard, DutyState, duty_rules
-from xiqiao.meetings.editor.event_records import is_of_bound_units, unrecorded_events
-from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
+from xiqiao.meetings.duties.rules import Duty, DutyBoard, DutyState, duty_rules
+from xiqiao.meetings.editor.event_records import holder_ids, is_of_bound_units, unrecorded_events
+from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Sitting, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, TASKS_AHEAD, YEARBOOK_DAY
 from xiqiao.meetings.tasks.queries import is_owner, open_tasks
@@ -85,7 +85,7 @@ def _unrecorded_events(account: Account, board: DutyBoard | None) -> list[Event]
     """Return the events in the person's units whose record is still wanted.
 
     It is wanted if a duty asks for it. Otherwise it is wanted only until the deadline for 定稿, and not at all if the
-    duty was waived.
+    duty was waived, or was met on another day than planned.
     """
     on = today()
     owed_kinds = {rule.kind_key for rule in duty_rules(on)}
@@ -94,13 +94,25 @@ def _unrecorded_events(account: Account, board: DutyBoard | None) -> list[Event]
     unrecorded = list[Event]()
     for event in events:
         kind_keys = {kind.key for kind in event.kinds}
-        unit_duties = [duty for duty in duties if duty.debtor.unit_id == event.unit_id and event.day in duty.period]
+        unit_ids = holder_ids(event)
+        unit_duties = [duty for duty in duties if duty.debtor.unit_id in unit_ids and event.day in duty.period]
         event_duties = [duty for duty in unit_duties if duty.rule.kind_key in kind_keys]
+        if event_duties and all(map(_is_met_unplanned, event_duties)):
+            continue
         is_waived = bool(event_duties) and all(duty.is_waived for duty in event_duties)
         is_asked = any(duty.is_asked for duty in event_duties)
         if is_asked or (not is_waived and not is_late(event.day, on)):
             unrecorded.append(event)
     return unrecorded
+
+
+def _is_met_unplanned(duty: Duty) -> bool:
+    """Return whether the duty is met, and one of its records belongs to no event of the unit."""
+    if not (duty.is_met and duty.met_by):
+        return False
+    records = select(Meeting.id).join(Meeting.sitting).outerjoin(Sitting.event)
+    records = records.where(Meeting.id.in_([record.meeting_id for record in duty.met_by]))
+    return db.session.scalar(records.where(Event.unit_id.is_distinct_from(Meeting.unit_id)).limit(1)) is not None
 
 
 def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:

@@ -2,16 +2,20 @@
 
 from functools import partial
 
-from tests.actions import cancel_event, plan_event
+from tests.actions import cancel_event, plan_event, start_record
 from tests.calendar.answers import member
-from tests.calendar.helpers import at, drawn_up, pictures_on, published, put_off, qr_code
+from tests.calendar.helpers import at, drawn_up, pictures_on, published, put_off, qr_code, week_without_holiday
 from tests.days import soon
 from tests.log import logged
+from tests.visitor import links_on
 from xiqiao.calendar.days.texts import long_day_text
 from xiqiao.calendar.models import EventState
 from xiqiao.calendar.replies.arrivals import arrive, arrive_at_door, door_code
-from xiqiao.core.clock import today
+from xiqiao.calendar.replies.participants import people_who_came
+from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import refusal_of
+from xiqiao.meetings.attendance.rolls import event_answers
+from xiqiao.meetings.records.creation import outline_of
 
 
 def test_arrivals_are_ticked_from_the_first_day_on_and_scanned_until_the_last(context):
@@ -27,6 +31,31 @@ def test_arrivals_are_ticked_from_the_first_day_on_and_scanned_until_the_last(co
         (arrive_at_door, event, "48:00", "二维码只在活动当天有效。"),
     ):
         assert refusal_of(partial(act, of, member("罗耀祥"), by=None, at=at(event.day, clock))) == why
+
+
+def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_the_move_is_taken_back(visitor):
+    event, feng = published(day=soon(-1)), visitor("feng")
+    arrive(event, member("罗耀祥"), by=None, at=now())
+    sitting = start_record(outline_of(event, [event.unit]), event=event)[0].sitting
+    path = f"/calendar/events/{event.id}/move"
+    assert "已登记的 1 人到场不再算数" in feng.open(path)
+    page = feng.open(feng.fill_in(path, day=week_without_holiday(5), starts="9:00", reason="停电").location)
+    assert (people_who_came(event), event_answers(event.id), sitting.event_id) == ([], {}, None)
+    feng.fill_in(links_on(page, path)[0], path, is_off="y")
+    assert (people_who_came(event), sitting.event_id, event.state) == (
+        [member("罗耀祥")],
+        event.id,
+        EventState.PUBLISHED,
+    )
+
+
+def test_people_arrive_anew_on_the_new_day(context):
+    event = published(day=today())
+    for name in ("罗耀祥", "何炳坤"):
+        arrive(event, member(name), by=None, at=at(today(), "23:59"))
+    put_off(event, soon(1))
+    arrive(event, member("何炳坤"), by=None, at=at(soon(1), "0:00"))
+    assert people_who_came(event) == [member("何炳坤")]
 
 
 # -- the code at the door

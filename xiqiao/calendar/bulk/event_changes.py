@@ -31,6 +31,7 @@ from xiqiao.calendar.events.bookings import events_with
 from xiqiao.calendar.events.halls import local_place_text, own_halls
 from xiqiao.calendar.events.plan import plan_of, set_times
 from xiqiao.calendar.events.queries import hall_of
+from xiqiao.calendar.events.record_hooks import run_move_hooks
 from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.replies.sign_ups import promote
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
@@ -192,6 +193,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
         tell_change(event, change, sentence, by=by, at=at, old_day=left_day, has_new_place=act.kind is ActKind.PLACE)
     audit_log("event.put_back", by=by, about=event, when=event_time_text(event), acts=act.title)
     promote(event, at)
+    run_move_hooks(event, old_day, by=by, at=at)
     return _later_change_text(event) if changed_since else ""
 
 

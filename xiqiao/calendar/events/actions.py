@@ -26,6 +26,7 @@ from xiqiao.calendar.events.plan import (
     set_times,
 )
 from xiqiao.calendar.events.queries import place_called, planner_of
+from xiqiao.calendar.events.record_hooks import run_move_hooks
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.events.texts import LABELS, audience_text, texts_of
 from xiqiao.calendar.models import (
@@ -37,9 +38,12 @@ from xiqiao.calendar.models import (
     EventChange,
     EventState,
     Hours,
+    JointAnswer,
     Reply,
     SignUp,
 )
+from xiqiao.calendar.replies.carrying import carry_answers
+from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.calendar.replies.sign_ups import count_taken, promote, waiting_list
 from xiqiao.calendar.settings import REVOCABLE_FOR
 from xiqiao.core.authority import Person, may
@@ -150,6 +154,7 @@ def apply_plan(
         change = _mark_moved(event, old_hours, reason) if is_moved else Change.EDITED
         _announce_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
     promote(event, at)
+    run_move_hooks(event, old_hours.day, by=by, at=at)
     return {LABELS[name]: texts for name, texts in changes.items()}
 
 
@@ -271,6 +276,7 @@ def move_event(
     if event.state is not EventState.DRAFT:
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)
         if was_cancelled:  # replaces the notice that it does not take place
+            _leave_joint_days(event)
             change = Change.RESTORED
             sentence = f"活动照常举行：{event_time_text(event)}，{local_place_text(event)}{_closing_text(reason, note)}"
         else:
@@ -278,6 +284,7 @@ def move_event(
             sentence = f"时间：{old_time} → {event_time_text(event)}{ending}"
         tell_change(event, change, sentence, by=by, at=at, old_day=old_hours.day)
     promote(event, at)
+    run_move_hooks(event, old_hours.day, by=by, at=at)
     audit_log("event.moved", by=by, about=event, old=old_time, new=event_time_text(event), reason=reason or "—")
 
 
@@ -322,6 +329,15 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
     tell_change(event, Change.RESTORED, sentence, by=by, at=at)
     audit_log("event.restored", by=by, about=event, reason=reason)
     promote(event, at)  # people may have withdrawn while it was cancelled
+    _leave_joint_days(event)
+
+
+def _leave_joint_days(event: Event) -> None:
+    """Forget that a joint party day replaced this restored event, and fetch what its members answered there."""
+    for answer in db.session.scalars(select(JointAnswer).filter_by(own_event_id=event.id, is_replacing=True)).all():
+        joint = db.session.get_one(Event, answer.joint_event_id)
+        carry_answers(joint, event, [member.id for member in expected_people(event)])
+        db.session.delete(answer)
 
 
 def mark_held(event: Event, *, by: Person | None, at: datetime) -> None:
@@ -351,7 +367,7 @@ def discard_draft(event: Event, *, by: Person | None) -> None:
 
 
 def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
-    """Return the ids of the events that were published recently and have no replies, sign-ups, arrivals or works."""
+    """Return the ids of the events that were published recently and that nobody has answered in any way."""
     event_ids = {
         event.id
         for event in events
@@ -359,7 +375,7 @@ def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
     }
     if not event_ids:
         return event_ids
-    columns = (Reply.event_id, SignUp.event_id, Arrival.event_id, Artwork.event_id)
+    columns = (Reply.event_id, SignUp.event_id, Arrival.event_id, Artwork.event_id, JointAnswer.joint_event_id)
     answered = union_all(*(select(column).where(column.in_(event_ids)) for column in columns))
     return event_ids - set(db.session.scalars(answered))
 

@@ -231,16 +231,19 @@ def form_values(event: Event) -> dict[str, Any]:
 
 
 class ProposedDay(QueryForm):
-    """Query of a link that suggests the new day."""
+    """Query of a link that suggests the new day, perhaps with a start and a reason."""
 
     to = DayField("", [Optional()])
+    starts = ClockField("", [Optional()])
+    reason = text_field("", 200)
 
 
 def move_form(event: Event) -> EventMoveForm:
     """Return the form for 改期. It requires a reason if a fixed time was published."""
-    day = ProposedDay.read().to.data or event.day
-    starts = None if event.is_whole_day else minute_of(event.starts_at)
-    form = EventMoveForm(day=day, starts=starts, hours=hours_value(event))
+    proposed = ProposedDay.read()
+    day = proposed.to.data or event.day
+    starts = None if event.is_whole_day else proposed.starts.data or minute_of(event.starts_at)
+    form = EventMoveForm(day=day, starts=starts, reason=proposed.reason.data, hours=hours_value(event))
     if event.is_whole_day:
         form.starts.description = f"还是{event.whole_day_label}的不填"
         form.ends.description = "不填按两小时"

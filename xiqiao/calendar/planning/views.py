@@ -10,14 +10,16 @@ from typing import Any
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
+from xiqiao.audit.undo import undoable
 from xiqiao.calendar.days.fields import store_confirmed_day_off
 from xiqiao.calendar.days.holidays import known_days
-from xiqiao.calendar.days.texts import near_day_text
+from xiqiao.calendar.days.texts import clock_text, near_day_text
 from xiqiao.calendar.days.working_days import is_working_day
 from xiqiao.calendar.events import actions
 from xiqiao.calendar.events.bookings import bookings_of, clashes
 from xiqiao.calendar.events.fields import blank_values
 from xiqiao.calendar.events.queries import planner_of
+from xiqiao.calendar.events.record_hooks import has_record
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.actions import published_guide
 from xiqiao.calendar.links import link_to
@@ -37,12 +39,14 @@ from xiqiao.calendar.planning.forms import (
     plan_from,
     refuse_unseen_change,
 )
+from xiqiao.calendar.planning.joint_questions import answer_joint_question, joint_questions
 from xiqiao.calendar.planning.steps import steps_of
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
 from xiqiao.calendar.replies.actions import excuse_of_lecturer
-from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, store_answer
+from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, refuse_answer_to_old_time, store_answer
 from xiqiao.calendar.replies.own_replies import own_reply
+from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.calendar.replies.views import own_member
 from xiqiao.calendar.settings import BEGUN_AHEAD
 from xiqiao.calendar.themes.queries import kinds
@@ -50,10 +54,10 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import refuse_all
+from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
+from xiqiao.core.pages import flash_message, offer_undo, redirect_to, redirect_to_path, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
@@ -101,6 +105,7 @@ def event_page(event: Event, form: Form) -> Response:
         now=now(),
         excused=excuse_of_lecturer(event),
         own=own_reply(event, member, now()),
+        joint_questions=joint_questions(event) if may("keep_replies", event) else [],
         own_steps=steps_of(event, now()),
     )
 
@@ -128,6 +133,16 @@ def _url_after_change(event: Event) -> str:
     """Return the notice for the group, unless the event is a draft or over."""
     is_news = event.state is not EventState.DRAFT and event.ends_at > now()
     return url_for("announcement.of_event" if is_news else "event.show", event_id=event.id)
+
+
+def _move_warning(event: Event) -> str:
+    """Say what stays behind if the event is moved to a coming day; "" if nothing does."""
+    if event.day > today() or event.state is EventState.HELD:
+        return ""
+    count = len(people_who_came(event))
+    arrivals = f"已登记的 {count} 人到场不再算数，到那天重新登记；" if count else ""
+    record = "已经开始的会议记录留在原来那一天；" if has_record(event) else ""
+    return f"改到以后的日子，{arrivals}{record}改回原来的日子就恢复。" if arrivals or record else ""
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -169,7 +184,14 @@ def edit(event_id: int) -> Response:
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
     picker = picker_of(form, unit=event.unit, event=event)
-    return render_page("calendar/planning/event_edit.html", form.status, form=form, event=event, picker=picker)
+    return render_page(
+        "calendar/planning/event_edit.html",
+        form.status,
+        form=form,
+        event=event,
+        picker=picker,
+        warning=_move_warning(event),
+    )
 
 
 def _save(form: EventForm, event: Event) -> None:
@@ -205,8 +227,13 @@ def move(event_id: int) -> Response:
     state_text = f"{near_day_text(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_day_text(event)}"
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
+    warning = _move_warning(event)
+    old_start = None if event.is_whole_day else clock_text(event.starts_at)
+    way_back = url_for("event.move", event_id=event.id, to=event.day, starts=old_start, reason="撤回改期")
     if not is_month_turned() and form.validate_and_run(lambda: _move(form, event)):
         flash_message(f"已{verb}。")
+        if warning:
+            offer_undo("撤回改期", way_back)
         return redirect_to_path(_url_after_change(event))
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return render_page(
@@ -217,6 +244,7 @@ def move(event_id: int) -> Response:
         heading=verb,
         submit=verb,
         intro=intro,
+        warning=warning,
         back=back_link,
     )
 
@@ -264,6 +292,26 @@ def restore(event_id: int) -> Response:
 
     intro = f"{event.title}，{near_day_text(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
     return form_view(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
+
+
+@bp.post("/<int:event_id>/joint")
+def answer_joint(event_id: int) -> Response:
+    """Store whether the joint party day in the field `joint` replaces this event. Only its own keepers decide that."""
+    event = editable_event(event_id)
+    questions = {str(question.joint.id): question for question in joint_questions(event) if question.own is event}
+    question = questions.get(request.form.get("joint", ""))
+    if question is None or request.form.get("act") not in ("replace", "keep"):
+        raise RuleBroken("活动的安排刚刚变了，请重新打开再看。")
+    refuse_answer_to_old_time(question.joint)
+    is_replacing = request.form["act"] == "replace"
+    undoable(
+        "答复",
+        lambda: answer_joint_question(question, is_replacing=is_replacing, by=current_user, at=now()),
+        by=current_user,
+        about=event.reference,
+    )
+    flash_message("已改为联合举行，请把通知发到群里。" if is_replacing else "本支部的主题党日照常举行。")
+    return redirect_to("event.show", event_id=question.joint.id if is_replacing else event.id)
 
 
 @bp.post("/<int:event_id>/removal")

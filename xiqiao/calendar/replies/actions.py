@@ -8,7 +8,8 @@ from sqlalchemy import Select, and_, exists, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.audit.record import actor_name, audit_log
-from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, Reply
+from xiqiao.calendar.joint_days import events_apart_from
+from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, EventState, Reply
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -23,6 +24,11 @@ def may_answer(event: Event, member: Member) -> bool:
         return False
     is_in_audience = viewer_of_member(member.id).is_audience()
     return bool(db.session.scalar(select(exists().where(Event.id == event.id, is_in_audience))))
+
+
+def takes_copied_replies(event: Event) -> bool:
+    """Return whether a record may still need replies. A joint event is held as soon as one of its records is final."""
+    return event.state in PUBLISHED_STATES or (event.state is EventState.HELD and bool(event.co_holders))
 
 
 def reply(
@@ -46,7 +52,7 @@ def reply(
     is_lecturer = event.lecturer is not None and event.lecturer.member_id == member.id
     if not is_lecturer and not event.asks_for_reply:
         raise RuleBroken("这次活动不用回复。")
-    if not (is_copied and event.state in PUBLISHED_STATES):
+    if not (is_copied and takes_copied_replies(event)):
         refuse_late(event, at, is_on_behalf=is_on_behalf or is_lecturer)
     if not is_lecturer and not may_answer(event, member):
         raise RuleBroken(f"这次活动没有通知{member.name}。")
@@ -107,8 +113,9 @@ class ReplySummary:
 
 
 def summary_of(event: Event, people: Sequence[Member]) -> ReplySummary:
-    """Return the replies of these people."""
-    replies = select(Reply).where(Reply.event_id == event.id).options(joinedload(Reply.member))
+    """Return the replies of these people, with those that guests gave at their own party day of the same time."""
+    event_ids = [event.id, *(own.id for own in events_apart_from(event) if event.is_answered_by(own.hours))]
+    replies = select(Reply).where(Reply.event_id.in_(event_ids)).options(joinedload(Reply.member))
     rows = sorted(db.session.scalars(replies), key=lambda row: (event.is_answered_by(row), row.at))
     latest = {row.member_id: row for row in rows}  # the last row of a member remains
     current = {member_id: row for member_id, row in latest.items() if event.is_answered_by(row)}

@@ -3,10 +3,12 @@
 from collections.abc import Callable, Collection
 from datetime import datetime
 
+from sqlalchemy import Select, select
+
 from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.models import PUBLISHED_STATES, Arrival, Event, EventState
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import local
+from xiqiao.core.clock import local, start_of_day
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import code_for, is_proved
@@ -27,6 +29,11 @@ def run_arrival_hooks(event: Event, member_ids: Collection[int], *, by: Person, 
     return [sentence for hook in _hooks for sentence in hook(event, member_ids, by, at)]
 
 
+def arrivals_at(event: Event) -> Select[Arrival]:
+    """Select the arrivals that count: not those of a day from which the event was postponed."""
+    return select(Arrival).where(Arrival.event_id == event.id, Arrival.at >= start_of_day(event.day))
+
+
 def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> Arrival:
     """Store that a member came, and return the row; a repeated call changes nothing.
 
@@ -37,8 +44,10 @@ def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> 
     if local(at).date() < event.day:
         raise RuleBroken("还没到活动当天，不能登记到场。")
     row = db.session.get(Arrival, (event.id, member.id))
-    if row is None:
-        row = Arrival(event_id=event.id, member_id=member.id, at=at, by_name=actor_name(by))
+    if row is None or row.at < start_of_day(event.day):
+        row = row or Arrival(event_id=event.id, member_id=member.id)
+        row.at = at
+        row.by_name = actor_name(by)
         db.session.add(row)
         audit_log("event.arrived", by=by, about=event, member=member.name, by_name=row.by_name)
     return row
@@ -53,7 +62,7 @@ def arrive_at_door(event: Event, member: Member, *, by: Person, at: datetime) ->
 
 def undo_arrival(event: Event, member: Member, *, by: Person) -> None:
     row = db.session.get(Arrival, (event.id, member.id))
-    if row is not None:
+    if row is not None and row.at >= start_of_day(event.day):
         db.session.delete(row)
         audit_log("event.arrival_undone", by=by, about=event, member=member.name)
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, select
 
+from xiqiao.calendar.joint_days import events_apart_from
 from xiqiao.calendar.models import Audience, Event, EventState, Reply, SignUp, SignUpState
 from xiqiao.calendar.replies.actions import may_answer, refuse_late
 from xiqiao.calendar.replies.sign_ups import queue_length, refuse_withdrawal, waiting_list
@@ -47,6 +48,8 @@ def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | N
     """Return the person's own reply. None if they are not asked for one."""
     is_asked = event.audience is Audience.OPEN or event.asks_for_reply
     if member is None or event.state is EventState.DRAFT or not is_asked or not may_answer(event, member):
+        return None
+    if any(own.unit_id == member.branch_id for own in events_apart_from(event)):
         return None
     return replace(own_replies([event], member.id, at)[event.id], queue_length=queue_length(event))
 

@@ -11,8 +11,10 @@ from sqlalchemy import ColumnElement, and_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.days.texts import event_time_text
+from xiqiao.calendar.joint_days import events_apart_from
 from xiqiao.calendar.models import Arrival, Audience, Event, Part, SignUpState, Whose
 from xiqiao.calendar.policy import concerned_paths
+from xiqiao.calendar.replies.arrivals import arrivals_at
 from xiqiao.calendar.replies.papers import sign_in_paper
 from xiqiao.calendar.replies.sign_ups import sign_ups_of
 from xiqiao.core.authority import may, require_user
@@ -55,7 +57,7 @@ def listed_people(event: Event) -> list[Member]:
 
 
 def people_who_came(event: Event) -> list[Member]:
-    return _members_by_ids(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event.id)))
+    return _members_by_ids(db.session.scalars(arrivals_at(event).with_only_columns(Arrival.member_id)))
 
 
 def _units_on_own_lists(event: Event) -> Sequence[Unit]:
@@ -67,10 +69,18 @@ def _units_on_own_lists(event: Event) -> Sequence[Unit]:
 def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
     """Filter people to those on the signed-in person's lists.
 
-    Organisers keep everybody. Others keep those whose 组织关系 is at one of their units on the day of the event.
+    Organisers keep everybody, except a guest branch that goes to its own party day and that they do not serve.
+    Others keep those whose 组织关系 is at one of their units on the day of the event.
     """
     if may("keep_event", event):
-        return list(people)
+        apart_units = {own.unit for own in events_apart_from(event) if not may("keep_event", own)}
+        apart_ids = {
+            line.member_id
+            for unit in apart_units
+            for line in roll(unit, event.day, at_meeting=True)
+            if line.is_expected
+        }
+        return [member for member in people if member.id not in apart_ids]
     lines = (line for unit in _units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
     member_ids = {line.member_id for line in lines if line.belongs}
     return [member for member in people if member.id in member_ids]

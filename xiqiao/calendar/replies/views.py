@@ -10,7 +10,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.audit.undo import undoable
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.links import link_to
-from xiqiao.calendar.models import PUBLISHED_STATES, Answer, Audience, Event, SignUp
+from xiqiao.calendar.models import Answer, Audience, Event, SignUp
 from xiqiao.calendar.queries import editable_event, event_for, read_event
 from xiqiao.calendar.replies import actions as replies
 from xiqiao.calendar.replies import sign_ups
@@ -90,7 +90,7 @@ def list_page(event: Event, form: Form, phones: dict[int, str] | None = None, do
 
     Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`.
     """
-    takes_replies = event.asks_for_reply and event.state in PUBLISHED_STATES and not door_url
+    takes_replies = event.asks_for_reply and replies.takes_copied_replies(event) and not door_url
     attendance = own_attendance_list(event)
     is_arriving = bool(door_url) or event.day <= today()
     leave_form = form if isinstance(form, LeaveForm) else LeaveForm(formdata=None)

@@ -11,35 +11,36 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows
 from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
+from xiqiao.meetings.attendance.event_links import is_record_of, listed_events
 from xiqiao.meetings.attendance.models import Attendance, Presence, counts
-from xiqiao.meetings.attendance.rolls import event_answers
+from xiqiao.meetings.attendance.rolls import answers_at
 from xiqiao.meetings.models import OPEN, Meeting, Sitting
 from xiqiao.meetings.queries import load_meeting, without_void
 
 
 def follow_arrivals(event: Event, member_ids: Collection[int], by: Person, at: datetime) -> list[str]:
     """Mark these people as the list now has them, and return a sentence for each record that has one of them."""
-    records = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == event.id)
+    records = without_void(select(Meeting)).where(is_record_of(event))
     records = records.where(Meeting.attendance.any(Attendance.member_id.in_(member_ids))).order_by(Meeting.id)
     sentences = []
     for meeting in map(load_meeting, db.session.scalars(records.with_only_columns(Meeting.id)).all()):
+        if event not in listed_events(meeting):
+            continue
         name = f"{meeting.unit.short_name}的会议记录"
         if not verdict("keep_meeting", by, meeting):
             sentences.append(f"{name}没有跟着改，请告诉记录人。")
         elif not meeting.is_open:
             sentences.append(f"{name}{meeting.state.label}，出席情况不变。")
         else:
-            kept_names = "、".join(_mark_by_list(meeting, event, member_ids, by=by, at=at))
+            kept_names = "、".join(_mark_by_list(meeting, member_ids, by=by, at=at))
             kept_text = f"{kept_names}登记了线上、迟到、早退或补课，请在记录里改。" if kept_names else ""
             sentences.append(f"{name}现在是实到 {counts(meeting.attendance).present} 人。{kept_text}")
     return sentences
 
 
-def _mark_by_list(
-    meeting: Meeting, event: Event, member_ids: Collection[int], *, by: Person, at: datetime
-) -> list[str]:
+def _mark_by_list(meeting: Meeting, member_ids: Collection[int], *, by: Person, at: datetime) -> list[str]:
     """Store the marks, and return the names of the people who keep theirs because a tick cannot restore them."""
-    answers = event_answers(event.id)
+    answers = answers_at(listed_events(meeting))
     marks = []
     kept_names = []
     for row in meeting.attendance:

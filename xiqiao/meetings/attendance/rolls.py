@@ -11,11 +11,13 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from xiqiao.audit.record import audit_log
-from xiqiao.calendar.models import Answer, Arrival, Event, Kind, Reply, Whose
+from xiqiao.calendar.models import Answer, Event, Kind, Reply, Whose
+from xiqiao.calendar.replies.arrivals import arrivals_at
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.attendance.event_links import listed_events
 from xiqiao.meetings.attendance.models import Attendance, Presence
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.members.models import Member, Post
@@ -167,16 +169,28 @@ def attendance_lines(new_roll: Sequence[RollLine], old_rows: Mapping[int, Attend
 
 def event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
     """Map member ids to presence and note, from 签到 and 请假 at an event. 签到 wins if there are both."""
-    event = db.session.get_one(Event, event_id)
-    replies = db.session.scalars(select(Reply).where(Reply.event_id == event_id, Reply.answer == Answer.EXCUSED))
-    excused = {reply.member_id: (Presence.ABSENT, reply.reason) for reply in replies if event.is_answered_by(reply)}
-    arrived_ids = db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event_id))
+    return answers_at([db.session.get_one(Event, event_id)])
+
+
+def valid_replies(events: Sequence[Event]) -> list[Reply]:
+    """Return each member's latest reply to one of these events, at its present time."""
+    if not events:
+        return []
+    replies = select(Reply).join(Event).where(Event.id.in_([event.id for event in events]), Reply.is_still_valid())
+    return list({reply.member_id: reply for reply in db.session.scalars(replies.order_by(Reply.at))}.values())
+
+
+def answers_at(events: Sequence[Event]) -> dict[int, tuple[Presence, str]]:
+    """Return `event_answers` for the events of one occasion."""
+    leaves = (reply for reply in valid_replies(events) if reply.answer is Answer.EXCUSED)
+    excused = {reply.member_id: (Presence.ABSENT, reply.reason) for reply in leaves}
+    arrived_ids = [arrival.member_id for event in events for arrival in db.session.scalars(arrivals_at(event))]
     return excused | dict.fromkeys(arrived_ids, (Presence.PRESENT, ""))
 
 
 def mark_from_event(meeting: Meeting) -> list[str]:
     """Mark the unmarked people from 签到 and 请假 at the event. Return a phrase for the page if there were any."""
-    answers = event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
+    answers = answers_at(listed_events(meeting))
     answered_rows = [row for row in meeting.attendance if row.presence is None and row.member_id in answers]
     for row in answered_rows:
         row.presence, note = answers[row.member_id]
@@ -196,16 +210,19 @@ class EventList(NamedTuple):
 
 def event_list(meeting: Meeting) -> EventList:
     """Return what the event's list proposes. It may have grown since the record was begun."""
-    event_id = meeting.sitting.event_id
     rows = [row for row in meeting.attendance if row.is_expected]
-    if event_id is None or meeting.sitting.is_for_some or all(row.presence for row in rows):
+    if meeting.sitting.is_for_some or all(row.presence for row in rows):
         return EventList(0, {})
-    of_roll = select(Arrival.by_name, Member.name).join(Member, Member.id == Arrival.member_id)
-    of_roll = of_roll.where(Arrival.event_id == event_id, Member.id.in_([row.member_id for row in rows]))
-    arrivals = db.session.execute(of_roll).all()
-    is_ticked = any(by_name != name for by_name, name in arrivals)
-    answers = event_answers(event_id)
+    events = listed_events(meeting)
+    arrived_ids = set[int]()
+    is_ticked = False
+    for event in events:
+        of_roll = arrivals_at(event).join(Member).where(Member.id.in_([row.member_id for row in rows]))
+        for arrival, name in db.session.execute(of_roll.add_columns(Member.name)):
+            arrived_ids.add(arrival.member_id)
+            is_ticked |= arrival.by_name != name
+    answers = answers_at(events)
     default = (Presence.ABSENT if is_ticked else None, "")
     open_answers = {row.member_id: answers.get(row.member_id, default) for row in rows if row.presence is None}
     absent = {member_id: note for member_id, (presence, note) in open_answers.items() if presence is Presence.ABSENT}
-    return EventList(len(arrivals) if is_ticked else 0, absent)
+    return EventList(len(arrived_ids) if is_ticked else 0, absent)

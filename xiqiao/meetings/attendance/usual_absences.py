@@ -2,10 +2,12 @@
 
 from sqlalchemy import select
 
-from xiqiao.calendar.models import Answer, Arrival, Kind, Reply, Whose
+from xiqiao.calendar.models import Answer, Kind, Whose
+from xiqiao.calendar.replies.arrivals import arrivals_at
 from xiqiao.core.db import db
+from xiqiao.meetings.attendance.event_links import listed_events
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
-from xiqiao.meetings.attendance.rolls import event_list, invited_circle
+from xiqiao.meetings.attendance.rolls import event_list, invited_circle, valid_replies
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact
@@ -36,12 +38,9 @@ def absent_as_last_time(meeting: Meeting) -> dict[int, AbsenceReason]:
 
 def _coming_ids(meeting: Meeting) -> list[int]:
     """Return the members who arrived at the event, or said that they would come."""
-    event_id = meeting.sitting.event_id
-    if event_id is None:
-        return []
-    arrived = select(Arrival.member_id).where(Arrival.event_id == event_id)
-    coming = select(Reply.member_id).where(Reply.event_id == event_id, Reply.answer == Answer.ATTEND)
-    return list(db.session.scalars(arrived.union(coming)))
+    events = listed_events(meeting)
+    arrived_ids = [arrival.member_id for event in events for arrival in db.session.scalars(arrivals_at(event))]
+    return arrived_ids + [reply.member_id for reply in valid_replies(events) if reply.answer is Answer.ATTEND]
 
 
 def _last_meeting_id(meeting: Meeting) -> int | None:

@@ -11,27 +11,31 @@ from collections.abc import Collection
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, bindparam, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
+from sqlalchemy import ColumnElement, Select, bindparam, func, or_, select, union_all
+from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload, selectinload
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
-from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState, EventUnit, Kind
+from xiqiao.calendar.joint_days import stays_apart
+from xiqiao.calendar.models import PARTY_DAY, PUBLISHED_STATES, Event, EventState, EventUnit, Kind, Part
 from xiqiao.calendar.queries import WHOLE_EVENTS, visible_events
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require_user
-from xiqiao.core.clock import now
+from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.storage.subqueries import is_among
+from xiqiao.meetings.attendance.event_links import is_held_jointly, is_record_of
 from xiqiao.meetings.attendance.rolls import invited_circle
-from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
+from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source, sitting_to_kind
 from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, sibling_records, visible_meetings, without_void
 from xiqiao.meetings.records.creation import LEAD_TIME, Outline, refuse_event
 from xiqiao.meetings.settings import MOST_DAYS_FROM_EVENT
 from xiqiao.meetings.workflow.actions import mark_event_held, mark_event_unrecorded
-from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitKind
+from xiqiao.organisation.queries import ids_inside
 
 
 def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], since: date, at: datetime) -> list[Event]:
@@ -40,7 +44,7 @@ def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], sin
     The oldest is first.
     """
     parameters = {"units": [*unit_ids], "since": since, "now": at, "kinds": [*kind_keys]}
-    events = db.session.scalars(_events_without_link(), parameters).all()
+    events = db.session.scalars(_events_without_link(), parameters).unique().all()
     if not events:
         return []
     first_day = events[0].day - MOST_DAYS_FROM_EVENT
@@ -48,11 +52,15 @@ def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], sin
     return [event for event in events if not any(_is_record_of(row, event) for row in records)]
 
 
+def holder_ids(event: Event) -> set[int]:
+    return {event.unit_id, *(row.unit_id for row in event.parts if row.part is Part.HOLDER)}
+
+
 def _is_record_of(row: Any, event: Event) -> bool:
     """Return whether a row of `_records_without_link` is probably the record of this event."""
     most_days = timedelta(0) if row.source is Source.HERE else MOST_DAYS_FROM_EVENT
     is_of_kind = any(kind.key in row.kind_keys.split(",") for kind in event.kinds)
-    return row.unit_id == event.unit_id and is_of_kind and abs(row.day - event.day) <= most_days
+    return row.unit_id in holder_ids(event) and is_of_kind and abs(row.day - event.day) <= most_days
 
 
 @built_once
@@ -72,15 +80,46 @@ def _records_without_link() -> Rows:
 @built_once
 def _events_without_link() -> Select[Event]:
     """Select the events that have taken place and are linked to no record."""
-    events = select(Event).where(
+    own_ids = select(Event.id).where(
         is_of_bound_units(Event.unit_id),
         Event.state.in_(PUBLISHED_STATES),
+        Event.ends_at <= bindparam("now"),
+        ~_is_linked(),
+    )
+    events = select(Event).where(
+        is_among(Event.id, union_all(own_ids, _joint_days_without_record())),
         Event.day > bindparam("since"),
         Event.ends_at <= bindparam("now"),
         Event.kinds.any(Kind.key.in_(bindparam("kinds", expanding=True))),
-        ~_is_linked(),
     )
-    return events.options(joinedload(Event.unit), selectinload(Event.kinds)).order_by(Event.starts_at, Event.id)
+    return events.options(joinedload(Event.unit), joinedload(Event.parts), selectinload(Event.kinds)).order_by(
+        Event.starts_at, Event.id
+    )
+
+
+def _joint_days_without_record() -> Select[int]:
+    """Select the joint party days of which a bound branch has no record, whether or not the other holders have."""
+    partner = aliased(EventUnit)
+    partners = select(partner).where(
+        partner.event_id == EventUnit.event_id, partner.part == Part.HOLDER, partner.unit_id != EventUnit.unit_id
+    )
+    records = without_void(select(Meeting)).join(Meeting.sitting)
+    records = records.where(Sitting.event_id == EventUnit.event_id, Meeting.unit_id == EventUnit.unit_id)
+    return (
+        select(EventUnit.event_id)
+        .join(Event)
+        .join(EventUnit.unit)
+        .where(
+            EventUnit.unit_id.in_(bindparam("units", expanding=True)),
+            EventUnit.part == Part.HOLDER,
+            Unit.form.in_(BRANCH_FORMS),
+            partners.exists(),
+            Event.state.in_((*PUBLISHED_STATES, EventState.HELD)),
+            Event.kinds.any(Kind.key == PARTY_DAY),
+            ~records.exists(),
+            ~stays_apart(),
+        )
+    )
 
 
 def is_of_bound_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
@@ -90,9 +129,30 @@ def is_of_bound_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool
 
 
 def _is_linked() -> ColumnElement[bool]:
-    """SQL: a valid record is linked to the event."""
-    linked_records = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == Event.id)
-    return linked_records.correlate(Event).exists()
+    """SQL: a valid record is linked to the event, or the event was held within a joint meeting."""
+    records = without_void(select(Meeting)).join(Meeting.sitting).correlate(Event)
+    return or_(records.where(Sitting.event_id == Event.id).exists(), records.where(is_held_jointly()).exists())
+
+
+def has_linked_record(event: Event) -> bool:
+    records = without_void(select(Meeting)).join(Meeting.sitting).where(Sitting.event_id == event.id)
+    return bool(db.session.scalar(select(records.exists())))
+
+
+def follow_move(event: Event, old_day: date, by: Person | None, at: datetime) -> None:
+    """Leave the open records of a postponed event with their day, and link them again if the event returns to it."""
+    records = select(Meeting).join(Meeting.sitting).where(Meeting.state.in_(OPEN)).options(*LISTED)
+    event_text = f"{short_day(event.day)} {event.title}"
+    if event.day > old_day and event.day >= local(at).date():
+        for meeting in db.session.scalars(records.where(Sitting.event_id == event.id, Meeting.day < event.day)).all():
+            meeting.sitting.event_id = None
+            audit_log("meeting.event_unnamed", by=by, about=meeting, event=event_text)
+    elif not has_linked_record(event):
+        is_left_behind = Sitting.event_id.is_(None), Sitting.title == event.title, Meeting.day == event.day
+        meetings = db.session.scalars(records.where(*is_left_behind, Meeting.unit_id.in_(holder_ids(event))))
+        for meeting in {meeting.unit_id: meeting for meeting in meetings}.values():
+            meeting.sitting.event_id = event.id
+            audit_log("meeting.event_named", by=by, about=meeting, event=event_text)
 
 
 def event_of_outline(outline: Outline, at: datetime) -> Event | None:
@@ -176,6 +236,13 @@ def doubtful_record(event: Event) -> Meeting | None:
 
 
 def readable_record(event: Event) -> Meeting | None:
-    """Return the record of this event, if the person may read one."""
-    records = without_void(visible_meetings(require_user())).join(Sitting, Meeting.sitting_id == Sitting.id)
-    return db.session.scalar(records.where(Sitting.event_id == event.id).limit(1))
+    """Return the record of this event, if the person may read one; an open one first.
+
+    Of a joint event, only the records of the units for which the person records count.
+    """
+    records = without_void(visible_meetings(require_user())).where(is_record_of(event))
+    if event.co_holders:
+        units = event_units_to_record_for(event, require_user())
+        records = records.where(Meeting.unit_id.in_(ids_inside([unit.path for unit in units])))
+    records = records.order_by(None).order_by(Meeting.state.in_(SETTLED), Meeting.id.desc())
+    return db.session.scalar(records.options(joinedload(Meeting.unit)).limit(1))

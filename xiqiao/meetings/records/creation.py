@@ -122,6 +122,7 @@ def start_record(
     db.session.add_all(meetings)
     db.session.flush()
     for meeting in meetings:
+        mark_from_event(meeting)
         audit_log("meeting.started", by=by, about=meeting, on=day(meeting.day))
     return meetings
 
@@ -193,7 +194,7 @@ def refuse_second_record(event_id: int, units: Sequence[Unit]) -> None:
 
 
 def _new_meeting(sitting: Sitting, unit: Unit, outline: Outline, *, by: Person | None, at: datetime) -> Meeting:
-    meeting = Meeting(
+    return Meeting(
         sitting=sitting,
         unit=unit,
         day=outline.day,
@@ -202,8 +203,6 @@ def _new_meeting(sitting: Sitting, unit: Unit, outline: Outline, *, by: Person |
         created_by_name=actor_name(by),
         attendance=attendance_lines(call_roll(unit, outline.kinds, outline.day), {}),
     )
-    mark_from_event(meeting)
-    return meeting
 
 
 def name_as_recorder(meeting: Meeting, person: Person | None) -> None:

@@ -1,0 +1,99 @@
+"""Queries for joint party days (联合承办), each paired with a guest branch's own party day of that month.
+
+Only the guest's answer is stored. The rest is computed, so it does not matter which event was planned first, and it
+follows every later change of either.
+"""
+
+from functools import cache
+
+from sqlalchemy import ColumnElement, FromClause, Subquery, and_, exists, extract, func, or_, select
+
+from xiqiao.calendar.models import (
+    PARTY_DAY,
+    PUBLISHED_STATES,
+    Audience,
+    Event,
+    EventState,
+    EventUnit,
+    JointAnswer,
+    Kind,
+    Part,
+    event_to_kind,
+)
+from xiqiao.core.db import db
+
+
+def _is_party_day(event: FromClause) -> ColumnElement[bool]:
+    """SQL: the event is a party day at which all members are expected."""
+    kinds = select(event_to_kind).join(Kind.__table__).where(event_to_kind.c.event_id == event.c.id)
+    return and_(event.c.audience == Audience.UNITS, kinds.where(Kind.key == PARTY_DAY).correlate(event).exists())
+
+
+def _month(event: FromClause) -> ColumnElement[int]:
+    day = func.coalesce(event.c.nominal, event.c.day)
+    return extract("year", day) * 12 + extract("month", day)
+
+
+def _pairs() -> Subquery:
+    joint = Event.__table__.alias("joint_event")
+    own = Event.__table__.alias("own_event")
+    guest = EventUnit.__table__.alias("guest")
+    answer = JointAnswer.__table__.alias("guest_answer")
+    is_same_time = and_(own.c.day == joint.c.day, own.c.starts_at < joint.c.ends_at, joint.c.starts_at < own.c.ends_at)
+    is_cancelled = own.c.state == EventState.CANCELLED
+    is_open = and_(own.c.state.in_(PUBLISHED_STATES), answer.c.is_replacing.is_not(False))
+    return (
+        select(
+            joint.c.id.label("joint_id"),
+            own.c.id.label("own_id"),
+            guest.c.unit_id,
+            is_open.label("is_open"),
+            or_(is_open, and_(is_same_time, ~is_cancelled)).label("is_apart"),
+            and_(is_cancelled, answer.c.is_replacing.is_(True)).label("is_replaced"),
+        )
+        .join_from(guest, joint, and_(joint.c.id == guest.c.event_id, joint.c.unit_id != guest.c.unit_id))
+        .join(own, own.c.unit_id == guest.c.unit_id)
+        .outerjoin(answer, and_(answer.c.own_event_id == own.c.id, answer.c.joint_event_id == joint.c.id))
+        .where(
+            guest.c.part == Part.HOLDER,
+            joint.c.state.in_((*PUBLISHED_STATES, EventState.HELD)),
+            own.c.state != EventState.DRAFT,
+            or_(own.c.day == joint.c.day, _month(own) == _month(joint)),
+            _is_party_day(joint),
+            _is_party_day(own),
+        )
+        .subquery("joint_pair")
+    )
+
+
+#: Columns of the pairs: `joint_id`, `own_id`, and the guest's `unit_id`. `is_open`: the guest has not answered.
+#: `is_apart`: its members go to their own event alone, since it has not answered or keeps its own at the same time.
+#: `is_replaced`: its own event was cancelled for the joint one.
+PAIR = _pairs().c
+
+
+@cache
+def stays_apart() -> ColumnElement[bool]:
+    """SQL over `EventUnit`: the members of this unit are not called to this event, but to their own party day."""
+    is_of_row = PAIR.joint_id == EventUnit.event_id, PAIR.unit_id == EventUnit.unit_id
+    return exists().where(*is_of_row, PAIR.is_apart).correlate(EventUnit)
+
+
+@cache
+def is_replaced() -> ColumnElement[bool]:
+    """SQL: a joint party day takes place instead of the event."""
+    return and_(was_given_up(), exists().where(PAIR.own_id == Event.id, PAIR.is_replaced).correlate(Event))
+
+
+def was_given_up() -> ColumnElement[bool]:
+    """SQL: the event was cancelled for a joint party day, whatever became of that."""
+    given_up_ids = select(JointAnswer.own_event_id).where(JointAnswer.is_replacing)
+    return and_(Event.state == EventState.CANCELLED, Event.id.in_(given_up_ids))
+
+
+def events_apart_from(event: Event) -> list[Event]:
+    """Return the party days to which guest branches go instead of this event."""
+    if not event.co_holders:
+        return []
+    own_ids = select(PAIR.own_id).where(PAIR.joint_id == event.id, PAIR.is_apart)
+    return list(db.session.scalars(select(Event).where(Event.id.in_(own_ids))))

@@ -1,0 +1,34 @@
+"""answers whether a joint party day replaces a branch's own
+
+Revision ID: 0099
+Revises: 0098
+"""
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = '0099'
+down_revision = '0098'
+branch_labels = None
+depends_on = None
+
+
+def upgrade():
+    op.create_table(
+        'joint_answer',
+        sa.Column('own_event_id', sa.Integer(), nullable=False),
+        sa.Column('joint_event_id', sa.Integer(), nullable=False),
+        sa.Column('is_replacing', sa.Boolean(), nullable=False),
+        sa.ForeignKeyConstraint(
+            ['own_event_id'], ['event.id'], name=op.f('fk_joint_answer_own_event_id_event'), ondelete='CASCADE'
+        ),
+        sa.ForeignKeyConstraint(
+            ['joint_event_id'], ['event.id'], name=op.f('fk_joint_answer_joint_event_id_event'), ondelete='CASCADE'
+        ),
+        sa.PrimaryKeyConstraint('own_event_id', 'joint_event_id', name=op.f('pk_joint_answer')),
+    )
+    op.create_index('ix_joint_answer_joint', 'joint_answer', ['joint_event_id'])
+
+
+def downgrade():
+    op.drop_table('joint_answer')
