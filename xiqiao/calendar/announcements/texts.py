@@ -49,7 +49,7 @@ def notice_facts(event: Event) -> list[tuple[str, str]]:
 
 
 def topic_label(event: Event) -> str:
-    return f"{event.day.month}月主题"
+    return f"{event.nominal_day.month}月主题"
 
 
 def holders_text(event: Event) -> str:

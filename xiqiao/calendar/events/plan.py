@@ -7,7 +7,19 @@ from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
 from xiqiao.calendar.days.texts import last_day_until
-from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Planned, Theme, Whose
+from xiqiao.calendar.models import (
+    PARTY_DAY,
+    Audience,
+    Event,
+    EventState,
+    EventUnit,
+    Kind,
+    Layer,
+    Part,
+    Planned,
+    Theme,
+    Whose,
+)
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -172,9 +184,10 @@ def moved_deadline(event: Event, starts_at: datetime) -> datetime | None:
     return min(event.reply_until + shift, starts_at) if event.reply_until else None
 
 
-def asks_for_replies(unit: Unit) -> bool:
-    """Return whether a new event of the unit asks for replies by default."""
-    return unit.is_branch
+def asks_for_replies(unit: Unit, kind: Kind | None = None) -> bool:
+    """Return whether a new event asks for replies by default. An empty form has no kind yet, and may be a party day."""
+    is_village = unit.kind in (UnitKind.VILLAGE, UnitKind.COMMUNITY)
+    return unit.is_branch or (is_village and (kind is None or kind.key == PARTY_DAY))
 
 
 def whose_of(kinds: Sequence[Kind]) -> Whose:

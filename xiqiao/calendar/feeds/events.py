@@ -58,7 +58,7 @@ def _since_evening_before(event: Event) -> timedelta:
 
 def _description(event: Event, topic: str) -> str:
     lines = (
-        f"{event.day.month}月主题：{topic}" if topic else "",
+        f"{event.nominal_day.month}月主题：{topic}" if topic else "",
         f"承办：{event.unit.short_name}",
         event.provisional_reason if event.is_provisional else "",
         f"线路：{event.route.name}" if event.route else "",

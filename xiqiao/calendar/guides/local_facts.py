@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Row, and_, bindparam, extract, select
+from sqlalchemy import Row, and_, bindparam, extract, func, select
 
 from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls
 from xiqiao.calendar.events.series import Series
@@ -56,9 +56,10 @@ def local_place_label(event: Event) -> str:
 
 @built_once
 def _facts() -> Rows:
+    nominal_day = func.coalesce(Event.nominal, Event.day)
     is_guide = and_(
-        MonthlyGuide.year == extract("year", Event.day),
-        MonthlyGuide.month == extract("month", Event.day),
+        MonthlyGuide.year == extract("year", nominal_day),
+        MonthlyGuide.month == extract("month", nominal_day),
         MonthlyGuide.published_at.is_not(None),
     )
     return (

@@ -134,6 +134,6 @@ def _editable_guide(year: int, month: int) -> MonthlyGuide:
 def take(event_id: int) -> Response:
     """Copy the guide of the month into the event."""
     event = editable_event(event_id)
-    take_guide(event, published_guide(event.day), by=current_user, at=now())
+    take_guide(event, published_guide(event.nominal_day), by=current_user, at=now())
     flash_message("已把月度指引写进活动内容，可以再修改。")
     return redirect_to("event.show", event_id=event.id)

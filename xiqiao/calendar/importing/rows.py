@@ -196,7 +196,7 @@ class PlanRegister:
             "ends_at": ends_at.isoformat(),
             "is_whole_day": is_whole_day,
             "day_part": texts["day_part"] if is_whole_day else "",
-            "wants_reply": asks_for_replies(unit),
+            "wants_reply": asks_for_replies(unit, kind),
             "is_provisional": ONE_OF in texts["day"],
             **_text_values(texts),
         }

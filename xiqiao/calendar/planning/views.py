@@ -100,7 +100,7 @@ def event_page(event: Event, form: Form) -> Response:
         photographs=photographs_of(event),
         is_revocable=event.id in actions.revocable_ids([event], now()),
         clashes=clashes(event, viewer_of(require_user())) if may("keep_event", event) else [],
-        guide=published_guide(event.day),
+        guide=published_guide(event.nominal_day),
         planner=planner_of(event),
         now=now(),
         excused=excuse_of_lecturer(event),
