@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import update
 
 from tests.actions import plan_event
-from tests.calendar.helpers import act_begun, drawn_up, loaded, published
+from tests.calendar.helpers import act_begun, drawn_up, loaded, published, whole_days
 from tests.calendar.notice_texts import enter_notice
 from tests.cast import one
 from tests.days import soon
@@ -53,3 +53,11 @@ def test_from_november_on_the_manager_is_asked_for_next_years_days_off_until_eac
     ]
     enter_notice(2027, f"{some}中秋节：9月15日放假。国庆节：10月1日至3日放假。2027年5月1日上班。", is_whole=False)
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"
+
+
+def test_the_clerk_is_led_to_the_list_of_todays_party_day(todo):
+    event = published(day=today(), title="今日党日", **whole_days())
+    for other in ({"unit": "东二"}, {"day": soon(1)}, {"kinds": ["talk"]}):
+        published(title="今日别的", **{"day": today()} | whole_days() | other)
+    assert todo("feng", "今日") == [("今日党日", "全天", f"/calendar/events/{event.id}/replies", today())]
+    assert todo("hebo", "今日") == []

@@ -3,19 +3,23 @@
 from datetime import date
 
 import pytest
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
 from tests.actions import cancel_event, plan_event
+from tests.calendar.answers import excuse, replies
 from tests.calendar.helpers import YEAR_END, drawn_up, events_of, loaded, published, put_off, told_of
 from tests.calendar.subscriptions.helpers import subscribed
-from tests.cast import one, unit
+from tests.cast import account, one, unit
 from tests.days import soon
+from tests.members.people import enrol
 from xiqiao.audit.models import Entry
+from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope, matches
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.texts import audience_text, texts_of
 from xiqiao.calendar.feeds.actions import FeedKind
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Answer, Event
 from xiqiao.calendar.unit_hooks import EventsOnUnits
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
@@ -129,3 +133,14 @@ def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, rep
                 (f"{short_day(event.day)}的活动“{event.title}”{more}", f"/calendar/events/{event.id}")
                 for event, more in ((running, ""), (other, ""), (second, "等系列活动 2 次"))
             ]
+
+
+def test_a_merger_carries_replies_to_the_event_that_stays_and_the_agenda_lists_only_that(eastern, repeat, merge):
+    series = repeat("樵东村", units=["东一", "东九"], since=SOON, on=soon(-1), wants_reply=True)
+    kept = events_of(series, "东一")[1]
+    key = enrol("陆甲", short="东九").id
+    excuse(events_of(series, "东九")[1], "陆甲", "住院")
+    merge()
+    assert replies(kept) == {key: (Answer.EXCUSED, "住院")}
+    criteria = AgendaCriteria(viewer_of(account("zhou")), Scope.TOWN, kept.day, kept.day)
+    assert db.session.scalars(select(Event).where(matches(criteria), Event.series_id == series.id)).all() == [kept]

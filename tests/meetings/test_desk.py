@@ -205,3 +205,12 @@ def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_b
     assert "2 项应开会议未记录" in page
     assert 'href="#board-4"' in page
     assert "个支部6月已开齐" in page
+
+
+def test_no_record_is_asked_for_a_party_day_that_was_held_five_days_late(in_db, on, visitor):
+    with in_db:
+        for month in (5, 6):
+            published("东一", date(LAST.year, month, 5), title=f"{month}月党日")
+        final("东一", date(LAST.year, 6, 10), "party_day")
+    on(LAST)
+    assert re.findall(r"请记录：(\d)月党日", visitor("feng").open("/").words) == ["5"]

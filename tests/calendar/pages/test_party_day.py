@@ -17,6 +17,7 @@ from tests.calendar.helpers import (
 from tests.cast import account, member, one, unit
 from tests.days import ago, soon
 from xiqiao.calendar.announcements.pictures import notice_picture
+from xiqiao.calendar.announcements.texts import notice_facts
 from xiqiao.calendar.events.queries import branches_below
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
@@ -24,6 +25,7 @@ from xiqiao.calendar.reminders.queries import moves_and_cancellations
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.clock import now, today
+from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.organisation.queries import town
 
@@ -107,3 +109,17 @@ def test_the_theme_by_kind_follows_neither_a_draft_nor_another_branch(visitor):
     values = {"kinds": kind_of("party_day").id, "day": str(week_without_holiday(7)), "starts": "6:00", "title": "晨学"}
     visitor("feng").fill_in(f"/calendar/events/new?unit={unit('东一').id}", **values)
     assert loaded(one(Event, title="晨学").id).theme.name == "主题党日"
+
+
+def test_a_villages_event_asks_for_replies_unless_that_is_unticked(visitor):
+    for name, is_asked in (("樵东村", True), ("西樵镇", False)):
+        path = f"/calendar/events/new?unit={unit(name).id}"
+        assert ("wants_reply" in visitor("zhou").open(path).form(path)["fields"]) is is_asked
+
+
+def test_a_party_day_keeps_its_theme_when_it_moves_into_another_month(repeat):
+    first = today().replace(day=1)
+    (event,) = events_of(repeat(since=first, until=first.replace(day=20), on=eve(first)))
+    theme = notice_facts(event)[0]
+    put_off(event, eve(first))
+    assert (theme[0], notice_facts(event)[0]) == (f"{first.month}月主题", theme)

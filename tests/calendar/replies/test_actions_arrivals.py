@@ -41,7 +41,7 @@ def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_the_move_is_ta
     assert "已登记的 1 人到场不再算数" in feng.open(path)
     page = feng.open(feng.fill_in(path, day=week_without_holiday(5), starts="9:00", reason="停电").location)
     assert (people_who_came(event), event_answers(event.id), sitting.event_id) == ([], {}, None)
-    feng.fill_in(links_on(page, path)[0], path, is_off="y")
+    feng.fill_in(links_on(page, path)[0], path, is_off="y", is_past="y")
     assert (people_who_came(event), sitting.event_id, event.state) == (
         [member("罗耀祥")],
         event.id,

@@ -32,7 +32,7 @@ class ReplyForm(AnswerForm):
     answer = enum_field("答复", Answer)
 
 
-class LeaveForm(AnswerForm):
+class EventLeaveForm(AnswerForm):
     """Leave of one person, which the branch enters while it takes arrivals."""
 
     member_id = SelectField("请假人", [DataRequired("请选择请假人。")], coerce=int)

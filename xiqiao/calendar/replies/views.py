@@ -26,7 +26,7 @@ from xiqiao.calendar.replies.attendance_list import own_attendance_list
 from xiqiao.calendar.replies.forms import (
     AnswerForm,
     ChainForm,
-    LeaveForm,
+    EventLeaveForm,
     refuse_answer_to_old_time,
     sign_up_confirmation,
 )
@@ -93,7 +93,7 @@ def list_page(event: Event, form: Form, phones: dict[int, str] | None = None, do
     takes_replies = event.asks_for_reply and replies.takes_copied_replies(event) and not door_url
     attendance = own_attendance_list(event)
     is_arriving = bool(door_url) or event.day <= today()
-    leave_form = form if isinstance(form, LeaveForm) else LeaveForm(formdata=None)
+    leave_form = form if isinstance(form, EventLeaveForm) else EventLeaveForm(formdata=None)
     if takes_replies and is_arriving:
         leave_form.offer(attendance.people[: attendance.expected_count])
     return render_page(
@@ -221,7 +221,7 @@ def answer_for(event_id: int) -> Response:
 def enter_leave(event_id: int) -> Response:
     """Enter one person's leave, also after the start. It removes an arrival, which would count before it."""
     event = event_with_own_lists(event_id)
-    form = LeaveForm()
+    form = EventLeaveForm()
     form.offer(own_expected_people(event))
 
     def enter() -> str:

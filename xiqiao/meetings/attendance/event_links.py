@@ -1,6 +1,6 @@
 """Which events a record belongs to.
 
-A meeting of several units (联合召开) is linked to one event at most, though each unit may have kept its list at its own.
+A meeting of several units (联合召开) is linked to one event at most, though each unit may have a list of its own.
 """
 
 from functools import cache
