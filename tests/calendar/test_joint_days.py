@@ -15,6 +15,7 @@ from tests.meetings.ready import made_ready
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda.queries import lines
 from xiqiao.calendar.models import Answer, EventState
+from xiqiao.calendar.reminders.queries import moves_and_cancellations
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.clock import now
@@ -39,6 +40,10 @@ def on_card():
     return [line.title for line in lines(criteria)]
 
 
+def is_told_as_cancelled(event):
+    return event in [notice.event for notice in moves_and_cancellations(viewer_of_member(member("何炳坤").id), now())]
+
+
 def decide(clerk, joint, own, act="replace", status=303):
     return clerk.fill_in(f"/calendar/events/{joint.id}", f"/calendar/events/{own.id}/joint", act=act, status=status)
 
@@ -58,6 +63,7 @@ def test_only_the_guest_replaces_her_day_and_replies_come_along_until_she_takes_
     page = feng.open(decide(feng, joint, own).location)
     assert (on_card(), todo("feng", "是否一起办")) == (["联合", "一月"], [])
     assert replies(joint) == {member("何炳坤").id: (Answer.EXCUSED, "住院")}
+    assert not is_told_as_cancelled(own)
     feng.fill_in(re.search(r"/undo/\d+", page.html)[0])
     assert (on_card(), replies(joint)) == (["自己", "一月"], {})
 
@@ -72,6 +78,7 @@ def test_a_guest_who_keeps_her_day_goes_to_both_unless_they_clash(visitor, todo)
     excuse(loaded(own.id), "何炳坤")
     decide(feng, later, own)
     assert replies(later) == {}, "the leave was for another day"
+    assert is_told_as_cancelled(own)
 
 
 def test_the_guest_is_told_when_the_host_drops_out_and_gets_her_replies_back(visitor, todo):

@@ -47,6 +47,7 @@ def _pairs() -> Subquery:
             joint.c.id.label("joint_id"),
             own.c.id.label("own_id"),
             guest.c.unit_id,
+            is_same_time.label("is_same_time"),
             is_open.label("is_open"),
             or_(is_open, and_(is_same_time, ~is_cancelled)).label("is_apart"),
             and_(is_cancelled, answer.c.is_replacing.is_(True)).label("is_replaced"),
@@ -66,7 +67,8 @@ def _pairs() -> Subquery:
     )
 
 
-#: Columns of the pairs: `joint_id`, `own_id`, and the guest's `unit_id`. `is_open`: the guest has not answered.
+#: Columns of the pairs: `joint_id`, `own_id`, the guest's `unit_id`, and `is_same_time`.
+#: `is_open`: the guest has not answered.
 #: `is_apart`: its members go to their own event alone, since it has not answered or keeps its own at the same time.
 #: `is_replaced`: its own event was cancelled for the joint one.
 PAIR = _pairs().c
@@ -83,6 +85,13 @@ def stays_apart() -> ColumnElement[bool]:
 def is_replaced() -> ColumnElement[bool]:
     """SQL: a joint party day takes place instead of the event."""
     return and_(was_given_up(), exists().where(PAIR.own_id == Event.id, PAIR.is_replaced).correlate(Event))
+
+
+@cache
+def is_replaced_at_its_time() -> ColumnElement[bool]:
+    """SQL: a joint party day takes place at the time of the event, so that 已取消 would wrongly keep people at home."""
+    pairs = exists().where(PAIR.own_id == Event.id, PAIR.is_replaced, PAIR.is_same_time)
+    return and_(was_given_up(), pairs.correlate(Event))
 
 
 def was_given_up() -> ColumnElement[bool]:

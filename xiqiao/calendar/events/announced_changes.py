@@ -7,6 +7,7 @@ from datetime import datetime
 from sqlalchemy import Select, and_, bindparam, or_, select
 from sqlalchemy.orm import contains_eager
 
+from xiqiao.calendar.joint_days import is_replaced_at_its_time
 from xiqiao.calendar.models import Change, Event, EventChange, NoticeKind
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import local
@@ -38,7 +39,7 @@ def _changes(viewer: Viewer) -> Select[EventChange]:
     in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
     is_own = is_among(EventChange.event_id, select(Event.id).where(viewer.participant_condition))
     is_relevant = and_(is_own, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed()))
-    changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant)
+    changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant, ~is_replaced_at_its_time())
     event = contains_eager(EventChange.event)
     loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))
     return loaded.order_by(EventChange.id.desc()).limit(MOST_CHANGES)

@@ -92,6 +92,4 @@ def answer_joint_question(question: JointQuestion, *, is_replacing: bool, by: Pe
     audit_log("event.joint_answered", by=by, about=own, host=joint.unit.short_name, answer=answer)
     if is_replacing:
         carry_answers(own, joint, [member.id for member in expected_people(own)])
-        cancel_event(
-            own, f"改为和{joint.unit.short_name}联合举行，请参加{event_time_text(joint)}的那一次", by=by, at=at
-        )
+        cancel_event(own, f"改为和{joint.unit.short_name}联合举行，请参加联合的那一次", by=by, at=at)
