@@ -69,7 +69,7 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
 def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids):
     days = (today() + count * ONE_DAY for count in range(7, 30))
     working_day = next(day for day in days if is_working_day(day, known_days()))
-    for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", None, "3 4 5", "6")):
+    for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", "y", "3 4 5", "6")):
         page = visitor("wen").open(path := NEW.format(ids[unit_key]))
         assert list(map(page.form(path)["fields"].get, ("contact", "day", "wants_reply", "audience_units"))) == [
             "温家兴",

@@ -5,7 +5,7 @@ from datetime import timedelta
 from tests.actions import cancel_event
 from tests.calendar.helpers import loaded as loaded_event
 from tests.calendar.helpers import published
-from tests.cast import account
+from tests.cast import account, unit
 from tests.days import ago
 from tests.log import logged
 from tests.meetings.duties.helpers import bare, enable, final
@@ -52,7 +52,7 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
 
 
 def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_another(in_db, visitor):
-    """A meeting that was held two days later after all: its record answers for nothing by itself."""
+    """A meeting that was held two days later after all: its record is not linked by itself."""
     with in_db:
         bare()
         enable("东一", on=ago(200))
@@ -60,20 +60,25 @@ def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_anothe
         record = final("东一", ago(48), "party_day").id
         chaired = final("东二", ago(48), chair_id=account("feng").member_id).id
     feng, url = visitor("feng"), f"/calendar/events/{planned}"
-    assert "请记录：50天前的党日" in feng.open("/")
+
+    def unrecorded_ids():
+        return [event.id for event in unrecorded_events([unit("东一").id], ["party_day"], ago(100), now())]
+
+    assert in_db(unrecorded_ids) == [second, planned]
     for action in ("", "/withdrawal"):
         feng.post(f"/meetings/{chaired}/event/{planned}{action}", status=403)
     choose = f"/meetings/{record}/event/{planned}"
     page = feng.open(url)
     feng.submit(page, choose, status=303)
     assert "请记录：50天前的党日" not in feng.open("/")
+    assert in_db(unrecorded_ids) == [second]
     assert feng.submit(page, choose, status=303).location == url, "twice is once"
     assert "另一次活动的" in feng.post(f"/meetings/{record}/event/{second}")
     chosen = feng.open(url)
     assert choose not in [form["action"] for form in chosen.document.forms]
     for _ in range(2):
         feng.submit(chosen, f"{choose}/withdrawal", status=303)
-        assert "请记录：50天前的党日" in feng.open("/")
+        assert in_db(unrecorded_ids) == [second, planned]
     assert choose in feng.open(url)
     entries = in_db(lambda: logged("meeting.event_named", "meeting.event_unnamed"))
     assert [("50天前的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]

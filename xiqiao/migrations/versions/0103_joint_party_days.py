@@ -1,14 +1,14 @@
 """answers whether a joint party day replaces a branch's own
 
-Revision ID: 0099
-Revises: 0098
+Revision ID: 0103
+Revises: 0102
 """
 
 import sqlalchemy as sa
 from alembic import op
 
-revision = '0099'
-down_revision = '0098'
+revision = '0103'
+down_revision = '0102'
 branch_labels = None
 depends_on = None
 
