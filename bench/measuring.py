@@ -100,7 +100,9 @@ class Subject:
             self.known = known_data()
             db.session.remove()
             db.engine.dispose()
-        self.browsers = {login: Browser(server.port, login) for login in {row.login for row in ROWS} | {"hebo"}}
+        self.browsers = {
+            login: Browser(server.port, login, timeout=300) for login in {row.login for row in ROWS} | {"hebo"}
+        }
         self.known["feed_tag"] = self.browsers[None].get("/feeds/{feed}.ics".format(**self.known)).headers["etag"]
         self.cpu: dict[str, list[float]] = {row.name: [] for row in ROWS}
 
