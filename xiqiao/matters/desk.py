@@ -154,7 +154,14 @@ def _matters_closed(track: Track, month: Period) -> Rows:
 
 def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
     """Select the first matters, each with the total number of matches."""
-    columns = day_column.label("day"), Matter.title, Matter.track, Matter.is_direct, func.count().over().label("total")
+    total = select(func.count(Matter.id)).where(*conditions).correlate(None)  # unlike a window, it reads no titles
+    columns = (
+        day_column.label("day"),
+        Matter.title,
+        Matter.track,
+        Matter.is_direct,
+        total.scalar_subquery().label("total"),
+    )
     return select(*columns).where(*conditions).limit(MOST_TITLES)
 
 

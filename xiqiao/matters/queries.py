@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
+from sqlalchemy import ColumnElement, Select, and_, exists, false, literal_column, or_, select, true
 from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from xiqiao.accounts.grants.queries import units_looked_after
@@ -104,7 +104,11 @@ def has_complaint() -> ColumnElement[bool]:
     answered_since = exists().where(
         answer.matter_id == complaint.matter_id, answer.entry == ANSWER, answer.entered_at > complaint.entered_at
     )
-    return exists().where(complaint.matter_id == Matter.id, is_complaint, ~answered_since).correlate(Matter)
+    # SQLite uses `ix_matter_step_opinion` only if the query repeats its condition word for word.
+    has_opinion = or_(complaint.satisfaction.is_not(None), complaint.is_objection.is_(literal_column("TRUE")))
+    return (
+        exists().where(complaint.matter_id == Matter.id, has_opinion, is_complaint, ~answered_since).correlate(Matter)
+    )
 
 
 def ids_with_complaint(matters: Iterable[Matter]) -> set[int]:

@@ -18,6 +18,7 @@ INDEXES = (
     ('ix_event_asked', 'event', ['starts_at'], 'asked_at IS NOT NULL'),
     ('ix_matter_passage', 'matter', ['passage_id'], 'passage_id IS NOT NULL'),
     ('ix_matter_step_open', 'matter_step', ['matter_id', 'entry', 'done_on'], 'done_on IS NULL'),
+    ('ix_matter_step_opinion', 'matter_step', ['matter_id'], 'satisfaction IS NOT NULL OR is_objection IS TRUE'),
     ('ix_unit_successor', 'unit', ['successor_id'], 'successor_id IS NOT NULL'),
 )
 
