@@ -72,7 +72,7 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         press(page, "提交")
         page.get_by_text("✓ 已提交").locator("visible=true").wait_for()
     with behind_door(browser, address, "Clerk:") as page:
-        press(page, "记入表决")
+        press(page, "记为党员大会决议")
         page.get_by_text("计票依据").wait_for()
         press(page, "没有其他表决")
         page.get_by_role("link", name="登记纸质签字").wait_for()

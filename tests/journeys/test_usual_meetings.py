@@ -58,9 +58,14 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng = walker("feng").open("/meetings/new?unit=4")
     main = feng.page.locator("#main")
     main.get_by_text("支部党员大会", exact=True).click()
-    feng.fill("其他日期", "昨天")
+    feng.page.locator("#day").fill("昨天")
     tab_to(feng.field("开始"), "1930")
     tab_to(feng.field("结束"), "2100")
+    feng.field("原文").fill("时间：2026年5月8日9:00")
+    feng.sees("2026年5月8日（周五）")
+    feng.field("原文").fill("")
+    expect(feng.page.locator("#days button")).to_have_count(1)
+    assert [feng.page.locator(field).input_value() for field in ("#day", "#starts")] == ["昨天", "1930"]
     feng.press("开始记录")
     feng.arrives("支部党员大会")
 
@@ -122,8 +127,9 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
         feng.page.locator("#attendance label.suggested", has_text=name).click()
     feng.waits_for(feng.page.locator("#attendance.done"))
     feng.fill("表决事项", "晒谷场的改建方案")
-    for left in (2, 1, 0):
-        proposals.get_by_role("button", name="记入").first.click()
+    assert proposals.first.locator("b").evaluate("figures => figures.getClientRects().length") == 1
+    for left, words in ((2, "记为党员大会决议"), (1, "记入任务"), (0, "记入任务")):
+        proposals.get_by_role("button", name=words).first.click()
         expect(proposals).to_have_count(left)
     answer(feng, "voting", "此外都没有")
     with feng.page.expect_file_chooser() as chooser:
@@ -145,7 +151,8 @@ def test_a_plain_meeting_takes_nine_clicks_and_no_typing(walker):
     feng.sees("2026年6月29日（周一）")
     feng.page.get_by_text("支部党员大会", exact=True).click()
     feng.step("pasted")
-    feng.page.get_by_role("button", name="2026年6月29日").click()
+    expect(feng.page.locator("#day")).to_have_value("2026-06-29")
+    feng.press("开始记录")
     feng.arrives("支部党员大会")
     feng.step("questions")
     for question, words in (
@@ -179,6 +186,7 @@ def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
     feng.page.get_by_text("支部党员大会", exact=True).click()
     feng.step("entry")
     feng.page.get_by_role("button", name="今天").click()
+    feng.press("开始记录")
     feng.arrives("支部党员大会")
     feng.step("questions")
     answer(feng, "ask-place", "祠堂")
@@ -212,7 +220,7 @@ def test_a_word_file_is_read_when_it_is_chosen_and_photographs_outlast_a_refusal
     feng.page.locator("#file").set_input_files({"name": "记录.docx", "mimeType": DOCX, "buffer": content.getvalue()})
     feng.sees("2026年10月20日（周二）")
     feng.page.get_by_text("支部党员大会", exact=True).click()
-    feng.page.get_by_role("button", name="2026年10月20日").click()
+    feng.press("开始记录")
     feng.arrives("支部党员大会")
     feng.open("/meetings/1/documents/minutes").page.get_by_text("换成太阳能灯").click()
     expect(feng.page.locator("#summary")).to_contain_text("换成太阳能灯")
@@ -220,9 +228,10 @@ def test_a_word_file_is_read_when_it_is_chosen_and_photographs_outlast_a_refusal
 
     feng.open("/meetings/new").page.locator("#file").set_input_files([noisy_photograph(1, (600, 800))])
     feng.page.get_by_role("button", name="今天").click()
+    feng.press("开始记录")
     feng.sees("请选择会议类别")
     feng.page.get_by_text("支委会", exact=True).click()
-    feng.page.get_by_role("button", name="今天").click()
+    feng.press("开始记录")
     feng.waits_for(feng.page.get_by_alt_text("记录本第 1 页"))
     feng.step("book")
 
@@ -231,6 +240,7 @@ def test_criticism_is_answered_on_the_same_page_after_a_photograph_closed_the_te
     feng = walker("feng", size=PHONE).open("/meetings/new")
     feng.page.get_by_text("支委会", exact=True).click()
     feng.page.get_by_role("button", name="今天").click()
+    feng.press("开始记录")
     feng.arrives("支委会")
     feng.page.locator("#photographs input[type=file]").set_input_files([noisy_photograph(1, (600, 800))])
     feng.sees("已添加 1 张")

@@ -1,15 +1,19 @@
 """Drafts of earlier releases after the upgrade."""
 
+from datetime import date
+
 import pytest
 from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
 
 from tests.cast import account
-from tests.meetings.helpers import committed, started
+from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import committed, kinds_of, started
 from tests.meetings.ready import with_pages
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.models import MINUTES, AgendaItem
+from xiqiao.former.numbering import numbers_of
+from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, MeetingState, Source
 from xiqiao.meetings.records.items import write_item
 from xiqiao.meetings.search.repair import meeting_differences
 from xiqiao.operations.schema import MIGRATIONS
@@ -52,3 +56,25 @@ def test_an_unanswered_draft_with_a_text_and_files_is_closed(context):
     upgrade_again("0097")
     closed = db.session.scalars(select(AgendaItem.is_criticism).order_by(AgendaItem.id)).all()
     assert (closed, list(meeting_differences())) == ([True, True, False, False], [])
+
+
+def test_records_keep_the_numbers_that_were_counted_for_them(context):
+    def held(month, *kinds, short="东一", **more):
+        return final(short, date(2025, month, 1), *kinds, **more)
+
+    expected = {
+        held(1, source=Source.WORKBOOK): (None, 1),
+        held(6, "members_meeting", "party_lecture", number=2): (2, None),
+        held(5): (None, None),  # entered after a later one
+        held(7, state=MeetingState.VOID, number=4): (4, None),
+        held(8, source=Source.PLATFORM): (None, 5),
+        held(9, state=MeetingState.AWAITING): (6, None),
+        held(5, "party_lecture"): (None, 1),
+        held(7, "party_lecture"): (None, None),  # held before as a second kind
+        held(3, short="东二", numbers_before=[(2025, kinds_of("members_meeting")[0].id, 1)]): (None, 2),
+    }
+    shown = numbers_of(expected)
+    upgrade_again("0103")
+    rows = db.session.execute(select(Meeting.id, Meeting.number, Meeting.listed_number).order_by(Meeting.id)).all()
+    assert [row[1:] for row in rows] == list(expected.values())
+    assert {key: number or listed for key, number, listed in rows if number or listed} == shown

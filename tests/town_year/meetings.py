@@ -34,7 +34,8 @@ def begin_record(town, meeting, minutes, day):
     clerk.fill("原文", minutes)
     clerk.click("读取原文")
     clerk.choose(meeting.kind)
-    clerk.click("记录这一天", near=day)
+    clerk.click("开始记录")
+    assert f"已开始记录2026年{day}" in clerk.text
     take_offers(clerk)
     return clerk
 
@@ -54,7 +55,7 @@ def record_party_day(town):
     clerk = town.signed_in(CLERK)
     clerk.click("填写记录", "从 Word 文件开始")
     clerk.attach("Word 文件", "记录.docx", material.word_file(material.PARTY_DAY_MINUTES))
-    clerk.click("读取原文", "记录这一天")
+    clerk.click("读取原文", "开始记录")
     take_offers(clerk)
     clerk.click_name("缺席 2 人，其余 6 人到会")
     clerk.choose("未请假", near=ABSENT)
@@ -80,7 +81,7 @@ def record_assembly(town):
     clerk.choose("因病", near=ILL)
     clerk.click_name("1 人")
     clerk.fill("表决事项", "支部年度工作计划")
-    clerk.click("记入表决", "都没有", "提交主持人确认")
+    clerk.click("记为党员大会决议", "都没有", "提交主持人确认")
     assert "赞成 8 票，超过应到 10 人的半数（需 6 票），通过" in confirm(town, ASSEMBLY)
 
 

@@ -123,7 +123,7 @@ def parse_day(
     A missing month is the present one. A missing year is that of the nearest such day, unless a flag decides:
 
     - `is_planned` skips days more than `YEAR_MARGIN` ago.
-    - `is_past` takes the latest past day, and refuses a day within `YEAR_MARGIN` ahead as ambiguous.
+    - `is_past` takes the latest past day. Unless that is in this year, it refuses a day within `YEAR_MARGIN` ahead.
     - `since` takes the first such day on or after it, as for a deadline.
 
     The flags only choose between days, so a written year holds, and 2月29日 is in the leap year among last, this and
@@ -149,7 +149,8 @@ def parse_day(
     elif is_planned:
         days = [day for day in days if day > today - YEAR_MARGIN] or days
     if is_past and not spelt["year"]:
-        if soon := [day for day in days if today < day <= today + YEAR_MARGIN]:
+        soon = [day for day in days if today < day <= today + YEAR_MARGIN]
+        if soon and not any(day.year == today.year and day <= today for day in days):
             raise ValueError(f"{soon[0].month}月{soon[0].day}日还没有到；如果是以前的，请写全年月日。")
         days = [day for day in days if day <= today][-1:] or days
     day = min(days, key=lambda day: abs(day - today))

@@ -103,9 +103,9 @@ DOORS = (
         url=_latest_record_url,
         hints={
             "minutes.edit": Hint(
-                "Tap 记入表决 (enter the vote) and read 通过 (carried). "
+                "Tap 记为党员大会决议 (enter the vote) and read 通过 (carried). "
                 "Then 没有其他表决 (no other votes) and 打印送签 (print).",
-                chinese="按“记入表决”看是否通过，再按“没有其他表决”和“打印送签”。",
+                chinese="按“记为党员大会决议”看是否通过，再按“没有其他表决”和“打印送签”。",
             )
         },
     ),

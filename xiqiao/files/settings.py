@@ -9,6 +9,7 @@ LONGEST_SIDE = 2400
 THUMBNAIL_SIDE = 480
 #: Quality of JPEG and WebP images, from 0 to 100.
 QUALITY = 82
+PDF = "application/pdf"
 DOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 PPTX = "application/vnd.openxmlformats-officedocument.presentationml.presentation"
@@ -21,7 +22,7 @@ SUFFIXES = {
     "image/jpeg": "jpg",
     "image/png": "png",
     "image/webp": "webp",
-    "application/pdf": "pdf",
+    PDF: "pdf",
     DOCX: "docx",
     XLSX: "xlsx",
     PPTX: "pptx",

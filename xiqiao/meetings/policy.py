@@ -18,7 +18,7 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS, by_unit, serves
 from xiqiao.core.storage.statements import built_once
 from xiqiao.files.models import File
-from xiqiao.meetings.models import OPEN, AgendaItem, Meeting, MeetingVersion, RecordFile, Task
+from xiqiao.meetings.models import CRITICISM, OPEN, AgendaItem, Meeting, MeetingVersion, RecordFile, Task
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units, ids_inside, is_inside, merged_into, successors_of
@@ -193,7 +193,13 @@ def is_from_criticism(task: Task) -> bool:
 @rule
 def may_read_meeting_files(person: Person, meeting: Meeting) -> Verdict:
     """查看会议记录的附件：能看记录的人；组织生活会、民主评议党员和含批评内容的记录，只给能看批评内容的人。"""
-    return may_read_criticism(person, meeting) if has_criticism(meeting) else may_read_meeting(person, meeting)
+    if has_criticism(meeting):
+        return may_read_criticism(person, meeting)
+    if not (meeting.has_answered(CRITICISM) or is_insider(person, meeting)):
+        files = exists().where(RecordFile.meeting_id == meeting.id, RecordFile.file_id == File.id)
+        if db.session.scalar(select(files.where(File.stored_by_id != person.id))):
+            return No("回答有没有批评意见以前，附件只给本支部和党建办查看。")
+    return may_read_meeting(person, meeting)
 
 
 @rule

@@ -9,6 +9,7 @@ from PIL import Image
 from tests.actions import confirm, reopen
 from tests.files.samples import pdf, photograph, transparent_picture
 from tests.log import logged
+from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import page_called, ready, with_pages
 from tests.visitor import links_on
@@ -92,6 +93,8 @@ def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in
 def test_who_may_read_the_record_opens_its_papers_and_nobody_else(visitor, feng, in_db):
     upload(feng, ("一.jpg", photograph()))
     (path,) = file_links(feng.open(RECORD))
+    visitor("ji").open(path, 403)
+    Clerk(feng, f"{RECORD}/minutes").press("没有", "criticism")
     for login, status in (("ji", 200), ("liang", 200), ("hebo", 404), ("jie", 404), ("axi", 404)):
         assert visitor(login).client.get(path).status_code == status, login
     assert visitor().client.get(path).status_code == 303

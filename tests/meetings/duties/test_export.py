@@ -22,7 +22,7 @@ DUE = ago(35)
 
 
 def test_the_list_of_records_has_a_row_for_each_record_that_the_filter_finds(visitor, hold, in_db, monkeypatch):
-    key = hold(final, "东一", date(LAST, 5, 8), title="甲会", source=Source.PLATFORM)
+    key = hold(final, "东一", date(LAST, 5, 8), title="甲会", source=Source.PLATFORM, listed_number=1)
     hold(ready, "东一", title="乙会", kinds=("party_lecture", "party_day"), day=date(LAST, 6, 1))
     with in_db:
         for meeting in map(loaded, (2, key)):

@@ -47,6 +47,9 @@ class Clerk:
     def offers(self, section: str = "") -> list[str]:
         return [words_of(each) for each in self._within(section).xpath(".//button[@type='submit'] | .//a[@href]")]
 
+    def value(self, field: str) -> str:
+        return (self.tree.get_element_by_id(field).value or "").strip()
+
     def tick(self, *labels: str, section: str = ""):
         for words in labels:
             label = next(each for each in self._within(section).iter("label") if words_of(each).split()[0] == words)
@@ -64,7 +67,7 @@ class Clerk:
                 radio.checked = radio.getnext().text == reason
         return self
 
-    def press(self, words: str, section: str = "", /, **typed):
+    def press(self, words: str | tuple[str, ...], section: str = "", /, **typed):
         """Press the first button or link that begins with these words; `typed` goes into its form."""
         pressable = self._within(section).xpath(".//button[@type='submit'] | .//a[@href]")
         pressed = next((each for each in pressable if words_of(each).startswith(words)), None)

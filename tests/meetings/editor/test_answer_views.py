@@ -12,11 +12,10 @@ from tests.files.samples import photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded, task_given
-from tests.meetings.ready import awaiting, finalised
+from tests.meetings.ready import awaiting
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks
 from xiqiao.meetings.records.display import Record, record_of
-from xiqiao.meetings.records.numbering import numbers_of
 from xiqiao.meetings.records.snapshot import content_of
 
 PAGE = "/meetings/1/minutes"
@@ -171,11 +170,3 @@ def test_a_record_that_waited_at_the_upgrade_is_compared_only_after_it_was_given
     assert wen.red_buttons == ["确认定稿"]
     wen.visitor.fill_in("/meetings/1/giving-back", note="再看看")
     assert len(wen.open("/meetings/1/check").differences) == 1
-
-
-def test_a_record_that_is_entered_after_a_later_one_is_counted_but_not_numbered(context):
-    year = ago(400).year
-    days = (ago(400).replace(year, month, 1) for month in (7, 5, 8))
-    meetings = [finalised("东一", day=day) for day in days]
-    assert [meeting.number for meeting in meetings] == [1, None, 3]
-    assert numbers_of(meetings) == {meetings[0].id: 1, meetings[2].id: 3}

@@ -5,7 +5,7 @@ from io import BytesIO
 from docx import Document
 
 from tests.cast import unit
-from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.clerk import Clerk, minutes
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import kinds_of, loaded
 from xiqiao.meetings.records import snapshot
@@ -52,16 +52,16 @@ def test_headings_are_only_offered_and_are_closed_with_their_text(visitor):
 
 
 def test_a_card_asks_for_the_subject_of_its_vote(visitor, in_db):
-    feng = answered(begun(visitor, "讨论过程及表决结果：举手表决，赞成9票。")).press("记入表决")
+    feng = answered(begun(visitor, "讨论过程及表决结果：举手表决，赞成9票。")).press("记为党员大会决议")
     assert ("请先填写“表决事项”" in feng.page, in_db(lambda: loaded(1).votes)) == (True, [])
-    feng.open("/meetings/1/minutes").press("记入表决", subject="修路方案")
+    feng.open("/meetings/1/minutes").press("记为党员大会决议", subject="修路方案")
     assert head(feng)["议题"] == "修路方案"
 
 
 def test_each_vote_without_figures_leaves_with_its_own_form(visitor):
     feng = answered(begun(visitor, f"讨论修路，一致通过。{'大家又谈了很久。' * 5}讨论装灯，一致通过。"))
     for left, subject in ((1, "道路"), (0, "路灯")):
-        feng.press("填写表决").press("保存表决", subject=subject, method="hands", in_favour="9")
+        feng.press("填写党员大会决议").press("保存表决", subject=subject, method="hands", in_favour="9")
         assert len(feng.tree.find_class("take")) == left
 
 
@@ -114,5 +114,17 @@ def test_a_record_that_an_earlier_release_made_final_keeps_its_summary(visitor, 
 
 
 def test_the_subject_of_a_vote_does_not_become_the_theme_of_a_party_day(visitor):
-    feng = answered(begun(visitor, "举手表决，赞成9票。", "主题党日")).press("记入表决", subject="慰问方案")
+    feng = answered(begun(visitor, "举手表决，赞成9票。", "主题党日")).press("记为党员大会决议", subject="慰问方案")
     assert "主题" not in head(feng)
+
+
+def test_lecturer_and_title_are_offered_from_labels_with_spaces(visitor):
+    feng = begun(visitor, minutes("spaced-lecturer").replace("党课题目", "题　目"), "党课")
+    assert feng.offers("lecturer")[0].startswith("镇党委副书记 方子健")
+    assert feng.offers("lecture_title")[0] == "把好作风带到田间地头"
+
+
+def test_speakers_are_not_objected_to_as_absent(visitor):
+    feng = Clerk(visitor("feng"), "/meetings/new").paste(minutes("speakers")).tick("支部党员大会").press("开始记录")
+    answered(feng).choose("place", "东一文化室").press("都没有").press("提交主持人确认")
+    assert (feng.differences, "待主持人确认" in feng.page) == ([], True)

@@ -8,11 +8,11 @@ from docx import Document
 from PIL import Image
 
 from tests.days import set_age
-from tests.files.samples import photograph
+from tests.files.samples import pdf, photograph
 from tests.meetings.editor.clerk import Clerk
-from tests.meetings.editor.helpers import begun
+from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.files import uploads
 from xiqiao.files.chosen import sweep_chosen, waiting_folder
 from xiqiao.meetings.reading import word_file
@@ -87,3 +87,34 @@ def test_too_much_is_refused_before_it_is_read(sentence, visitor, monkeypatch):
     monkeypatch.delattr(uploads, "clean_image")
     feng = begun(visitor, "已写的", file=file)
     assert (feng.page.status, sentence in feng.page, "已写的" in feng.page) == (422, True, True)
+
+
+def test_several_word_files_are_refused(visitor):
+    feng = begun(visitor, "已写的", file=[*word("五月的会"), *word("六月的会")])
+    assert (feng.page.status, "一个 Word 文件记一次会议" in feng.page, feng.value("text")) == (422, True, "已写的")
+
+
+def test_a_second_word_file_replaces_the_first_but_no_typed_words(visitor, in_db):
+    feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
+    feng.press("读取原文", text="写在前面", file=word("时间：2026年5月8日\n修路", photograph("red")))
+    feng.press("开始记录", text=feng.value("text") + "，写在后面", file=word("时间：2026年6月8日\n装灯"))
+    assert (feng.value("text"), feng.value("day")) == ("写在前面\n时间：2026年6月8日\n装灯，写在后面", "2026-06-08")
+    edited = feng.value("text").replace("装灯", "装路灯")
+    feng.press("读取原文", text=edited, file=word("七月的会", photograph("green")))
+    assert ("您改过，没有替换" in feng.page, feng.value("text")) == (True, edited)
+    feng.press("开始记录")
+    assert files(in_db) == []
+
+
+def test_a_scan_outlasts_the_choice_of_a_day_is_closed_until_the_answer_and_is_the_content(visitor):
+    feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
+    answered(feng.press(feng.offers("days")[0], file=[(BytesIO(pdf()), "记录本.pdf")]).press("开始记录"))
+    visitor("ji").open("/meetings/1/files/1", 403)
+    feng.press("都没有").press("提交主持人确认").press("登记纸质签字").press("登记签字并定稿")
+    visitor("ji").open("/meetings/1/files/1")
+    assert "扫描件（另行打印）：记录本.pdf" in feng.visitor.open(f"/meetings/books/4/book?year={today().year}")
+
+
+def test_a_scan_beside_a_text_is_an_attachment_and_no_photograph(visitor, in_db):
+    begun(visitor, file=[(BytesIO(pdf()), "签到表.pdf"), (BytesIO(photograph("red")), "会场.jpg")])
+    assert files(in_db) == [("签到表.pdf", None), ("会场.jpg", "")]

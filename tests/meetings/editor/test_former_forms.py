@@ -131,6 +131,6 @@ def test_a_guessed_day_is_not_asked_about_once_it_is_corrected(visitor, in_db):
 def test_no_button_of_the_present_form_takes_day_or_kind_from_the_text(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").paste(f"党课记录\n时间：{ago(9)}")
     buttons = feng.tree.get_element_by_id("main").xpath(".//*[@type='submit'] | .//button[not(@type)]")
-    assert {button.get("name") for button in buttons} == {"begin", "act"}
-    feng.press("开始记录")
+    assert {button.get("name") for button in buttons} == {"begin", "act", "offer"}
+    feng.press("开始记录", day="")
     assert ("请选择或者填写日期。" in feng.page, "请选择会议类别。" in feng.page) == (True, True)

@@ -103,7 +103,9 @@ def has_patterns(request, monkeypatch):
 def begun(visitor, name, day, kind="支部党员大会", **more):
     feng = Clerk(visitor("feng"), "/").press("记录会议").paste(minutes(name)).tick(kind)
     is_offered = any(offer.startswith(day) for offer in feng.offers("days"))
-    return feng.press(day, **more) if is_offered else feng.press("开始记录", day=day, **more)
+    if is_offered and not feng.value("day"):
+        feng.press(day)
+    return feng.press("开始记录", **more) if is_offered else feng.press("开始记录", day=day, **more)
 
 
 def mark_absent(clerk, absent):
@@ -121,8 +123,8 @@ def mark_absent(clerk, absent):
 def answer_votes(clerk, vote):
     if any(offer.startswith("没有 ") for offer in clerk.offers("proposals")):
         clerk.press("没有 ", "proposals")
-    if vote and any(offer.startswith("记入表决") for offer in clerk.offers("voting")):
-        clerk.press("记入表决", "voting", subject=vote[1].get("subject", ""))
+    if vote and any(offer.startswith(("记入表决", f"记为{vote[0]}")) for offer in clerk.offers("voting")):
+        clerk.press(("记入表决", f"记为{vote[0]}"), "voting", subject=vote[1].get("subject", ""))
     elif vote:
         clerk.press(vote[0], "voting").press("保存表决", **vote[1])
         assert clerk.page.status == 200, [words_of(error) for error in clerk.tree.find_class("summary")]
@@ -234,7 +236,7 @@ def test_each_branch_of_a_joint_meeting_counts_its_own_votes(has_patterns, visit
     feng.choose("place", "樵东村委会").choose("chair", "温家兴").choose("recorder", "冯月好")
     mark_absent(feng, {"关树根": "因病"})
     own_votes = {"subject": "两社共用水渠清淤方案", "method": "hands", "in_favour": "7", "against": "1"}
-    feng.press("填写表决" if has_patterns else "党员大会决议", "voting").press("保存表决", **own_votes)
+    feng.press("填写党员大会决议" if has_patterns else "党员大会决议", "voting").press("保存表决", **own_votes)
     feng.press("此外都没有").press("提交主持人确认")
     while feng.differences:
         feng.press("记录无误")
@@ -269,7 +271,7 @@ def test_the_summary_prints_the_sentences_that_are_ticked(visitor):
 def test_at_a_quarterly_joint_meeting_she_ticks_who_came(visitor, in_db):
     village = in_db(lambda: unit("樵东村").id)
     wen = Clerk(visitor("wen"), f"/meetings/new?unit={village}").paste(minutes("joint-meeting")).tick("季度联席会议")
-    wen.press("2026年12月24日").press("这 3 人参加").press("陈立民、周小敏", "guests")
+    wen.press("开始记录").press("这 3 人参加").press("陈立民、周小敏", "guests")
     wen.tick("何炳坤", section="attendance").press("保存", "attendance")
     with in_db:
         meeting = loaded(1)

@@ -29,8 +29,8 @@ def test_a_record_is_final_after_a_press_for_each_thing_and_one_question_on_an_e
     feng.post(vote, status=409, act="undo")
     feng.post("/meetings/1/answers", question="recorder", value="冯月好")
     page = feng.open(PAGE)
-    assert ("预备期到" in page, "预备党员转正</span>" in page) == (True, True)
-    form = follow(feng, page, "：赞成 9，反对 0")  # 填写表决
+    assert ("预备期到" in page, "填写预备党员转正（麦小苗）" in page) == (True, True)
+    form = follow(feng, page, "：赞成 9，反对 0")  # the kind that was read comes first
     assert "赞成 9 票，超过应到 9 人的半数" in form
     feng.submit(form, url("confirmation"), status=422)
     feng.submit(form, url("confirmation"), status=303, is_early="y")

@@ -93,12 +93,12 @@ def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
     assert "后已经不在" in field_refusal(move_to_unit, started("东二", day=ago(1)), branch, by=None, at=now())
 
 
-def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbers(context):
+def test_another_year_takes_along_the_records_of_all_units_and_keeps_their_numbers(context):
     meeting = started("东一", "东二")
     (sibling,) = sibling_records(meeting)
     sibling.number, earlier = 3, ago(400)
     correct(meeting, starts_at=at(earlier))
-    assert (sibling.day, sibling.number) == (earlier, None)
+    assert (sibling.day, sibling.number) == (earlier, 3)
 
 
 def test_a_void_record_leaves_its_joint_sitting_and_is_not_corrected(start):
@@ -108,11 +108,11 @@ def test_a_void_record_leaves_its_joint_sitting_and_is_not_corrected(start):
     assert sibling_records(loaded(2)) == []
 
 
-def test_a_record_that_moves_to_another_kind_leaves_its_number_and_gets_it_back(context):
+def test_a_record_that_moves_to_another_kind_keeps_its_typed_number(context):
     meeting = finalised("东一")
     reopen(meeting, "类别写错")
-    correct(meeting, kinds=kinds_of("party_day"))
-    assert finalised("东一", title="乙").number == 2
+    correct(meeting, kinds=kinds_of("party_day"), number=1)
+    assert finalised("东一", title="乙").number is None
     correct(loaded(meeting.id), kinds=kinds_of("members_meeting"))
     assert meeting.number == 1
 

@@ -1,25 +1,24 @@
-"""A new record prints no 第几次 that the order of days contradicts."""
+"""第几次 is typed, and never counted."""
 
-from tests.days import ago
-from tests.meetings.helpers import committed
-from tests.meetings.ready import finalised
-from xiqiao.meetings.models import Source
-from xiqiao.meetings.records.numbering import numbers_of
-
-
-def first_of(month):
-    return ago(400).replace(month=month, day=1)
+from tests.actions import confirm
+from tests.meetings.helpers import loaded
+from tests.meetings.ready import ready
+from xiqiao.meetings.records.display import record_of
 
 
-def test_a_record_that_is_entered_after_later_brief_ones_has_no_number(context):
-    brief = finalised("东一", day=first_of(11))
-    brief.source, brief.kept_at, brief.number = Source.BRIEF, "记录本", None
-    brief = committed(brief)
-    late = finalised("东一", day=first_of(10))
-    assert (late.number, numbers_of([late, brief])) == (None, {late.id: 1, brief.id: 2})
+def test_a_typed_number_is_printed_can_be_removed_and_outlasts_a_form_without_the_field(visitor, in_db):
+    in_db(lambda: ready("东一"))
+    feng = visitor("feng")
+    for typed, status, stored in (("3", 303, 3), ("", 303, None), ("１２", 303, 12), ("0", 422, 12), (None, 303, 12)):
+        feng.fill_in("/meetings/1/minutes", "/meetings/1/facts", status=status, act="save", number=typed)
+        assert in_db(lambda: loaded(1).number) == stored, typed
+    with in_db:
+        confirm(loaded(1))
+        assert record_of(loaded(1), reads_criticism=False).ordinal.endswith("年第12次")
 
 
-def test_a_kind_that_was_held_before_as_a_second_kind_has_no_number(context):
-    both = finalised("东一", day=first_of(6), kinds=("members_meeting", "party_lecture"))
-    earlier, later = (finalised("东一", day=first_of(month), kinds=("party_lecture",)) for month in (5, 7))
-    assert (later.number, numbers_of([both, earlier, later])) == (None, {both.id: 1, earlier.id: 1})
+def test_a_brief_record_has_a_number_only_if_one_is_typed(visitor, in_db):
+    feng = visitor("feng")
+    for day, number in (("昨天", "4"), ("前天", "")):
+        feng.fill_in("/meetings/briefs/new?unit=4", day=day, kinds="1", present="8", kept_at="档案柜", number=number)
+    assert in_db(lambda: [loaded(key).number for key in (1, 2)]) == [4, None]

@@ -14,9 +14,9 @@ from tests.meetings.votes.helpers import field_refusal
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import day, moment
+from xiqiao.former.numbering import first_kind_id, numbers_of
 from xiqiao.meetings.models import Confirmation, MeetingState, Source, Task
 from xiqiao.meetings.records.display import Record, record_of
-from xiqiao.meetings.records.numbering import first_kind_id, numbers_of
 from xiqiao.meetings.records.phone_uploads import open_upload
 from xiqiao.meetings.records.snapshot import content_in, content_of
 from xiqiao.meetings.tasks.actions import close_task_unchecked, correct_task, reopen_task, withdraw_task
@@ -67,7 +67,7 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     assert record.present[0] == "冯月好（00:00到，20:30离开）"
     assert [absence.reason for absence in record.absent] == ["因病，住院", "因病，住院；2026年1月20日补课：送学"]
     assert (content["confirmation"]["how"], content["confirmation"]["signed_on"]) == ("主持人确认", None)
-    assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", 1)
+    assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", None)
 
 
 def test_each_step_is_logged_and_outdates_open_forms(context):
@@ -104,7 +104,7 @@ def test_tasks_of_a_final_record_are_fixed_and_those_of_a_void_one_stay_closed(c
     assert "已经作废" in field_refusal(usual(reopen_task), task, "再办")
 
 
-def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhere_fill_the_gaps(context):
+def test_the_released_counting_goes_by_unit_year_and_first_kind_and_fills_the_gaps(context):
     first, last = date(2025, 1, 1), date(2025, 12, 31)
     meetings = [
         final("东一", last, "members_meeting", "party_lecture"),
@@ -124,15 +124,13 @@ def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhe
 
 def test_reopened_and_void_records_keep_their_numbers(context):
     on = date(2025, 11, 25)
-    first = finalised("东一", day=on)
-    reopen(first, "漏记一项")
-    second = finalised("东一", day=on + timedelta(days=1))
+    first, second = (finalised("东一", day=on + timedelta(days=days)) for days in (0, 1))
+    first.listed_number, second.number = 1, 2
+    reopen(first := loaded(first.id), "漏记一项")
     confirm(first)
-    assert (first.number, second.number) == (1, 2)
-    void(second, "重复")
-    drafts = [started("东一", day=on, starts=starts) for starts in ("19:30", "09:00")]
-    assert [*numbers_of(drafts).values()] == [4, 3]
-    assert record_of(drafts[0], reads_criticism=True).ordinal == "2025年第3次", "nobody has it yet"
+    void(second := loaded(second.id), "重复")
+    assert (first.number, first.listed_number, second.number) == (1, None, 2)
+    assert record_of(started("东一", day=on), reads_criticism=True).ordinal == ""
 
 
 def test_an_event_is_held_while_its_record_is_final_and_not_void(context):

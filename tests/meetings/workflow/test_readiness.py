@@ -24,7 +24,7 @@ def test_each_missing_part_is_named_with_its_section(start):
     meeting = start("东二", headings=["修路", "学习"], place="")
     assert missing(meeting) == (
         "place:地点还没有确认。 chair:主持人还没有确认。 recorder:记录人还没有确认。 "
-        "attendance:还有 2 人（苏雪梅、谭永福）没有写明到会情况。 agenda:还没有内容：请写明会议内容，或者上传记录本的照片。"
+        "attendance:还有 2 人（苏雪梅、谭永福）没有写明到会情况。 agenda:还没有内容：请写明会议内容，或者上传记录本的照片、扫描件。"
     )
     meeting.sitting.online, meeting.chair_name, meeting.sitting.kinds = "微信", "苏雪梅", kinds_of("talk")
     meeting.sitting.items[1].points = "苏雪梅：同意。"

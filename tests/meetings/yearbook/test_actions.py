@@ -9,7 +9,7 @@ from tests.log import logged
 from tests.meetings.duties.helpers import final, twice_a_month
 from tests.meetings.helpers import at
 from tests.meetings.papers.helpers import name_of, sheets_in, words_of
-from tests.meetings.ready import a_vote, finalised, ready
+from tests.meetings.ready import a_vote, ready
 from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now, today
 from xiqiao.core.papers.blocks import text_of
@@ -67,10 +67,11 @@ def branch_with_a_year():
     meeting.votes.append(a_vote(subject="买灯"))
     task = give_task(meeting, None, Task(text="量路", owner_name="何某", problem="路窄", due_on=date(YEAR, 11, 1)))
     give_task(meeting, None, Task(text="买灯", owner_name="何某"))
+    meeting.number = 1
     confirm(meeting)
     hand_on_task(task, "张某", "出差", by=None, at=now())
     close_task(task, "量好了")
-    final("甲组", date(YEAR, 11, 1), "group_meeting", title="小组会", state=MeetingState.ARCHIVED)
+    final("甲组", date(YEAR, 11, 1), "group_meeting", title="小组会", listed_number=1, state=MeetingState.ARCHIVED)
     final("新村", first, "none", source=Source.PLATFORM)
     final("新村", LAST, state=MeetingState.DRAFT)
     final("新村", date(YEAR - 1, 12, 31))
@@ -117,7 +118,7 @@ def test_the_book_shows_the_branch_as_it_was_at_the_end_of_its_year(visitor, in_
 # 会议总表
 新村支部YEAR年会议总表
 次数|日期|单位|名称|类别|议题|决议|应到|实到|应到会有表决权|实到会有表决权|缺席人员及原因|主持人|记录人|来源|状态
-1|YEAR-01-01|新村|会议|||||||||||上级平台|已定稿
+|YEAR-01-01|新村|会议|||||||||||上级平台|已定稿
 1|YEAR-10-08|新村|十一月党员大会|支部党员大会、党课|1. 修缮党群服务站
 2. 买灯|同意修缮方案，十二月动工。
 表决：买灯，通过|4|3|2|1|周已故：因病，住院|陈书记|冯月好|本系统记录|已定稿
@@ -246,7 +247,10 @@ def test_criticism_is_in_no_book_even_for_the_office(visitor, in_db):
 
 def test_the_list_of_the_archive_names_settled_records_in_the_order_of_their_days(visitor, in_db):
     with in_db:
-        branch_id = finalised("东一", day=LAST, title="五月会", kinds=("members_meeting", "party_lecture")).unit_id
+        meeting = ready("东一", day=LAST, title="五月会", kinds=("members_meeting", "party_lecture"))
+        meeting.number = 1
+        confirm(meeting)
+        branch_id = meeting.unit_id
         final("第一小组", date(YEAR, 12, 31), "none", source=Source.PLATFORM, state=MeetingState.ARCHIVED)
         final("东一", date(YEAR, 1, 1), "committee_election", source=Source.BRIEF, kept_at="柜里")
         final("东一", LAST, state=MeetingState.DRAFT)

@@ -23,8 +23,9 @@ from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, store_file
 from xiqiao.files.uploads import Received
 from xiqiao.meetings.models import CRITICISM, Meeting, PhoneUpload, RecordFile, refuse_settled
-from xiqiao.meetings.queries import visible_meetings, with_relations
-from xiqiao.meetings.records.items import close_until_answered
+from xiqiao.meetings.policy import has_criticism
+from xiqiao.meetings.queries import load_meeting, sibling_records, visible_meetings, with_relations
+from xiqiao.meetings.records.items import close_until_answered, why_sitting_settled
 from xiqiao.meetings.records.paper_check import clear_check
 from xiqiao.meetings.records.snapshot import Content
 
@@ -88,8 +89,13 @@ def put_file_back(meeting: Meeting, *, by: Person) -> None:
         audit_log("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
         # A check made after the removal did not cover this file. The undo restores a check made before it.
         clear_check(meeting)
+        old_ids = {file.id for file in meeting.files}
         if not take_back(removal.act):
             raise RuleBroken("附件后来又有变动，不能放回。请重新上传。")
+        meeting = load_meeting(meeting.id)
+        # The answer about criticism may have been given while the file was gone.
+        if any(_needs_answer(meeting, file) for file in meeting.files if file.id not in old_ids):
+            _close_files(meeting, by)
 
 
 @dataclass
@@ -148,12 +154,26 @@ def add_files(
 def add_attachments(
     meeting: Meeting, received: Sequence[Received], *, phone_upload: PhoneUpload | None = None, by: Person, at: datetime
 ) -> UploadResult:
-    """Like `add_files`, but the files are closed until the recorder has answered about criticism."""
+    """Like `add_files`, but the files are closed until the recorder has answered about criticism again."""
     result = add_files(meeting, received, phone_upload=phone_upload, by=by, at=at)
-    minutes = meeting.sitting.minutes
-    if minutes and meeting.files and not meeting.has_answered(CRITICISM):
-        close_until_answered(meeting, minutes, by=by)
+    if result.added:
+        _close_files(meeting, by)
     return result
+
+
+def _close_files(meeting: Meeting, by: Person) -> None:
+    """Ask about criticism again, which closes the files. Pasted minutes close too, unless a final record has them."""
+    minutes = meeting.sitting.minutes
+    if minutes and not why_sitting_settled(sibling_records(meeting)):
+        close_until_answered(meeting, minutes, by=by)
+    elif meeting.is_kept_here and not has_criticism(meeting):
+        meeting.ask_again(CRITICISM)
+
+
+def _needs_answer(meeting: Meeting, record_file: RecordFile) -> bool:
+    """Return whether a new file is closed. Only a photograph beside an answered text is not."""
+    has_text = any(item.is_written and not item.is_follow_up for item in meeting.sitting.items)
+    return record_file.words is None or not (has_text and meeting.has_answered(CRITICISM))
 
 
 def photographs_of(meeting: Meeting) -> list[RecordFile]:
@@ -161,17 +181,20 @@ def photographs_of(meeting: Meeting) -> list[RecordFile]:
 
 
 def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Person, at: datetime) -> UploadResult:
-    """Add photographs to the printed sheet. Those that do not fit become plain attachments.
+    """Add photographs to the printed sheet. Scans, and those that do not fit, become plain attachments.
 
     A picture that the record already has is a duplicate. If it is a plain attachment, it stays one.
     """
     old_files = {*meeting.files}
-    result = add_attachments(meeting, received, by=by, at=at)
+    result = add_files(meeting, received, by=by, at=at)
     room = max(0, MOST_PHOTOGRAPHS - len(photographs_of(meeting)))
     new_files = [file for file in meeting.files if file not in old_files]
-    for file in new_files[:room]:
+    pictures = [file for file in new_files if file.file.is_image]
+    for file in pictures[:room]:
         file.words = ""  # a caption, even an empty one, makes it a photograph
-    if len(new_files) > room:
+    if any(_needs_answer(meeting, file) for file in new_files):
+        _close_files(meeting, by)
+    if len(pictures) > room:
         result.warnings.append(f"一份记录的照片页放 {MOST_PHOTOGRAPHS} 张，多出来的在附件里。")
     return result
 

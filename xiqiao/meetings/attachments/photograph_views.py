@@ -8,6 +8,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
+from xiqiao.core.locking.turns import end_turn
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_partial, swap_into, wants_part
 from xiqiao.files.store import send
@@ -21,6 +22,7 @@ from xiqiao.meetings.attachments.actions import (
     remove_file,
     save_captions,
 )
+from xiqiao.meetings.attachments.scaling import YEARBOOK_PIXELS, as_jpeg
 from xiqiao.meetings.attachments.views import meeting_for_files
 from xiqiao.meetings.models import Meeting, refuse_settled
 
@@ -80,7 +82,7 @@ def photographs_part(
         status=status,
         meeting=meeting,
         faults=faults,
-        is_added=status == HTTPStatus.CREATED,
+        is_added=status == HTTPStatus.CREATED or "put-back" in request.form,
         keeps_typed_captions=keeps_typed_captions,
     )
     return swap_into(response, "#photographs-sent", "innerHTML")
@@ -88,9 +90,13 @@ def photographs_part(
 
 @bp.get("/photographs/<digest>")
 def read_photograph(digest: str) -> Response:
-    """Send a photograph of a record to people who may read its files."""
+    """Send a photograph of a record to people who may read its files; with `?scaled` as the 工作手册 prints it."""
     meetings = records_with_file(require_user(), digest) or abort(404)
     # Several records may have the same picture. One readable record is enough; else the first gives the refusal.
     meeting = next((meeting for meeting in meetings if may("read_meeting_files", meeting)), meetings[0])
     require("read_meeting_files", meeting)
-    return send(next(record_file.file for record_file in meeting.files if record_file.file.digest == digest))
+    file = next(record_file.file for record_file in meeting.files if record_file.file.digest == digest)
+    if "scaled" in request.args and file.is_image:
+        end_turn()  # scaling leaves the interpreter to other threads
+        return Response(as_jpeg(digest, YEARBOOK_PIXELS), mimetype="image/jpeg")
+    return send(file)

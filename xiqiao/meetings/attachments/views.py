@@ -21,7 +21,8 @@ from xiqiao.meetings.attachments.actions import (
     put_file_back,
     remove_file,
 )
-from xiqiao.meetings.models import Meeting, refuse_settled
+from xiqiao.meetings.models import CRITICISM, Meeting, refuse_settled
+from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.queries import kept_meeting, visible_meeting
 from xiqiao.meetings.records.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.records.phone_uploads import valid_upload
@@ -39,7 +40,8 @@ def files_context(meeting: Meeting) -> dict[str, Any]:
     upload = valid_upload(meeting, now())
     ids = [upload.id if upload else "", *(file.id for file in meeting.files)]
     stamp = ".".join(map(str, ids))
-    return {"meeting": meeting, "upload_code": upload, "stamp": stamp}
+    asks_criticism = not (meeting.has_answered(CRITICISM) or is_for_criticism(meeting.sitting.kinds))
+    return {"meeting": meeting, "upload_code": upload, "stamp": stamp, "asks_criticism": asks_criticism}
 
 
 def meeting_for_files(meeting_id: int) -> Meeting:

@@ -57,7 +57,6 @@ from xiqiao.meetings.papers.votes import (
 from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, recorded_event, visible_meeting
 from xiqiao.meetings.records.display import Record, read_record
-from xiqiao.meetings.records.numbering import numbers_of
 from xiqiao.meetings.records.snapshot import NO_EMPTY_SUMMARY, content_in
 from xiqiao.meetings.templates.actions import DocumentKind, Template, choose_template
 from xiqiao.meetings.templates.filling import document_from_template
@@ -104,8 +103,7 @@ def list_file() -> Response:
     too_many_text = f"符合条件的记录多于 {MOST_ROWS} 份，请先按年度或单位筛选。"
     meetings = read_for_workbook(select_records(query).options(*LISTED), too_many_text)
     record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=query.conditions_text)
-    numbers = numbers_of(meetings)
-    rows = [meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
+    rows = [meeting_cells(meeting, meeting.number or meeting.listed_number) for meeting in meetings]
     return list_download("会议记录列表", headers=MEETING_HEADERS, rows=rows, measure_word="份")
 
 

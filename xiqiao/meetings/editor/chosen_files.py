@@ -1,7 +1,7 @@
-"""The files that are chosen on 记录会议: photographs of the paper book, and Word files with text and pictures.
+"""The files that are chosen on 记录会议: photographs or scans of the paper book, and one Word file.
 
-A browser forgets the chosen file once its text has been read into the form. So its pictures wait in a folder, and the
-form carries their digests until the record begins.
+A browser forgets chosen files when the page is drawn anew. So pictures and scans wait in a folder, and the form carries
+their digests until the record begins.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.chosen import sweep_chosen, waiting_folder, write_waiting
-from xiqiao.files.settings import DOCX, IMAGES
+from xiqiao.files.settings import DOCX, IMAGES, PDF
 from xiqiao.files.store import digest_of
 from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads, sniff
 from xiqiao.meetings.attachments.actions import MOST_FILES
@@ -27,9 +27,9 @@ GONE = "时间太久，没有留住。需要的请另存为 jpg，再加到“�
 @dataclass
 class ChosenFiles:
     texts: list[str] = field(default_factory=list)
-    #: Photographs that were chosen as files of their own.
+    #: Photographs and PDF scans that were chosen as files of their own.
     pages: list[Received] = field(default_factory=list)
-    #: Pictures of the Word files.
+    #: Pictures of the Word file.
     pictures: list[Received] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
@@ -39,18 +39,24 @@ def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
     if len(uploads) > MOST_FILES:
         raise RuleBroken(f"一份记录最多 {MOST_FILES} 张照片，现在选了 {len(uploads)} 个文件，都没有收。", "file")
     chosen = ChosenFiles()
-    for file in inspect_uploads(uploads, limit=MOST_FILES):
+    files = inspect_uploads(uploads, limit=MOST_FILES)
+    word_count = sum(file.inspected.mime == DOCX for file in files if file.inspected)
+    if word_count > 1:
+        raise RuleBroken(f"一个 Word 文件记一次会议，现在选了 {word_count} 个，都没有收。请一次选一个。", "file")
+    for file in files:
         if file.name.lower().endswith((".doc", ".wps")) and not file.inspected:
             raise RuleBroken("请在 Word 或 WPS 里打开这份文件，复制全文粘贴到这里，或者另存为 .docx 再传。", "file")
         if file.inspected is None:
             raise RuleBroken(f"{file.name}：{file.fault}", "file")
-        if file.inspected.mime in IMAGES:
+        if file.inspected.mime in (*IMAGES, PDF):
             chosen.pages.append(file)
         elif file.inspected.mime == DOCX:
             with reading_aside():
                 _add_word_file(chosen, file.name, file.inspected.content)
         else:
-            raise RuleBroken(f"{file.name}：这里只收 Word（.docx）和照片，其他文件请稍后作为附件添加。", "file")
+            raise RuleBroken(
+                f"{file.name}：这里只收 Word（.docx）、照片和 PDF 扫描件，其他文件请稍后作为附件添加。", "file"
+            )
         if file.inspected.warning:
             chosen.warnings.append(file.inspected.warning)
     return chosen
@@ -58,7 +64,7 @@ def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
 
 def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
     text, pictures = read_word_file(content)
-    count = len(chosen.pictures) + len(pictures)
+    count = len(pictures)
     if count > MOST_FILES:
         raise RuleBroken(f"{name}：有 {count} 张图片，一份记录最多 {MOST_FILES} 张。请删去一些再传。", "file")
     results = [
@@ -100,6 +106,15 @@ def kept_pictures(digests: Sequence[str], person: Person) -> list[Received]:
     """Return the pictures that were kept for this person. One that is gone counts as refused."""
     return [
         _kept_picture(digest, person) or Received(f"Word 文件的第 {number} 张图片", inspected=None, fault=GONE)
+        for number, digest in enumerate(digests[:MOST_FILES], 1)
+    ]
+
+
+def kept_pages(digests: Sequence[str], person: Person) -> list[Received]:
+    """Like `kept_pictures`, for photographs and scans that were chosen as files of their own."""
+    fault = "时间太久，没有留住，请重新上传。"
+    return [
+        _kept_picture(digest, person) or Received(f"第 {number} 个文件", inspected=None, fault=fault)
         for number, digest in enumerate(digests[:MOST_FILES], 1)
     ]
 

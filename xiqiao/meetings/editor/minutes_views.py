@@ -69,7 +69,14 @@ from xiqiao.meetings.queries import (
 from xiqiao.meetings.records.agenda import guide_lines
 from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import Outline
-from xiqiao.meetings.records.forms import PLACE_LENGTH, NeededToFinalise, form_values, full_outline_from, kinds_field
+from xiqiao.meetings.records.forms import (
+    PLACE_LENGTH,
+    NeededToFinalise,
+    form_values,
+    full_outline_from,
+    kinds_field,
+    ordinal_field,
+)
 from xiqiao.meetings.records.items import (
     add_item,
     may_add_items,
@@ -81,6 +88,7 @@ from xiqiao.meetings.records.items import (
     write_item,
 )
 from xiqiao.meetings.tasks.forms import TaskForm
+from xiqiao.meetings.votes.fields import LONGEST_SUBJECT
 from xiqiao.meetings.workflow.readiness import text_readings
 
 TITLE_VALIDATORS = [not_blank("请填写议题。"), Length(max=100, message="议题最多 100 个字。")]
@@ -100,12 +108,14 @@ class FactsForm(EditForm):
     online = text_field("线上方式", 100)
     chair_name = StringField("主持人", [NeededToFinalise(), Length(max=40, message="最多 40 个字。")])
     recorder_name = StringField("记录人", [NeededToFinalise(), Length(max=40, message="最多 40 个字。")])
+    number = ordinal_field()
     observers = text_field("列席", 2000, hint="每行一人：姓名、单位、职务", rows=3)
 
     def outline(self, meeting: Meeting) -> Outline:
         """Return the typed facts."""
         return replace(
             full_outline_from(self, [meeting.unit]),
+            number=self.number.data or 0,
             observers=self.observers.data,
             chair_name=self.chair_name.data,
             recorder_name=self.recorder_name.data,
@@ -146,6 +156,7 @@ def facts_values(meeting: Meeting) -> dict[str, Any]:
     sitting = meeting.sitting
     return form_values(sitting) | {
         "version": sitting.version,
+        "number": meeting.number,
         "place": sitting.place,
         "observers": sitting.observers,
         "chair_name": meeting.chair_name,
@@ -406,12 +417,17 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
     meeting = kept_meeting(meeting_id)
     proposals = Proposals(meeting)
     act = request.form.get("act")
+    subject = " ".join(clean_text(request.form.get("subject", "")).split())
     if act == "refuse":
         proposals.refuse(key)
     elif act == "undo":  # sent by pages of older releases
         raise RuleBroken("已经记入的，请在表决、任务、到会情况里更正或者撤回。")
+    elif decision_key := request.form.get("decision"):
+        if why_not := proposals.take_as(key, decision_key, subject, by=current_user, at=now()):
+            flash_message(f"还没有记入：{why_not}。票数已经带入。", "warning")
+            subject = subject[:LONGEST_SUBJECT]
+            return redirect_to("vote.take", meeting_id=meeting_id, decision=decision_key, said=key, subject=subject)
     else:  # the button 记入
-        subject = " ".join(clean_text(request.form.get("subject", "")).split())
         proposals.take(key, by=current_user, at=now(), subject=subject or (None if is_former_form() else ""))
     if request.form.get("then") == "check":
         return redirect_to("transition.check", meeting_id=meeting_id)

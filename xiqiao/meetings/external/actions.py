@@ -26,6 +26,7 @@ def new_external_record(outline: Outline, source: Source, *, by: Person, at: dat
         day=outline.day,
         state=MeetingState.FINAL,
         source=source,
+        number=outline.number or None,
         expected=outline.expected,
         present=outline.present,
         kept_at=outline.kept_at,

@@ -29,6 +29,7 @@ from xiqiao.meetings.records.forms import (
     holding_units,
     kinds_field,
     offer_groups,
+    ordinal_field,
     party_group_field,
 )
 from xiqiao.meetings.unit_choice import units_page
@@ -49,6 +50,7 @@ class BriefForm(Form):
     kept_at = text_field("材料存放处", 100, "请写明纸质记录在哪里。", hint="例如：支部档案柜2026年会议记录本第12页")
     title = text_field("会议名称", 60, hint="不填就用类别作名称")
     starts = ClockField("开始时间", [Optional()], description="知道的才填，例如 19:30")
+    number = ordinal_field()
     is_another = BooleanField("确实是另一次会议")
 
     def outline(self, units: Sequence[Unit]) -> Outline:
@@ -57,6 +59,7 @@ class BriefForm(Form):
             expected=self.expected.data,
             present=self.present.data,
             kept_at=self.kept_at.data,
+            number=self.number.data or 0,
         )
 
 
@@ -127,6 +130,7 @@ def correction_values(meeting: Meeting) -> SimpleNamespace:
         "expected": meeting.expected,
         "present": meeting.present,
         "kept_at": meeting.kept_at,
+        "number": meeting.number,
     }
     return SimpleNamespace(**values)
 

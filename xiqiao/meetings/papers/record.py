@@ -4,20 +4,17 @@
 the head and who signs. An office that has other forms can upload Word templates.
 """
 
-import io
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import combinations
 
 from flask import url_for
-from PIL import Image
 
 from xiqiao.calendar.replies.papers import sign_in_paper
-from xiqiao.core.papers.blocks import Block, Facts, Heading, Note, Paper, Picture, Pictures, Signatures
-from xiqiao.files.disk import is_content_lost, path_of
-from xiqiao.files.store import LOST_PICTURE
+from xiqiao.core.papers.blocks import Block, Facts, Heading, Note, Paper, Picture, Pictures, Signatures, paragraph
 from xiqiao.meetings.attachments.actions import MOST_PHOTOGRAPHS
+from xiqiao.meetings.attachments.scaling import PAGE_PIXELS, PRINTED_PIXELS, YEARBOOK_PIXELS, as_jpeg
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.assessments import grades_table
 from xiqiao.meetings.papers.blocks import meeting_blocks
@@ -25,6 +22,7 @@ from xiqiao.meetings.reading.facts import LECTURE_ITEM, LectureReading, read_lec
 from xiqiao.meetings.reading.formatted_text import without_marks
 from xiqiao.meetings.reading.text import Minutes, RollName
 from xiqiao.meetings.records.display import Record, RecordedKind
+from xiqiao.meetings.records.redaction import has_restricted_files
 from xiqiao.meetings.records.snapshot import PLAIN_SIGN_IN, Content
 from xiqiao.meetings.settings import LECTURE_APART
 from xiqiao.meetings.votes.models import TALLIES
@@ -42,9 +40,6 @@ SIGNERS = ("主持人", "授课人", "谈话人", "谈话对象", "监票人", "
 OMITTED_FOR_TALKS = {"次数", "一并召开", "主持人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到"}
 #: A full-width space. Empty facts are dropped, so this keeps a line that is filled in by hand.
 BLANK_TO_FILL_IN = "　"
-#: Largest width and height of a picture in a Word file.
-PRINTED_PIXELS = (1200, 1200)
-PAGE_PIXELS = (1800, 1800)
 #: Headings of the table 民主测评 with their widths in millimetres.
 GRADE_COLUMNS = {"姓名": 30, "优秀": 18, "合格": 18, "基本合格": 24, "不合格": 21, "废票": 18, "评定等次": 27}
 
@@ -178,7 +173,7 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
 
 
 def _ordinal(record: Record, kinds: Sequence[RecordedKind]) -> str:
-    """Return 第几次. Records are numbered by their first kind, so a sheet without that kind has no number."""
+    """Return 第几次. It belongs to the first kind of the record, so a sheet without that kind has none."""
     first_kind = record.sheet_kinds[0]
     if not record.ordinal or first_kind not in kinds:
         return ""
@@ -227,8 +222,7 @@ def record_blocks(record: Record, sheet: RecordSheet) -> Iterator[Block]:
         yield Heading("民主测评", level=2)
         rows = [[row["name"], *(str(row[name]) for name in TALLIES), row["grade"]] for row in record.assessments]
         yield grades_table(record, rows, GRADE_COLUMNS)
-    if names := [file["name"] for file in record.files if not (_is_photograph(file) or file.get("is_page"))]:
-        yield Note(f"附件：{'、'.join(names)}")
+    yield from _attachment_notes(record)
     if record.checked_text:
         yield Note(f"已与纸质记录核对：{record.checked_text}", is_small=True)
     source = "" if record.is_kept_here else f"来源：{record.source}"
@@ -240,7 +234,27 @@ def content_blocks(record: Record) -> Iterator[Block]:
     """Yield the photographed pages of the paper book, and what was written, voted and assigned."""
     if pages := [file for file in record.files if file.get("is_page")]:
         yield Pictures(tuple(_picture(page, "", PAGE_PIXELS) for page in pages), are_pages=True)
+    if scans := [file["name"] for file in record.files if file.get("is_scan")]:
+        yield paragraph(f"内容见记录本的扫描件（另行打印）：{'、'.join(scans)}")
     yield from meeting_blocks(record)
+
+
+def _attachment_notes(record: Record) -> Iterator[Note]:
+    """Name the files that are neither photographs nor the paper book."""
+    files = [file for file in record.files if not (_is_photograph(file) or file.get("is_page") or file.get("is_scan"))]
+    if files:
+        yield Note(f"附件：{'、'.join(file['name'] for file in files)}")
+
+
+def yearbook_file_blocks(record: Record) -> Iterator[Block]:
+    """Yield the names of attachments and the photographs, for the 工作手册. Closed files are only counted."""
+    if record.files and has_restricted_files(record.content):
+        yield Note(f"另有 {len(record.files)} 个照片或附件，只给本支部和党建办查看，不收入手册。")
+        return
+    yield from _attachment_notes(record)
+    if photographs := [file for file in record.files if _is_photograph(file)]:
+        yield Heading(_photographs_title(record), level=3)
+        yield Pictures(tuple(_picture(file, file["words"], YEARBOOK_PIXELS, scaled="y") for file in photographs))
 
 
 def _is_photograph(file: Content) -> bool:
@@ -254,24 +268,16 @@ def photograph_papers(record: Record, mark: str = "") -> list[Paper]:
     if not photographs:
         return []
     pictures = tuple(_picture(file, file["words"], PRINTED_PIXELS) for file in photographs)
-    title = "活动照片" if any(kind.key == "party_day" for kind in record.sheet_kinds) else "会议照片"
-    return [Paper(title, (Pictures(pictures),), mark)]
+    return [Paper(_photographs_title(record), (Pictures(pictures),), mark)]
 
 
-def _picture(file: Content, caption: str, pixels: tuple[int, int]) -> Picture:
-    address = partial(url_for, "attachment_photograph.read_photograph", digest=file["sha256"])
+def _photographs_title(record: Record) -> str:
+    return "活动照片" if any(kind.key == "party_day" for kind in record.sheet_kinds) else "会议照片"
+
+
+def _picture(file: Content, caption: str, pixels: tuple[int, int], scaled: str | None = None) -> Picture:
+    address = partial(url_for, "attachment_photograph.read_photograph", digest=file["sha256"], scaled=scaled)
     return Picture(caption, address, partial(as_jpeg, file["sha256"], pixels))
-
-
-def as_jpeg(digest: str, pixels: tuple[int, int] = PRINTED_PIXELS) -> bytes:
-    """Return the picture as JPEG, no larger than it is printed. In place of a lost one, a picture says so."""
-    image = Image.open(LOST_PICTURE if is_content_lost(digest) else path_of(digest)).convert("RGBA")
-    image.thumbnail(pixels)
-    on_white = Image.new("RGB", image.size, "white")  # JPEG has no transparency
-    on_white.paste(image, mask=image)
-    target = io.BytesIO()
-    on_white.save(target, "JPEG", quality=80)
-    return target.getvalue()
 
 
 def sign_in_sheet(record: Record, _mark: str = "") -> Paper:

@@ -20,7 +20,9 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.names import bare_name
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.proposals.text import Mention, mentions_in
+from xiqiao.meetings.proposals.vote_kinds import VoteKind, read_as, vote_kinds
 from xiqiao.meetings.proposals.votes import (
+    decision_key_of,
     figures_text,
     fill_in_and_check,
     has_same_figures,
@@ -81,6 +83,8 @@ class Proposal:
     #: Initial value of the field 表决事项; None for a card without that field.
     subject: str | None = None
     subject_offers: tuple[str, ...] = ()
+    #: Kinds that a vote may have, beginning with that of `decision_key`.
+    kinds: tuple[VoteKind, ...] = ()
 
 
 class Proposals:
@@ -149,12 +153,22 @@ class Proposals:
         """Map keys to the rules of the decisions that this meeting can take."""
         return {decision_rule.key: decision_rule for decision_rule in decisions_at(self.meeting)}
 
-    def vote_for_form(self, key: str) -> Vote | None:
-        """Return the vote in this passage, to fill its form; None without one."""
+    def vote_for_form(self, key: str, decision_key: str = "", subject: str = "") -> Vote | None:
+        """Return the vote in this passage, to fill its form; None without one. Kind and subject come from its card."""
         mention = self.mentions.get(self._todays_key(key))
         if mention is None or not isinstance(mention.fact, VoteReading):
             return None
-        return unsaved_vote(self.meeting, mention, mention.fact, rules=self._rules)
+        return self._vote_as(mention, mention.fact, decision_key, subject)[0]
+
+    def _vote_as(
+        self, mention: Mention, reading: VoteReading, decision_key: str, subject: str
+    ) -> tuple[Vote, VoteReading]:
+        """Return an unsaved vote of the chosen kind, and its reading. Raises RuleBroken for an impossible kind."""
+        if decision_key and decision_key not in self._rules:
+            raise RuleBroken("这次会议不能作这种表决，请刷新页面再选。")
+        if decision_key not in ("", decision_key_of(reading, self._rules)):
+            reading = read_as(self.meeting, reading, decision_key, text=mention.item.text, subject=subject)
+        return unsaved_vote(self.meeting, mention, reading, rules=self._rules, decision_key=decision_key), reading
 
     @cached_property
     def _entered_votes(self) -> dict[str, Vote]:
@@ -187,6 +201,7 @@ class Proposals:
             decision_key=vote.decision_key,
             subject=vote.subject or _only_subject(mention.item) if asks_subject else None,
             subject_offers=subject_offers(mention.item.text) if asks_subject else (),
+            kinds=vote_kinds(self.meeting, reading, mention.item.text, self._rules),
         )
 
     def _task_proposal(self, key: str, reading: TaskReading) -> Proposal | None:
@@ -230,6 +245,28 @@ class Proposals:
                 self._ensure_answer(key).task_id = give_task(self.meeting, mention.item, task, by=by, at=at).id
         db.session.flush()
 
+    def take_as(self, key: str, decision_key: str, subject: str, *, by: Person, at: datetime) -> str:
+        """Enter a vote as the chosen kind, and return ""; or return why its form has to ask more. Raises RuleBroken."""
+        refuse_settled(self.meeting)
+        mention = self.mentions.get(key)
+        proposal = self._proposal_for(mention) if mention else None
+        if (
+            not (mention and proposal and isinstance(mention.fact, VoteReading))
+            or decision_key == proposal.decision_key
+        ):
+            self.take(key, by=by, at=at, subject=subject)
+            return ""
+        vote, reading = self._vote_as(mention, mention.fact, decision_key, subject)
+        if why_not := proposal.why_not or fill_in_and_check(self.meeting, vote, reading).why_not:
+            return why_not
+        # A decision on a person has an official subject, which gives way only to one that was typed.
+        if subject and not (vote.person_name and subject == proposal.subject):
+            vote.subject = _checked_subject(subject)
+        if not vote.subject:
+            return "没有写明表决事项"
+        self.link(key, take_vote(self.meeting, vote, by=by))
+        return ""
+
     def link(self, key: str, vote: Vote) -> None:
         """Note that this vote was entered from the passage. A key that is no longer in the text is ignored."""
         if self.vote_for_form(key):
@@ -259,7 +296,7 @@ def _only_subject(item: AgendaItem) -> str:
 
 def _checked_subject(subject: str) -> str:
     if not subject:
-        raise RuleBroken("请先填写“表决事项”，再点“记入表决”。")
+        raise RuleBroken("请先填写“表决事项”，再记入。")
     if len(subject) > LONGEST_SUBJECT:
         raise RuleBroken(f"表决事项最多 {LONGEST_SUBJECT} 个字，没有记入。")
     return subject

@@ -108,8 +108,10 @@ def answer_criticism(meeting: Meeting, *, is_criticism: bool, stamp: str, by: Pe
         return
     if has_criticism(meeting) and not verdict("read_criticism", by, meeting):
         raise RuleBroken("原文只给本支部和党建办查看，这一项请他们回答。")
+    if not is_criticism and not verdict("read_meeting_files", by, meeting):
+        raise RuleBroken("附件暂限本支部和党建办查看，这一项请他们回答。")
     if not is_criticism and stamp != criticism_stamp(meeting):
-        raise RuleBroken("原文刚刚改过，请刷新页面，看过再回答有没有批评意见。")
+        raise RuleBroken("附件或原文刚刚改过，请刷新页面，看过再回答有没有批评意见。")
     items = meeting.sitting.items
     if is_criticism:
         items = [item for item in items if item.is_minutes or item.is_criticism or criticism_in(item)] or items

@@ -17,7 +17,6 @@ from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.queries import planned_place, sibling_records, usual_place
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.facts import LECTURE_ITEM, read_lecture
-from xiqiao.meetings.reading.formatted_text import without_marks
 from xiqiao.meetings.reading.text import Minutes, RollName
 from xiqiao.meetings.records.creation import stored_outline, usual_chair
 from xiqiao.meetings.records.items import criticism_in
@@ -63,7 +62,8 @@ def open_questions(meeting: Meeting) -> list[str]:
 def criticism_stamp(meeting: Meeting) -> str:
     """Return a digest of all that the question about criticism is about. An answer to an older state is refused."""
     items = [(item.id, item.is_criticism, criticism_in(item)) for item in meeting.sitting.items]
-    return key_of(*(item for item in items if any(item[1:])), [page.id for page in meeting.book_pages])
+    attachment_ids = [file.id for file in meeting.files if file.words is None]
+    return key_of(*(item for item in items if any(item[1:])), attachment_ids)
 
 
 class RecordText:
@@ -86,7 +86,7 @@ class RecordText:
         if not has_lecture(self.meeting):
             return {}
         people = [RollName(line.member_id, line.name) for line in self.meeting.attendance]
-        lecturer = read_lecture(Minutes(without_marks(self.pasted_text), people, self.meeting.day)).lecturer
+        lecturer = read_lecture(Minutes(marks.plain_text(self.pasted_text), people, self.meeting.day)).lecturer
         return {lecturer: next((words for words in self.pasted if lecturer in words), lecturer)} if lecturer else {}
 
     @cached_property

@@ -5,8 +5,10 @@ from typing import NamedTuple
 
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.proposals.questions import Offer, has_lecture
-from xiqiao.meetings.reading.marks import MOST_OFFERS
+from xiqiao.meetings.reading.facts import read_lecture
+from xiqiao.meetings.reading.marks import MOST_OFFERS, plain_text, with_plain_labels
 from xiqiao.meetings.reading.pasted_headings import headings_in, titles_in
+from xiqiao.meetings.reading.text import Minutes
 
 #: Keys of the questions, which are the names of their columns in `AgendaItem`, with the greatest length.
 SUBJECTS = "subjects"
@@ -26,15 +28,19 @@ def subject_questions(meeting: Meeting) -> Iterator[SubjectQuestion]:
     minutes = meeting.sitting.minutes
     if minutes is None:
         return
-    headings = headings_in(minutes.text)
+    headings = headings_in(with_plain_labels(minutes.text))
     heading_offers = [Offer(heading, "") for heading in headings[:MOST_OFFERS]]
     title_offers = [Offer(title, "") for title in titles_in(minutes.text)[:MOST_OFFERS]]
     if kinds := {kind.key for kind in meeting.sitting.kinds} - {"party_lecture", "talk"}:
         all_headings = [Offer("\n".join(headings), f"原文的 {len(headings)} 个标题")] if len(headings) > 1 else []
         is_party_day = kinds == {"party_day"}
         single_headings = heading_offers if is_party_day or not all_headings else []
-        answer = "\n".join(headings) if minutes.subjects is None else minutes.subjects
+        answer = "\n".join(headings_in(minutes.text)) if minutes.subjects is None else minutes.subjects
         offers = [*all_headings, *single_headings, *title_offers]
         yield SubjectQuestion(SUBJECTS, "主题" if is_party_day else "议题", answer, offers)
     if has_lecture(meeting):
-        yield SubjectQuestion(LECTURE_TITLE, "题目", minutes.lecture_title, [*title_offers, *heading_offers])
+        offers = [*title_offers, *heading_offers]
+        title = read_lecture(Minutes(plain_text(minutes.text), (), meeting.day)).title
+        if title and all(offer.value not in (title, f"《{title}》") for offer in offers):
+            offers.insert(0, Offer(title, ""))
+        yield SubjectQuestion(LECTURE_TITLE, "题目", minutes.lecture_title, offers)

@@ -12,7 +12,7 @@ from itertools import product
 from xiqiao.meetings.attendance.roll_names import members_beside_roll, town_members_named
 from xiqiao.meetings.models import AgendaItem, Meeting
 from xiqiao.meetings.reading.formatted_text import unformatted
-from xiqiao.meetings.reading.marks import with_plain_labels
+from xiqiao.meetings.reading.marks import plain_text
 from xiqiao.meetings.reading.tasks import TaskReading, read_tasks
 from xiqiao.meetings.reading.text import Minutes, RollName
 from xiqiao.meetings.reading.votes import VoteReading, read_votes
@@ -88,8 +88,7 @@ def mentions_in(meeting: Meeting, *, with_criticism: bool = False) -> Iterator[M
     Closed items are read only `with_criticism`: their votes and tasks would reveal the criticism to more readers.
     """
     items = [item for item in meeting.sitting.items if item.is_written and (with_criticism or not item.is_criticism)]
-    texts = {item: unformatted("\n".join(filter(None, (item.title, item.text, item.decision)))) for item in items}
-    texts = {item: with_plain_labels(text) for item, text in texts.items()}
+    texts = {item: plain_text("\n".join(filter(None, (item.title, item.text, item.decision)))) for item in items}
     people = _people(meeting, "".join(texts.values()))
     counts = Counter[tuple[type, str]]()
     for item, text in texts.items():

@@ -41,6 +41,8 @@ AWAY = re.compile(
     "住院|生病|[务打]工|外出|出差"
 )
 AWAY_LABEL = re.compile("(?:缺[席勤]|请假|未到|未参[加会]|未出席)[^，,]{0,8}[:：（(]")
+#: What follows the name of a speaker: a title or the like, a colon or a verb of saying, and more than a bare reason.
+_SPEECH = re.compile(r"((?:[（(][^）)]*[）)]|[^，,、:：]){0,6}?)(?:[:：]|说|发言|提出|指出|认为|表示|建议).{7}")
 OTHERS_CAME = re.compile("其[余他].{0,8}(?:到|来|参加|出席|齐)")
 #: Head counts; the first group is of those who came, the second of the absent.
 HEAD_COUNT = re.compile(
@@ -93,9 +95,14 @@ def with_plain_labels(text: str) -> str:
     return SPACED_LABEL.sub(lambda label: "".join(label[0].split()), text)
 
 
+def plain_text(text: str) -> str:
+    """Return minutes as all readers take them: without formatting, and without spaces inside labels."""
+    return with_plain_labels(unformatted(text))
+
+
 def sentences_in(text: str) -> list[str]:
     """Return the sentences of minutes. A label is joined with its value in the next cell or on the next lines."""
-    joined = LABEL_CELL.sub(lambda cell: f"{cell[1]}：", with_plain_labels(unformatted(text)))
+    joined = LABEL_CELL.sub(lambda cell: f"{cell[1]}：", plain_text(text))
     joined = LIST_BELOW_LABEL.sub(lambda lines: lines[0].strip().replace("\n", "，"), joined)
     return [sentence.strip()[:LONGEST_SENTENCE] for sentence in re.split("[。；;\n\t]", joined) if sentence.strip()]
 
@@ -172,12 +179,25 @@ def people_in_role(sentences: Sequence[str], role: str, names: Sequence[str]) ->
 def away_in(sentences: Sequence[str], names: Sequence[str]) -> dict[str, AwayMark]:
     """Map the people who may have been absent to their sentence and the reason that it suggests."""
     marks = dict[str, AwayMark]()
+    is_below_label = False  # 缺席人员：, and below it lines such as 关永泉：在广州住院治疗
     for sentence in sentences:
         if AWAY.search(sentence) or OTHERS_CAME.search(sentence):
+            has_label = bool(AWAY_LABEL.search(sentence))
+            is_below_label = is_below_label or (has_label and sentence.endswith((":", "：")))
             for name, words in _away_clauses(sentence, names_in(sentence, names)):
+                if not (has_label or is_below_label) and _is_speaker(name, sentence):
+                    continue
                 reasons = (reason for part in words for reason, pattern in REASONS.items() if pattern.search(part))
                 marks.setdefault(name, AwayMark(sentence, next(reasons, None)))
+        else:
+            is_below_label = False
     return marks
+
+
+def _is_speaker(name: str, sentence: str) -> bool:
+    """Return whether the sentence is a speech of this person, with no word of absence before it begins."""
+    speech = _SPEECH.match("".join(sentence.split()).partition(_alone(name))[2])
+    return speech is not None and not AWAY.search(speech[1])
 
 
 def _away_clauses(sentence: str, names: Sequence[str]) -> Iterator[tuple[str, tuple[str, ...]]]:

@@ -6,6 +6,7 @@ from functools import lru_cache
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.text.characters import EMOJI
 from xiqiao.meetings.reading.formatted_text import without_marks
+from xiqiao.meetings.reading.marks import with_plain_labels
 
 MOST_SUBJECT_OFFERS = 10
 _NUMBER = "[一二三四五六七八九十]{1,3}"
@@ -39,4 +40,4 @@ def titles_in(text: str) -> list[str]:
 @lru_cache(maxsize=8)
 def subject_offers(text: str) -> tuple[str, ...]:
     """Return the first headings and titles, as offers for the subject of a vote. Each card of a page asks for them."""
-    return (*headings_in(text)[:MOST_SUBJECT_OFFERS], *titles_in(text)[:MOST_SUBJECT_OFFERS])
+    return (*headings_in(with_plain_labels(text))[:MOST_SUBJECT_OFFERS], *titles_in(text)[:MOST_SUBJECT_OFFERS])

@@ -1,4 +1,4 @@
-"""Correct the facts of a record: time, place, kinds, people and unit. Roll, agenda and number follow them."""
+"""Correct the facts of a record: time, place, kinds, people and unit. Roll and agenda follow them."""
 
 from datetime import datetime
 
@@ -22,7 +22,6 @@ from xiqiao.meetings.records.creation import (
     write_shared_facts,
 )
 from xiqiao.meetings.records.items import refuse_settled_sitting
-from xiqiao.meetings.records.numbering import first_kind_id, renumber
 from xiqiao.meetings.records.snapshot import content_of
 from xiqiao.meetings.records.version_differences import differences
 from xiqiao.organisation.models import Unit
@@ -33,7 +32,7 @@ def change_facts(
 ) -> list[str]:
     """Correct the facts, and return a sentence for each roll that changed with the day or the kinds.
 
-    主持人 and 记录人 belong to this record alone, so they can still be changed after another unit has finalised its
+    主持人, 记录人 and 第几次 belong to this record alone, so they can be changed after another unit has finalised its
     record of the same meeting. Raises VersionConflict or RuleBroken.
     """
     if not meeting.is_kept_here:
@@ -45,8 +44,6 @@ def change_facts(
     refuse_settled(meeting)
     sitting.check_version(drawn_from)
     refuse_outline(outline, at)
-    old_series = sitting.day.year, first_kind_id(sitting.kinds)
-    new_series = outline.day.year, first_kind_id(outline.kinds)
     is_other_roll = is_other_kind or outline.day != sitting.day
     if is_other_roll:
         refuse_other_readers(meeting, by)
@@ -60,9 +57,6 @@ def change_facts(
     if is_other_roll and sitting.year not in years_to_choose(outline.kinds, outline.day):
         sitting.year = None
     write_facts(meeting, outline, by=by)
-    if old_series != new_series:
-        for unit_record in (meeting, *sibling_records(meeting)):
-            renumber(unit_record, old_series=old_series, new_series=new_series)
     roll_changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
     meeting.chair_id = meeting.chair_id or member_id_on_roll(meeting, outline.chair_name)
     meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, outline.recorder_name)
@@ -96,6 +90,8 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> Non
     sitting = meeting.sitting
     old_content = content_of(meeting)
     write_shared_facts(sitting, outline)
+    if outline.number is not None:
+        meeting.number = outline.number or None
     if meeting.is_kept_here:
         meeting.chair_name = outline.chair_name
         meeting.recorder_name = outline.recorder_name

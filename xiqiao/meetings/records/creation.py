@@ -55,6 +55,8 @@ class Outline:
     expected: int | None = None
     present: int | None = None
     kept_at: str = ""
+    #: 第几次, which `start_record` ignores too. In a correction, None keeps the stored number and 0 removes it.
+    number: int | None = None
 
     @property
     def day(self) -> date:

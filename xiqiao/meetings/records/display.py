@@ -13,7 +13,6 @@ from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.reading.formatted_text import blocks_of, plain_blocks
 from xiqiao.meetings.reading.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
-from xiqiao.meetings.records.numbering import numbers_of
 from xiqiao.meetings.records.redaction import LEFT_OUT, readable_content, without_criticism
 from xiqiao.meetings.records.snapshot import (
     FORMATTED,
@@ -120,7 +119,7 @@ class Record:
 
     @property
     def ordinal(self) -> str:
-        """Return the number of the record, such as 2026年第3次; "" before it has one."""
+        """Return the number of the record, such as 2026年第3次; "" if it has none."""
         return f"{self.starts.year}年第{self.content['number']}次" if self.content["number"] else ""
 
     @property
@@ -288,10 +287,7 @@ def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
 
 def _shown_content(meeting: Meeting) -> Content:
     last = meeting.versions[-1] if meeting.versions else None
-    content = content_in(last) if last and last.reopened_at is None else content_of(meeting)
-    if meeting.is_open and not content["number"]:  # the paper to sign shows the number that 定稿 will give
-        content["number"] = numbers_of([meeting]).get(meeting.id)
-    return content
+    return content_in(last) if last and last.reopened_at is None else content_of(meeting)
 
 
 def _result_text(vote: Content) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, ClassVar
 
+from wtforms import IntegerField
 from wtforms.validators import Length
 
 from xiqiao.calendar.events.fields import options_of
@@ -15,7 +16,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.calendar.themes.queries import default_title, kinds, kinds_by_ids
 from xiqiao.core.clock import at_minute, minute_of
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import TicksField, choices, not_blank
+from xiqiao.core.fields import TicksField, choices, not_blank, number_field
 from xiqiao.core.forms import Form
 from xiqiao.meetings.attendance.rolls import groups_that_meet
 from xiqiao.meetings.models import Sitting
@@ -44,6 +45,10 @@ def kinds_field(hint: str = "", *, with_former: bool = False) -> TicksField:
         choices=lambda: options_of(kinds(with_former=with_former)),
         description=hint,
     )
+
+
+def ordinal_field() -> IntegerField:
+    return number_field("第几次", 1, 999, hint="本年度同类会议的第几次，不填就不印")
 
 
 def party_group_field() -> TicksField:

@@ -1,7 +1,7 @@
 """Removal of criticism (批评与自我批评) from the content of a record, for readers outside the branch."""
 
 from xiqiao.core.authority import may, require_user
-from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.models import CRITICISM, Meeting
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_insider
 from xiqiao.meetings.records.snapshot import DONE, UNDONE, Content
 
@@ -22,14 +22,16 @@ def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
         hidden_item_ids.add(None)  # votes and tasks without an item are criticism too
     tasks = [{**task, "problem": ""} if task["item_id"] in hidden_item_ids else task for task in content["tasks"]]
     votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden_item_ids else vote for vote in content["votes"]]
-    files = content["files"]
-    if has_restricted_files(content):
-        # Without a caption (`words`), a photograph is not printed either.
-        files = [
-            {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None, "is_page": False}
-            for number, file in enumerate(files, 1)
-        ]
+    files = _withheld_files(content) if has_restricted_files(content) else content["files"]
     return {**content, "agenda": agenda, "votes": votes, "tasks": tasks, "files": files}
+
+
+def _withheld_files(content: Content) -> list[Content]:
+    """Return the files without their names. Without a caption (`words`), a photograph is not printed either."""
+    return [
+        {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None, "is_page": False, "is_scan": False}
+        for number, file in enumerate(content["files"], 1)
+    ]
 
 
 def has_restricted_files(content: Content) -> bool:
@@ -57,6 +59,8 @@ def _without_outcomes(item: Content) -> Content:
 def readable_content(content: Content, meeting: Meeting) -> Content:
     """Return the content, without criticism if the current person may not read it."""
     if not may("read_criticism", meeting):
+        if content["files"] and not (meeting.has_answered(CRITICISM) or may("read_meeting_files", meeting)):
+            content = {**content, "files": _withheld_files(content)}
         return without_criticism(content)
     if is_insider(require_user(), meeting):
         return content

@@ -35,7 +35,6 @@ from xiqiao.meetings.models import (
 )
 from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.records.creation import refuse_second_record
-from xiqiao.meetings.records.numbering import numbers_of
 from xiqiao.meetings.records.phone_uploads import close_uploads
 from xiqiao.meetings.records.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks.actions import close_task_unchecked, reopen_task
@@ -100,7 +99,7 @@ def confirm(
     by: Person | None,
     at: datetime,
 ) -> MeetingVersion:
-    """Finalise a record (定稿): count, number and freeze it. Raises RuleBroken if something is missing.
+    """Finalise a record (定稿): count and freeze it. Raises RuleBroken if something is missing.
 
     A secretary who confirms because the chair no longer can gives the reason in `why_chair_cannot`. A confirmation
     on paper needs `signed_on`, the day of the chair's signature.
@@ -119,13 +118,12 @@ def confirm(
     meeting.present = figures.present
     meeting.entitled = figures.entitled
     meeting.entitled_present = figures.entitled_present
-    meeting.number = numbers_of([meeting]).get(meeting.id)
     how_confirmed = confirmation_text(confirmation, why_chair_cannot)
     return _finalise(meeting, confirmation, how_confirmed=how_confirmed, signed_on=signed_on, by=by, at=at)
 
 
 def finalise_external(meeting: Meeting, *, by: Person | None, at: datetime) -> MeetingVersion:
-    """Finalise a corrected record that is kept elsewhere. It has no number here, and no chair confirms it."""
+    """Finalise a corrected record that is kept elsewhere. No chair confirms it."""
     _refuse_unready(meeting, at)
     return _finalise(meeting, Confirmation.PAPER, how_confirmed=AS_ENTERED, by=by, at=at)
 
@@ -226,6 +224,8 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     last_version.reopen_reason = reason
     _make_draft(meeting)
     meeting.finalised_at = None
+    meeting.number = meeting.number or meeting.listed_number  # so that it can be corrected too
+    meeting.listed_number = None
     if meeting.is_kept_here and meeting.sitting.is_for_some:  # 定稿 removed the people without a mark
         with suppress(RuleBroken):  # the unit has no members any more
             refresh_roll(meeting, by=by)

@@ -1,6 +1,6 @@
 """Data that the 支部工作手册 of one branch and year is drawn from."""
 
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import select
 
@@ -15,7 +15,6 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.queries import board_of, year_of
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.records.display import Record, record_of
-from xiqiao.meetings.records.numbering import numbers_of
 from xiqiao.meetings.yearbook.actions import count_records_of_year, records_of_year
 from xiqiao.members.models import Member
 from xiqiao.members.posts.holders import in_office
@@ -39,6 +38,12 @@ def last_day_as_branch(unit: Unit, year: int) -> date | None:
         if state.form in BRANCH_FORMS and state.since <= last_day and until >= first_day:
             return min(until, last_day)
     return None
+
+
+def _order_in_book(meeting: Meeting) -> tuple[datetime, int, list[int], str]:
+    """Return a sort key that does not depend on the order in which the records of one day were entered."""
+    sitting = meeting.sitting
+    return sitting.starts_at, meeting.unit_id, [kind.position for kind in sitting.kinds], sitting.title
 
 
 class Yearbook:
@@ -70,12 +75,12 @@ class Yearbook:
         )
         self.plan = year_plan(planned_lines(plan_criteria), year)
         settled_meetings = records_of_year(unit, year, only_settled=True)
-        numbers = numbers_of(settled_meetings)
-        #: Final records, with their numbers (第几次) as they are counted today.
+        settled_meetings.sort(key=_order_in_book)
+        #: Final records in the order of their meetings.
         self.entries = list[Entry]()
         for meeting in settled_meetings:
             content = record_of(meeting, reads_criticism=False).passed_on.content
-            self.entries.append((meeting, Record({**content, "number": numbers.get(meeting.id)})))
+            self.entries.append((meeting, Record({**content, "number": meeting.number or meeting.listed_number})))
         #: Number of records that the book lacks because they are not final yet.
         self.open_count = count_records_of_year(unit, year).total - len(self.entries)
         #: Duties (应开会议) of the year.

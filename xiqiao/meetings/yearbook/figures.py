@@ -13,9 +13,10 @@ from sqlalchemy import ColumnElement, Select, and_, case, extract, func, select
 
 from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.kind_table import kind_names
-from xiqiao.meetings.duties.queries import PARTY_DAY, THREE_AND_ONE, board_of, year_of
+from xiqiao.meetings.duties.queries import PARTY_DAY, THREE_AND_ONE, board_of, in_use_since, year_of
 from xiqiao.meetings.duties.rules import Duty, DutyState
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Task
 from xiqiao.meetings.policy import CRITICISM_KINDS
@@ -92,6 +93,12 @@ class YearFigures:
         """Return the sums of the units directly below, after the unit's own row if it has one."""
         rows_by_child = grouped_rows((self.child_of(row.unit), row) for row in self.rows)
         return [UnitRow(child, sum_of(rows)) for child, rows in rows_by_child.items()]
+
+    @property
+    def branches_by_child(self) -> Mapping[Unit, list[Unit]]:
+        """Return the branches below this unit, which each have a 工作手册, by the unit directly below."""
+        branches = (unit for unit, figures in self.rows if unit.form in BRANCH_FORMS or figures.counts["branches"])
+        return grouped_rows((self.child_of(branch), branch) for branch in branches if branch is not self.unit)
 
     def _read_figures(self) -> Mapping[int, UnitFigures]:
         figures = defaultdict[int, UnitFigures](UnitFigures)
@@ -197,3 +204,16 @@ def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
                 late=[duty for duty in duties[key] if duty.state(today) is DutyState.LATE],
                 debtors=list(dict.fromkeys(duty.debtor.name for duty in duties[key])),
             )
+
+
+def late_start_text(branch: Unit, year: int) -> str:
+    """Say why a branch owed no meetings in that year or its first months; "" if the whole year counts."""
+    if branch.enabled_on is None:
+        reason = "本支部还没有启用日期，不计应开次数"
+    elif branch.enabled_on > date(year, 1, 1):
+        reason = f"本支部的启用日期是{day_text(branch.enabled_on)}，启用满一个整月才计应开次数，此前的不计"
+    elif in_use_since() > date(year, 1, 31):
+        reason = f"{day_text(in_use_since())}开始使用本系统，此前没有记录的不计应开次数"
+    else:
+        return ""
+    return f"{reason}；补录的会议照样计入已开。"

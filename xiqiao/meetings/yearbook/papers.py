@@ -27,11 +27,11 @@ from xiqiao.core.papers.blocks import (
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.papers.record import content_blocks, facts_of, sheet_of
+from xiqiao.meetings.papers.record import content_blocks, facts_of, sheet_of, yearbook_file_blocks
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.yearbook.content import Entry, Yearbook
-from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines
+from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines, late_start_text
 from xiqiao.members.models import PostKind
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.members.rolls import RollStanding, sentence, totals
@@ -54,6 +54,8 @@ class BookList(NamedTuple):
     columns: dict[str, int]
     rows: Sequence[Sequence[Value]]
     left_aligned_columns: Sequence[int] = ()
+    #: Sentence below the printed table.
+    note: str = ""
 
     @property
     def table(self) -> Block:
@@ -94,6 +96,7 @@ def lists_of(book: Yearbook) -> list[BookList]:
             {"会议": 30, "由谁召开": 34, "应开": 14, "已开": 14, "没有记录的时间": 64},
             [*_kind_rows(book)],
             left_aligned_columns=(0, 1, 4),
+            note=late_start_text(book.unit, book.year),
         ),
         BookList(
             "任务",
@@ -158,6 +161,8 @@ def yearbook_paper(book: Yearbook, footer: str) -> Paper:
     lists = lists_of(book)
     for number, book_list in enumerate(lists, 1):
         blocks += [Heading(f"{numeral(number)}、{book_list.title}"), book_list.table]
+        if book_list.note:
+            blocks.append(Note(book_list.note, is_small=True))
     blocks += [Heading(f"{numeral(len(lists) + 1)}、会议记录"), *_minutes_blocks(book.entries)]
     return Paper("支部工作手册", [*blocks, Signatures(("党支部书记", "填写人"), has_seal=True)])
 
@@ -167,6 +172,7 @@ def _minutes_blocks(entries: Sequence[Entry]) -> Iterator[Block]:
         yield Heading(_record_heading(number, meeting_record), level=2)
         yield Facts(facts_of(meeting_record, sheet_of(meeting_record, meeting_record.sheet_kinds)))
         yield from content_blocks(meeting_record)
+        yield from yearbook_file_blocks(meeting_record)
 
 
 def _member_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
@@ -227,7 +233,7 @@ def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
 def _meeting_row(meeting: Meeting, record: Record, *, kind: str | None) -> Sequence[Value]:
     """Return the row of a record for the list of one `kind`, or for the list of all meetings if that is None.
 
-    Records are numbered by their first kind, so the lists of their other kinds show no number.
+    第几次 belongs to the first kind of a record, so the lists of its other kinds show none.
     """
     shows_number = kind is None or kind in record.kinds[:1]
     return [

@@ -15,10 +15,11 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import reading_aside
 from xiqiao.core.fields import choices
 from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.locking.turns import end_turn
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import slice_of
 from xiqiao.core.papers.word import word_of
-from xiqiao.files.store import send
+from xiqiao.files.store import send, store_content
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.meetings.unit_choice import own_units_page, unit_for
@@ -32,7 +33,7 @@ from xiqiao.meetings.yearbook.actions import (
     yearbook_name,
 )
 from xiqiao.meetings.yearbook.content import Yearbook, last_day_as_branch
-from xiqiao.meetings.yearbook.figures import MAIN_KINDS, YearFigures, kind_lines
+from xiqiao.meetings.yearbook.figures import MAIN_KINDS, YearFigures, kind_lines, late_start_text
 from xiqiao.meetings.yearbook.filed_lists import ARCHIVE_LIST, archive_rows, filed_page
 from xiqiao.meetings.yearbook.papers import yearbook_papers, yearbook_workbook
 from xiqiao.meetings.yearbook.year_texts import HOW_COUNTED, year_paragraph, year_workbook
@@ -91,6 +92,7 @@ def show(unit_id: int) -> Response:
         main_kinds={key: name for key, name in figures.kind_names.items() if key in MAIN_KINDS},
         grades=Grade,
         kind_lines=list(kind_lines(figures, today())) if is_branch else [],
+        late_start=late_start_text(unit, year) if is_branch else "",
         paragraph=year_paragraph(figures),
         how_counted=HOW_COUNTED,
     )
@@ -106,8 +108,12 @@ def figures_file(unit_id: int) -> Response:
 
 @papers_at(bp, "/<int:unit_id>/book", "docx", "xlsx")
 def printed(unit_id: int, form: str) -> Response:
-    """Show or download the yearbook. The access is logged, because it contains a year of names."""
+    """Show or download the yearbook. The access is logged, because it contains a year of names.
+
+    The entry is written after the book is drawn, so the write lock is held for that entry alone.
+    """
     unit = unit_for("read_yearbooks", unit_id)
+    end_turn()  # other pages need not wait for the book
     book = Yearbook(unit, YearQuery.read().year.data, today())
     record_access(
         "access.book_exported", by=current_user, about=unit.reference, year=book.year, count=len(book.entries)
@@ -140,6 +146,7 @@ def submit(unit_id: int) -> Response:
     year = YearQuery.read().year.data
     with reading_aside():
         content = word_of(yearbook_papers(Yearbook(unit, year, today()), _footer()))
+        store_content(content)  # many megabytes with photographs; `submit_yearbook` then finds them on the disk
     submit_yearbook(unit_or_404(unit_id), year, content, by=current_user, at=now())
     flash_message(f"已报送{year}年支部工作手册，村（社区）和镇党建办都能打开。以后记录又有改动的，可以再报送一次。")
     return redirect_to("yearbook.show", unit_id=unit_id, year=year)

@@ -1,4 +1,4 @@
-"""第几次: the numbers of records within a unit, a year and a kind."""
+"""第几次 as earlier releases counted it, within a unit, a year and a kind. Only names.txt leads here."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence, Set
 from datetime import date

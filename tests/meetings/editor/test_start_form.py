@@ -1,0 +1,42 @@
+"""The one field for the day on 记录会议, without scripts."""
+
+from datetime import date
+
+from tests.days import ago
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.helpers import loaded
+from xiqiao.core.clock import today
+from xiqiao.meetings.editor.start_form import proposed_day
+
+
+def when(clerk):
+    return [clerk.value(name) for name in ("day", "starts", "ends")]
+
+
+def test_only_a_day_that_the_text_states_is_proposed():
+    for text, proposal in {
+        "": "",
+        "传达5月8日的通知。": "",
+        "时间：5月8日、5月9日": "",
+        "时间：2099年5月8日": "",
+        "5月8日晚上7点半，在祠堂开会。下次6月8日。": "2025-05-08 19:30",
+        "7.1活动记录\n时 间：6月29日": "2025-06-29",
+    }.items():
+        assert proposed_day(text, None, date(2025, 12, 27)) == proposal, text
+
+
+def test_a_proposal_follows_the_text_until_a_day_is_chosen_or_typed(visitor, in_db):
+    feng = Clerk(visitor("feng"), "/meetings/new")
+    assert (when(feng), feng.red_buttons) == (["", "", ""], ["开始记录"])
+    assert when(feng.paste(f"时间：{ago(9)} 19:30-21:00")) == [str(ago(9)), "19:30", "21:00"]
+    assert when(feng.paste(f"时间：{ago(8)}")) == [str(ago(8)), "", ""]
+    feng.press(feng.offers("days")[-1], starts="20:00")
+    assert when(feng.paste(f"时间：{ago(7)} 19:30")) == [str(today()), "20:00", ""]
+    feng.press("读取原文", day="前天").tick("支委会").press("开始记录")
+    assert in_db(lambda: loaded(1).day) == ago(2)
+
+
+def test_the_released_button_of_a_day_begins_the_record_but_keeps_a_typed_day(visitor, in_db):
+    for typed in ("", "前天"):
+        visitor("feng").fill_in("/meetings/new?unit=4", kinds="1", day=typed, begin=f"{ago(5)} 09:00")
+    assert in_db(lambda: [loaded(key).day for key in (1, 2)]) == [ago(5), ago(2)]

@@ -1,0 +1,36 @@
+"""The card of a vote asks for its kind."""
+
+from tests.meetings.editor.clerk import minutes
+from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import loaded
+from tests.members.people import probationer
+from xiqiao.meetings.records.retention import retention_of
+
+BY_STEPS = minutes("confirmation-by-steps")
+
+
+def stored(in_db):
+    with in_db:
+        votes = [(vote.decision_key, vote.person_name, vote.subject, vote.in_favour) for vote in loaded(1).votes]
+        return votes, retention_of(loaded(1))
+
+
+def test_a_confirmation_that_no_pattern_knows_is_entered_with_one_press(visitor, in_db):
+    in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
+    feng = answered(begun(visitor, BY_STEPS.replace("麦小苗", "刘新苗"))).press("记为预备党员转正（刘新苗）")
+    assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
+    assert "记为" not in "".join(feng.offers("voting"))
+
+
+def test_a_kind_that_needs_more_opens_its_form_with_the_figures_and_the_typed_subject(visitor, in_db):
+    feng = answered(begun(visitor, BY_STEPS)).press("记为接收预备党员", subject="发展张青")
+    assert ("还没有记入：没有写明是谁" in feng.page, stored(in_db)) == (True, ([], "10年"))
+    feng.press("保存表决", person_name="张青")
+    assert stored(in_db) == ([("voting.admission", "张青", "发展张青", 8)], "永久")
+
+
+def test_written_opinions_are_asked_for_and_a_kind_of_another_meeting_is_refused(visitor, in_db):
+    feng = answered(begun(visitor, BY_STEPS + "\n另有一份书面意见。"))
+    assert "请核对有没有会前的书面意见" in feng.press("记为预备党员转正").page
+    assert "不能作这种表决" in feng.open("/meetings/1/minutes").press("记为", decision="voting.committee").page
+    assert stored(in_db) == ([], "10年")

@@ -1,0 +1,98 @@
+"""The 工作手册 of a year that was entered late, with its files."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+from docx import Document
+from PIL import Image
+from sqlalchemy import update
+
+from tests.actions import confirm, void
+from tests.cast import account, unit
+from tests.files.samples import pdf, photograph
+from tests.meetings.helpers import committed, loaded
+from tests.meetings.papers.helpers import read, words_of
+from tests.meetings.ready import finalised, ready
+from tests.visitor import links_on
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.core.locking.transactions import own_transaction
+from xiqiao.files.uploads import Received, inspect
+from xiqiao.meetings.attachments.actions import add_files
+from xiqiao.meetings.papers import record
+from xiqiao.meetings.yearbook.content import Yearbook
+from xiqiao.meetings.yearbook.papers import yearbook_papers
+from xiqiao.organisation.models import Unit
+
+YEAR = 2025
+
+
+def with_files(name, kind):
+    meeting = ready("东一", day=date(YEAR, 5, 8), kinds=(kind,))
+    files = {f"{name}.jpg": photograph(size=(1600, 1200)), f"{name}.pdf": pdf()}
+    add_files(meeting, [Received(key, inspect(files[key], key)) for key in files], by=account("feng"), at=now())
+    meeting.files[0].words = f"{name}现场"
+    confirm(committed(meeting))
+
+
+def test_the_same_meetings_entered_forwards_and_backwards_make_the_same_book(context):
+    meetings = [
+        (1, "19:30", "members_meeting"),
+        (6, "09:00", "party_lecture"),
+        (6, "19:30", "members_meeting"),
+        (6, "19:30", "party_day"),
+    ]
+    books = []
+    for order in (meetings, meetings[::-1]):
+        ids = [
+            finalised("东一", day=date(YEAR, month, 8), starts=starts, kinds=(kind,)).id
+            for month, starts, kind in order
+        ]
+        book = Yearbook(unit("东一"), YEAR, today())
+        assert [entry.ordinal for _, entry in book.entries] == [""] * 4
+        books.append(read(*yearbook_papers(book, "")))
+        for key in ids:
+            void(loaded(key), "重新录入")
+    assert books[0] == books[1]
+
+
+def test_the_town_links_a_book_with_scaled_photographs_and_named_files_but_nothing_closed(visitor, in_db):
+    in_db(lambda: [with_files("植树", "party_day"), with_files("互评", "life_meeting")])
+    zhou = visitor("zhou")
+    (link,) = links_on(zhou.open(f"/meetings/books/1?year={YEAR}"), "/meetings/books/4/book")
+    content = zhou.open(link).response.data
+    page = zhou.open(link.replace(".docx", ""))
+    for text in (words_of(content), page.html):
+        assert all(words in text for words in ("活动照片", "植树现场", "附件：植树.pdf", "另有 2 个照片或附件"))
+        assert "互评" not in text
+    document = Document(BytesIO(content))
+    (part,) = document.part.package.image_parts
+    (source,) = (image["src"] for image in page.document.all("img") if "photographs" in image["src"])
+    assert (len(document.inline_shapes), Image.open(BytesIO(part.blob)).size) == (1, (800, 600))
+    assert zhou.open(source).response.data == part.blob
+
+
+@pytest.mark.both_engines
+def test_others_write_while_a_book_is_drawn(visitor, in_db, monkeypatch):
+    saves = []
+
+    def save_meanwhile(*_):
+        with own_transaction(db.engine, patience=0.05) as session:
+            saves.append(session.execute(update(Unit).filter_by(id=5).values(phone="1")).rowcount)
+        return photograph()
+
+    in_db(lambda: with_files("植树", "party_day"))
+    monkeypatch.setattr(record, "as_jpeg", save_meanwhile)
+    visitor("zhou").open(f"/meetings/books/4/book.docx?year={YEAR}")
+    visitor("feng").post(f"/meetings/books/4/submission?year={YEAR}", status=303)
+    assert saves == [1, 1]
+
+
+def test_page_and_book_say_why_nothing_was_due_before_the_branch_began(visitor, in_db):
+    with in_db:
+        unit("东一").enabled_on = date(YEAR, 12, 27)
+    feng = visitor("feng")
+    for path in ("/meetings/books/4", "/meetings/books/4/book"):
+        assert "启用日期是2025年12月27日" in feng.open(f"{path}?year={YEAR}")
+    assert "启用日期" not in feng.open(f"/meetings/books/4?year={YEAR + 1}")
