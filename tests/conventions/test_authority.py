@@ -207,6 +207,7 @@ def test_what_strangers_may_open_is_listed_by_name(app):
         "announcement_poster.show_poster",
         "announcement_poster.photograph",
         "feed.read",
+        "feed.card_file",
         "attachment_phone.show",
         "attachment_phone.receive",
         "attachment_phone.finish",
