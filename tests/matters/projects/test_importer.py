@@ -62,7 +62,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
     assert (then.state, then.sheet.planned) == (ProjectState.RUNNING, 250_000)
     line = project_cells(snapshot_today(park))
     assert [line[head] for head in ("起止时间", "里程碑", "完成情况", "群众评价")] == [
-        f"{YEAR}年3月1日至{YEAR}年11月30日", "4.30 完成设计✓\n11.30 完工✓", "建成84个车位", "满意"
+        f"{YEAR}年3月1日至{YEAR}年11月30日", f"{YEAR}.4.30 完成设计✓\n{YEAR}.11.30 完工✓", "建成84个车位", "满意"
     ]  # fmt: skip
     there = snapshot_today(lights)
     assert there.sheet.brought == f"{YEAR}年清单"
@@ -248,7 +248,7 @@ def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
 
 def test_a_milestone_stays_in_its_year_and_one_bad_line_spoils_all():
     first = date(2026, 3, 1)
-    for text, last_year, days in (("3.1 开工;9.1 验收", 2027, 2), ("2.1 设计", 2026, 1), ("3.1 开工;待定", 2026, 0)):
+    for text, last_year, days in (("3.1 开工;9.1 验收", 2027, 2), ("2.1 设计", 2026, 0), ("3.1 开工;待定", 2026, 0)):
         milestones = parse_milestones(text, since=first, until=date(last_year, 12, 31), year=2026, today=first)
         assert [on[:4] for on, _, _ in milestones] == ["2026"] * days, text
 

@@ -80,7 +80,7 @@ def test_the_form_reads_the_plan_from_its_start_and_the_design_does_not_finish_i
     assert in_db(lambda: snapshot_today(load(key)).state) is ProjectState.RUNNING
     lin.fill_in(f"/matters/{key}/plan", ends_on="12月20日", reason="雨季")
     assert in_db(lambda: open_milestones(key)) == [(date(year, 12, 20), "完成")]
-    assert day(date(year, 12, 20)) in lin.open("/projects")
+    assert day(date(year, 12, 20)) in lin.open(f"/projects/{year}")
 
 
 def test_a_changed_plan_asks_for_the_year_of_a_day_that_would_be_past(lin, in_db):
@@ -101,6 +101,50 @@ def test_a_start_in_spring_that_is_typed_in_july_is_asked_for_its_year(visitor, 
     key = in_db(lambda: chosen().id)
     page = enter(visitor("lin"), key, status=422, goal="80 个车位", starts_on="3月1日", ends_on="11月30日")
     assert f"会算作{year + 1}年3月1日" in page
+
+
+def test_a_plan_of_december_is_asked_for_the_year_of_a_milestone_before_its_start(visitor, in_db, monkeypatch):
+    year = today().year + 1
+    stop_clock(monkeypatch, at_hour(date(year, 12, 27), 10))
+    lin, key = visitor("lin"), in_db(lambda: chosen().id)
+    plan = {"goal": "80 个车位", "lines": "3月 设计\n10月30日 竣工"}
+    assert "“3月 设计”是哪一年的" in enter(lin, key, status=422, ends_on="12月31日", **plan)
+    enter(lin, key, ends_on=f"{year + 1}年12月31日", **plan)
+    assert in_db(lambda: open_milestones(key))[0] == (date(year + 1, 3, 31), "设计")
+    assert f"{year + 1}年3月31日前" in lin.open("/matters")
+    assert f"{year + 1}.3.31 设计" in lin.open(f"/projects/{year}/12")
+
+
+def test_an_imported_milestone_stands_before_the_start_only_with_its_year():
+    period = {"since": date(2026, 12, 1), "until": date(2026, 12, 31), "year": 2026, "today": date(2026, 12, 27)}
+    assert parse_milestones("3月 设计", **period) == []
+    assert parse_milestones("2026年3月 设计", **period) == [("2026-03-31", "设计", False)]
+
+
+def test_a_project_is_listed_from_the_year_of_its_start_and_past_bulletins_stay(visitor, in_db, monkeypatch):
+    def named(title):
+        project = chosen()
+        project.title = title
+        return project.id
+
+    def titles_on(*paths):
+        pages = [lin.open(f"/projects/{path}") for path in paths]
+        return [" ".join(title for title in keys if title in page) for page in pages]
+
+    year = today().year + 1
+    stop_clock(monkeypatch, at_hour(date(year, 12, 27), 10))
+    lin, keys = visitor("lin"), in_db(lambda: {title: named(title) for title in ("凉亭", "球场", "水渠")})
+    enter(lin, keys["凉亭"], goal="建成", ends_on="12月31日")
+    enter(lin, keys["球场"], goal="建成", starts_on="1月1日", ends_on=f"{year + 1}-12-31", lines="6月 设计\n12月 竣工")
+    assert titles_on(year, f"{year}/list", f"{year}/12") == ["凉亭 水渠"] * 3
+    assert titles_on(year + 1, f"{year + 1}/list") == ["球场"] * 2
+    assert [lin.client.get(f"/projects/{path}").status_code for path in (f"{year + 1}/1", year + 2)] == [404, 404]
+
+    stop_clock(monkeypatch, at_hour(date(year + 1, 1, 5), 10))
+    lin = visitor("lin")
+    enter(lin, keys["水渠"], goal="建成", ends_on="12月31日")
+    lin.fill_in(f"/matters/{keys['凉亭']}/plan", starts_on=f"{year + 1}-2-1", ends_on=f"{year + 1}-6-1", reason="顺延")
+    assert titles_on(year, f"{year}/12", year + 1) == ["凉亭", "凉亭 水渠", "凉亭 球场 水渠"]
 
 
 def planned_by_a_release():

@@ -143,6 +143,11 @@ class PlanForm(StepForm):
             raise ValidationError(str(error)) from error
         for line, (on, _) in zip(self.lines.data, milestones, strict=True):
             self._ask_year_of_past_day(line, on)
+            if on < self.ends_on.since and not line[:4].isdigit():
+                raise ValidationError(
+                    f"“{line[:20]}”是哪一年的？项目从{day(self.ends_on.since)}到{day(self.ends_on.data)}，"
+                    "其间没有这一天。请给这一行或完成时限写上年份。"
+                )
 
     def validate_starts_on(self, field: DayField) -> None:
         """Ask for the year of a start that would be far in the next one: the project may be running already."""

@@ -116,16 +116,15 @@ def parse_milestones(text: str, *, since: date, until: date, year: int, today: d
     """Return the ISO day and the name of each milestone, and whether it has a ✓.
 
     A day without a year is in the `year` of the list. If that is outside the period, it is the first such day on or
-    after `since`, provided that the project runs that long. If any line is invalid or ends after `until`, there are no
-    milestones.
+    after `since`, provided that the project runs that long. If any line is invalid, ends after `until`, or would be
+    guessed to before `since`, there are no milestones.
     """
     milestones = []
     for line in filter(str.strip, re.split(r"[\n；;]", text)):
         try:
             on, name = parse_milestone(line.strip("✓ "), today, year)
             if not since <= on <= until:
-                first_on, _ = parse_milestone(line.strip("✓ "), today, since=since)
-                on = first_on if first_on <= until else on
+                on, _ = parse_milestone(line.strip("✓ "), today, since=since)
         except ValueError:
             return []
         if on > until:

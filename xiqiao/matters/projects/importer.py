@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, and_, delete, or_, select
 
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import local, today
+from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
 from xiqiao.imports.cells import readers as cells
@@ -27,7 +27,7 @@ from xiqiao.matters.projects.rules import (
     ProjectSnapshot,
     facts_in,
     money,
-    projects_on,
+    projects_of_year,
     sheet_now,
 )
 from xiqiao.matters.queries import WHOLE
@@ -103,7 +103,7 @@ class ProjectsImporter(ModelImporter):
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         """Return the list of that year, with unfinished projects of former years."""
-        projects, _ = projects_on(by, min(day.replace(month=12, day=31), today()))
+        projects, _ = projects_of_year(by, day.year)
         return [_download_row(project) for project in projects]
 
     def instances(self) -> Select[Any]:
@@ -240,6 +240,10 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
         changes["里程碑"] = (texts["milestones"], "；".join(days))
     if plan["measures"] != texts["measures"]:  # milestones that could not be parsed were appended
         changes[LABELS["measures"]] = (texts["measures"], plan["measures"])
+        changes[DOUBT] = (
+            "",
+            "里程碑读不出日期，或者不在起止时间以内，先写进主要内容。要按它推进的，请在表里写上年月日。",
+        )
     if period is None:
         changes[DOUBT] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
     for column in ProjectsImporter.columns:

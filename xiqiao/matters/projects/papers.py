@@ -53,7 +53,7 @@ def project_cells(snapshot: ProjectSnapshot) -> dict[str, str]:
     problems = (snapshot.dropping_step.text if snapshot.dropping_step else "", sheet.problem, overspent)
     days = "至".join(day(on) for on in (sheet.starts_on, sheet.ends_on) if on)
     milestones = (
-        f"{step.until.month}.{step.until.day} {step.name}{'' if step in snapshot.open_milestones else '✓'}"
+        f"{_dotted_day(step.until, snapshot.on.year)} {step.name}{'' if step in snapshot.open_milestones else '✓'}"
         for step in snapshot.milestones
         if step.until
     )
@@ -77,6 +77,11 @@ def project_cells(snapshot: ProjectSnapshot) -> dict[str, str]:
         "是否公示": "是" if sheet.is_public else "",
     }
     return {heading: without_phones(text) for heading, text in cells.items()}
+
+
+def _dotted_day(on: date, year: int) -> str:
+    """Write a day as 6.30, or as 2027.6.30 if it is not of this year."""
+    return f"{on.year}.{on.month}.{on.day}".removeprefix(f"{year}.")
 
 
 def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:

@@ -91,7 +91,8 @@ def parse_milestone(
 def parse_plan(lines: Iterable[str], today: date, *, since: date, until: date | None) -> list[tuple[date, str]]:
     """Parse the milestones of a project that runs from `since` to `until`.
 
-    A day that the start would put into the year after the end is in the last year: the plan is entered late.
+    A day that the start would put into the year after the end is in the last year. That may be before the start,
+    in which case the form asks for the year.
     A line without a year is refused if it falls before the line above, although the next year would fit the plan too.
     """
     milestones: list[tuple[date, str]] = []

@@ -11,7 +11,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.pages import render_page
 from xiqiao.imports.exports import paper_pages
 from xiqiao.matters.projects.papers import LIST_TITLE, bulletin, bulletin_author, list_paper, list_rows, list_workbook
-from xiqiao.matters.projects.rules import ProjectState, projects_on, urgency
+from xiqiao.matters.projects.rules import ProjectState, projects_of_year, projects_on, urgency
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.periods import Period, period_of
 
@@ -21,8 +21,8 @@ bp = Blueprint("project", __name__, url_prefix="/projects")
 
 
 def report_day_or_404(year: int) -> date:
-    """Return the day as of which the list of a year is shown: its last day, or today. Future years give 404."""
-    if not EARLIEST_YEAR <= year <= today().year:
+    """Return the day as of which the list of a year is shown: its last day, or today. Years after next give 404."""
+    if not EARLIEST_YEAR <= year <= today().year + 1:
         abort(404)
     return min(today(), date(year, 12, 31))
 
@@ -41,7 +41,7 @@ def of_year(year: int | None = None) -> Response:
     require("read_matters")
     year = year or today().year
     on = report_day_or_404(year)
-    projects, candidates = projects_on(current_user, on)
+    projects, candidates = projects_of_year(current_user, year)
     projects.sort(key=urgency)
     return render_page(
         "matters/projects/projects.html",
@@ -51,7 +51,7 @@ def of_year(year: int | None = None) -> Response:
         projects=projects,
         candidates=candidates if on == today() else [],
         counts={state: sum(snapshot.state is state for snapshot in projects) for state in ProjectState},
-        months=range(on.month, 0, -1) if may("read_bulletin") else (),
+        months=range(on.month, 0, -1) if on.year == year and may("read_bulletin") else (),
     )
 
 
@@ -63,7 +63,8 @@ def _back_link(year: int) -> tuple[str, str]:
 def print_list(year: int, form: str) -> Response:
     """Show the list of a year for printing, or send it as a workbook."""
     require("read_matters")
-    projects, _ = projects_on(current_user, report_day_or_404(year))
+    report_day_or_404(year)
+    projects, _ = projects_of_year(current_user, year)
     rows = list_rows(projects)
     title = f"{year}年{LIST_TITLE}清单"
 
