@@ -136,6 +136,7 @@ def check_branches():
     is_of_branch = Meeting.unit_id.in_(branches().with_only_columns(Unit.id))
     first_days = select(func.min(Meeting.day)).where(is_of_branch).group_by(Meeting.unit_id)
     assert max(db.session.scalars(first_days)) < date(today().year, 2, 1)
+    assert {day.month for day in db.session.scalars(first_days)} == {1}, "no year has only a part of its meetings"
     sizes = Counter(db.session.scalars(select(Member.branch_id)))
     assert len(set(sizes.values())) >= 10
     committees = select(Meeting.unit_id).join(Sitting).where(Sitting.kinds.any(Kind.key == "committee_meeting"))

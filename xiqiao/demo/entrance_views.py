@@ -134,7 +134,7 @@ DOORS = (
         url=lambda: url_for("star.index"),
         hints={
             "star.index": Hint(
-                "Tap a station to see how its star was counted.",
+                "Tap a station to see how its star was counted. Signing the latest round turns 91 into 94.",
                 "最近一轮 Latest round",
                 _latest_round_url,
                 chinese="点一个站，看星级怎样算出。评委交表、补评定级以后，91 个星级站会增加到 94 个。",

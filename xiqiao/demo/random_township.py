@@ -27,8 +27,8 @@ from xiqiao.organisation.terms import begin_term
 
 SURNAMES = "陈梁李黄何林冯区潘关罗麦郭冼谭老岑邓苏吴周徐马朱卢曾温叶程严"
 MALE_CHARACTERS = "炳坤志强家明伟文国权耀祥树根永福德胜锦华建业"
-FEMALE_CHARACTERS = "月好彩霞丽华小燕秀珍玉兰婉仪惠芳雪梅美玲少娟"
-MIDDLE_CHARACTERS = "大文永志国家建伟嘉子俊思晓慧淑锦耀兆柏润"
+FEMALE_CHARACTERS = "月好彩霞丽华莲燕秀珍玉兰婉仪惠芳雪梅美玲英娟"
+MIDDLE_CHARACTERS = "启文永志国家建伟嘉子俊思晓慧淑锦耀兆柏润"
 #: Ages at which invented people join the party, in days: a little over 18 years, and 42 years.
 YOUNGEST_JOINING_DAYS = 6650
 OLDEST_JOINING_DAYS = 15340

@@ -14,12 +14,13 @@ from xiqiao.meetings.models import MeetingState, Sitting, Task
 from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.yearbook.actions import records_of_year
 from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines
+from xiqiao.meetings.yearbook.year_texts import year_paragraph
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact
 from xiqiao.members.register.affiliations import transfer_member
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.mergers import end_unit
-from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.models import Unit, UnitKind
 
 YEAR = today().year - 2
 MAY = date(YEAR, 5, 8)
@@ -105,6 +106,13 @@ def test_a_village_adds_up_its_branches_and_its_own_records(in_db, visitor):
         "新村|新二|1|3|0|0|0|0|1|0|0|0|0|0|0|2|0|0|0|0|0|0|0|0",
         "合计||2|7|2|1|1|1|1|0|2|10|9|1|1|2|1|2|1|1|1|1|0|0",
     ]
+
+
+def test_the_paragraph_says_so_if_only_some_reviews_have_grades(context):
+    figures = YearFigures(db.session.get_one(Unit, a_year()[0]), YEAR, today())
+    assert "。民主评议党员2名" in year_paragraph(figures)
+    figures.rows[-1].figures.meetings["member_review"] += 1
+    assert "。已登记评议等次的1个党组织民主评议党员2名" in year_paragraph(figures)
 
 
 def test_a_life_meeting_counts_with_its_grades_for_its_stated_year_and_its_other_kinds_by_their_day(context):

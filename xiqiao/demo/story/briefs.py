@@ -10,13 +10,13 @@ from sqlalchemy import select
 from xiqiao.audit.models import canonical
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.themes.queries import default_title
-from xiqiao.core.clock import at_minute, local
+from xiqiao.core.clock import at_minute
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.demo.record_maker import EVENING, RecordMaker
 from xiqiao.demo.story.bulk import Row, add_rows, column_values, insert_with_ids
-from xiqiao.demo.story.days import first_recorded_day, working_day
+from xiqiao.demo.story.days import working_day
 from xiqiao.meetings.external.actions import record_brief
 from xiqiao.meetings.models import Meeting, MeetingVersion, Sitting, sitting_to_kind
 from xiqiao.meetings.records.creation import Outline
@@ -77,13 +77,12 @@ def _meetings_of_month(
     maker: RecordMaker, party_day: Event, event_ids: Mapping[Branch, int]
 ) -> Iterator[tuple[Occasion, Brief]]:
     month = party_day.day.replace(day=1)
-    first_month = first_recorded_day(local(maker.at).date())
     usual_days = {branch.committee_day for branch in event_ids}
     committee_days = {number: working_day(month.replace(day=number)) for number in usual_days}
     for branch, event_id in event_ids.items():
         if party_day.day < branch.unrecorded_since:
             present = branch.size - maker.rng.randint(0, branch.most_absent)
-            occasion = Occasion(party_day.starts_at, _party_day_kinds(branch, month, first_month))
+            occasion = Occasion(party_day.starts_at, _party_day_kinds(branch, month))
             yield occasion, Brief(branch, expected=branch.size, present=present, event_id=event_id)
         committee_day = committee_days[branch.committee_day]
         if branch.seats > 1 and committee_day < branch.unrecorded_since:
@@ -91,14 +90,14 @@ def _meetings_of_month(
             yield occasion, Brief(branch, expected=branch.seats, present=branch.seats)
 
 
-def _party_day_kinds(branch: Branch, month: date, first_month: date) -> tuple[str, ...]:
-    """Return the keys of a party day's kinds. A meeting that would precede the records is held in their first month."""
+def _party_day_kinds(branch: Branch, month: date) -> tuple[str, ...]:
+    """Return the keys of a party day's kinds."""
     quarterly_month = later(month, months=branch.quarterly_month - (month.month - 1) % 3)
     yearly_month = month.replace(month=branch.yearly_month)
     return (
         "party_day",
-        *(QUARTERLY_KINDS if month == max(quarterly_month, first_month) else ()),
-        *(YEARLY_KINDS if month == max(yearly_month, first_month) else ()),
+        *(QUARTERLY_KINDS if month == quarterly_month else ()),
+        *(YEARLY_KINDS if month == yearly_month else ()),
     )
 
 

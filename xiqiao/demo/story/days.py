@@ -32,5 +32,5 @@ def next_party_day(today: date) -> date:
 
 
 def first_recorded_day(today: date) -> date:
-    """Return the day from which the branches keep their calendar and records here: 1 January or earlier."""
-    return min(date(today.year, 1, 1), later(today.replace(day=1), months=-MONTHS_OF_RECORDS))
+    """Return the day from which the branches keep their calendar and records here: 1 January, so years are whole."""
+    return date(later(today, months=-MONTHS_OF_RECORDS).year, 1, 1)

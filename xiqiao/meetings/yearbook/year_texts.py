@@ -64,7 +64,12 @@ def _clauses(figures: YearFigures) -> Iterator[list[str]]:
     yield [clause.format(counts[name]) for name, clause in changes.items() if counts[name]]
     if grades:
         grades_text = "、".join(f"{grade.label}{grades[grade]}名" for grade in Grade if grades[grade])
-        yield [f"民主评议党员{grades.total()}名", f"其中{grades_text}"]
+        # A 简录 has no grades, so the number may be that of a few branches only.
+        is_partial = any(row.figures.meetings["member_review"] and not row.figures.grades for row in figures.rows)
+        graded_units = (
+            f"已登记评议等次的{sum(bool(row.figures.grades) for row in figures.rows)}个党组织" if is_partial else ""
+        )
+        yield [f"{graded_units}民主评议党员{grades.total()}名", f"其中{grades_text}"]
     if counts["tasks"]:
         yield [f"会议交办任务{counts['tasks']}项", f"已办结{counts['closed_tasks']}项"]
 
