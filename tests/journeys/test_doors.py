@@ -1,9 +1,15 @@
 """From the first start to the three jobs, as the READMEs show them."""
 
-from tests.pictures import demonstration, take_pictures
+from tests.journeys.layout import crushed_at_any_width
+from tests.pictures import behind_door, demonstration, take_pictures
+from xiqiao.demo.entrance_views import DOORS
 
 
-def test_each_job_is_done_behind_its_door(browser, tmp_path):
+def test_each_job_is_readable_and_done_behind_its_door(browser, tmp_path):
     with demonstration() as address:
+        for door in DOORS:
+            with behind_door(browser, address, f"{door.role[1]}:") as page:
+                page.wait_for_load_state("networkidle")
+                assert crushed_at_any_width(page) == [], door.role
         take_pictures(browser, address, tmp_path)
     assert {path.stem for path in tmp_path.iterdir()} == {"stars", "sheet", "record", "member"}

@@ -1,4 +1,4 @@
-"""Layout and accessibility of all pages, on a phone and on a desktop.
+"""Layout and accessibility of all pages, on a phone and on two desktops.
 
 Each page is checked once, in the light look; `make soak` checks it for all people and in each look.
 """
@@ -15,7 +15,8 @@ from tests import engines
 from tests.actions import reopen
 from tests.appraisal.rounds.helpers import draft_received
 from tests.cast import person
-from tests.journeys.browser_user import DESKTOP, PHONE, measures
+from tests.journeys.browser_user import PHONE, measures
+from tests.journeys.layout import SIZES, crushed_at_any_width, crushed_texts
 from tests.journeys.server import Server
 from tests.matters.telling import code_of, switch
 from xiqiao.accounts.admin.actions import issue_slip
@@ -149,20 +150,23 @@ ROUNDS = {
 
 
 def see(person, path, looks):
-    """Check the width of a page in these looks and both sizes, and on the phone let axe-core examine it."""
+    """Check the layout of a page in these looks and all sizes, and on the phone let axe-core examine it."""
     person.draw(path)
+    crushed = []
     for look in looks:
         person.page.evaluate(DRESS, look)
-        for size in sorted((DESKTOP, PHONE), key=lambda size: size != person.size):  # as the last page was left
+        for size in sorted(SIZES, key=lambda size: size != person.size):  # as the last page was left
             if size != person.size:
                 person.page.set_viewport_size(measures(size))
                 person.size = size
             person.look(f"{look}-{size}-{path.strip('/').replace('/', '-') or 'desk'}")
+            crushed += crushed_texts(person.page)
             if size == PHONE:
                 person.examine(f"{path} {look}", with_colours=True)
                 assert person.page.evaluate(SMALL_TARGETS) == [], path
             else:
                 assert not person.scrolls_sideways(), f"{path} scrolls sideways: {look} {size}"
+    assert not crushed, "; ".join(crushed)
 
 
 @pytest.fixture
@@ -278,3 +282,16 @@ def test_components_read_well_in_each_look(walker):
         see(walker(house=house).open("/sign-in"), "/ui", LOOKS)
     finally:
         house.close()
+
+
+def test_crushed_text_is_found_and_hidden_text_is_not(browser):
+    with browser.new_page() as page:
+        page.set_content("""
+            <p style="width: 30em; max-width: calc(100vw - 310px)">赞成六票反对零票弃权一票</p>
+            <p style="position: relative">盖住的字<input style="position: absolute; left: calc(100vw - 1024px)"></p>
+            <p style="width: 2em">短的表头</p>
+            <details><p style="width: 1em">收起来的句子没有人看得到</p></details>""")
+        assert crushed_at_any_width(page) == [
+            "360 px, in a narrow column: 赞成六票反对零票弃权一票",
+            "1024 px, under a control: 盖住的字",
+        ]

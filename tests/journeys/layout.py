@@ -1,0 +1,22 @@
+"""Checks of a page's layout at the widths of a phone, a small desktop and a usual one."""
+
+from pathlib import Path
+
+from tests.journeys.browser_user import DESKTOP, PHONE, measures
+
+#: At 1024 px the columns of the wide layout are narrowest.
+SIZES = (PHONE, "1024x768", DESKTOP)
+CRUSHED_TEXT = Path(__file__).with_name("crushed_text.js").read_text("utf-8")
+
+
+def crushed_texts(page):
+    """Return a line for each text that is crushed at the present width."""
+    return [f"{page.viewport_size['width']} px, {fault}" for fault in page.evaluate(CRUSHED_TEXT)]
+
+
+def crushed_at_any_width(page):
+    faults = []
+    for size in SIZES:
+        page.set_viewport_size(measures(size))
+        faults += crushed_texts(page)
+    return faults
