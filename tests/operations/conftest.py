@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.cast import unit
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
@@ -23,11 +24,14 @@ def run(app):
 
 @pytest.fixture
 def attachment(app) -> str:
-    """Store an attachment with its row, and return its digest."""
+    """Store an attachment of the unit 东一, and return its digest."""
     with app.app_context():
         digest = store_content(b"minutes of the meeting")
         facts = {"mime": "application/pdf", "octets": 22, "stored_by_id": 1, "stored_at": now()}
-        db.session.add(File(digest=digest, name="a.pdf", **facts))
+        file = File(digest=digest, name="a.pdf", **facts)
+        db.session.add(file)
+        db.session.flush()
+        unit("东一").brand_photo_id = file.id
         db.session.commit()
     return digest
 

@@ -9,22 +9,25 @@ import pytest
 from flask import current_app
 from sqlalchemy import select, update
 
+from tests.cast import unit
 from tests.database import count_of
 from tests.jobs.helpers import killed_while, never_ends
+from tests.operations.backups.helpers import stored_file
 from xiqiao.accounts.models import ActivationSlip, FailedAttempt, Session
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.days.holidays import KEEP_UP
 from xiqiao.calendar.events import digest
-from xiqiao.core.clock import SHANGHAI, now
+from xiqiao.core.clock import SHANGHAI, now, today
 from xiqiao.core.db import db
-from xiqiao.files.disk import path_of
+from xiqiao.files.disk import is_intact, path_of
+from xiqiao.files.store import store_content
 from xiqiao.jobs.models import Job, JobState, MessageState, Outbox
 from xiqiao.jobs.queue import queue_job
 from xiqiao.jobs.settings import MOST_ATTEMPTS
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.operations import nightly as night
-from xiqiao.operations.backups.actions import list_backups
-from xiqiao.operations.doctor import DoctorFinding
+from xiqiao.operations.backups.actions import create_backup, list_backups
+from xiqiao.operations.doctor import DoctorFinding, examine
 from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.job_status import night_faults
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
@@ -112,10 +115,44 @@ def test_the_next_night_backs_up_after_one_whose_job_was_given_up(context, monke
     assert len(list_backups()) == 1
 
 
-def test_a_lost_attachment_is_reported_without_a_retry(context, attachment):
-    path_of(attachment).unlink()
+def faults_of_a_night() -> list[str]:
     night.nightly()
-    assert [subject for subject, _ in stored_faults()] == ["恢复演练", "附件"]
+    return [subject for subject, _ in stored_faults()]
+
+
+def attachment_findings() -> list[tuple[str, str]]:
+    """Return what 系统状态 says about attachments."""
+    return [(finding.level, finding.sentence) for finding in examine(quick=True) if finding.subject == "附件"]
+
+
+def test_each_loss_for_good_is_one_alarm_and_then_a_warning(context, attachment):
+    content = path_of(attachment).read_bytes()
+    path_of(attachment).unlink()
+    assert [faults_of_a_night(), faults_of_a_night()] == [["附件"], []]
+    ((level, sentence),) = attachment_findings()
+    assert (level, "备份里也没有：单位 4。" in sentence) == ("warn", True)
+    store_content(content)
+    assert (attachment_findings(), faults_of_a_night()) == ([], [])
+    path_of(attachment).unlink()
+    assert faults_of_a_night() == ["附件"]
+
+
+@pytest.mark.both_engines
+def test_the_night_puts_back_an_attachment_but_not_one_that_was_removed(context, attachment):
+    removed = stored_file(1).digest
+    create_backup()
+    for name in (attachment, removed):
+        path_of(name).unlink()
+    path_of(attachment).write_bytes(b"damaged")
+    assert faults_of_a_night() == []
+    assert (is_intact(path_of(attachment)), path_of(removed).exists()) == (True, False)
+    assert attachment_findings() == [("good", f"已从备份取回 1 个丢失或损坏的附件（最近在 {today()}）：单位 4。")]
+
+
+def test_a_lost_attachment_that_was_removed_from_its_record_raises_no_alarm(context, attachment):
+    path_of(attachment).unlink()
+    unit("东一").brand_photo_id = None
+    assert (faults_of_a_night(), attachment_findings(), count_of(Outbox)) == ([], [], 0)
 
 
 def test_a_start_after_a_standstill_asks_once(context):

@@ -76,6 +76,15 @@ def store_content(content: bytes) -> str:
     return digest
 
 
+def mend_content(inspected: Inspected) -> bool:
+    """Write an upload that is a duplicate, in case the stored one is lost. Return whether it was."""
+    was_lost = not is_intact(path_of(digest_of(inspected.content)))
+    store_content(inspected.content)
+    if inspected.thumbnail:
+        store_content(inspected.thumbnail)
+    return was_lost
+
+
 def whole_content(digest: str) -> bytes | None:
     """Return stored content; None if it is missing or damaged."""
     try:

@@ -201,7 +201,7 @@ def worker_process(stop: Callable[[], None], receiver: Connection) -> Iterator[N
             process.kill()
             watching.join()
     if process.exitcode:
-        sys.exit(1)
+        sys.exit(f"后台任务进程意外结束（退出码 {process.exitcode}），本系统已随之停止。请重新启动。")
 
 
 def prepare_in_fork(prepare: Callable[[], None], finish: Callable[[], None], sender: Connection) -> None:

@@ -36,8 +36,9 @@ from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.meetings.search.repair import meeting_differences
 from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backups.actions import backups_fault, damaged_backups, list_backups
-from xiqiao.operations.backups.attachments import records_text, registered_digests
+from xiqiao.operations.backups.attachments import attached_digests, records_text, registered_digests
 from xiqiao.operations.backups.folder import folder_fault, is_on_our_disk
+from xiqiao.operations.backups.mending import mended_attachments, reported_losses
 from xiqiao.operations.backups.room import shortage_text
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.installation import Installation, is_other_key, key_changed_at
@@ -99,6 +100,7 @@ def examine(*, quick: bool = False) -> list[DoctorFinding]:
         _check_worker,
         _check_messages,
         _check_roles,
+        _check_mending,
     ]
     if not quick:
         checks += [
@@ -170,13 +172,15 @@ def _check_disk() -> Iterator[DoctorFinding]:
         yield DoctorFinding("warn", "备份磁盘", f"{settings().backups} 和数据在同一块磁盘上，盘坏了会一起丢。{remedy}")
     else:
         disks["备份磁盘"] = settings().backups
+    own_remedy = (
+        f"可以删除 {settings().sqlite_path}.before-restore-* 这样的旧数据库，或者换一块大的盘；"
+        f"不要动 {settings().files_folder}。"
+    )
     for subject, folder in disks.items():
         free = shutil.disk_usage(folder).free
         free_text = f"剩余 {free / GIGABYTE:.1f} GB。"
-        advice = (
-            f"不足 {LEAST_FREE_BYTES // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
-            f" {settings().sqlite_path}.before-restore-* 这样的旧数据库；不要动 {settings().files_folder}。"
-        )
+        remedy = own_remedy if folder == settings().instance else "请换一块大的盘。"
+        advice = f"不足 {LEAST_FREE_BYTES // GIGABYTE} GB。{remedy}"
         yield _finding(subject, fault=free_text + advice if free < LEAST_FREE_BYTES else "", success=free_text)
 
 
@@ -404,20 +408,35 @@ def _check_integrity() -> Iterator[DoctorFinding]:
         yield _finding("数据库完整性", fault=f"检查没有通过：{fault}" if fault else "", success="检查通过。")
 
 
+def _check_mending() -> Iterator[DoctorFinding]:
+    """Name the attachments that the nights have put back, and warn of losses that have had their alarm."""
+    if mended := mended_attachments():
+        records = records_text(db.session.connection(), {fault.digest for fault in mended})
+        latest = f"{local(mended[0].found_at):%Y-%m-%d}"
+        yield DoctorFinding(
+            "good", "附件", f"已从备份取回 {len(mended)} 个丢失或损坏的附件（最近在 {latest}）：{records}。"
+        )
+    if lost := reported_losses():
+        records = records_text(db.session.connection(), lost)
+        remedy = "请党建办找原件重新上传，或者从记录里去掉。"
+        yield DoctorFinding("warn", "附件", f"有 {len(lost)} 个附件已丢失，备份里也没有：{records}。{remedy}")
+
+
 def _check_files() -> Iterator[DoctorFinding]:
-    """Compare attachments with their rows. A file without a row is harmless: a crash left it."""
-    expected = registered_digests(db.session.connection())
+    """Check the attachments of records, but for reported losses. A file without a row is harmless: a crash left it."""
+    reported = reported_losses()
+    expected = attached_digests(db.session.connection()) - reported
     stored_files = {path.name: path for path in settings().files_folder.glob("??/*")}
     missing_digests = expected - stored_files.keys()
     changed_digests = {digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest])}
     for digests, verb in ((missing_digests, "丢失"), (changed_digests, "变了或读不出")):
         if digests:
             records = records_text(db.session.connection(), digests)
-            remedy = "请停止服务，备份一次，再恢复刚做的这一份：以前的备份里完好的会取回来。"
+            remedy = "备份里有完好的，夜里会自动取回；没有的，请党建办找原件重新上传。"
             yield DoctorFinding("bad", "附件", f"有 {len(digests)} 个附件的内容{verb}：{records}。{remedy}")
-    if not missing_digests and not changed_digests:
+    if not missing_digests and not changed_digests and not reported:
         yield DoctorFinding("good", "附件", f"共 {len(expected)} 个，都在，内容没有变。")
-    if unregistered := stored_files.keys() - expected:
+    if unregistered := stored_files.keys() - registered_digests(db.session.connection()):
         yield DoctorFinding("warn", "附件", f"有 {len(unregistered)} 个没有登记的文件，可能是上传中断留下的。")
 
 

@@ -13,6 +13,7 @@ from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import page_called, ready, with_pages
 from tests.visitor import links_on
+from xiqiao.files.disk import path_of
 from xiqiao.files.secrecy import MARKED
 from xiqiao.meetings.attachments.actions import last_removal
 from xiqiao.meetings.papers.record import as_jpeg
@@ -54,6 +55,16 @@ def test_papers_are_added_shown_small_and_opened(feng, in_db):
 def test_the_transparent_ground_of_a_picture_is_white_in_word(feng, in_db, mode):
     upload(feng, ("透明.png", transparent_picture("PNG", mode)))
     assert in_db(in_word).getpixel((0, 0)) == (255, 255, 255)
+
+
+def test_uploading_the_original_again_mends_a_lost_file(feng, in_db):
+    upload(feng, ("第一页.jpg", photograph()))
+    (link,) = file_links(feng.open(RECORD))
+    in_db(lambda: path_of(loaded(1).files[0].file.digest).unlink())
+    assert feng.client.get(link).status_code == 410
+    upload(feng, ("原件.jpg", photograph()))
+    page = feng.open(RECORD)
+    assert ("收到 1 个附件" in page, file_links(page), feng.client.get(link).status_code) == (True, [link], 200)
 
 
 def test_one_spoilt_file_keeps_no_other_out_and_is_named(feng, monkeypatch):

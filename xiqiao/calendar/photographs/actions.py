@@ -17,7 +17,7 @@ from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.storage.statements import built_once
 from xiqiao.files.models import File
-from xiqiao.files.store import digest_of, store_unlogged
+from xiqiao.files.store import digest_of, mend_content, store_unlogged
 from xiqiao.files.uploads import Received
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
@@ -99,6 +99,7 @@ def add_photographs(event: Event, received: Sequence[Received], *, by: Person, a
             raise RuleBroken(upload.fault)
         digest = digest_of(upload.inspected.content)
         if digest in digests:
+            mend_content(upload.inspected)
             continue
         if len(digests) >= MOST_PHOTOGRAPHS:
             raise RuleBroken(f"一次活动最多 {MOST_PHOTOGRAPHS} 张照片。")

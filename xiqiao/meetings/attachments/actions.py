@@ -20,7 +20,7 @@ from xiqiao.core.fields import clean_text
 from xiqiao.core.storage.undo import RememberedAct, remembered, take_back
 from xiqiao.core.text.lists import move_row
 from xiqiao.files.models import File
-from xiqiao.files.store import digest_of, store_file
+from xiqiao.files.store import digest_of, mend_content, store_file
 from xiqiao.files.uploads import Received
 from xiqiao.meetings.models import CRITICISM, Meeting, PhoneUpload, RecordFile, refuse_settled
 from xiqiao.meetings.policy import has_criticism
@@ -127,10 +127,13 @@ def add_files(
     for sent_file in received:
         if sent_file.inspected is None:
             result.faults.append(f"{sent_file.name}：{sent_file.fault}")
+        elif _has_file(meeting, digest_of(sent_file.inspected.content)):
+            if mend_content(sent_file.inspected):
+                result.added += 1
+            else:
+                result.duplicates += 1
         elif len(meeting.files) >= MOST_FILES:
             result.faults.append(f"{sent_file.name}：一份记录最多 {MOST_FILES} 个附件。")
-        elif _has_file(meeting, digest_of(sent_file.inspected.content)):
-            result.duplicates += 1
         else:
             file = store_file(sent_file.inspected, sent_file.name, by=by, at=at)
             position = max((record_file.position for record_file in meeting.files), default=0) + 1

@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from sqlalchemy import Connection, column, inspect, select, table
+from sqlalchemy import Connection, column, inspect, select, table, union
 
 from xiqiao.files.disk import PART, gone_afterwards, is_intact, link_or_copy
 from xiqiao.operations.backups.manifest import Backup
@@ -82,6 +82,12 @@ def registered_digests(connection: Connection) -> set[str]:
     """Return the digests of all attachments and thumbnails that this database refers to."""
     rows = connection.execute(select(FILE.c.digest, FILE.c.thumbnail_digest))
     return {digest for row in rows for digest in row if digest}
+
+
+def attached_digests(connection: Connection) -> set[str]:
+    """Return the digests of the attachments that a record has now. A removed one keeps its row, but has no record."""
+    file_ids = union(*(select(table(name, column(key)).c[key]) for name, key in _columns_with_files(connection)))
+    return set(connection.scalars(select(FILE.c.digest).where(FILE.c.id.in_(file_ids))))
 
 
 def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[AttachmentSource]:

@@ -34,10 +34,13 @@ class DamagedAttachments(BackupFault):
     """Attachments of a backup are missing or changed. Its database can be restored all the same."""
 
 
-def verify(backup: Backup) -> None:
-    """Raise BackupFault if the database differs from the manifest, and DamagedAttachments if an attachment does."""
+def verify(backup: Backup, *, only_listed: bool = False) -> None:
+    """Raise BackupFault if the database differs from the manifest, and DamagedAttachments if an attachment does.
+
+    `only_listed` skips the attachments that were lost before the backup was made.
+    """
     with checked_copy(backup) as copy, copy.connect() as connection:
-        digests = registered_digests(connection) | listed_digests(backup)
+        digests = listed_digests(backup) | (set() if only_listed else registered_digests(connection))
         if damaged := _damaged_in(backup.files, digests):
             raise DamagedAttachments(
                 f"备份 {backup.name} 的数据库完好，可以恢复；"
@@ -49,10 +52,10 @@ def _damaged_in(files: Path, digests: Iterable[str]) -> set[str]:
     return {digest for digest in digests if not is_whole(place_in(files, digest))}
 
 
-def drill(backup: Backup) -> dict[str, int]:
+def drill(backup: Backup, *, only_listed: bool = False) -> dict[str, int]:
     """Restore into a scratch database, and return its rows per table. Raises BackupFault if anything differs."""
     with as_backup_fault("演练"):
-        verify(backup)
+        verify(backup, only_listed=only_listed)
     counts: dict[str, int] = backup.manifest["counts"]  # `verify` has compared them
     return counts
 
@@ -105,11 +108,15 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
     return former_database
 
 
+def attachment_folders() -> list[Path]:
+    """Return the folder `files` of each backup. Those from before a backup disk was set up lie in the instance."""
+    return [*(backup.files for backup in list_backups()), *settings().instance.glob("backups/*/files")]
+
+
 def _files_to_restore(backup: Backup, connection: Connection) -> tuple[list[Path], list[str]]:
     """Return whole copies of the attachments that the instance lacks, and sentences about the backup's damaged ones."""
     registered = registered_digests(connection)
-    # Backups from before a backup disk was set up lie in the instance.
-    folders = [backup.files, *(other.files for other in list_backups()), *settings().instance.glob("backups/*/files")]
+    folders = [backup.files, *attachment_folders()]
     lacking = _damaged_in(settings().files_folder, registered | listed_digests(backup))
     copies = {digest: first_whole(digest, folders) for digest in lacking}
     lost = {digest for digest in lacking & registered if copies[digest] is None}
