@@ -1,5 +1,6 @@
 """The town's name and words on pages, papers and messages."""
 
+import re
 from datetime import date
 
 from tests.calendar.helpers import published
@@ -41,6 +42,24 @@ def test_pages_take_a_new_name_at_once(visitor, in_db):
     page = visitor().open("/sign-in")
     assert ("<b>白沙街道</b>" in page, "- 白沙党建内网</title>" in page, "西樵" in page) == (True, True, False)
     assert "直接交街道里办" in visitor("hebo").open("/matters/new")
+
+
+def test_labels_speak_of_the_street_and_names_stay(visitor, in_db):
+    assert "全镇概览" in visitor("chen").open("/")
+    in_db(become_a_street)
+    in_db(lambda: change(unit("东一"), short_name="镇南"))
+    leader, office = visitor("chen"), visitor("lin")
+    for person, path, label in (
+        (leader, "/", "全街道概览"),
+        (leader, "/more", "全街道概览"),
+        (leader, "/me", "审定人（街道领导）"),
+        (office, "/permissions", "街道初审申报"),
+        (office, "/members", "已转出本街道"),
+        (office, "/members", "镇南"),
+        (office, "/places/new", "街道党校"),
+    ):
+        words = person.open(path).words
+        assert (label in words, re.findall(".?(?<!西樵)镇(?!南).?", words)) == (True, []), path
 
 
 def test_texts_that_leave_the_office_speak_of_the_street(context):

@@ -42,16 +42,18 @@ from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
+from xiqiao.core.labels import TownText
 from xiqiao.core.roles import CONFIRMERS, LOCAL, OFFICE
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.town_names import town_wording
 
 #: The office's next action in each stage, once no other work is open.
 NEXT_ACTIONS = {
     Stage.PREPARING: "评定待开始",
-    Stage.SCREENING: "没有待镇初审的申报，请准备开始评分",
+    Stage.SCREENING: TownText("没有待镇初审的申报，请准备开始评分"),
     Stage.SCORING: "评分表已全部提交，可以结束评分",
     Stage.DELIBERATING: "星级名单待签字",
-    Stage.NOTICE: "公示期满，待镇党委审定",
+    Stage.NOTICE: TownText("公示期满，待镇党委审定"),
 }
 
 
@@ -222,7 +224,7 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
                 due=work.first_objection_due,
             )
         elif work.stations_to_screen:
-            yield item(f"{work.stations_to_screen} 个站点的申报待镇初审", action="初审申报")
+            yield item(f"{work.stations_to_screen} 个站点的申报{town_wording('待镇初审')}", action="初审申报")
         elif work.owed_sheets:
             yield item(f"{work.owed_sheets} 张评分表未提交", action="未提交名单")
         elif work.is_outdated:

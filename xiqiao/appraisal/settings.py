@@ -5,6 +5,7 @@ from datetime import timedelta
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, HIGHEST_STAR, LOWEST_STAR
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.core.labels import TownText
 from xiqiao.organisation.town_names import town_names
 from xiqiao.rulebook.definitions import Definition, First, also_known_as, declare
 from xiqiao.rulebook.kinds import YES_NO, Lines, Number, Steps, Wording
@@ -48,7 +49,7 @@ TARGETS = {
         group=GROUP,
         kind=Number("个", least=0, most=300),
         first=[First(target, SOURCE_PLAN)],
-        explanation="全镇的目标，和现有的个数一起画在“现有星级”里，0 是不显示。不影响评定。",
+        explanation=TownText("全镇的目标，和现有的个数一起画在“现有星级”里，0 是不显示。不影响评定。"),
     )
     for category, target in ((Category.STATION, 100), (Category.CENTRE, 10), (Category.PARK, 1))
 }

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from xiqiao.calendar.days.year_day import YearDay
 from xiqiao.calendar.models import NoticeKind
+from xiqiao.core.labels import TownText
 from xiqiao.jobs.settings import GROUP as CHANNEL_GROUP
 from xiqiao.jobs.settings import HABIT, HOUR
 from xiqiao.rulebook.definitions import First, declare
@@ -15,7 +16,7 @@ DIGEST_HOUR = declare(
     group=CHANNEL_GROUP,
     kind=HOUR,
     first=[First(8, HABIT)],
-    explanation="设置了通知渠道（单位群机器人、邮箱）时，每天这个时间发一条全镇活动汇总；没有内容就不发。",
+    explanation=TownText("设置了通知渠道（单位群机器人、邮箱）时，每天这个时间发一条全镇活动汇总；没有内容就不发。"),
 )
 #: Rules that switch each kind of notice on or off for the channels. The other kinds are never sent there.
 CHANNEL_RULES = {
@@ -28,10 +29,10 @@ CHANNEL_RULES = {
         explanation=explanation,
     )
     for kind, label, explanation in (
-        (NoticeKind.TOMORROW, "明天的活动", "每日汇总列出明天的全镇活动。"),
-        (NoticeKind.PUBLISHED, "新活动", "每日汇总列出昨天发布的全镇活动。"),
+        (NoticeKind.TOMORROW, "明天的活动", TownText("每日汇总列出明天的全镇活动。")),
+        (NoticeKind.PUBLISHED, "新活动", TownText("每日汇总列出昨天发布的全镇活动。")),
         (NoticeKind.CHANGED, "变更", "每日汇总列出昨天的改期和变更；当天的活动改期、恢复立即发。"),
-        (NoticeKind.CANCELLED, "取消", "全镇活动取消立即发（免打扰时间除外）。"),
+        (NoticeKind.CANCELLED, "取消", TownText("全镇活动取消立即发（免打扰时间除外）。")),
     )
 }
 HOLIDAY_GROUP = "节假日和纪念日"
@@ -61,7 +62,9 @@ COMMEMORATIONS = declare(
     group=HOLIDAY_GROUP,
     kind=RuleTable((("日子", YearDay()), ("简称", Wording(5)), ("全称", Wording(30))), most=100),
     first=[First(FIRST_COMMEMORATIONS, COMMEMORATIONS_SOURCE)],
-    explanation="每年在日历上标出的日子，不放假。本镇的革命纪念日请加在这里。日子写成 7-1、农历9-9 或节气名。",
+    explanation=TownText(
+        "每年在日历上标出的日子，不放假。本镇的革命纪念日请加在这里。日子写成 7-1、农历9-9 或节气名。"
+    ),
 )
 
 #: How long after publication an event without replies can become a draft again.

@@ -25,6 +25,7 @@ from xiqiao.jobs.lock import is_working
 from xiqiao.jobs.queue import failed_jobs
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.register.queries import posts_on
+from xiqiao.organisation.town_names import town_wording
 
 
 def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
@@ -36,7 +37,11 @@ def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
         else:
             detail += "请安全管理员为全镇长期授权一位"
         yield administration_todo(
-            f"没有在职的{role.label}能登录", detail=detail, action="查看账号", url=url_for("account.index"), due=today()
+            f"没有在职的{town_wording(role.label)}能登录",
+            detail=detail,
+            action="查看账号",
+            url=url_for("account.index"),
+            due=today(),
         )
 
 
@@ -116,7 +121,7 @@ def _is_continued(grant: Grant, last_day: date) -> bool:
 def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
     for grant in account.effective:
         if grant.until and grant.until <= today() + ROLE_ENDS_WITHIN and not _is_continued(grant, grant.until):
-            title = f"您的“{grant.role.label}”权限即将到期"
+            title = f"您的“{town_wording(grant.role.label)}”权限即将到期"
             yield administration_todo(
                 title, detail="需要继续的，请联系安全管理员", action="我的权限", url=url_for("me.show"), due=grant.until
             )

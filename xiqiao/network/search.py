@@ -20,6 +20,7 @@ from xiqiao.core.text.characters import folded
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.town_names import town_wording
 
 #: Filler after the name of a unit, such as 支部的 in 东一支部的党课.
 UNIT_SUFFIX = re.compile(
@@ -67,7 +68,7 @@ def _split_after_unit(word: str) -> list[str]:
 def units_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
     for unit in _units(today()).first([unit_word(word) for word in words]):
         parent_name = unit.parent_name if unit.grandparent_id else ""  # the town is not worth naming
-        kind_label = "" if unit.kind.label == unit.short_name else unit.kind.label
+        kind_label = "" if unit.kind.label == unit.short_name else town_wording(unit.kind.label)
         secretary = f"书记{unit.secretary}" if unit.secretary else ""
         note = "，".join(filter(None, (parent_name, kind_label, secretary)))
         # A typed form such as 东一党支部 counts as a name of 东一 when the hits are ranked.

@@ -1,7 +1,7 @@
 """The town's own name and words, for titles, papers, cards and messages.
 
-The name is the short name of the root unit. The program's sentences are written for a 镇; those that leave the office
-pass through `town_wording`. Roles, values of rules and headings of downloads keep 镇.
+The name is the short name of the root unit. The program's sentences are written for a 镇, and pass through
+`town_wording` or are a `TownText`. The log, values of rules and downloads keep 镇.
 """
 
 import re
@@ -9,8 +9,11 @@ from dataclasses import dataclass
 from datetime import date
 
 from flask import Flask
+from jinja2 import pass_context
+from jinja2.runtime import Context
 from werkzeug.local import LocalProxy
 
+from xiqiao.core.labels import TownText
 from xiqiao.core.storage.cache import cached
 from xiqiao.organisation.models import Unit, UnitState
 from xiqiao.organisation.queries import town, unit_as_of
@@ -50,6 +53,7 @@ class TownNames:
     def wording(self, text: str) -> str:
         """Return a sentence of the program in this town's words. Never pass names or what people wrote."""
         if self.level == "街道":
+            text = text.replace("镇委", "镇").replace("镇直", "镇直属")
             return re.sub("乡?镇", "街道", text).replace("党委", "党工委")
         return re.sub("(?<!乡)镇", self.level, text)
 
@@ -68,7 +72,13 @@ def town_wording(text: str, on: date | None = None) -> str:
     return town_names(on).wording(text)
 
 
+@pass_context  # otherwise Jinja rewords a literal only once, when it compiles the template
+def _wording_filter(_context: Context, text: str, on: date | None = None) -> str:
+    return town_wording(text, on)
+
+
 def init_town_names(app: Flask) -> None:
     """Offer the names to templates. Only a template that uses one reads the database."""
-    app.add_template_filter(town_wording)
+    TownText.reword = town_wording
+    app.add_template_filter(_wording_filter, "town_wording")
     app.jinja_env.globals.update(town_names=town_names, office_name=LocalProxy(lambda: town_names().intranet))

@@ -27,6 +27,7 @@ from xiqiao.core.fields import (
 )
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, form_view
+from xiqiao.core.labels import TownText
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import LONG_PAGE, paginate
@@ -63,7 +64,7 @@ class ArrangementForm(EditForm):
         hint="每行一个党员的姓名；同名的加出生年月，例如 何秀英 1960-7",
         rows=5,
     )
-    content = text_field("分工", 200, hint="例如：陈立民为主体责任人，镇交通办、妇联参加")
+    content = text_field("分工", 200, hint=TownText("例如：陈立民为主体责任人，镇交通办、妇联参加"))
     contact = field_of(Series.contact)
     contact_phone = phone_field(Series.contact_phone, "电话")
     weekday = SelectField(

@@ -20,11 +20,13 @@ from xiqiao.core.exceptions import refuse
 from xiqiao.core.fields import DayField, DeadlineField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view
 from xiqiao.core.http.ids import ticked_ids
+from xiqiao.core.labels import TownText
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import local_path
 from xiqiao.core.roles import Role
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
+from xiqiao.organisation.town_names import town_wording
 
 
 class GrantForm(Form):
@@ -33,7 +35,7 @@ class GrantForm(Form):
         "单位（含下级）",
         coerce=int,
         choices=lambda: choices([(NO_CHOICE, "按角色"), *full_names()]),
-        description="按角色：书记、文书、审核人管自己的单位，其他角色管全镇",
+        description=TownText("按角色：书记、文书、审核人管自己的单位，其他角色管全镇"),
     )
     since = DayField("从", [not_blank("请填写开始日期。")])
     until = DeadlineField("到", [Optional()], start_field="since", description="不填表示长期有效")
@@ -100,7 +102,7 @@ def give(account_id: int | None = None) -> Response:
         warning=access_warning(accounts, "授予评委或管全镇的角色以后") if may_give_any_role else "",
         heading="授权",
         submit="授权",
-        intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对全镇有效。对方下一次操作时生效。",
+        intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对{town_wording('全镇')}有效。对方下一次操作时生效。",
         form_url=url_for("grants.give", account_id=account_id, accounts=ticked_account_ids),
         nothing=() if accounts else [none_ticked],
     )

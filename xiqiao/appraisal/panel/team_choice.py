@@ -16,6 +16,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.town_names import town_wording
 
 #: Choice for a judge who is in no team.
 NO_TEAM = 0
@@ -42,7 +43,7 @@ class TeamChoice:
         self.plan = plan
         sizes = Counter(map(village_of, stations))
         units = db.session.execute(select(Unit.path, Unit.short_name).where(Unit.path.in_(sizes)))
-        names = dict.fromkeys(sizes, "镇直") | dict(units.all())
+        names = dict.fromkeys(sizes, town_wording("镇直")) | dict(units.all())
         avoided = avoided_villages(stations, exclusions_of(round_))
         late_villages = {village_of(station) for station in stations if not station.team}
         self.judges = {

@@ -22,6 +22,8 @@ from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import first_five
+from xiqiao.core.labels import TownText
+from xiqiao.organisation.town_names import town_wording
 
 #: Label and endpoint of the button for each `Blocker.part` that is resolved on another page.
 REMEDIES = {
@@ -39,7 +41,7 @@ REMEDIES = {
 #: Sentence and button label by the next stage, shown when nothing blocks it.
 READY: dict[Stage | None, tuple[str, str]] = {
     Stage.APPLYING: ("评定办法和考评表齐了，开始以后不再改", "开始申报"),
-    Stage.SCREENING: ("没有待镇初审的申报", "结束申报"),
+    Stage.SCREENING: (TownText("没有待镇初审的申报"), "结束申报"),
     Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
     Stage.DELIBERATING: ("评分表已全部提交", "结束评分并计算星级"),
 }
@@ -132,7 +134,7 @@ def _reviewing_step(round_: Round) -> DueStep:
 
 def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -> DueStep:
     """Return the next step after the first signature, with the button for the person who may confirm it."""
-    text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或镇领导核对"
+    text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或{town_wording('镇领导')}核对"
     if not may("confirm_results", round_) or sign_off.prepared_by_id == require_user().id:
         return DueStep(text)
     label = f"核对无误，进入“{stage_to_sign.label}”"
@@ -154,7 +156,7 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
     if not is_in_notice:
         return DueStep("星级名单待评委签字")
     reasons = step_blockers(round_, today())
-    return _blocked_step(round_, reasons) if reasons else DueStep("公示期满，请登记镇党委会议纪要")
+    return _blocked_step(round_, reasons) if reasons else DueStep(TownText("公示期满，请登记镇党委会议纪要"))
 
 
 def _general_acts(round_: Round) -> Iterator[RoundAct]:

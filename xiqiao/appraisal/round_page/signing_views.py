@@ -16,6 +16,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import sign_list, take_back_signing
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.http.ids import ticked_ids
+from xiqiao.core.labels import TownText
 from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
@@ -47,7 +48,9 @@ def sign(round_id: int) -> Response:
         sign_list(round_, met_on=form.met_on.data, minute=form.minute.data, by=current_user, at=now())
 
     if form.accepts_unchanged(round_, save_signing):
-        flash_message("已提交，等复核人或镇领导核对。" if form.minute.data else "已登记签字，星级记入“现有星级”。")
+        flash_message(
+            TownText("已提交，等复核人或镇领导核对。") if form.minute.data else "已登记签字，星级记入“现有星级”。"
+        )
         return redirect_to("round.show", round_id=round_id)
     return round_page(round_for(round_id), signing=form)
 

@@ -28,6 +28,7 @@ from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import ticked_rows
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
 
@@ -136,7 +137,7 @@ def move_stations(round_id: int) -> Response:
     def move_ticked() -> str:
         stations = _ticked_applications(round_)
         move = move_many(stations, is_pass=is_pass, opinion=form.opinion.data, by=current_user, at=now())
-        return f"{len(stations)} 个站点已{move.label}。"
+        return f"{len(stations)} 个站点已{town_wording(move.label)}。"
 
     if form.validate_and_run(move_ticked):
         flash_message(form.action_result)

@@ -18,6 +18,7 @@ from xiqiao.core import clock
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.storage.tree_order import tree_order
+from xiqiao.organisation.town_names import town_wording
 
 
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
@@ -67,7 +68,7 @@ def _blockers_before_scoring(round_: Round) -> Iterator[Blocker]:
         yield Blocker("还没有参评的站点。", part="stations")
     for state in (StationState.APPLIED, StationState.REVIEWED, StationState.RETURNED):
         if count := counts.get(state):
-            yield Blocker(f"还有 {count} 个站点的申报在“{state.label}”。", part="stations")
+            yield Blocker(f"还有 {count} 个站点的申报在“{town_wording(state.label)}”。", part="stations")
     judges = round_.active_judges
     if len(judges) < round_.rules.smallest_panel:
         yield Blocker(f"评委有 {len(judges)} 人，至少要 {round_.rules.smallest_panel} 人。", part="panel")

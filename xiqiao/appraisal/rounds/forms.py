@@ -25,6 +25,7 @@ from xiqiao.core.fields import (
     whole_number,
 )
 from xiqiao.core.forms import Form
+from xiqiao.core.labels import TownText
 from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.cells.plan_dates import year_in
 
@@ -65,7 +66,7 @@ class RulesForm(Form):
 
     title = text_field("名称", 60, if_empty="请填写名称。", hint="名称里的年份就是考核的年度", autocomplete="off")
     applies = BooleanField(
-        "站点先申报，公示以后由镇党委定级",
+        TownText("站点先申报，公示以后由镇党委定级"),
         description="站点自己申报，不用在这里勾选。不选这项就直接评分，评委签字后生效，以后也能再公示。",
     )
     since = DayField("考核期开始", [Optional()], description="空着就是这一年的1月1日")

@@ -26,6 +26,7 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import text_field
+from xiqiao.core.labels import TownText
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import send
@@ -72,7 +73,7 @@ def index(round_id: int) -> Response:
         )
 
     if form.accepts_unchanged(round_, save_amendment):
-        flash_message("已准备。请复核人或镇领导确认后发布。")
+        flash_message(TownText("已准备。请复核人或镇领导确认后发布。"))
         return redirect_to("publication_amendment.index", round_id=round_id)
     return render_page(
         "appraisal/sign_offs/amendments.html",

@@ -95,7 +95,7 @@ class PastStarImporter(ModelImporter):
         Column("star", "星级", read_star, STAR_HEADERS, is_required=True, is_telling=True,
                heading_pattern=STAR_HEADING, split=split_star_cell,
                hint=f"{ONE_TO_FIVE}，没有评上的填“无”", example="四星", suggestions=STARS),
-        Column("source", "依据", cells.text(200), ("文件", "文号", "来源"), hint="镇党委会议或文件，写一行就够"),
+        Column("source", "依据", cells.text(200), ("文件", "文号", "来源"), hint="会议或文件的名称，写一行就够"),
         Column("year", "年度", read_year, ("年份", "评定年度"), hint="不填按上传时填的那一年", example="2025"),
     )  # fmt: skip
 

@@ -22,6 +22,7 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, DeadlineField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, form_view
+from xiqiao.core.labels import TownText
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.core.paging import paginate
 from xiqiao.core.papers.blocks import Paper
@@ -84,7 +85,7 @@ def town_list(form: str) -> Response:
     table = town_table(today())
     return papers_page(
         form,
-        name,
+        town_wording(name),
         papers=[Paper(town_wording(name), [table])] if table.rows else [],
         file_name=f"{name} {today()}",
         labels={"xlsx": "下载 Excel"},
@@ -140,7 +141,7 @@ def change(station_id: int) -> Response:
     return form_view(
         form,
         save_change,
-        lambda new_change: "已登记。请复核人或镇领导确认后生效。" if new_change.is_waiting else "已登记。",
+        lambda new_change: TownText("已登记。请复核人或镇领导确认后生效。") if new_change.is_waiting else "已登记。",
         back=(back_url, "现有和往年星级"),
         record=SimpleNamespace(version=star_record.version),  # a new change has no fields to compare
         heading=f"{kind.label}：{station.name}",

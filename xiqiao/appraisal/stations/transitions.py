@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.core.authority import may
+from xiqiao.core.labels import TownText
 from xiqiao.organisation.models import Unit
 
 DRAFT = StationState.DRAFT
@@ -52,7 +53,7 @@ class Move(NamedTuple):
 #: "return_to" reinstates a station that is out, and "again" reopens a withdrawn application.
 MOVES = (
     Move("apply", "提交申报", "primary", (DRAFT, RETURNED), APPLIED, "apply_for_unit"),
-    Move("review", "通过，报镇初审", "primary", (APPLIED,), REVIEWED, "review_station"),
+    Move("review", TownText("通过，报镇初审"), "primary", (APPLIED,), REVIEWED, "review_station"),
     Move("qualify", "通过，参评", "primary", (REVIEWED,), QUALIFIED, "screen_station"),
     Move("return", "退回补正", "plain", (APPLIED,), RETURNED, "review_station", needs_opinion=True),
     Move("return", "退回补正", "plain", (REVIEWED,), RETURNED, "screen_station", needs_opinion=True),

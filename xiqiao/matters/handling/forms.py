@@ -10,7 +10,17 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import VersionConflict
-from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, enum_field, not_blank, text_field
+from xiqiao.core.fields import (
+    ChosenField,
+    DayField,
+    ReadBy,
+    ReadByFew,
+    ReadByTown,
+    choices,
+    enum_field,
+    not_blank,
+    text_field,
+)
 from xiqiao.core.forms import EditForm
 from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.handling.papers import notice_text
@@ -112,7 +122,7 @@ class TextForm(StepForm):
 
 class MatterAnswerForm(StepForm):
     text = text_field(
-        "给反映人的答复", 2000, "请填写答复。", hint=ReadBy("反映人在回执上看得到，镇里和村里也看得到"), rows=3
+        "给反映人的答复", 2000, "请填写答复。", hint=ReadByTown("反映人在回执上看得到，镇里和村里也看得到"), rows=3
     )
 
 
@@ -205,7 +215,7 @@ class ReportTitleForm(StepForm):
     def for_matter(cls, matter: Matter, **options: Any) -> Self:
         form = super().for_matter(matter, **options)
         if matter.is_direct:
-            form.title.description = ReadBy("镇领导看得到，村（社区）看不到；不写姓名和家事")
+            form.title.description = ReadByTown("镇领导看得到，村（社区）看不到；不写姓名和家事")
         if not matter.files:
             form.drop("shows_files")
         return form

@@ -17,13 +17,14 @@ from xiqiao.core.fields import (
     DeadlineField,
     LinesField,
     ParsedField,
-    ReadBy,
+    ReadByTown,
     choices,
     enum_field,
     not_blank,
     of_enum,
     text_field,
 )
+from xiqiao.core.labels import TownText
 from xiqiao.matters.handling.forms import StepForm, day_done, themes_for
 from xiqiao.matters.holders import units_to_make_responsible
 from xiqiao.matters.models import Matter, Satisfaction, Step
@@ -43,7 +44,7 @@ FAR_MONTHS = 4
 class ProjectTitleForm(StepForm):
     """Form for the name of a project, which all recipients of the list can read."""
 
-    title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
+    title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadByTown(PROJECT_READERS))
 
     @classmethod
     def stored_values(cls, matter: Matter) -> dict[str, Any]:
@@ -64,7 +65,7 @@ class SelectionForm(ProjectTitleForm):
 class ProposalForm(ProjectTitleForm):
     """Form to propose a project. It asks for a new text, as readers of projects may not see the reporter's words."""
 
-    text = text_field("要办什么、为什么", 300, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
+    text = text_field("要办什么、为什么", 300, "请写明要办什么、为什么。", hint=ReadByTown(PROJECT_READERS), rows=3)
 
 
 class AmountField(ParsedField):
@@ -93,8 +94,8 @@ class PlanForm(StepForm):
         description="每行一个：6月30日 完成设计。只写月份的按月底算；完成时限那天没有的，自动加一项“完成”",
     )
     planned = AmountField(LABELS["planned"], [Optional()], description="例如：25万元")
-    source = text_field(LABELS["source"], 60, hint="例如：镇财政")
-    measures = text_field(LABELS["measures"], 1000, hint=ReadBy(PROJECT_READERS), rows=3)
+    source = text_field(LABELS["source"], 60, hint=TownText("例如：镇财政"))
+    measures = text_field(LABELS["measures"], 1000, hint=ReadByTown(PROJECT_READERS), rows=3)
     theme = SelectField("类别")
     reach = text_field(LABELS["reach"], 60, hint="例如：市场周边 2000 人")
     leader = text_field(LABELS["leader"], 40)
@@ -208,7 +209,7 @@ class MilestoneForm(StepForm):
 class ProgressForm(StepForm):
     """Form for a progress report (登记进展), which the monthly bulletin quotes."""
 
-    text = text_field("进展", 1000, hint=ReadBy("写进月报，镇领导看得到；不写群众的姓名和家事"), rows=3)
+    text = text_field("进展", 1000, hint=ReadByTown("写进月报，镇领导看得到；不写群众的姓名和家事"), rows=3)
     spent = AmountField(LABELS["spent"], [Optional()], description="到那天一共用了多少，例如：12.5万元")
     problem = text_field(LABELS["problem"], 200, hint="解决了的清空")
     on = DayField("截至哪天", [not_blank("请填写日期。")], is_past=True, default=today)

@@ -7,7 +7,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.fields import ReadBy, ReadByFew, text_field
+from xiqiao.core.fields import ReadByFew, ReadByTown, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.matters.models import Matter, MatterOrigin, Track
@@ -47,8 +47,8 @@ class ProjectCandidateForm(Form):
     """Form for a candidate for 重点项目 that comes from a task or a visit. Leaders and all villages can read it."""
 
     track = Track.PROJECT
-    title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
-    text = text_field("要办什么、为什么", 2000, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
+    title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadByTown(PROJECT_READERS))
+    text = text_field("要办什么、为什么", 2000, "请写明要办什么、为什么。", hint=ReadByTown(PROJECT_READERS), rows=3)
 
     def begin(self, unit: Unit, origin: MatterOrigin, origin_id: int) -> Matter:
         return begin_matter(

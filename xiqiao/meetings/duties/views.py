@@ -14,6 +14,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import form_view, reason_form
+from xiqiao.core.labels import TownText
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import slice_of
 from xiqiao.imports.exports.downloads import as_download
@@ -188,7 +189,7 @@ def remind_below(unit_id: int, below_id: int) -> Response:
 def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("waive_duty", unit_id)
     duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
-    form = reason_form("免计原因", hint="例如：本月全部党员参加防汛，经镇党委同意延期")
+    form = reason_form("免计原因", hint=TownText("例如：本月全部党员参加防汛，经镇党委同意延期"))
     duty_text = f"{duty.period.label}的{kind_names()[kind]}"
     return form_view(
         form,
@@ -236,7 +237,7 @@ def missed(unit_id: int) -> Response:
     unit = unit_for("read_duties", unit_id)
     duties = {"-".join(map(str, duty.key)): duty for duty in late_duties([unit.path], today())}
     chosen_keys = request.form.getlist("chosen")
-    form = reason_form("免计原因", hint="大家看得到，例如：全部党员参加防汛，经镇党委同意")
+    form = reason_form("免计原因", hint=TownText("大家看得到，例如：全部党员参加防汛，经镇党委同意"))
     if form.is_submitted():
         require("waive_duty", unit)
     chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]

@@ -14,6 +14,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
+from xiqiao.core.labels import TownText
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.files.store import send
@@ -42,7 +43,9 @@ class TemplateForm(Form):
         render_kw={"accept": ".docx"},
         description="Word 或 WPS 存的 .docx，不超过 5 MB，不含宏",
     )
-    note = StringField("说明", [Length(max=100, message="最多 100 个字。")], description="例如 2026 年 3 月镇党委新版")
+    note = StringField(
+        "说明", [Length(max=100, message="最多 100 个字。")], description=TownText("例如 2026 年 3 月镇党委新版")
+    )
 
 
 bp = Blueprint("template", __name__, url_prefix="/meetings/templates")
