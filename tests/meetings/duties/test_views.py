@@ -57,6 +57,14 @@ def test_a_branch_that_is_not_enabled_is_told_so_once(visitor, branch, in_db):
     assert visitor("jie").open(f"/duties/{unit_id(in_db, '西一')}").words.count("不计。") == 1
 
 
+def test_a_record_says_that_it_is_not_counted_only_while_a_duty_waits_for_it(visitor, branch, in_db):
+    with in_db:
+        unneeded = final("东一", NINTH, "training").id
+        awaited = final("东一", NINTH, "life_meeting", state=MeetingState.DRAFT).id
+    feng = visitor("feng")
+    assert ["没有计入" in feng.open(f"/meetings/{key}") for key in (unneeded, awaited)] == [False, True]
+
+
 def test_a_record_that_counts_for_nothing_is_listed_with_its_reason(visitor, branch, in_db):
     with in_db:
         final("东一", NINTH, "training", title="读书班")

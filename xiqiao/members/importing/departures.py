@@ -4,6 +4,7 @@ from flask import url_for
 from sqlalchemy import exists, select
 
 from xiqiao.core.db import db
+from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.imports.importers import Action, Departure, Departures
 from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.imports.tables.texts import LEFT_OUT_SENTENCES, FindingKind
@@ -32,7 +33,7 @@ def departures_of(batch: Batch) -> Departures:
         # A row with an error has a target only if it says that the member has left (`Roster.skip`).
         .where(StagedRow.batch_id == batch.id, StagedRow.action.in_((Action.ERROR, Action.ABSENT)))
         .where(Member.id.not_in(staying_ids.correlate(None)))
-        .order_by(StagedRow.action == Action.ABSENT, Unit.path, Member.id)
+        .order_by(StagedRow.action == Action.ABSENT, tree_order(Unit.path), Member.id)
     )
     people: dict[int, Departure] = {}
     entered_ids = set()
