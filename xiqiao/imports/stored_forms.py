@@ -23,6 +23,7 @@ def sheet_as_json(sheet: RawSheet) -> dict[str, Any]:
         "is_of_1904": sheet.is_of_1904,
         "struck": sheet.struck,
         "is_too_wide": sheet.is_too_wide,
+        **({"texts_below": sheet.texts_below} if sheet.texts_below else {}),
     }
 
 
@@ -34,6 +35,7 @@ def sheet_from_json(stored: Mapping[str, Any]) -> RawSheet:
         merged=stored["merged"],
         hidden_columns=stored["hidden_columns"],
         is_cut=stored["is_cut"],
+        texts_below=stored.get("texts_below") or (),
         is_of_1904=stored.get("is_of_1904", False),
         struck=stored.get("struck", ()),
         is_too_wide=stored.get("is_too_wide", False),

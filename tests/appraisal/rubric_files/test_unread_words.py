@@ -1,5 +1,8 @@
 """No column or row of words is left out of a rubric unasked."""
 
+import io
+from pathlib import Path
+
 from tests.appraisal.office_figures.helpers import PARTS, begin_page
 from tests.appraisal.rounds.helpers import loaded
 from tests.appraisal.short import file_of
@@ -85,3 +88,13 @@ def test_a_closing_note_joins_the_judges_last_line_unless_the_office_declines(li
     with in_db:
         judged = indicators_of(loaded(1))[1]
         assert (judged.text, judged.kind.value) == ("视情况给分\n说明：迟到的每次扣1分。", "manual")
+
+
+def test_several_columns_are_criteria_and_the_column_of_numbers_is_proposed_as_points(lin):
+    path = Path(__file__).with_name("tables") / "three-columns-of-words.docx"
+    asked = lin.post("/rounds/short", status=422, file=(io.BytesIO(path.read_bytes()), path.name))
+    fields = asked.form("/rounds/new")["fields"]
+    assert [fields[f"column_{number}"] for number in range(6)] == ["heading", "second", "text", "text", "text", "most"]
+    page = lin.open(lin.submit(asked, "/rounds/new", status=303).location)
+    for words in ("没有挂牌", "C#（1例）", "实地察看", "满分合计 100", "指标以外的文字", "B得66%"):
+        assert words in page

@@ -206,16 +206,27 @@ def _without_left_criteria(headings: Sequence[ColumnHeading]) -> list[ColumnHead
     return [heading._replace(key="") if is_name and heading.key == "text" else heading for heading in headings]
 
 
+def _proposed_keys(headings: Sequence[ColumnHeading]) -> dict[str, str]:
+    """Propose keys by unknown header: 分值 for one column of numbers; for words the missing names, then 评分标准."""
+    keys = {heading.key for heading in headings}
+    unknown = [heading for heading in headings if heading.samples and not heading.key]
+    missing_names = (key for key in ("heading", "second") if key not in keys)
+    proposals = {heading.word: next(missing_names, "text") for heading in unknown if WORD.search(heading.samples)}
+    # The first column numbers the lines.
+    numbers = [heading for heading in unknown if heading.word not in proposals and heading.letter != "A"]
+    points = next((heading for heading in numbers if re.search(r"\d", heading.samples)), None)
+    return proposals | ({points.word: "most"} if points and "most" not in keys else {})
+
+
 def _doubtful_headings(tables: Tables) -> list[ColumnHeading]:
     """Return all column headers, with the unknown ones that have content marked as doubtful.
 
-    The missing columns are proposed for these in their usual order. If no column names the lines, the left one of two
-    columns of words is proposed for that, even if its header reads like criteria.
+    If no column names the lines, the left one of two columns of words is proposed for that, even if its header reads
+    like criteria.
     """
     headings = _without_left_criteria(list(tables.headings.values()))
-    keys = {heading.key for heading in headings}
     unknown_headers = [heading.word for heading in headings if heading.samples and not heading.key]
-    proposals = dict(zip(unknown_headers, (key for key in USUAL_KEYS if key not in keys), strict=False))
+    proposals = _proposed_keys(headings)
     return [
         heading._replace(
             is_doubtful=heading.word in unknown_headers,

@@ -21,6 +21,7 @@ BLANK = re.compile(
 def unread_rows(sheet: RawSheet, reading: TableReading, title: str) -> Iterator[TableRemark]:
     """Yield the rows with words that are neither in the lines, nor in the header, nor in the table's `title`."""
     texts_by_number = {number: [*dict.fromkeys(filter(None, map(shown_text, row)))] for number, _, row in sheet.rows}
+    texts_by_number |= {number: [text] for number, text in enumerate(sheet.texts_below, max(texts_by_number) + 1)}
     header_rows = [
         texts for number, texts in texts_by_number.items() if number < reading.lines[0].row and len(texts) > 1
     ]

@@ -93,7 +93,7 @@ def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     if form.validate_on_submit():
         answers = column_answers(form, headings)
         try:
-            refuse_duplicates(COLUMNS, answers)
+            refuse_duplicates([column for column in COLUMNS if column.key != "text"], answers)
             draft = read_sheets(sheets, upload["name"], source_labels(), answers=answers)
             return RubricUpload(form, name=upload["name"], draft=draft)
         except RuleBroken as error:
@@ -113,5 +113,9 @@ def _store_sheets(name: str, sheets: Sequence[RawSheet], headings: Sequence[Colu
 
 def _columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
     """Build the form with a question for each column in place of the file."""
+    # Several columns can be 评分标准, so one that is read as such must not use up that choice.
+    headings = [
+        heading._replace(key="", likely_key="text") if heading.key == "text" else heading for heading in headings
+    ]
     fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
     return type("RubricColumnsForm", (form_class,), fields)()

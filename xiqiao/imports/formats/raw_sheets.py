@@ -31,6 +31,8 @@ class RawSheet:
     struck: Sequence[tuple[int, int]] = ()
     #: Whether filled cells beyond `COLUMNS_MOST` were dropped.
     is_too_wide: bool = False
+    #: Paragraphs after the last table of a Word file.
+    texts_below: Sequence[str] = ()
 
     @property
     def by_number(self) -> dict[int, list[Any]]:

@@ -442,6 +442,7 @@ def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
         titles = []
     if not sheets:
         raise Unreadable("这份 Word 文件里没有表格。请在 Word 里打成表格，每项一行；是图片的，请换原件。")
+    sheets[-1]["texts_below"] = titles[:ROWS_MOST]
     for sheet in sheets:
         sheet["is_cut"] = len(sheet["rows"]) > ROWS_MOST
         sheet["rows"] = sheet["rows"][:ROWS_MOST]
