@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 
 from xiqiao.appraisal.judging.lines import SheetLine, sheet_lines
 from xiqiao.appraisal.models import Judge, Station
-from xiqiao.appraisal.sheets.cards import IndicatorCard, blank_card, scaling_factor
+from xiqiao.appraisal.sheets.cards import IndicatorCard, blank_card, in_own_points, scaling_factor
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
 from xiqiao.appraisal.sheets.queries import reopened_ids, sheet_indicators
 from xiqiao.appraisal.sheets.seats import own_judges
@@ -73,6 +73,7 @@ def day_lines(account_id: int, only_round_id: int | None = None) -> list[DayLine
             blank_card(indicator, station.inapplicable, shared_by_station[station.id])
             for indicator in indicators[judge.round]
         ]
+        cards = in_own_points(cards)
         day_line = DayLine(
             sheet_line=line,
             judge=judge,

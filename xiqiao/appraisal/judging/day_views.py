@@ -43,7 +43,9 @@ def show() -> Response:
     unfinished_rounds = {day_line.judge.round for day_line in lines if not day_line.sheet_line.is_submitted}
     # One set of blank cards for each rubric, which the scripts copy for each station.
     rubrics = {
-        day_line.judge.round.rubric_id: [IndicatorCard(card.indicator, MarkEntry()) for card in day_line.cards]
+        day_line.judge.round.rubric_id: [
+            IndicatorCard(card.indicator, MarkEntry(), has_own_points=card.has_own_points) for card in day_line.cards
+        ]
         for day_line in lines
     }
     return render_page(

@@ -12,8 +12,14 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import has_one_scale
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
-from xiqiao.appraisal.sheets.queries import current_marks, has_mark_of, items_to_mark, judged_indicators
+from xiqiao.appraisal.sheets.queries import (
+    current_marks,
+    has_mark_of,
+    items_to_mark,
+    sheet_indicators,
+)
 from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
@@ -62,12 +68,17 @@ def points_by_heading(judge: Judge) -> tuple[list[str], list[PointsRow]]:
     """Return the headings (一级指标) under which the judge has marked anything, then 合计; and a row per station."""
     sheets = [(line, _applicable_marks(line)) for line in sheet_lines(judge)]
     marked_ids = {indicator_id for _, marks in sheets for indicator_id in marks}
-    indicators = [indicator for indicator in judged_indicators(judge.round) if indicator.id in marked_ids]
+    table = sheet_indicators(judge.round)
+    is_weighted = not has_one_scale(table)
+    indicators = [indicator for indicator in table if indicator.id in marked_ids]
     indicators_by_heading = {
         **grouped_rows((indicator.heading, indicator) for indicator in indicators),
         "合计": indicators,
     }
-    rows = [(line, [_sum_text(group, marks) for group in indicators_by_heading.values()]) for line, marks in sheets]
+    rows = [
+        (line, [_sum_text(group, marks, is_weighted=is_weighted) for group in indicators_by_heading.values()])
+        for line, marks in sheets
+    ]
     return list(indicators_by_heading), rows
 
 
@@ -77,10 +88,11 @@ def _applicable_marks(line: SheetLine) -> dict[int, Mark]:
     return {indicator_id: mark for indicator_id, mark in marks.items() if indicator_id not in line.station.inapplicable}
 
 
-def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark]) -> str:
-    """Format the weighted sum of the marks, or a dash if there are none."""
+def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark], *, is_weighted: bool) -> str:
+    """Format the sum of the marks, or a dash if there are none."""
     points = [
-        Fraction(indicator.weight) * Fraction(marks[indicator.id].points) / Fraction(indicator.most)
+        Fraction(marks[indicator.id].points)
+        * (Fraction(indicator.weight) / Fraction(indicator.most) if is_weighted else 1)
         for indicator in indicators
         if indicator.id in marks
     ]

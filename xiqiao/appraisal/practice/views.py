@@ -15,7 +15,7 @@ from xiqiao.appraisal.practice.samples import (
 )
 from xiqiao.appraisal.queries import own_judge, round_for
 from xiqiao.appraisal.settings import LEAST_JUDGES, REASON_PHRASES
-from xiqiao.appraisal.sheets.cards import IndicatorCard, tally
+from xiqiao.appraisal.sheets.cards import IndicatorCard, in_own_points, tally
 from xiqiao.appraisal.sheets.entries import read_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.core.authority import may, require, require_user
@@ -91,7 +91,7 @@ def fill(sample_id: int) -> Response:
         sample=sample,
         photographs=None,
         phrases=in_force(REASON_PHRASES),
-        **tally(cards),
+        **tally(in_own_points(cards)),
     )
 
 

@@ -16,6 +16,7 @@ from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.entries import figures_in, normal_entry, points_of, split_other_points
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator, item_of
+from xiqiao.appraisal.rubrics.parts import has_one_scale
 from xiqiao.appraisal.rubrics.versions import new_indicator
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, is_reason_missing
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark
@@ -54,6 +55,13 @@ class IndicatorCard:
     is_system_data: bool = False
     #: True for typists of paper sheets, who get text fields for figures.
     prefers_keyboard: bool = False
+    #: True if the sheet's sum takes the points as they stand; see `in_own_points`.
+    has_own_points: bool = False
+
+    @property
+    def shown_weight(self) -> Decimal:
+        """Return what full marks add to the sum that the judge sees."""
+        return self.indicator.most if self.has_own_points else self.indicator.weight
 
     @property
     def entry(self) -> str:
@@ -218,23 +226,30 @@ def cards_of(
             mark_entry = replace(mark_entry, drawn_from=refusal.saved_mark.number)
         card = blank_card(indicator, inapplicable, shared_by_indicator)
         cards.append(replace(card, mark_entry=mark_entry, mark=mark, refusal=refusal))
-    return cards
+    return in_own_points(cards)
+
+
+def in_own_points(cards: Sequence[IndicatorCard]) -> list[IndicatorCard]:
+    """Return a sheet's cards so that they add up to the table's own points: 87.5, even if that counts as 70 %.
+
+    Only a table that weighs its lines differently keeps a weighted sum.
+    """
+    has_own_points = has_one_scale([card.indicator for card in cards])
+    return [replace(card, has_own_points=has_own_points) for card in cards]
 
 
 def scaling_factor(cards: Sequence[IndicatorCard]) -> Fraction:
     """Return the factor that scales the weights up to the full weight if some indicators are 不适用, else 1."""
-    total_weight = sum((Fraction(card.indicator.weight) for card in cards), Fraction(0))
-    applicable_weight = sum(
-        (Fraction(card.indicator.weight) for card in cards if card.inapplicable is None), Fraction(0)
-    )
+    total_weight = sum((Fraction(card.shown_weight) for card in cards), Fraction(0))
+    applicable_weight = sum((Fraction(card.shown_weight) for card in cards if card.inapplicable is None), Fraction(0))
     return total_weight / applicable_weight if applicable_weight else Fraction(1)
 
 
 def points_so_far(cards: Sequence[IndicatorCard]) -> Decimal:
-    """Return the weighted total so far, scaled as by `scaling_factor`; a missing mark counts as 0."""
-    if not any(card.inapplicable is None and card.indicator.weight for card in cards):  # nothing to scale up
+    """Return the sum that the judge sees, scaled as by `scaling_factor`; a missing mark counts as 0."""
+    if not any(card.inapplicable is None and card.shown_weight for card in cards):  # nothing to scale up
         return Decimal("0.00")
-    items = [item_of(card.indicator) for card in cards]
+    items = [replace(item_of(card.indicator), weight=Fraction(card.shown_weight)) for card in cards]
     marks = {card.indicator.number: Fraction(card.points or 0) for card in cards}
     inapplicable = frozenset(card.indicator.number for card in cards if card.inapplicable is not None)
     return half_up(total_of(items, marks, inapplicable))

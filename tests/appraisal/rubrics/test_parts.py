@@ -1,0 +1,22 @@
+"""What the sum of a scaled table counts."""
+
+from decimal import Decimal
+
+import pytest
+
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import has_one_scale, scaling_text
+
+
+@pytest.mark.parametrize(
+    ("points_and_weights", "text"),
+    [
+        ([(60, 42), (40, 28)], "× 70%"),
+        ([(30, "37.5"), (50, "62.5")], "× 125%"),
+        ([(30, "23.34"), (30, "23.33"), (30, "23.33")], "÷ 90 × 70"),
+        ([(100, 60), (100, 40)], None),
+    ],
+)
+def test_lines_have_one_factor_unless_they_are_weighed_differently(points_and_weights, text):
+    lines = [Indicator(most=Decimal(most), weight=Decimal(weight)) for most, weight in points_and_weights]
+    assert (scaling_text(lines) if has_one_scale(lines) else None) == text

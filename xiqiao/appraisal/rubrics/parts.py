@@ -1,0 +1,59 @@
+"""Parts of a score as people read them: the names of the office's lines, and the share of a scaled table."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from decimal import Decimal
+
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, points_text
+from xiqiao.appraisal.rubrics.models import Indicator
+
+#: Number before a heading, and points after it: 五、日常考核（20分）.
+_AROUND_HEADING = re.compile(r"^[一二三四五六七八九十]+、|[(（][\d.]+[分%％][)）]$")
+_HUNDREDTH = Decimal("0.01")
+
+
+def bare_heading(indicator: Indicator) -> str:
+    return _AROUND_HEADING.sub("", indicator.heading).strip()
+
+
+def line_names(indicators: Sequence[Indicator]) -> dict[Indicator, str]:
+    """Return the name under which each line of a whole table is shown, which is usually its title.
+
+    The title of a line that the office enters often only says how it is computed. Such a line is shown by its heading
+    (日常考核), followed by the title if other lines have that heading too.
+    """
+    counts = Counter(indicator.heading for indicator in indicators if indicator.kind not in ADJUSTMENT_KINDS)
+    names = {}
+    for indicator in indicators:
+        heading = bare_heading(indicator)
+        if not indicator.is_by_office or not heading or len(counts) == 1:
+            names[indicator] = indicator.title
+        else:
+            names[indicator] = heading if counts[indicator.heading] == 1 else f"{heading}：{indicator.title}"
+    return names
+
+
+def has_one_scale(indicators: Sequence[Indicator]) -> bool:
+    """Return whether a point counts the same on all these lines, so that their points can simply be added.
+
+    Scaled weights are rounded to hundredths, and one line takes the rounding errors of all.
+    """
+    most = sum(indicator.most for indicator in indicators)
+    weight = sum(indicator.weight for indicator in indicators)
+    tolerance = _HUNDREDTH * len(indicators) / 2
+    return all(abs(line.weight * most - line.most * weight) <= tolerance * most for line in indicators)
+
+
+def is_scaled(indicators: Sequence[Indicator]) -> bool:
+    return any(indicator.weight != indicator.most for indicator in indicators)
+
+
+def scaling_text(indicators: Sequence[Indicator]) -> str:
+    """Return how the sum of lines with one scale counts: "× 70%", or "÷ 90 × 70" if no percentage is exact."""
+    most = sum((indicator.most for indicator in indicators), Decimal(0))
+    weight = sum((indicator.weight for indicator in indicators), Decimal(0))
+    percent = 100 * weight / most
+    if percent == percent.quantize(_HUNDREDTH):
+        return f"× {points_text(percent)}%"
+    return f"÷ {points_text(most)} × {points_text(weight)}"
