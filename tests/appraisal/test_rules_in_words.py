@@ -1,11 +1,12 @@
 """The rules of a round, and entries of a sheet, as sentences."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from decimal import Decimal
 
 import pytest
 
 from tests.appraisal.rounds.helpers import SURVEY, scale
+from xiqiao.appraisal.results.scoring import StationStanding
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rules_in_words import rule_sections
@@ -74,3 +75,28 @@ def test_an_entry_is_told_with_what_it_counts():
     ):
         assert entry_text(entry, measures, kind) == words
     assert shared_text(SharedMark(entry="8,2", note="入户"), SURVEY) == "满意 8、基本满意 2；入户"
+
+
+def test_every_rule_of_the_calculation_has_a_sentence():
+    """A new field of the rules fails here until a change of its value changes the text."""
+    tie = Tie(TieStep.INDICATORS, ("1",))
+    star_changes = {"level": 4, "threshold": Decimal(95), "quota": 7, "percent": 10}
+    tie_changes = {"step": TieStep.DATA, "numbers": ("2",)}
+    other_values = {
+        "stars": [(replace(STARS[0], **{field.name: star_changes[field.name]}),) for field in fields(Star)],
+        "ties": [(replace(tie, **{field.name: tie_changes[field.name]}),) for field in fields(Tie)],
+        "basis": Basis,
+        "averaging": Averaging,
+        "at_the_edge": AtTheEdge,
+        "flows_down": [True, False],
+        **{name: [9] for name in ("most", "trim_from", "smallest_panel")},
+        **{name: [Decimal(9)] for name in ("bonus_cap", "malus_cap")},
+    }
+    rules = RoundRules(STARS[:1], ties=(tie,))
+    for field in fields(RoundRules):
+        variants = {rules, *(replace(rules, **{field.name: value}) for value in other_values[field.name])}
+        assert len({str(rule_sections(variant, "")) for variant in variants}) == len(variants) > 1, field.name
+    inputs = {"marks": "打分", "inapplicable": "不适用", "bonus": "加上加分", "malus": "减去减分"}
+    assert {field.name for field in fields(StationStanding)} == {"station", *inputs}
+    for words in (*inputs.values(), "最低 0 分", "四舍五入", "回避", "参加下一级", "不占名额"):
+        assert words in said("弄虚作假")

@@ -34,6 +34,8 @@ def test_a_hundred_stations_get_a_figure_with_one_paste_and_three_presses(walker
     lin.page.locator("#how > summary").click()
     lin.page.locator("#quota_5").fill("30%")
     lin.sees("100 个站点的 30% 是 30 个，小数舍去")
+    lin.sees("五星：90 分以上，名额为参评站点的 30%（即 30 个")
+    lin.sees("不给下一级使用")
     lin.step("roles")
     lin.press("开始评分")
 

@@ -25,7 +25,7 @@ def begin_round(town):
     office.click("评定", "发起评定")
     office.attach("考评表", "考评表.xlsx", material.scoring_table())
     office.click("读取考评表")
-    assert "70 分三星；最多评 100 个" in office.text
+    assert "三星：70 分以上。 全部星级合起来最多 100 个" in office.text
     office.select("怎样计分：日常考核", "党建办录入")
     office.click("全选", near="站点")
     first, *others = MARKS

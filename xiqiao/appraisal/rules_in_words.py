@@ -13,8 +13,9 @@ from xiqiao.appraisal.rounds.rules import (
     Star,
     TieStep,
 )
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT, Indicator
+from xiqiao.appraisal.rubrics.parts import has_one_scale, is_scaled, line_names, scaling_text
 from xiqiao.core.display.formatting import numeral
 
 
@@ -25,18 +26,22 @@ def rule_sections(rules: RoundRules, vetoes: str, indicators: Sequence[Indicator
     """
     sections: dict[str, Sequence[str]] = {
         "得分": [*_part_sentences(indicators), *_score_sentences(rules)],
-        "加分和减分": list(_adjustment_sentences(rules)),
+        "加分和减分": list(_adjustment_sentences(rules, indicators)),
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
     }
-    reasons = [_veto_text(indicator) for indicator in indicators if indicator.kind is IndicatorKind.VETO]
-    reasons += vetoes.splitlines()
+    reasons = [*table_vetoes(indicators), *vetoes.splitlines()]
     # The office may have typed its own punctuation at the end of a line.
     veto_reasons = [*dict.fromkeys(reason.rstrip("；。") for reason in reasons if reason.strip())]
     if veto_reasons:
         sentences = [*(f"{reason}；" for reason in veto_reasons[:-1]), f"{veto_reasons[-1]}。"]
-        sections["一票否决"] = ["有下列情形之一的，由评审会议认定，本年不评星级：", *sentences]
+        sections["一票否决"] = ["有下列情形之一的，由评审会议认定，不占名额，本年不评星级：", *sentences]
     return sections
+
+
+def table_vetoes(indicators: Sequence[Indicator]) -> list[str]:
+    """Return the reasons for a veto that the table itself has."""
+    return [_veto_text(indicator) for indicator in indicators if indicator.kind is IndicatorKind.VETO]
 
 
 def _veto_text(indicator: Indicator) -> str:
@@ -48,17 +53,24 @@ def _veto_text(indicator: Indicator) -> str:
 def _part_sentences(indicators: Sequence[Indicator]) -> Iterator[str]:
     """Yield how the 100 points are shared between the office and the judges."""
     parts = [indicator for indicator in indicators if indicator.is_by_office]
-    if not parts:
-        yield "每名评委按考评表打分，各项按权重相加是这名评委给的总分，满分 100 分。"
-        return
-    shares = "，".join(f"“{part.title}”占 {points_text(part.weight)} 分" for part in parts)
-    rest = FULL_WEIGHT - sum(part.weight for part in parts)
-    yield f"满分 100 分。{shares}，由党建办录入；其余各项占 {points_text(rest)} 分。"
-    yield "每名评委按考评表打分，各项连同党建办录入的分数按权重相加，是这名评委给的总分。"
+    judged = [line for line in indicators if not line.is_by_office and line.kind not in ADJUSTMENT_KINDS]
+    if not has_one_scale(judged):
+        adding = "各项按考评表里的权重相加"
+    else:
+        adding = f"各项得分的合计 {scaling_text(judged)}" if is_scaled(judged) else "各项得分相加"
+    if parts:
+        names = line_names(indicators)
+        shares = "，".join(f"“{names[part]}”占 {points_text(part.weight)} 分" for part in parts)
+        rest = FULL_WEIGHT - sum(part.weight for part in parts)
+        yield f"满分 100 分。{shares}，由党建办录入；其余各项占 {points_text(rest)} 分。"
+        yield f"每名评委按考评表打分，{adding}，再加上党建办录入的部分，是这名评委给的总分。"
+    else:
+        yield f"每名评委按考评表打分，{adding}，是这名评委给的总分，满分 100 分。"
+    if not judged or any(line.is_collected or line.kind is IndicatorKind.AUTO for line in judged):
+        yield "统一核查项和系统数据，各评委的评分表上是同一个数。"
 
 
 def _score_sentences(rules: RoundRules) -> Iterator[str]:
-    yield "统一核查项和系统数据，各评委的评分表上是同一个数。"
     if rules.averaging is Averaging.TRIMMED:
         yield f"有 {rules.trim_from} 名以上评委打分的，{DROPPED_WORDS}，其余取平均；不到的，全部取平均。"
         yield f"有几个相同的最高分或最低分的，也只去掉{numeral(DROPPED)}个。"
@@ -68,10 +80,13 @@ def _score_sentences(rules: RoundRules) -> Iterator[str]:
     yield "没有打分不等于 0 分。回避、未到站的评委不计入人数。登记为不适用的指标不计，其余指标按比例折算成 100 分。"
 
 
-def _adjustment_sentences(rules: RoundRules) -> Iterator[str]:
+def _adjustment_sentences(rules: RoundRules, indicators: Sequence[Indicator]) -> Iterator[str]:
+    for line in indicators:
+        if line.kind in (IndicatorKind.BONUS, IndicatorKind.MALUS):
+            yield f"{line.kind.label}项“{line.title}”最多 {points_text(line.most)} 分。"
     caps = f"最多加 {points_text(rules.bonus_cap)} 分，最多减 {points_text(rules.malus_cap)} 分"
     yield f"加分项、减分项由评审会议认定，合计{caps}。"
-    yield "最后得分四舍五入到两位小数；评星和并列都用这个得分。"
+    yield "平均分加上加分、减去减分是最后得分，最低 0 分，四舍五入到两位小数；评星和并列都用这个得分。"
 
 
 def _star_sentences(rules: RoundRules) -> Iterator[str]:
@@ -84,7 +99,9 @@ def _star_sentences(rules: RoundRules) -> Iterator[str]:
     if rules.most is not None:
         yield f"全部星级合起来最多 {rules.most} 个。这是上限，不是任务，达不到的不凑数。"
     if rules.asks_quota and any(star.quota is not None for star in rules.stars):
+        yield "排在名额以外的，参加下一级的评定。"
         yield "高一级没有用完的名额，" + ("给下一级使用。" if rules.flows_down else "不给下一级使用。")
+    yield "哪一级都没有评上的，不评星级。评审会议改定星级的，要写明理由。"
 
 
 def star_text(star: Star, rules: RoundRules) -> str:

@@ -24,7 +24,7 @@ THRESHOLDS: Definition[list[int]] = declare(
     group=GROUP,
     kind=Steps("分", least=1, most=100),
     first=[First([70, 80, 90], "通行做法：90 分以上五星，80–89 分四星，70–79 分三星")],
-    explanation="新筹备一轮评定时带入的分数线，从低到高。最后一个是五星的，前面一个是四星的，依次类推。",
+    explanation="考评表第一次用时带入的分数线，从低到高。最后一个是五星的，前面一个是四星的，依次类推。",
 )
 #: Most stars that one round may give, by category.
 CAPS = {
@@ -34,7 +34,7 @@ CAPS = {
         group=GROUP,
         kind=Number("个", least=0, most=1000),
         first=[First(limit, SOURCE_PLAN)],
-        explanation="一轮最多评出多少个星级，0 是不限。是上限，不是任务，评不满不凑数。新筹备一轮评定时带入，可以改。",
+        explanation="一轮最多评出多少个星级，0 是不限。是上限，不是任务，评不满不凑数。考评表第一次用时带入，可以改。",
     )
     for category, limit in ((Category.STATION, 100), (Category.CENTRE, 10), (Category.PARK, 0))
 }
@@ -83,7 +83,7 @@ BONUS_CAP = declare(
     group=GROUP,
     kind=POINTS,
     first=[First(5, SOURCE_COMMON_PRACTICE)],
-    explanation="一个站点加分项合计最多加几分。考评表里有加分项的，发起时带入表里的合计。",
+    explanation="一个站点加分项合计最多加几分。考评表里有加分项的，第一次用时带入表里的合计。",
 )
 MALUS_CAP = declare(
     "appraisal.malus_cap",
@@ -91,27 +91,23 @@ MALUS_CAP = declare(
     group=GROUP,
     kind=POINTS,
     first=[First(5, SOURCE_COMMON_PRACTICE)],
-    explanation="一个站点减分项合计最多减几分。考评表里有减分项的，发起时带入表里的合计。",
+    explanation="一个站点减分项合计最多减几分。考评表里有减分项的，第一次用时带入表里的合计。",
+)
+SAMPLE_VETOES = (
+    "政治表述严重错误",
+    "站点班子成员在考核期内严重违纪违法",
+    "发生安全责任事故",
+    "会议记录或评分材料弄虚作假",
+    "软弱涣散党组织尚未整顿到位",
+    "群体性事件处置不力",
 )
 VETOES: Definition[list[str]] = declare(
     "appraisal.vetoes",
     "一票否决的情形",
     group=GROUP,
     kind=Lines(longest=100, most=20),
-    first=[
-        First(
-            [
-                "政治表述严重错误",
-                "站点班子成员在考核期内严重违纪违法",
-                "发生安全责任事故",
-                "会议记录或评分材料弄虚作假",
-                "软弱涣散党组织尚未整顿到位",
-                "群体性事件处置不力",
-            ],
-            SOURCE_COMMON_PRACTICE,
-        )
-    ],
-    explanation="出现其中之一，当年不评星级，由评审会议认定。新筹备一轮评定时带入，可以改。",
+    first=[First([*SAMPLE_VETOES], SOURCE_COMMON_PRACTICE)],
+    explanation="出现其中之一，当年不评星级，由评审会议认定。考评表第一次用时带入，可以改。",
 )
 #: Usual length of each stage in working days.
 USUAL_STAGE_DAYS = {
@@ -125,7 +121,7 @@ STAGE_DAYS = {
         group=GROUP,
         kind=Number("个工作日", least=1, most=250),
         first=[First(days, "通行做法：公示 5 或 7 个工作日" if stage is Stage.NOTICE else SOURCE_COMMON_PRACTICE)],
-        explanation="新筹备一轮评定时带入，可以改。"
+        explanation="考评表第一次用时带入，可以改。"
         + ("从公示当天的下一个工作日算起。" if stage is Stage.NOTICE else "计划日期按放假安排推算。"),
     )
     for stage, days in USUAL_STAGE_DAYS.items()

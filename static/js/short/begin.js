@@ -18,7 +18,6 @@
     var button = form.querySelector('[data-begin]');
     var teams = form.querySelector('[data-teams]');
     var applies = form.querySelector('[name=applies]');
-    var stars = form.querySelector('[data-stars]');
 
     function count(selector) { return form.querySelectorAll(selector).length; }
 
@@ -36,12 +35,6 @@
       Array.prototype.forEach.call(form.querySelectorAll('[data-applies]'), function (part) {
         part.hidden = (part.getAttribute('data-applies') === 'yes') !== applies.checked;
       });
-      stars.textContent = Array.prototype.map.call(form.querySelectorAll('[name^=threshold_]'), function (field) {
-        var name = field.closest('fieldset').querySelector('legend').textContent.trim();
-        return field.value.trim() && field.value.trim() + ' 分' + name;
-      }).filter(Boolean).join('，');
-      var most = form.querySelector('[name=most]').value.trim();
-      if (most) stars.textContent += '；最多评 ' + most + ' 个';
       if (teams) teams.hidden = applies.checked || stations <= Number(form.getAttribute('data-most'));
       var each = teams && !teams.hidden ? Number(teams.querySelector(':checked').value) : 0;
       var groups = each ? Math.floor(judges / each) : 0;

@@ -1,5 +1,6 @@
 """Defaults and choices of the page on which a round begins."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -13,7 +14,7 @@ from xiqiao.appraisal.rounds.stages import BEFORE_SCORING
 from xiqiao.appraisal.rounds.table_corrections import last_reworded_round
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
-from xiqiao.appraisal.rubrics.models import Category, RubricVersion
+from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
 from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.db import db
 from xiqiao.resources.models import Place, PlaceKind
@@ -24,11 +25,38 @@ from xiqiao.rulebook.settings import APPRAISAL_LABEL
 LAST_MONTH_FOR_PREVIOUS_YEAR = 3
 
 
-def proposed_round(category: Category, today: date) -> Round:
-    """Return an unsaved round with the office's default rules and an unused title."""
+def proposed_round(category: Category, today: date, last_round: Round | None = None) -> Round:
+    """Return an unsaved round with an unused title, and the rules of `last_round`, else the office's defaults."""
     round_ = new_round(category, year=year_to_judge(today), label=in_force(APPRAISAL_LABEL))
     round_.title = free_title(round_.title)
+    rules = round_.rules
+    if last_round:
+        # The cap on all stars belongs to the category.
+        rules = last_round.rules if last_round.category is category else replace(last_round.rules, most=rules.most)
+        round_.vetoes = last_round.vetoes
+        round_.days = last_round.days
+    # Without quotas, nobody has chosen what becomes of unused ones.
+    has_quotas = any(star.quota is not None for star in rules.stars)
+    round_.rules = replace(rules, flows_down=rules.flows_down and has_quotas)
     return round_
+
+
+def last_round_with(table: RubricDraft, rubric_id: int | None) -> Round | None:
+    """Return the last round that used this table; `rubric_id` is None for an upload.
+
+    An upload or an unused version is recognised by its name or by the titles of its lines.
+    """
+    rounds = select(Round).order_by(Round.id.desc())
+    if rubric_id and (own_round := db.session.scalar(rounds.where(Round.rubric_id == rubric_id).limit(1))):
+        return own_round
+    titles = [line.title for line in table.lines]
+    rubrics = db.session.scalars(whole_rubrics().where(RubricVersion.category == table.category))
+    version_ids = [
+        rubric.id
+        for rubric in rubrics
+        if rubric.name == table.name or [indicator.title for indicator in rubric.indicators] == titles
+    ]
+    return db.session.scalar(rounds.where(Round.rubric_id.in_(version_ids)).limit(1))
 
 
 def year_to_judge(today: date) -> int:

@@ -13,6 +13,7 @@ from xiqiao.appraisal.new_round.actions import WHOLE_PANEL
 from xiqiao.appraisal.rounds.forms import RulesForm
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, of_enum, text_field
 from xiqiao.organisation.models import Unit
@@ -101,6 +102,7 @@ for _row in range(MOST_GUESTS):
 
 def _short_names(places: Mapping[int, Place]) -> dict[int, str]:
     """Shorten the names of places, such as 樵东村党群服务中心 to 樵东村, unless that makes them ambiguous."""
-    names = {place_id: bare_name(place.name) for place_id, place in places.items()}
+    full_names = distinct_names(places.values())
+    names = {place_id: bare_name(full_names[place_id]) for place_id in places}
     counts = Counter(names.values())
-    return {place_id: name if counts[name] == 1 else places[place_id].name for place_id, name in names.items()}
+    return {place_id: name if counts[name] == 1 else full_names[place_id] for place_id, name in names.items()}

@@ -1,4 +1,4 @@
-"""Limits of 加分 and 减分 on the page that begins a round, which follow the table until the office types its own."""
+"""Limits of 加分 and 减分 and vetoes of a first round, which follow the table until the office types its own."""
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
@@ -10,6 +10,7 @@ from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.appraisal.rubrics.roles import most_of_kind
+from xiqiao.appraisal.settings import SAMPLE_VETOES
 
 KINDS_BY_FIELD = {"bonus_cap": IndicatorKind.BONUS, "malus_cap": IndicatorKind.MALUS}
 
@@ -33,3 +34,16 @@ def propose_limits(
             form[name].data = limit
             form[name].raw_data = [points_text(limit)]
     return {f"proposed_{name}": points_text(limit) for name, limit in limits.items()}
+
+
+def propose_vetoes(form: Form, lines: Sequence[DraftLine], defaults: str, sent: Mapping[str, str]) -> dict[str, str]:
+    """Leave out the sample vetoes if the table has its own, and return the proposal as `propose_limits` does.
+
+    Defaults that the office has written on the page 规则 are no samples, and stay.
+    """
+    vetoes = tuple(defaults.splitlines())
+    if vetoes == SAMPLE_VETOES and any(line.kind is IndicatorKind.VETO for line in lines):
+        vetoes = ()
+    if not sent or "；".join(form["vetoes"].data or ()) == sent.get("proposed_vetoes"):
+        form["vetoes"].data = vetoes
+    return {"proposed_vetoes": "；".join(vetoes)}

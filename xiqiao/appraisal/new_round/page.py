@@ -2,14 +2,21 @@
 
 from typing import cast
 
-from flask import Response, request
+from flask import Response, make_response, render_template, request
 from flask_login import current_user
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.new_round.actions import Guest, adopt_table, begin_round, size_of_teams
-from xiqiao.appraisal.new_round.defaults import last_choice, offered_places, places_not_offered, proposed_round
+from xiqiao.appraisal.new_round.defaults import (
+    last_choice,
+    last_round_with,
+    offered_places,
+    places_not_offered,
+    proposed_round,
+)
 from xiqiao.appraisal.new_round.forms import BeginRoundForm
-from xiqiao.appraisal.new_round.limits import propose_limits, table_limits
+from xiqiao.appraisal.new_round.limits import propose_limits, propose_vetoes, table_limits
+from xiqiao.appraisal.new_round.rules_preview import rules_preview
 from xiqiao.appraisal.queries import appointable_accounts
 from xiqiao.appraisal.rounds.forms import form_values
 from xiqiao.appraisal.rounds.stages import Stage
@@ -29,15 +36,19 @@ from xiqiao.resources.models import Place
 
 
 class BeginPage:
-    """State of the page during one request. `table` is the rubric to score by; the form is posted to `url`."""
+    """State of the page during one request. `table` is the rubric to score by; the form is posted to `url`.
 
-    def __init__(self, table: RubricDraft, url: str) -> None:
+    `rubric_id` is the stored version from which the table was made, if there is one.
+    """
+
+    def __init__(self, table: RubricDraft, url: str, rubric_id: int | None = None) -> None:
         self.table = table
         self.url = url
         self.lines = with_points(table.lines, request.form)
         self.category = request.form.get("category", table.category, type=Category)
         self.category = request.form.get("other_category", self.category, type=Category)
-        self.proposal = proposed_round(self.category, today())
+        self.last_round = last_round_with(table, rubric_id)
+        self.proposal = proposed_round(self.category, today(), self.last_round)
         # Teams of other sizes are formed later, on the page 评委分组.
         self.team_size = self.proposal.rules.trim_from
         self.places = offered_places(self.category)
@@ -49,8 +60,19 @@ class BeginPage:
         self.form = cast(BeginRoundForm, table_form(BeginRoundForm, self.lines, remarks=table.remarks, data=defaults))
         self.table_check = table_context(self.form, self.lines)
         self.kept_lines = [*self.table_check.clear_lines, *self.table_check.unclear_lines]
-        self.proposed_limits = propose_limits(self.form, self.kept_lines, self.proposal.rules, request.form)
+        self.proposed_limits = self._follow_table()
         self._offer_choices()
+
+    def _follow_table(self) -> dict[str, str]:
+        """Propose limits and vetoes from the table, unless they come from its last round. Return the hidden fields."""
+        sent = request.form
+        # A page that was drawn as that of a first round remains one.
+        if self.last_round and (not sent or ("bonus_cap" in sent and "proposed_bonus_cap" not in sent)):
+            return {}
+        self.last_round = None
+        defaults = proposed_round(self.category, today())
+        limits = propose_limits(self.form, self.kept_lines, defaults.rules, sent)
+        return limits | propose_vetoes(self.form, self.kept_lines, defaults.vetoes, sent)
 
     def _offer_choices(self) -> None:
         self.form.offer_choices(
@@ -64,7 +86,11 @@ class BeginPage:
         - `category` (换成这一类的站点) resets the title, the cap on stars and the stations.
         - `place` (登记) registers a new place. No other button stores anything.
         - `add` (加上) and `stay` (更新预览, the Enter key) only show the page again, with empty rows for guests.
+        - `rules`, which the page's script sends after each change, is answered with the 评定办法 alone.
         """
+        if act == "rules":
+            preview = rules_preview(self.form, self.kept_lines)
+            return make_response(render_template("appraisal/new_round/_rules_preview.html", preview=preview))
         if act == "all_judges":
             self.form.judges.data = [*self.accounts]
         elif act == "all":
@@ -127,6 +153,8 @@ class BeginPage:
             table_check=self.table_check,
             table_limits=table_limits(self.kept_lines),
             proposed_limits=self.proposed_limits,
+            last_round=self.last_round,
+            preview=rules_preview(self.form, self.kept_lines),
             places=self.places,
             other_places=places_not_offered(self.category),
             categories={category.place_kind: category for category in Category},

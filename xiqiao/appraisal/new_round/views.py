@@ -89,12 +89,12 @@ def begin_with_earlier(rubric_id: int) -> Response:
     """Begin a round with a table that is already stored as a rubric."""
     require("keep_rounds")
     table = draft_from(one_or_404(whole_rubrics(), rubric_id))
-    return _begin(table, url_for("short.begin_with_earlier", rubric_id=rubric_id))
+    return _begin(table, url_for("short.begin_with_earlier", rubric_id=rubric_id), rubric_id)
 
 
-def _begin(table: RubricDraft, url: str) -> Response:
+def _begin(table: RubricDraft, url: str, rubric_id: int | None = None) -> Response:
     """Show the page that begins a round with this table, or handle its form."""
-    begin_page = BeginPage(table, url)
+    begin_page = BeginPage(table, url, rubric_id)
     form = begin_page.form
     act = "category" if "other_category" in request.form else request.form.get("act")
     if act and act != "prepare":  # the main button sends no act; 先筹备 stores the round too

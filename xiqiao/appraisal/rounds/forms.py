@@ -110,11 +110,11 @@ class RulesForm(Form):
         round_.is_short = not self.applies.data
         round_.since = self.since.data or date(round_.year, 1, 1)
         round_.until = self.until.data or date(round_.year, 12, 31)
-        round_.rules = self._rules()
+        round_.rules = self.chosen_rules()
         round_.vetoes = "\n".join(self.vetoes.data)
         round_.days = {stage: field.data for stage, field in self.length_fields() if field.data is not None}
 
-    def _rules(self) -> RoundRules:
+    def chosen_rules(self) -> RoundRules:
         """Return the rules of the form, without levels that have neither threshold nor quota."""
         stars = [self._star(level) for level in LEVELS]
         basis = Basis.THRESHOLD

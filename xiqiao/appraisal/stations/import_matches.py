@@ -30,7 +30,7 @@ class PlaceRegister(Register):
             unit = match.unit
             if unit is None:
                 return conflict(row, match.why_not(), match.asks)
-        places = self.places.find_similar(str(row.values["name"]), unit)
+        places = self.places.find_station(str(row.values["name"]), unit)
         if not places:
             return conflict(row, "阵地里没有这个站点，请先登记。")
         if len(places) > 1:

@@ -7,6 +7,7 @@ from wtforms import BooleanField, SelectField
 from xiqiao.appraisal.forms import minute_field, offer_choices
 from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.queries import round_for
+from xiqiao.appraisal.rules_in_words import table_vetoes
 from xiqiao.appraisal.sheets.inapplicable import (
     apply_indicator_again,
     declare_inapplicable,
@@ -14,13 +15,15 @@ from xiqiao.appraisal.sheets.inapplicable import (
     why_not_change_inapplicable,
 )
 from xiqiao.appraisal.sheets.marks import indicator_of
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.stations.actions import LONGEST_OPINION, admit_places, enter_station, move_station
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.appraisal.stations.queries import places_to_enter, whole_stations
 from xiqiao.appraisal.stations.self_scores import headings_of, may_fill_in
 from xiqiao.appraisal.stations.transitions import allowed_moves, moves_from
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now
-from xiqiao.core.display.formatting import first_five
+from xiqiao.core.display.formatting import first_five, shortened
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, form_view
@@ -38,7 +41,11 @@ class StationMoveForm(Form):
     vetoes = TicksField("一票否决情形")
 
     def offer_vetoes(self, station: Station) -> None:
-        self.vetoes.choices = choices((veto, veto) for veto in station.round.vetoes.splitlines() if veto)
+        """Offer the round's reasons for a veto, else the table's own, shortened to fit into the opinion."""
+        vetoes = station.round.vetoes.splitlines() or [
+            shortened(" ".join(veto.split()), 100) for veto in table_vetoes(indicators_of(station.round))
+        ]
+        self.vetoes.choices = choices((veto, veto) for veto in vetoes if veto)
 
 
 class InapplicableForm(Form):
@@ -75,7 +82,10 @@ def enter(round_id: int) -> Response:
     places = {place.id: place for place in places_to_enter(round_) if may("apply_for_unit", place.unit)}
     preselected_ids = [*places] if len(places) == 1 or "all" in request.args else []
     form = EnterForm(data={"places": preselected_ids, "is_admitted": True})
-    form.places.choices = choices((place.id, f"{place.name}（{place.unit.short_name}）") for place in places.values())
+    names = distinct_names(places.values())
+    form.places.choices = choices(
+        (place.id, f"{names[place.id]}（{place.unit.short_name}）") for place in places.values()
+    )
     # Only the office can choose to skip the application, and only in a stage that takes applications at all.
     if not may("screen_station") or round_.admits_directly:
         form.drop("is_admitted")

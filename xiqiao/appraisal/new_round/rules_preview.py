@@ -1,0 +1,46 @@
+"""评定办法 of a round that has not begun, worded from the form as it stands."""
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from xiqiao.appraisal.new_round.forms import BeginRoundForm
+from xiqiao.appraisal.rounds.forms import RulesForm
+from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
+from xiqiao.appraisal.rubrics.versions import lines_to_store, new_indicator, weight_of
+from xiqiao.appraisal.rules_in_words import rule_sections
+
+
+class RulesPreview(NamedTuple):
+    #: Sentences by heading; empty while a field cannot be read.
+    sections: Mapping[str, Sequence[str]]
+    warnings: Sequence[str]
+
+
+def rules_preview(form: BeginRoundForm, lines: Sequence[DraftLine]) -> RulesPreview:
+    """Describe the rules that the form would store with these lines of the table."""
+    if errors := _field_errors():
+        return RulesPreview({}, errors)
+    lines = lines_to_store(sorted(lines, key=lambda line: line.row), is_scaled=form["is_scaled"].data)
+    station_count = 0 if form.applies.data else len(form.places.data or [])
+    rules = form.chosen_rules().for_stations(station_count)
+    warnings = list(rules.why_not(frozenset(line.number for line in lines) or None))
+    if lines and (weight := weight_of(lines)) != FULL_WEIGHT:
+        warnings.append(f"考评表现在合计 {points_text(weight)} 分，请先在上面改成或者折成 100 分。")
+    warnings += [
+        f"{station_count} 个站点的 {star.percent}% 不到 1 个，{STARS[star.level]}没有名额。"
+        for star in rules.stars
+        if station_count and star.percent and not star.quota
+    ]
+    indicators = [new_indicator(line.row, line) for line in lines]
+    return RulesPreview(rule_sections(rules, "\n".join(form.vetoes.data or ()), indicators), warnings)
+
+
+def _field_errors() -> list[str]:
+    """Validate the posted rules in a form of their own, so that the page's form is not marked as refused."""
+    form = RulesForm()
+    form.drop("title", "since", "until")
+    form.validate_on_submit()
+    return [f"{field.label.text}：{error}" for field in form for error in field.errors]
