@@ -95,7 +95,7 @@ def full(indicator: Indicator) -> str:
     return indicator.scale.tiers[0].label
 
 
-def hand_in(*but: str, points: str = "") -> None:
+def hand_in(*but: str, points: str = "", reason: str = "") -> None:
     """Hand in all open sheets of the last round, except those of the judges `but`. `points`: entry for 评分."""
     round_ = loaded(last_round().id)
     for judge in round_.judges:
@@ -109,7 +109,7 @@ def hand_in(*but: str, points: str = "") -> None:
                     entry = points if points and item.kind is IndicatorKind.MANUAL else full(item)
                     mark = marks.get(item.id)
                     if mark is None or (points and mark.entry != entry):
-                        entries[item.id] = MarkEntry(entry, "", mark.number if mark else 0)
+                        entries[item.id] = MarkEntry(entry, reason, mark.number if mark else 0)
                 assert save_entries(sheet, entries, is_form=False, by=judge.account, at=now()) == {}
                 submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
     db.session.commit()

@@ -1,5 +1,8 @@
 """A round whose score has parts: 日常考核 by the office, the visit by three judges, 加分 and 减分."""
 
+import io
+from pathlib import Path
+
 from tests.appraisal.short import chosen, file_of, people_and_places
 
 GRID = "/rounds/1/figures"
@@ -29,3 +32,13 @@ def paste(lin, text, **fields):
     """Paste rows, check and save them. Return the page that follows."""
     checked = lin.fill_in(GRID, status=200, pasted=text, act="check")
     return lin.open(lin.submit(checked, GRID, status=303, **fields).location)
+
+
+def parts_page(lin, in_db):
+    """Upload a table of 70 + 20 + 10 points and give its lines their roles. Return address, page and ticks."""
+    in_db(people_and_places)
+    file = io.BytesIO(Path(__file__).with_name("parts.xlsx").read_bytes()), "parts.xlsx"
+    page = lin.post("/rounds/short", file=file)
+    address = page.location or lin.submit(page, "/rounds/new", status=303).location
+    roles = {"role_11": "office", "role_12": "office", "role_13": "bonus", "role_14": "bonus", "role_15": "malus"}
+    return address, lin.fill_in(address, status=200, act="stay", is_rest_scaled="y", **roles), in_db(chosen)

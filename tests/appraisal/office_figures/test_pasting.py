@@ -61,8 +61,16 @@ def test_a_wrong_cell_is_refused(text, indicator, words):
         ("东一 85\n东二，92", [DAILY, SURVEY], {1: "1%"}),
         ("1\t樵东村\t东一服务站\t18", [SURVEY], {3: "2"}),
         ('序号\t站点\t合计\t"满意度\n（%）"\t减分\n1\t东一\t99\t92.5%\t4', [], {3: "2%", 4: "3"}),
-        ("东一\t8", [MALUS], {1: "1"}),
-        ("东一\t25\t18\t1", [DAILY, SURVEY], {1: "1", 2: "2"}),
+        ("东一\t8", [MALUS], {}),
+        ("东一\t25\t18", [DAILY, SURVEY], {1: "1", 2: "2"}),
+        ("东一\t25\t18\t1", [DAILY, SURVEY], {}),
+        ("站点\t满意度\t日常考核得分\n东一\t89.3%\t84.3", [DAILY, SURVEY], {1: "2%", 2: "1%"}),
+        ("站点\t加分\n东一\t2", [DAILY], {}),
+        ("加分\n东一 2", [DAILY], {}),
+        ("站点\t日常考核排名\t得分\n东一\t2\t3", [DAILY, SURVEY], {}),
+        ("站点\t日常考核（上半年）\t日常考核（下半年）\n东一\t2\t3", [DAILY, SURVEY], {}),
+        ("站点\t\t满意度\n东一\t2\t3", [DAILY, SURVEY], {2: "2"}),
+        ("站点\t满意度\t减分\n东一\t0.96\t0.5\n东二\t1\t1", [SURVEY], {2: "3"}),
         ("东一\t1\t2\t3\t4", [DAILY], {}),
     ],
 )
@@ -76,7 +84,7 @@ def test_a_name_that_is_unknown_ambiguous_or_repeated_is_left_out_and_named():
     paste = read_paste("东一\t1\n东二\t2\n东二服务站\t3\n新村\t4\n新村服务站\t5\n东三\t6", STATIONS)
     assert {station_id: row.figure(1) for station_id, row in paste.rows.items()} == {1: "1", 3: "5"}
     assert paste.left_out == [
-        "新村：有几个站点叫这个名字",
+        "新村：有几个站点叫这个名字，请在前面写上村名",
         "东三：这一轮没有这个站点",
         "东二经济社党群服务站：贴了 2 行",
     ]

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import select, update
 
-from tests.appraisal.office_figures.helpers import GRID, PARTS, begin, begin_page, paste
+from tests.appraisal.office_figures.helpers import GRID, PARTS, begin, begin_page, parts_page, paste
 from tests.appraisal.rounds.helpers import loaded, loaded_station, recused
 from tests.appraisal.short import hand_in
 from tests.log import logged
@@ -53,8 +53,8 @@ def test_a_paste_is_shown_first_and_an_empty_cell_keeps_scoring_open(lin, visito
     assert in_db(figures) == {}, "other rows than those that were shown"
     lin.submit(unchecked, GRID, status=303)
     assert in_db(figures) == {(1, 1): Decimal("25.5"), (2, 1): 0}
-    assert "“季度考核”还没有录入（西一服务站）" in lin.open(ROUND)
-    paste(lin, "东一\t\n东二\t20\n西一\t30")
+    assert "“日常考核”还没有录入（西一服务站）" in lin.open(ROUND)
+    paste(lin, "站点\t日常考核\n东一\t\n东二\t20\n西一\t30")
     assert in_db(figures) == {(2, 1): 20, (3, 1): 30}
     lin.fill_in(GRID, **{"f1-1": "10"})
     assert "结束评分并计算星级" in lin.open(ROUND), "加分 and 减分 may stay empty"
@@ -172,7 +172,7 @@ def test_a_quota_in_per_cent_is_rounded_down(lin, in_db):
 def test_the_rules_name_the_offices_parts_and_the_tables_veto(lin, in_db):
     begin(lin, in_db, vetoes="弄虚作假")
     words = lin.open(ROUND).words
-    assert "“季度考核”占 30 分，由党建办录入；其余各项占 70 分。" in words
+    assert "“日常考核”占 30 分，由党建办录入；其余各项占 70 分。" in words
     assert "本年不评星级： 安全事故：发生安全责任事故； 弄虚作假。" in words
 
 
@@ -184,7 +184,54 @@ def test_the_feedback_says_what_scaled_lines_count(lin, visitor, in_db):
     in_db(hand_in)
     lin.fill_in(ROUND, ADVANCE)
     lin.fill_in(ROUND, "/rounds/1/signing")
-    assert "6 权重 42 折合 4.2" in visitor("feng").open("/stations/1/star").words
+    assert (
+        "未扣分的 1 项 40 / 40 评委打分 94 × 70% 65.8 / 70 1 日常考核" in visitor("feng").open("/stations/1/star").words
+    )
     paper = words_of(lin.client.get("/rounds/1/feedback.docx").data)
-    for words in ("25.5", "按权重计 37.8 分", "按权重计 28 分", "91.30"):
+    for words in ("阵地\n60\n54\n6", "评委打分 94 × 70%\n70\n65.8", "日常考核\n30\n25.5", "91.30"):
         assert words in paper
+    assert "权重" not in paper
+    assert "合计 94 分" in visitor("judge-a").open("/sheets/1")
+
+
+def test_fractions_are_asked_about_and_the_answer_is_saved_with_one_press(lin, in_db):
+    begin(lin, in_db)
+    paste(lin, "东一\t20")
+    asked = lin.fill_in(GRID, status=422, pasted="站点\t日常考核\t排名\n东一\t0.96\t2\n东二\t1\t1", act="check")
+    assert "日常考核（比例，1 折成 30 分），替换 1 个原有的数" in asked
+    assert "2 格有改动，替换 1 个原有的数" in lin.submit(asked, GRID, status=422, **{"column-1": "1/1"})
+    lin.submit(asked, GRID, status=303, **{"column-1": "1/1", "column-2": ""})
+    assert in_db(figures) == {(1, 1): Decimal("28.8"), (2, 1): 30}
+
+
+def test_a_paste_is_checked_again_if_a_colleague_entered_a_figure_meanwhile(lin, visitor, in_db):
+    begin(lin, in_db)
+    checked = lin.fill_in(GRID, status=200, pasted="东一\t20", act="check")
+    visitor("zhou").fill_in(GRID, **{"f1-1": "21"})
+    assert "替换 1 个原有的数" in lin.submit(checked, GRID, status=200)
+
+
+def test_a_change_after_signing_needs_its_own_minutes_and_names_all_changed_stars(lin, in_db):
+    begin(lin, in_db, quota_5="1")
+    paste(lin, DAILY)
+    in_db(hand_in)
+    lin.fill_in(ROUND, ADVANCE)
+    lin.fill_in(ROUND, "/rounds/1/signing")
+    checked = lin.fill_in(GRID, status=200, pasted="站点\t加分\n东一\t10", act="check")
+    assert "请写明会议纪要编号" in lin.submit(checked, GRID, status=422)
+    page = lin.open(lin.submit(checked, GRID, status=303, minute="纪要3号").location)
+    assert "星级有变化：东一服务站由四星变为五星，东二服务站由五星变为四星。" in page
+    assert page.html.count("但排在名额以外") == 2, "in the list and on the paper"
+    assert 'value="签字的星级名单"' not in page
+
+
+def test_columns_follow_their_headers_in_a_table_whose_headings_name_the_lines(lin, in_db):
+    address, page, ticks = parts_page(lin, in_db)
+    assert "“日常考核”占 20 分，“群众满意度”占 10 分" in page
+    assert "各项得分的合计 × 70%" in page
+    lin.submit(page, address, status=303, **ticks)
+    paste(lin, "站点\t满意度\t日常考核得分\n东一\t89.3%\t84.3")
+    asked = lin.fill_in(GRID, status=422, pasted="站点\t加分\n东一\t2", act="check")
+    lin.submit(asked, GRID, status=422)
+    lin.submit(asked, GRID, status=303, **{"column-1": "12"})
+    assert in_db(figures) == {(1, 9): Decimal("16.86"), (1, 10): Decimal("8.93"), (1, 12): 2}

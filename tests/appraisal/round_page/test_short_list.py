@@ -280,7 +280,7 @@ def test_a_veto_asks_for_new_signatures_even_if_the_computed_star_stays(lin, uns
     lin.fill_in("/rounds/1/review/stars/1", star="5", reason="示范点", minute="纪要3号")
     lin.fill_in(ROUND, SIGNING)
     address = "/rounds/1/review/adjustments/new"
-    lin.fill_in(f"{address}?kind=veto&station_id=1", address, reason="安全事故")
+    lin.fill_in(f"{address}?kind=veto&station_id=1", address, reason="安全事故", minute="纪要3号")
     assert "重新签字" in lin.open(ROUND)
 
 

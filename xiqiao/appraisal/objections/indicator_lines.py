@@ -21,6 +21,7 @@ from xiqiao.appraisal.results.models import Objection, Result, ResultSet
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import judged_indicators
@@ -37,11 +38,16 @@ class StationMarks:
 
     def means(self, dropped: Sequence[str], *, least_judges: int = LEAST_JUDGES) -> dict[str, Decimal]:
         """Return the mean of each indicator without the dropped judges; with too few judges, only the shared marks."""
-        means = {number: Decimal(points) for number, points in self.shared.items()}
+        exact_means = self.exact_means(dropped, least_judges=least_judges)
+        return {number: half_up(points) for number, points in exact_means.items()}
+
+    def exact_means(self, dropped: Sequence[str], *, least_judges: int = LEAST_JUDGES) -> dict[str, Fraction]:
+        """Return the `means` before they are rounded."""
+        means = {number: Fraction(points) for number, points in self.shared.items()}
         sheets = [sheet for letter, sheet in self.sheets.items() if letter not in dropped]
         if len(sheets) >= least_judges:
             for number in set().union(*sheets) - means.keys():
-                means[number] = half_up(mean(Fraction(sheet[number]) for sheet in sheets if number in sheet))
+                means[number] = mean(Fraction(sheet[number]) for sheet in sheets if number in sheet)
         return means
 
 
@@ -78,6 +84,9 @@ class IndicatorLine:
     #: The mean before an upheld objection, if it changed or judges reviewed their marks.
     old_mean: Decimal | None = None
     objections: Sequence[Objection] = ()
+    exact_mean: Fraction | None = None
+    #: Name under which the line is shown; see `line_names`.
+    name: str = ""
 
     @property
     def is_below_full(self) -> bool:
@@ -131,18 +140,20 @@ def indicator_lines_of(
     objections_by_indicator = grouped_rows((objection.indicator_id, objection) for objection in objections)
     dropped_judges = result.derivation["dropped"]
     marks = marks_of(results, result.station_id)
-    means = marks.means(dropped_judges)
+    means = marks.exact_means(dropped_judges)
     letters = [letter for letter in marks.sheets if letter not in dropped_judges]
     reasons = reasons_of(results, result.station_id, letters)
     sheets = marks.sheets if with_marks else {}
     lines = []
-    for indicator in judged_indicators(result.station.round):
+    for indicator, name in line_names(judged_indicators(result.station.round)).items():
         number = indicator.number
         if number in result.derivation["inapplicable"]:
             continue
         line = IndicatorLine(
             indicator=indicator,
-            mean=means.get(number),
+            name=name,
+            mean=half_up(means[number]) if number in means else None,
+            exact_mean=means.get(number),
             reasons=reasons.get(indicator.id, []),
             marks={letter: sheet[number] for letter, sheet in sheets.items() if number in sheet},
             objections=objections_by_indicator.get(indicator.id, []),

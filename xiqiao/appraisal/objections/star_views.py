@@ -15,6 +15,7 @@ from xiqiao.appraisal.notices.queries import last_day_to_object
 from xiqiao.appraisal.objections.actions import note_answers_read, object_for_station, withdraw_own_objection
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.objections.queries import is_to_correct, objections_about, own_objections
+from xiqiao.appraisal.objections.score_parts import score_parts, sum_note
 from xiqiao.appraisal.objections.second_looks import is_for_second_look, sheets_to_return
 from xiqiao.appraisal.objections.station_star import amendments_about, earlier_means, explained_star, objection_address
 from xiqiao.appraisal.queries import station_for
@@ -70,7 +71,7 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         for line in explained.lines
         if line.is_below_full or line.indicator.is_by_office or line.objections or open_at == f"i{line.indicator.id}"
     ]
-    main_lines.sort(key=lambda line: -line.weighted_loss)
+    parts = score_parts(explained.lines)
     records = star_records(station.place_id)
     last_record = earlier_records(round_, records).get(station.place_id)
     earlier = last_record.station if last_record and may("read_derivation", last_record.station) else None
@@ -82,6 +83,8 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         round_=round_,
         explained=explained,
         main_lines=main_lines,
+        parts=parts,
+        sum_note=sum_note(explained.result, parts) if explained.result else "",
         other_lines=[line for line in explained.lines if line not in main_lines],
         other_objections=[objection for objection in objections if objection not in objections_at_lines],
         until=last_day_to_object(station) if may("object_for_station", station) else None,

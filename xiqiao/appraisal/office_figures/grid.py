@@ -9,12 +9,27 @@ from decimal import Decimal
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.office_figures.actions import FigureChange
 from xiqiao.appraisal.office_figures.figures import plain_figure, points_in
-from xiqiao.appraisal.office_figures.pasting import ColumnTarget, proposed_targets, read_paste
-from xiqiao.appraisal.office_figures.queries import StoredFigure, inapplicable_cells, office_indicators, stored_figures
+from xiqiao.appraisal.office_figures.pasting import (
+    ColumnTarget,
+    Paste,
+    PastedColumn,
+    PastedRow,
+    proposed_targets,
+    read_paste,
+)
+from xiqiao.appraisal.office_figures.queries import (
+    StoredFigure,
+    inapplicable_cells,
+    office_indicators,
+    station_finder,
+    stored_figures,
+)
 from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.shared_marks.actions import recused_station_ids
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.authority import Person
 from xiqiao.core.fields import clean_text
 
@@ -56,13 +71,16 @@ class FigureGrid:
         self.round = round_
         self.sent = sent
         self.indicators = office_indicators(round_)
+        self.names = line_names(indicators_of(round_))
         self.stations = judged_stations(round_)
         self.stored = stored_figures(round_)
         self.inapplicable = inapplicable_cells(round_)
         self.recused_ids = recused_station_ids(round_, by)
         #: Kept as it came, because cleaning would remove its tabs.
         self.pasted_text = sent.get("pasted", "").replace("\0", "")
-        self.paste = read_paste(self.pasted_text, self.stations) if self.pasted_text.strip() else None
+        self.paste: Paste | None = None
+        if self.pasted_text.strip():
+            self.paste = read_paste(self.pasted_text, self.stations, station_finder(self.stations))
         self.targets = self._targets()
         self.rows = {
             station: [self._cell(station, indicator) for indicator in self.indicators] for station in self.stations
@@ -75,12 +93,45 @@ class FigureGrid:
         labels = {}
         for indicator in self.indicators:
             most = points_text(indicator.most)
+            name = self.names[indicator]
             if indicator.is_by_office:
-                labels[ColumnTarget(indicator)] = f"{indicator.title}（满分 {most}）"
-                labels[ColumnTarget(indicator, is_percent=True)] = f"{indicator.title}（百分制，折成 {most} 分）"
+                labels[ColumnTarget(indicator)] = f"{name}（满分 {most}）"
+                labels[ColumnTarget(indicator, is_percent=True)] = f"{name}（百分制，折成 {most} 分）"
+                labels[ColumnTarget(indicator, is_fraction=True)] = f"{name}（比例，1 折成 {most} 分）"
             else:
-                labels[ColumnTarget(indicator)] = f"{indicator.kind.label}：{indicator.title}"
+                labels[ColumnTarget(indicator)] = f"{indicator.kind.label}：{name}"
         return labels
+
+    def choices_for(self, column: PastedColumn) -> dict[ColumnTarget, str]:
+        """Return the choices for this column. Each says how many figures it replaces, since 保存 may follow at once."""
+        labels = {}
+        for target, label in self.target_labels.items():
+            if column.has_fractions or not target.is_fraction:
+                count = sum(
+                    bool(cell.stored.text) and cell.stored.text != target.text_of(row.figure(column.position))
+                    for cell, row in self._pasted_cells()
+                    if cell.indicator is target.indicator
+                )
+                labels[target] = f"{label}，替换 {count} 个原有的数" if count else label
+        return labels
+
+    def _pasted_cells(self) -> list[tuple[FigureCell, PastedRow]]:
+        """Return the cells that a pasted column could fill, each with the pasted row of its station."""
+        rows = self.paste.rows if self.paste else {}
+        return [(cell, rows[cell.station.id]) for cell in self.cells if cell.station.id in rows and not cell.closed_as]
+
+    @property
+    def open_columns(self) -> list[PastedColumn]:
+        """Return the pasted columns that have no line, unless the person chose 不录入, which is sent as ""."""
+        columns = [column for column in self.paste.columns if column.position not in self.targets] if self.paste else []
+        if self.sent.get("layout") != self.layout:
+            return columns
+        return [column for column in columns if self.sent.get(f"column-{column.position}")]
+
+    @property
+    def replaced_count(self) -> int:
+        """Count the stored figures that saving replaces by others."""
+        return sum(cell.is_changed and None not in (cell.stored.points, cell.points) for cell in self.cells)
 
     @property
     def layout(self) -> str:
@@ -138,25 +189,28 @@ class FigureGrid:
             yield "贴进来的没有一行对上站点。请把站点名称那一列一起复制。"
         elif self.paste and not self.paste.columns:
             yield "贴进来的没有分数。请把站点名称和分数一起复制。"
-        elif self.paste and not self.targets:
-            yield "请选贴进来的每一列是哪一项。"
+        elif self.paste and (self.open_columns or not self.targets):
+            yield "请选贴进来的每一列是哪一项，不要的选“不录入”。"
         for indicator, count in Counter(target.indicator for target in self.targets.values()).items():
             if count > 1:
-                yield f"有 {count} 列都选了“{indicator.title}”，请只留一列。"
+                yield f"有 {count} 列都选了“{self.names[indicator]}”，请只留一列。"
         if count := sum(bool(cell.error) for cell in self.cells):
             yield f"有 {count} 格不对，原因写在格子里。"
 
     @property
     def seal(self) -> str:
-        """Return a fingerprint of what a check shows: the changes, and the rows that were left out."""
-        changed = [(cell.name, cell.stored.text, cell.text) for cell in self.cells if cell.is_changed]
-        return _fingerprint([changed, self.paste.left_out if self.paste else []])
+        """Return a fingerprint of what a check shows: the paste as it was read, and the figures that it may replace.
+
+        The person's own choices and typing are no part of it, and so need no second check.
+        """
+        return _fingerprint([self.paste, [(cell.name, cell.stored.text) for cell, _ in self._pasted_cells()]])
 
     @property
     def is_seen(self) -> bool:
         """Return whether the person has seen what will be stored: typed it over the present figures, or checked it."""
-        needs_check = self.paste is not None or any(cell.is_overtaken for cell in self.cells)
-        return not needs_check or self.sent.get("seal") == self.seal
+        if any(cell.is_overtaken for cell in self.cells):
+            return False
+        return self.paste is None or self.sent.get("seal") == self.seal
 
 
 def _fingerprint(content: object) -> str:

@@ -3,18 +3,24 @@
 import csv
 import io
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import zip_longest
 from statistics import median
 from typing import NamedTuple
 
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.office_figures.figures import number_in, plain_figure
+from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import bare_heading
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.cells.columns import plain_header, spaceless
+from xiqiao.imports.cells.columns import plain_header
 from xiqiao.imports.headers.headings import LINE_NUMBER
-from xiqiao.resources.place_names import TRAILING_KIND
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.unit_names import UnitFinder
+from xiqiao.resources.models import Place
+from xiqiao.resources.place_names import TRAILING_NOTE, PlaceFinder
 
 #: A paste with more columns is cut, since each column gets a question.
 MOST_COLUMNS = 40
@@ -35,21 +41,32 @@ class PastedColumn(NamedTuple):
     header: str
     figures: Sequence[str]
 
+    @property
+    def has_fractions(self) -> bool:
+        """Return whether the figures may be rates that Excel copied without their format: 0.96 for 96%."""
+        numbers = [number for figure in self.figures if figure[-1:].isdigit() and (number := number_in(figure))]
+        return bool(numbers) and median(numbers) <= 1
+
 
 class ColumnTarget(NamedTuple):
-    """Line that a pasted column fills, and whether its figures are out of 100."""
+    """Line that a pasted column fills, and whether its figures are out of 100 or out of 1."""
 
     indicator: Indicator
     is_percent: bool = False
+    is_fraction: bool = False
 
     @property
     def key(self) -> str:
-        return f"{self.indicator.id}{'%' if self.is_percent else ''}"
+        return f"{self.indicator.id}{'%' if self.is_percent else '/1' if self.is_fraction else ''}"
 
     def text_of(self, figure: str) -> str:
         """Return a pasted figure as the text of a cell."""
-        is_bare = number_in(figure) is not None and not figure.endswith("%")
-        return figure.removesuffix("分") + "%" if self.is_percent and is_bare else figure
+        number = number_in(figure)
+        if number is None or figure.endswith("%"):
+            return figure
+        if self.is_fraction and not figure.startswith("-"):
+            return f"{points_text(number * 100)}%"
+        return figure.removesuffix("分") + "%" if self.is_percent else figure
 
 
 @dataclass(frozen=True)
@@ -62,45 +79,96 @@ class Paste:
 
 
 class StationFinder:
-    """Index of a round's stations by their full and shortened names."""
+    """Adapter that lets `PlaceFinder` search a round's stations, by their own names and by those of their places."""
 
-    def __init__(self, stations: Sequence[Station]) -> None:
-        self.by_name = grouped_rows((spaceless(station.name), station) for station in stations)
-        self.by_short_name = grouped_rows((_short_name(station.name), station) for station in stations)
+    def __init__(
+        self, stations: Sequence[Station], units: Sequence[Unit] = (), place_names: Mapping[int, str] | None = None
+    ) -> None:
+        self._units = UnitFinder(units)
+        self._place_names = place_names or {}
+        self._stations: dict[Place, Station] = {}
+        for station in stations:
+            unit = self._units.by_id.get(station.unit_id) or Unit(id=0, path="/0/")
+            for name in {station.name, self._place_name(station)}:
+                self._stations[Place(name=name, unit=unit, unit_id=unit.id)] = station  # never stored
+        self._places = PlaceFinder(self._stations, self._units)
 
-    def find(self, name: str) -> Sequence[Station]:
-        return self.by_name.get(spaceless(name)) or self.by_short_name.get(_short_name(name)) or []
+    def _place_name(self, station: Station) -> str:
+        return self._place_names.get(station.place_id, station.name)
+
+    def _find_at(self, name: str, unit: Unit | None) -> list[Station]:
+        return list(dict.fromkeys(self._stations[place] for place in self._places.find_station(name, unit)))
+
+    def find(self, name: str, other_cells: Sequence[str] = ()) -> Sequence[Station]:
+        """Return the stations of this name. A unit in the row's other cells, or in brackets, tells namesakes apart."""
+        stations = self._find_at(name, None) if _is_word(name) else []
+        # A station that carries its village has a namesake, which need not take part.
+        if len(stations) < 2 and all(station.name == self._place_name(station) for station in stations):
+            return stations
+        words = filter(_is_word, (*other_cells, *TRAILING_NOTE.findall(name)))
+        matches = [
+            {station for unit in units for station in self._find_at(name, unit)}
+            for word in words
+            if (units := self._units.find(word).units)
+        ]
+        return list(set.intersection(*matches)) if matches else stations
 
 
-def _short_name(name: str) -> str:
-    """Return 东一 for 东一经济社党群服务站, 东一服务站 and 东一经济社."""
-    return TRAILING_KIND.sub("", spaceless(name)).removesuffix("经济社")
+def _is_word(cell: str) -> bool:
+    return bool(plain_figure(cell)) and not _is_figure(cell)
 
 
-def read_paste(text: str, stations: Sequence[Station]) -> Paste:
-    """Read rows with a station's name and figures. A name that fits no station or several is never guessed."""
+def _is_figure(cell: str) -> bool:
+    return number_in(plain_figure(cell)) is not None
+
+
+def read_paste(text: str, stations: Sequence[Station], finder: StationFinder | None = None) -> Paste:
+    """Read rows with a station's name and figures. A name that fits no station or several is never guessed.
+
+    Without a `finder` that knows the units, villages in the rows are ignored.
+    """
     table = _cells_of(text)
-    finder = StationFinder(stations)
-    matches = Counter(index for row in table for index, cell in enumerate(row) if cell and finder.find(cell))
+    finder = finder or StationFinder(stations)
+    # Each station counts once, since a column of villages may repeat the name of one.
+    named = {(index, station) for row in table for index, cell in enumerate(row) for station in finder.find(cell)}
+    matches = Counter(index for index, _ in named)
     name_index = max(sorted(matches), key=matches.__getitem__, default=0)
-    headers: Sequence[str] = []
+    header_rows: list[Sequence[str]] = []
+    before_name: list[str] = []
     found: list[tuple[Station, PastedRow]] = []
     left_out = []
     for cells in table:
         name = cells[name_index] if name_index < len(cells) else ""
-        candidates = finder.find(name) if name else []
-        has_figures = any(number_in(plain_figure(cell)) is not None for cell in cells)
+        before_name = _filled_from(before_name, cells[:name_index])
+        after_name = cells[name_index + 1 :]
+        candidates = finder.find(name, [*before_name, *after_name])
         if len(candidates) == 1:
             found.append((candidates[0], PastedRow(name, cells)))
-        elif not (found or candidates or has_figures):
-            headers = cells
+        elif not (found or candidates or any(map(_is_figure, cells))):
+            header_rows.append(cells)
         else:
-            cause = "有几个站点叫这个名字" if candidates else "这一轮没有这个站点"
+            if not (found or candidates or header_rows) and any(map(_is_word, after_name)):
+                header_rows.append(cells)  # it may be a header with a year in it
+            cause = "有几个站点叫这个名字，请在前面写上村名" if candidates else "这一轮没有这个站点"
             left_out.append(f"{name or ' '.join(cells).strip()}：{cause}")
     rows_by_station = grouped_rows(found)
     left_out += [f"{station.name}：贴了 {len(rows)} 行" for station, rows in rows_by_station.items() if len(rows) > 1]
     rows = {station.id: rows[0] for station, rows in rows_by_station.items() if len(rows) == 1}
-    return Paste(rows, _columns(list(rows.values()), headers, name_index), left_out)
+    return Paste(rows, _columns(list(rows.values()), _headers(header_rows, name_index), name_index), left_out)
+
+
+def _filled_from(above: Sequence[str], cells: Sequence[str]) -> list[str]:
+    """Fill empty cells from the row above, since Excel copies a merged cell only into its first row."""
+    return [cell or upper for upper, cell in zip_longest(above, cells, fillvalue="")]
+
+
+def _headers(rows: Sequence[Sequence[str]], name_index: int) -> list[str]:
+    """Return the lowest header of each column. If there is only a title, it heads all columns after the name."""
+    headers: list[str] = []
+    for cells in rows:
+        if any(cells[1:]):
+            headers = _filled_from(headers, cells)
+    return [""] * name_index + [rows[-1][0]] * MOST_COLUMNS if rows and not headers else headers
 
 
 def _cells_of(text: str) -> list[list[str]]:
@@ -122,7 +190,7 @@ def _columns(rows: Sequence[PastedRow], headers: Sequence[str], name_index: int)
         header = headers[index] if index < len(headers) else ""
         figures = [row.figure(index) for row in rows]
         is_line_number = LINE_NUMBER.fullmatch(header) if header else index < name_index
-        if index != name_index and not is_line_number and any(number_in(figure) is not None for figure in figures):
+        if index != name_index and not is_line_number and any(map(_is_figure, figures)):
             columns.append(PastedColumn(index, header, figures))
     return columns
 
@@ -130,40 +198,51 @@ def _columns(rows: Sequence[PastedRow], headers: Sequence[str], name_index: int)
 def proposed_targets(
     columns: Sequence[PastedColumn], indicators: Sequence[Indicator], unfilled: Collection[Indicator]
 ) -> dict[int, ColumnTarget]:
-    """Propose a line for the pasted columns, by their position.
+    """Propose a line for the pasted columns, by their position. The page asks about the others.
 
-    Headers decide if any of them names a line. Otherwise the columns fill in order the `unfilled` lines 党建办录入,
-    else all of those. 加分 and 减分 get one only in a table without such lines: a further column may be a rank.
-    With more columns than lines nothing is proposed.
+    A header must name exactly one line, which no other header names. Only if there are no headers do the columns fill
+    in order the `unfilled` lines 党建办录入. 加分 and 减分 get one only in a table without such lines, since a further
+    column may be a rank. Fractions may be rates or points, and get no proposal.
     """
-    chosen: dict[int, Indicator] = {}
-    for column in columns:
-        named = _named_by(column.header, indicators)
-        if len(named) == 1 and named[0] not in chosen.values():
-            chosen[column.position] = named[0]
-    if not chosen and len(columns) <= len(indicators):
-        parts = [indicator for indicator in indicators if indicator.is_by_office]
-        open_parts = [indicator for indicator in parts if indicator in unfilled]
-        lines = open_parts if len(columns) <= len(open_parts) else parts or list(indicators)
-        chosen = {column.position: line for column, line in zip(columns, lines, strict=False)}
+    if any(column.header for column in columns):
+        pairs = [(column, named[0]) for column in columns if len(named := _named_by(column.header, indicators)) == 1]
+    else:
+        parts = [indicator for indicator in indicators if indicator.is_by_office] or indicators
+        lines = [indicator for indicator in parts if indicator in unfilled]
+        pairs = list(zip(columns, lines, strict=False)) if len(columns) <= len(lines) else []
+    counts = Counter(line for _, line in pairs)
     return {
-        column.position: ColumnTarget(chosen[column.position], _looks_like_percent(column, chosen[column.position]))
-        for column in columns
-        if column.position in chosen
+        column.position: ColumnTarget(line, _looks_like_percent(column, line))
+        for column, line in pairs
+        if counts[line] == 1 and not (line.is_by_office and column.has_fractions)
     }
 
 
 def _named_by(header: str, indicators: Sequence[Indicator]) -> list[Indicator]:
-    """Return the lines that have this header as their title, else within it, else as their heading or kind."""
-    word = plain_header(header)
-    if not word:
+    """Return the lines with this header as their title, else as their heading or kind, else as a short form.
+
+    A header that says more than a line's name, such as 日常考核排名, means something else.
+    """
+    word = _as_name(header)
+    if len(word) < 2:
         return []
-    titles = {indicator: plain_header(indicator.title) for indicator in indicators}
+    titles = {line: _as_name(line.title) for line in indicators}
+    headings = {line: _as_name(bare_heading(line)) for line in indicators}
+
+    def is_short_for(name: str) -> bool:
+        return word in name and 2 * len(word) >= len(name)
+
     return (
-        [indicator for indicator, title in titles.items() if title == word]
-        or [indicator for indicator, title in titles.items() if title and (title in word or word in title)]
-        or [indicator for indicator in indicators if word in (plain_header(indicator.heading), indicator.kind.label)]
+        [line for line in indicators if titles[line] == word]
+        or [
+            line for line in indicators if headings[line] == word or (not line.is_by_office and line.kind.label == word)
+        ]
+        or [line for line in indicators if is_short_for(titles[line]) or is_short_for(headings[line])]
     )
+
+
+def _as_name(text: str) -> str:
+    return plain_header(text).removesuffix("得分")
 
 
 def _looks_like_percent(column: PastedColumn, indicator: Indicator) -> bool:

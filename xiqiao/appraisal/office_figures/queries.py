@@ -7,6 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Inapplicable, Round, Station
+from xiqiao.appraisal.office_figures.pasting import StationFinder
 from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.results.queries import adjustments_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
@@ -15,6 +16,8 @@ from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place
 
 #: Ids of a station and an indicator.
 CellKey = tuple[int, int]
@@ -72,3 +75,9 @@ def missing_figures(round_: Round) -> dict[Indicator, Sequence[Station]]:
         if (station.id, indicator.id) not in settled
     )
     return dict(grouped_rows(empty_cells))
+
+
+def station_finder(stations: Sequence[Station]) -> StationFinder:
+    """Return a finder that knows the stations' villages, ended ones too, and the present names of their places."""
+    names = select(Place.id, Place.name).where(Place.id.in_([station.place_id for station in stations]))
+    return StationFinder(stations, db.session.scalars(select(Unit)).all(), dict(db.session.execute(names).all()))

@@ -32,7 +32,7 @@ def edit(round_id: int) -> Response:
     """Show the grid. Typed figures are saved at once; pasted rows are shown in it first."""
     round_ = round_for(round_id, "enter_figures")
     grid = FigureGrid(round_, request.form, by=require_user())
-    form = FiguresForm(data={"minute": proposed_minute(round_)})
+    form = _grounds_form(grid)
     changes = grid.changes
 
     def save_figures() -> None:
@@ -57,9 +57,27 @@ def edit(round_id: int) -> Response:
         round_=round_for(round_id),  # reloaded, since a refused action is rolled back
         form=form,
         grid=FigureGrid(round_, request.form, by=require_user()) if is_to_save and form.errors else grid,
-        asks_reason=asks_reason,
+        asks_reason=asks_reason or (bool(grid.open_columns) and _may_need_reason(grid)),
+        proposed_reason=_proposed_reason(grid),
         why_not=why_not_enter(round_),
     )
+
+
+def _grounds_form(grid: FigureGrid) -> FiguresForm:
+    """Return the form. A pasted column may get its line with the press that saves it, and then the proposals apply."""
+    minute = proposed_minute(grid.round)
+    if grid.paste is None:
+        return FiguresForm(data={"minute": minute})
+    sent = request.form.copy()
+    sent.setdefault("minute", minute)
+    # A reason that was proposed for another line must not follow the column to its new one.
+    if sent.get("reason", "") in ("", sent.get("proposed_reason")):
+        sent["reason"] = _proposed_reason(grid)
+    return FiguresForm(formdata=sent)
+
+
+def _may_need_reason(grid: FigureGrid) -> bool:
+    return not (grid.round.switches.scores and all(line.is_by_office for line in grid.indicators))
 
 
 def _proposed_reason(grid: FigureGrid) -> str:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.explanation import next_star_text
 from xiqiao.appraisal.results.lines import ResultLine, decided_stars, lines_of
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.scoring import two_places_text
@@ -39,7 +40,7 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
             line.name,
             two_places_text(line.result.published) or "",
             STARS[line.star],
-            "、".join(remark for remark, _ in line.remarks),
+            "、".join(_signing_remarks(line, round_)),
         )
         for number, line in enumerate(lines, 1)
     ]
@@ -51,15 +52,21 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
     return Paper(
         f"{round_.title.replace('星级评定', '')}星级评定名单",
         [
-            Table(("序号", "站点", "得分", "星级", "备注"), rows, widths=(14, 62, 24, 32, 34), left=(1,), size=12),
+            Table(("序号", "站点", "得分", "星级", "备注"), rows, widths=(14, 56, 20, 28, 48), left=(1,), size=12),
             Note(f"共 {len(lines)} 个站点：{counts_text(lines)}。"),
             Note(f"按站点顺序排列。{'；'.join(averaging)}。{stars}。{use_note}"),
-            Gap(),
-            Signatures((*judges, "党建办")),
             Note("不能到场的评委可以不签，由党建办在旁边注明。", is_small=True),
             Note(f"第 {results.number} 次计算，{moment(results.made_at)}，校验码 {results.digest[:8]}", is_small=True),
+            Signatures((*judges, "党建办")),  # as the last block, they stay on one page with the end of the table
         ],
     )
+
+
+def _signing_remarks(line: ResultLine, round_: Round) -> list[str]:
+    """Return the remarks on a station, beginning with why it lacks a star whose threshold it reached."""
+    derivation = line.result.derivation
+    missed = next_star_text(derivation, round_.rules) if derivation.get("missed") else ""
+    return list(filter(None, [missed, *(remark for remark, _ in line.remarks)]))
 
 
 def result_document(round_: Round, results: ResultSet) -> bytes:

@@ -29,8 +29,9 @@ def refuse_unreviewable(round_: Round) -> None:
 
 
 def proposed_minute(round_: Round) -> str:
-    """Return the minutes to propose for an adjustment: the latest ones, else before a 公示 the list to be signed."""
-    return latest_minute(round_) or (SIGNED_LIST if round_.stage in (Stage.SCORING, Stage.DELIBERATING) else "")
+    """Return the minutes to propose for an adjustment: the latest ones, else the list if it is yet to be signed."""
+    is_before_signing = round_.stage in (Stage.SCORING, Stage.DELIBERATING) and round_.signed_on is None
+    return latest_minute(round_) or (SIGNED_LIST if is_before_signing else "")
 
 
 def decisions_of(round_id: int) -> dict[int, Decision]:
@@ -55,7 +56,8 @@ def latest_minute(round_: Round) -> str:
     """Return the minute of the last decision in this stage, as a default for forms; "" if there is none."""
     query = select(Decision.minute).join(Station).where(Station.round_id == round_.id)
     query = query.where(Decision.at >= round_.stage_since).order_by(Decision.at.desc())
-    return db.session.scalars(query.limit(1)).first() or ""
+    minute = db.session.scalars(query.limit(1)).first() or ""
+    return "" if minute.endswith(SIGNED_LIST) else minute  # a signed list cannot be the ground of a later change
 
 
 def decisions_about(station_id: int) -> Sequence[Decision]:

@@ -16,6 +16,7 @@ from xiqiao.appraisal.objections.indicator_lines import marks_by_station
 from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import Result, ResultSet
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import is_counted, judged_indicators
 from xiqiao.appraisal.stars.queries import stars_before
@@ -43,6 +44,8 @@ class IndicatorLoss:
     losses: Sequence[Decimal]
     #: The reason that judges wrote at most stations; "" unless the same words recur.
     reason: str
+    #: Name under which the indicator is shown; see `line_names`.
+    name: str = ""
 
     @property
     def station_count(self) -> int:
@@ -87,8 +90,9 @@ def findings_of(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) 
             indicator,
             losses=[indicator.most - mean for mean in means[indicator.number]],
             reason=reasons.get(indicator.id, ""),
+            name=name,
         )
-        for indicator in judged_indicators(round_)
+        for indicator, name in line_names(judged_indicators(round_)).items()
         if indicator.number in means
     ]
     return Findings(

@@ -18,7 +18,7 @@ from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
-from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature
+from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import first_five
@@ -126,8 +126,10 @@ def _reviewing_step(round_: Round) -> DueStep:
         )
         return DueStep("两个人都已签字", [advance_button] if may("keep_rounds") else [])
     if round_.is_signed:
-        if has_outdated_signature(round_, results):
-            return DueStep("星级有变化，请打印新的名单，重新签字")
+        if results and has_outdated_signature(round_, results):
+            changes = "，".join(changes_since_signing(round_, results))
+            cause = f"星级有变化：{changes}" if changes else "名单在签字以后改动过"
+            return DueStep(f"{cause}。请打印新的名单，重新签字")
         return DueStep("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
     return _signing_step(round_, results)
 

@@ -2,16 +2,16 @@
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
-from fractions import Fraction
+from math import ceil
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.objections.indicator_lines import IndicatorLine, indicator_lines_of
+from xiqiao.appraisal.objections.score_parts import ScorePart, score_parts, sum_note
 from xiqiao.appraisal.objections.score_rows import score_rows
 from xiqiao.appraisal.results.explanation import next_star_text
 from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.papers import counts_text
-from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.round_page.findings import Findings, findings_of
 from xiqiao.appraisal.rounds.rules import LEVELS, STARS
 from xiqiao.appraisal.rounds.stages import Stage
@@ -19,10 +19,18 @@ from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.core.clock import local
 from xiqiao.core.display.formatting import day
 from xiqiao.core.papers.blocks import Block, Facts, Gap, Heading, Note, Paper, Signed, Table, paragraph
+from xiqiao.core.papers.word import WIDTH, width_of
 from xiqiao.organisation.town_names import town_names
 
 #: Remark on papers that are made before the stars are final.
 IN_NOTICE = "星级正在公示，以定级结果为准。"
+_FEEDBACK_HEADS = ("指标", "满分", "得分", "扣分", "说明")
+#: Height in points that one page leaves for the table of a 反馈单, beside two facts, a note and the issuer.
+_FEEDBACK_HEIGHT = 490
+#: Characters on a line of the facts, and its height in points.
+_FACT_LENGTH = 23
+_FACT_HEIGHT = 23
+_POINTS_PER_MM = 72 / 25.4
 
 
 def _issuer(round_: Round, results: ResultSet) -> Signed:
@@ -71,7 +79,7 @@ def _loss_blocks(findings: Findings) -> Iterator[Block]:
     yield paragraph("扣分的指标如下，扣分多的在前。")
     rows = [
         (
-            loss.indicator.title,
+            loss.name,
             points_text(loss.indicator.most),
             str(loss.station_count),
             points_text(loss.mean_loss),
@@ -93,7 +101,7 @@ def _star_blocks(findings: Findings) -> Iterator[Block]:
 def feedback_papers(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) -> list[Paper]:
     """Return a 反馈单 for each station. It has only what the station's own people may read."""
     issuer = _issuer(round_, results)
-    return [Paper(f"{line.name}反馈单", [*_feedback_blocks(round_, results, line), Gap(), issuer]) for line in lines]
+    return [Paper(f"{line.name}反馈单", [*_feedback_blocks(round_, results, line), issuer]) for line in lines]
 
 
 def _feedback_blocks(round_: Round, results: ResultSet, line: ResultLine) -> Iterator[Block]:
@@ -105,35 +113,65 @@ def _feedback_blocks(round_: Round, results: ResultSet, line: ResultLine) -> Ite
     if (decision := line.decision) and decision.decided_star != decision.computed_star:
         facts.append(("评审会意见", decision.reason))
     yield Facts(facts)
-    yield Gap()
-    indicator_lines = indicator_lines_of(result, results, (), with_marks=False)
-    listed = [each for each in indicator_lines if each.is_below_full or each.indicator.is_by_office]
-    rows = [_indicator_cells(each) for each in sorted(listed, key=lambda each: -each.weighted_loss)]
-    if full := [each for each in indicator_lines if each not in listed and each.mean is not None]:
-        points = points_text(sum((each.indicator.most for each in full), Decimal(0)))
-        rows.append((f"未扣分的 {len(full)} 项", points, points, "", _weighted_text(full)))
+    parts = score_parts(indicator_lines_of(result, results, (), with_marks=False))
+    rows = [row for part in parts for row in _part_rows(part)]
     rows += [(row.label, "", row.figure, "", row.remark) for row in score_rows(result, with_all_reasons=False)]
     rows.append(("总分", "", score, "", result.derivation["how"]))
-    yield Table(("指标", "满分", "得分", "扣分", "说明"), rows, widths=(46, 15, 24, 15, 56), left=(0, 4), size=12)
-    if result.derivation["inapplicable"] or any(
-        each.indicator.weight != each.indicator.most for each in indicator_lines
-    ):
-        yield Note("各项得分按权重折成 100 分，不适用的指标不计。", is_small=True)
-    if round_.stage is Stage.NOTICE:
-        yield Note(IN_NOTICE, is_small=True)
+    further_lines = sum(ceil(width_of(value) / _FACT_LENGTH) for _, value in facts) - 2
+    yield _fitted_table(rows, height=_FEEDBACK_HEIGHT - further_lines * _FACT_HEIGHT)
+    note = sum_note(result, parts) + (IN_NOTICE if round_.stage is Stage.NOTICE else "")
+    yield Note(note, is_small=True) if note else Gap()
 
 
-def _weighted_text(lines: Sequence[IndicatorLine]) -> str:
-    """Say what the lines count in the score; "" if they count as they stand."""
-    if all(line.mean is None or line.indicator.weight == line.indicator.most for line in lines):
-        return ""
-    points = sum(line.indicator.weight - line.weighted_loss for line in lines)
-    return f"按权重计 {points_text(half_up(Fraction(points)))} 分"
+def _part_rows(part: ScorePart) -> Iterator[tuple[str, ...]]:
+    """Yield the lines in the table's own points, with the judges' full marks in one row, and what they count."""
+    lines = [line for line in part.lines if line.mean is not None]
+    has_own_weights = part.has_own_weights
+    listed = [line for line in lines if line.is_below_full or line.indicator.is_by_office or has_own_weights]
+    for line in listed:
+        yield _indicator_cells(line, with_weight=has_own_weights)
+    if full := [line for line in lines if line not in listed]:
+        points = points_text(sum((line.indicator.most for line in full), Decimal(0)))
+        yield f"未扣分的 {len(full)} 项", points, points, "", ""
+    if part.has_sum_row:
+        yield part.sum_label, points_text(part.weight), points_text(part.counted_points), "", "以上各项折成的分数"
 
 
-def _indicator_cells(line: IndicatorLine) -> tuple[str, ...]:
+def _indicator_cells(line: IndicatorLine, *, with_weight: bool) -> tuple[str, ...]:
     indicator = line.indicator
-    remark = indicator.gathering.label if indicator.is_by_office else "；".join(line.reasons)
-    remark = "；".join(filter(None, [_weighted_text([line]), remark]))
-    points = "" if line.mean is None else points_text(line.mean)
-    return indicator.name, points_text(indicator.most), points, points_text(line.loss) if line.loss else "", remark
+    remarks = [
+        f"权重 {points_text(indicator.weight)}" if with_weight else "",
+        "" if indicator.title in line.name else indicator.title,
+        *([indicator.gathering.label] if indicator.is_by_office else line.reasons),
+    ]
+    return (
+        f"{indicator.number} {line.name}",
+        points_text(indicator.most),
+        "" if line.mean is None else points_text(line.mean),
+        points_text(line.loss) if line.loss else "",
+        "；".join(filter(None, remarks)),
+    )
+
+
+def _fitted_table(rows: Sequence[Sequence[str]], *, height: int) -> Table:
+    """Return the table in the largest type that fits one page. No text is cut: if none fits, it takes more pages."""
+    tables = []
+    for size in (12, 11, 10, 9, 8):
+        figures = (size + 2, size + 6, size + 4)  # in millimetres
+        rest = WIDTH - sum(figures)
+        candidates = (
+            Table(_FEEDBACK_HEADS, rows, widths=(first, *figures, rest - first), left=(0, 4), size=size)
+            for first in (56, 64, 48, 72, 40, 80, 32)
+        )
+        tables.append(min(candidates, key=_height_of))
+        if _height_of(tables[-1]) <= height:
+            return tables[-1]
+    return tables[0]
+
+
+def _height_of(table: Table) -> float:
+    """Estimate the height of a table in points, as Word draws it: cells have 4 mm of padding, lines a pitch of 1.6."""
+    # Half a character is lost on average, because punctuation must not begin a line.
+    capacities = [(width - 4) * _POINTS_PER_MM // table.size - 0.5 for width in table.widths]
+    line_counts = [max(ceil(width_of(row[index]) / capacities[index]) for index in table.left) for row in table.rows]
+    return sum(count * table.size * 1.6 + 0.5 for count in (1, *line_counts))

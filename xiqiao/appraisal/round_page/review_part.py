@@ -17,6 +17,7 @@ from xiqiao.appraisal.results.ties import tied_groups
 from xiqiao.appraisal.round_page.findings import findings_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.actions import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.forms import SignedListForm, votes_form
@@ -75,7 +76,8 @@ def review_values(
         "veto_indicators": [indicator for indicator in indicators if indicator.kind is IndicatorKind.VETO],
         "grid_indicators": office_indicators(round_) if is_deliberating else [],
         "adjustments": adjustments_of(round_.id),
-        "adjustment_minute": SIGNED_LIST,
+        "line_names": line_names(indicators),
+        "adjustment_minute": "" if round_.signed_on else SIGNED_LIST,
         "paper": signed_list(round_, results) if is_deliberating and are_results_current else None,
         "form": sign_form,
         **_signature_values(round_, results),

@@ -12,6 +12,8 @@ from xiqiao.appraisal.panel.seats import understaffed_stations
 from xiqiao.appraisal.queries import is_undecided_recusal
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.parts import line_names
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.actions import signing_blockers, step_blockers, step_to_sign
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.core import clock
@@ -98,7 +100,8 @@ def _blockers_before_closing(round_: Round) -> Iterator[Blocker]:
         )
     for indicator, stations in missing_figures(round_).items():
         names = first_five(station.name for station in stations)
-        yield Blocker(f"“{indicator.title}”还没有录入（{names}）。", part="office_figures")
+        line_name = line_names(indicators_of(round_))[indicator]
+        yield Blocker(f"“{line_name}”还没有录入（{names}）。", part="office_figures")
     if progress.undrawn:
         yield Blocker("系统数据还没有提取。", part="shared_marks")
     yield from _open_recusals(round_)

@@ -2,17 +2,22 @@
 
 from datetime import date, datetime
 
-from xiqiao.appraisal.models import Round
+from sqlalchemy import func, select
+
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.lines import lines_of
-from xiqiao.appraisal.results.models import ResultSet
+from xiqiao.appraisal.results.models import Decision, ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
+from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.appraisal.sign_offs.blockers import star_blockers
+from xiqiao.audit.models import Entry
 from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
+from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
 
@@ -53,6 +58,23 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
 def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
     """Return whether the list changed after it was signed, and so has to be signed again."""
     return bool(round_.signed_on and results and results.number != round_.signed_number)
+
+
+def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
+    """Describe each station whose star is no longer that of the signed list: 东一服务站由四星变为五星."""
+    # The round has only the day on the paper. The log has the moment at which the signature was registered.
+    signings = select(func.max(Entry.at)).filter_by(act="round.signed", ref_kind="round", ref_id=round_.id)
+    signed = select(Decision.station_id, Decision.decided_star).join(Station).order_by(Decision.number)
+    signed = signed.where(Station.round_id == round_.id, Decision.at <= signings.scalar_subquery())
+    signed_stars = dict(db.session.execute(signed).all())
+    changes = []
+    for line in lines_of(results):
+        signed_star = signed_stars.get(line.result.station_id, line.star)
+        if line.decision is None and line.result.is_undecided:
+            changes.append(f"{line.name}待评审会决定")
+        elif line.star != signed_star:
+            changes.append(f"{line.name}由{STARS[signed_star]}变为{STARS[line.star]}")
+    return changes
 
 
 def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:

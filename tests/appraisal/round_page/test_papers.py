@@ -1,0 +1,19 @@
+"""The 反馈单 as an office program lays it out."""
+
+from tests.appraisal.office_figures.helpers import PARTS, begin, paste
+from tests.appraisal.short import hand_in
+from tests.office_suite import converted, sheets_of
+
+
+def test_fifteen_lines_with_a_reason_each_fit_one_page(lin, in_db):
+    title = "议事、学习、便民三类场所齐全，标识统一，正常开放"
+    lines = [["实地", f"{title}{number}", "视情况给分", 10] for number in range(15)]
+    begin(lin, in_db, (*PARTS[:2], *lines, *PARTS[3:]), is_rest_scaled="y")
+    paste(lin, "站点\t日常考核\t加分\t减分\n东一\t85\t5\t4\n东二\t90\n西一\t60", reason="区里的通报")
+    in_db(lambda: hand_in(reason="资料不全；学习室堆放杂物，没有开放；不整洁"))
+    lin.fill_in("/rounds/1", "/rounds/1/advance")
+    lin.fill_in("/rounds/1", "/rounds/1/signing")
+    pdf = converted({"feedback.docx": lin.client.get("/rounds/1/feedback.docx").data}, "pdf")["feedback.docx"]
+    assert [("评委打分135÷150×70" in sheet, "党建工作办公室" in sheet) for sheet in sheets_of(pdf)] == [
+        (True, True)
+    ] * 3

@@ -1,0 +1,87 @@
+"""The judges' part and the office's part of a 反馈单: lines in the table's own points, and what their sum counts."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+
+from xiqiao.appraisal.objections.indicator_lines import IndicatorLine
+from xiqiao.appraisal.results.models import Result
+from xiqiao.appraisal.results.scoring import half_up
+from xiqiao.appraisal.rubrics.indicators import Gathering, points_text
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import has_one_scale, is_scaled, scaling_text
+
+
+@dataclass(frozen=True)
+class ScorePart:
+    """Lines of one station that the judges mark, or that the office enters. The greatest loss comes first."""
+
+    name: str
+    lines: Sequence[IndicatorLine]
+
+    @property
+    def indicators(self) -> list[Indicator]:
+        return [line.indicator for line in self.lines]
+
+    @property
+    def has_own_weights(self) -> bool:
+        """Return whether the table weighs these lines differently, so that their points cannot simply be added."""
+        return not has_one_scale(self.indicators)
+
+    @property
+    def has_sum_row(self) -> bool:
+        """Return whether all points are shown, and do not count as they stand."""
+        return is_scaled(self.indicators) and all(line.mean is not None for line in self.lines)
+
+    @property
+    def own_points(self) -> Decimal:
+        return half_up(sum((line.exact_mean or 0 for line in self.lines), Fraction(0)))
+
+    @property
+    def weight(self) -> Decimal:
+        return sum((indicator.weight for indicator in self.indicators), Decimal(0))
+
+    @property
+    def counted_points(self) -> Decimal:
+        """Return what the lines count of the 100 points, before any 不适用 is made up for."""
+        points = (
+            (line.exact_mean or 0) * Fraction(line.indicator.weight) / Fraction(line.indicator.most)
+            for line in self.lines
+        )
+        return half_up(sum(points, Fraction(0)))
+
+    @property
+    def sum_label(self) -> str:
+        """Return the label of the row with the counted points: 评委打分 91.17 × 70%."""
+        if self.has_own_weights:
+            return f"{self.name}，按权重合计"
+        return f"{self.name} {points_text(self.own_points)} {scaling_text(self.indicators)}"
+
+    @property
+    def has_rounding_gap(self) -> bool:
+        """Return whether a reader who works with the rounded figures arrives at other hundredths."""
+        most = sum(indicator.most for indicator in self.indicators)
+        product = half_up(Fraction(self.own_points * self.weight) / Fraction(most))
+        return sum(line.mean or 0 for line in self.lines) != self.own_points or product != self.counted_points
+
+
+def score_parts(lines: Sequence[IndicatorLine]) -> list[ScorePart]:
+    """Return the judges' part and then the office's, as far as they have lines."""
+    lines = sorted(lines, key=lambda line: -line.weighted_loss)
+    parts = (
+        ScorePart("评委打分", [line for line in lines if not line.indicator.is_by_office]),
+        ScorePart(Gathering.OFFICE.label, [line for line in lines if line.indicator.is_by_office]),
+    )
+    return [part for part in parts if part.lines]
+
+
+def sum_note(result: Result, parts: Sequence[ScorePart]) -> str:
+    """Say why the figures that are shown do not simply add up to the score; "" if they do."""
+    note = ""
+    if result.derivation["inapplicable"]:
+        weight = sum((part.weight for part in parts), Decimal(0))
+        note = f"不适用的指标不计，其余合计 ÷ {points_text(weight)} × 100。"
+    if any(part.has_rounding_gap for part in parts):
+        note += "各项四舍五入，合计可能有尾差。"
+    return note
