@@ -36,7 +36,7 @@ class ScorePart:
 
     @property
     def own_points(self) -> Decimal:
-        return half_up(sum((line.exact_mean or 0 for line in self.lines), Fraction(0)))
+        return half_up(sum((line.exact_mean or Fraction(0) for line in self.lines), Fraction(0)))
 
     @property
     def weight(self) -> Decimal:

@@ -19,7 +19,7 @@ _LONGEST_NAME = 60
 
 def distinct_names(places: Iterable[Place]) -> dict[int, str]:
     """Return the names of places by id. Namesakes begin with their village, and within one village their unit too."""
-    names = {}
+    names: dict[int, str] = {}
     for namesakes in grouped_rows((TRAILING_KIND.sub("", place.name), place) for place in places).values():
         if len({place.unit_id for place in namesakes}) == 1:
             names |= {place.id: place.name for place in namesakes}

@@ -82,9 +82,9 @@ def enter(round_id: int) -> Response:
     places = {place.id: place for place in places_to_enter(round_) if may("apply_for_unit", place.unit)}
     preselected_ids = [*places] if len(places) == 1 or "all" in request.args else []
     form = EnterForm(data={"places": preselected_ids, "is_admitted": True})
-    names = distinct_names(places.values())
+    labels = distinct_names(places.values())
     form.places.choices = choices(
-        (place.id, f"{names[place.id]}（{place.unit.short_name}）") for place in places.values()
+        (place.id, f"{labels[place.id]}（{place.unit.short_name}）") for place in places.values()
     )
     # Only the office can choose to skip the application, and only in a stage that takes applications at all.
     if not may("screen_station") or round_.admits_directly:
