@@ -1,7 +1,7 @@
 """stations of one name in a round carry their village; ledgers and published papers stay as they are
 
-Revision ID: 0102
-Revises: 0101
+Revision ID: 0106
+Revises: 0105
 """
 
 from collections import Counter
@@ -9,8 +9,8 @@ from collections import Counter
 import sqlalchemy as sa
 from alembic import op
 
-revision = '0102'
-down_revision = '0101'
+revision = '0106'
+down_revision = '0105'
 branch_labels = None
 depends_on = None
 
