@@ -36,7 +36,9 @@ def with_votes_and_grades():
 
 
 def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own_until_the_office_ends_that(context):
-    record = record_of(started("东一", kinds=("members_meeting", "party_lecture")), reads_criticism=True)
+    meeting = started("东一", kinds=("members_meeting", "party_lecture"))
+    meeting.number = 2
+    record = record_of(meeting, reads_criticism=True)
     rule_changed(LECTURE_APART, False, today())
     heads = {paper.title: dict(paper.blocks[0].pairs) for paper in record_papers(record)}
     assert [(title, head["一并召开"], "次数" in head) for title, head in heads.items()] == [
