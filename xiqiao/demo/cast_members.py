@@ -7,7 +7,6 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.demo.material import rows_of
-from xiqiao.demo.story.days import first_recorded_day
 from xiqiao.demo.township import units_by_short_name
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Member, PostKind, Sex
@@ -32,7 +31,8 @@ SPRING_VISIT = "春节前慰问老党员"
 
 def election_day(today: date) -> date:
     """Return the day of the last 换届 in the story, which precedes all its records."""
-    return min(later(today.replace(day=1), years=-1), later(first_recorded_day(today), months=-1))
+    first_recorded_year = later(today, months=-6).year  # as in `story/days.py`
+    return min(later(today.replace(day=1), years=-1), date(first_recorded_year - 1, 12, 1))
 
 
 def make_members(accounts: dict[str, Account], at: datetime, *, is_for_any_day: bool = False) -> None:
