@@ -1,7 +1,7 @@
 """Work that was begun in release 172c2cd4 (schema 0084) is finished after the upgrade, by that release's addresses.
 
 On 26 December 2026 the office left three lists of members, a draft of minutes and a round. Each test says how it
-found its part. The tests look for data, never for a wording of a page. Release ca2b96e5 left the same three lists.
+found its part. The tests look for data, never for a wording of a page. Later releases left the same three lists.
 """
 
 from decimal import Decimal
@@ -29,7 +29,7 @@ from xiqiao.operations.privacy.settings import FORGETTING
 from xiqiao.rulebook.queries import in_force
 
 pytestmark = pytest.mark.both_engines
-both_releases = pytest.mark.parametrize("release", ["172c2cd4", "ca2b96e5"])
+each_release = pytest.mark.parametrize("release", ["172c2cd4", "ca2b96e5", "6a6e9630"])
 
 REFUSED_TASK = "会议决定由罗耀祥负责联系施工队，1月15日前完成"
 OPEN_TASK = "会议决定由李丽华负责张贴公示，1月10日前完成"
@@ -60,7 +60,7 @@ def registered(name):
     return person.branch_id, person.sex.label, str(person.birth), str(person.joined), person.phone
 
 
-@both_releases
+@each_release
 def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in_db):
     former_count = in_db(lambda: count_of(Member))
     for page in ("", "/columns"):
@@ -73,7 +73,7 @@ def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in
     assert in_db(lambda: count_of(Member)) == former_count
 
 
-@both_releases
+@each_release
 def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(app, lin, in_db):
     """The branch of 卢阿银 was not understood."""
     path = "/imports/batches/2"
@@ -86,7 +86,7 @@ def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(a
         assert registered("潘小玉") == (unit("东二").id, "女", "1985年3月", "2010年7月1日", "13900000003")
 
 
-@both_releases
+@each_release
 def test_a_list_that_the_worker_had_not_read_yet_is_read_from_its_upload(app, lin, in_db):
     read(app, "/imports/batches/3")
     confirm_list(lin, in_db, 3)
