@@ -4,41 +4,41 @@ BIN = .venv/bin
 
 .PHONY: run install upgrade test quick smoke check lint bench soak pictures bundle setup setup-dev setup-tests lock
 
-run: setup ## start at 127.0.0.1:5000 (PORT=, HOST=, DEMO=0, PUBLIC=1, XIQIAO_INSTANCE=, DATABASE_URL=)
+run: setup ## start the intranet at 127.0.0.1:5000 (PORT=, HOST=, DEMO=0, PUBLIC=1, XIQIAO_INSTANCE=, DATABASE_URL=)
 	@$(BIN)/python -m xiqiao.launch
 
-install: setup ## as root: a service of this machine that colleagues reach
+install: setup ## install a systemd service for the office's network (needs root)
 	@$(BIN)/xiqiao install
 
-upgrade: setup ## back up, check the copy, then migrate
+upgrade: setup ## make a backup, verify it, then migrate the database
 	@$(BIN)/xiqiao upgrade
 
-test: setup-tests ## every test: rules, pages, both engines, real browsers
+test: setup-tests ## run all tests: rules, pages, both database engines, real browsers
 	@$(BIN)/python -m tests.run
 
-quick: setup-dev ## the tests that need no browser, office suite or second process
+quick: setup-dev ## run the tests that need no browser, office suite or second process
 	@$(BIN)/python -m pytest -n auto --dist worksteal -m "not slow"
 
-smoke: setup-dev ## the three main jobs, starting from an empty installation (about a minute)
+smoke: setup-dev ## test the three main jobs from an empty installation (about a minute)
 	@$(BIN)/python -m pytest tests/town_year/test_year.py
 
-check: setup-dev ## the fast part: lint, types, templates, conventions
+check: setup-dev ## run the linters, the type checker and the convention tests
 	@$(BIN)/python -m tests.check
 
-lint: setup-dev ## the same without the conventions, which `make test` runs
+lint: setup-dev ## run the linters and the type checker
 	@$(BIN)/python -m tests.check lint
 
-bench: setup-dev ## what pages cost a whole township (SCALE=10: how that grows; ENGINE=postgresql)
+bench: setup-dev ## measure pages with a township's data (SCALE=10 measures growth; ENGINE=postgresql)
 	@$(BIN)/python -m bench
 
-soak: setup-tests ## everything in its long form and on both engines: new examples, crash loops, all people in all looks (hours; PYTHONS=)
+soak: setup-tests ## run the long form of all tests on both engines (takes hours; PYTHONS= adds interpreters)
 	@$(BIN)/python -m tests.run --soak --postgresql
 	@bash tests/other_pythons.sh $(PYTHONS)
 
-pictures: setup-dev ## the pictures of the READMEs, from a new demonstration (needs Chromium)
+pictures: setup-dev ## take the READMEs' screenshots from a new demo (needs Chromium)
 	@$(BIN)/python -m tests.pictures
 
-bundle: setup-dev ## a folder with its own Python, for Linux and Windows without a network (KINDS=, CONDA_CHANNEL=)
+bundle: setup-dev ## build an offline bundle with its own Python, for Linux and Windows (KINDS=, CONDA_CHANNEL=)
 	@$(BIN)/python tools/bundle.py $(KINDS)
 
 setup:
@@ -51,7 +51,7 @@ setup-tests:
 	@PYTHON="$(PYTHON)" bash tests/install_programs.sh --if-root
 	@$(PYTHON) tools/set_up.py --dev
 
-lock: ## for developers: resolve again, to the newest releases (needs uv)
+lock: ## update the locked dependencies to their newest releases (needs uv)
 	uv pip compile --upgrade --universal --python-version 3.11 --generate-hashes -q --no-header -o requirements.txt requirements.in
 	uv pip compile --upgrade --universal --python-version 3.11 --generate-hashes -q --no-header -o requirements-dev.txt requirements-dev.in
 	$(PYTHON) tools/set_up.py --dev
