@@ -61,16 +61,6 @@ MODULES = dict(line.split(": ", 1) for line in RELEASED.replace("\n    ", " ").s
 #: A line for each module path of that release, with the public names that it defined or kept as aliases. Functions of
 #: the rules have their arguments. The file never changes.
 CA2B96E5 = Path(__file__).with_name("released_ca2b96e5.txt")
-#: Its inner helpers that went with their job.
-GONE = {
-    "xiqiao.calendar.importing.cells": {"AGENDA"},
-    "xiqiao.calendar.replies.views": {"replies_page"},
-    "xiqiao.home.town.lines": {"DutyCount", "Week", "duties_due", "weeks_of"},
-    "xiqiao.imports.wiring": {"IMPORTED"},
-    "xiqiao.matters.projects.importer": {"FIRST_MONTH_OF_NEW_LIST"},
-    "xiqiao.meetings.reading.votes": {"HEADING", "METHOD_IN_SUBJECT", "SUBJECT", "SUBJECT_AFTER", "SUBJECT_FIRST"},
-    "xiqiao.operations.backups.actions": {"files_below", "octets_of"},
-}
 
 
 def test_paths_and_names_of_ca2b96e5_still_import():
@@ -80,7 +70,7 @@ def test_paths_and_names_of_ca2b96e5_still_import():
         module = import_module(path)
         if names := {entry for entry in entries if not hasattr(module, entry.partition("(")[0])}:
             missing[path] = names
-    assert missing == GONE
+    assert not missing
 
 
 def test_rules_of_ca2b96e5_keep_their_arguments():
@@ -204,7 +194,8 @@ def test_a_star_import_gives_former_names_beside_the_present_ones(module, former
 def test_the_program_uses_no_alias():
     """mypy finds a former name, but takes any attribute of `xiqiao` itself."""
     present = {sources.name_of(path) for path in sources.MODULES}
-    former = {path.replace(":", ".") for path in successors()} - present | {"xiqiao.former.restored"}
+    former = {path.replace(":", ".") for path in successors()} - present
+    former |= {name for name in present if name.startswith("xiqiao.former.")} - {"xiqiao.former.endpoints"}
     files = [*sources.MODULES, *(ROOT / "bench").rglob("*.py"), *(ROOT / "tools").rglob("*.py")]
     assert not [(path.name, used) for path in files if (used := sources.imports(path) & former)]
 

@@ -11,6 +11,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Member
+from xiqiao.members.party_age import is_fifty_years_candidate, party_age_start
 from xiqiao.members.register.dated_conditions import is_full, is_in_party
 from xiqiao.members.register.fact_actions import supersede
 from xiqiao.members.register.fact_queries import facts_of
@@ -77,6 +78,11 @@ def test_candidates_are_listed_in_the_year_of_their_fiftieth_first_of_july_the_e
     new = ["莫1975-07-02", "莫1976-07", "莫1976-07-01"]
     assert names(medal_candidates(EVERYBODY, 2026, with_earlier=False)) == new
     assert names(medal_candidates(EVERYBODY, 2026, with_earlier=True)) == ["莫1975-07-01", *new]
+    members = [member for member in db.session.scalars(EVERYBODY).unique() if member.name.startswith("莫")]
+    starts = {member.name: party_age_start(member.joined, member.confirmed) for member in members}
+    for year in (2024, 2025, 2026, 2027):
+        by_rule = {name for name, start in starts.items() if is_fifty_years_candidate(start, year)}
+        assert set(names(medal_candidates(EVERYBODY, year, with_earlier=True))) == by_rule, year
 
 
 def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context):

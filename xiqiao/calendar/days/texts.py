@@ -133,4 +133,3 @@ def add_date_filters(app: Flask) -> None:
     day_filters = (long_day_text, short_day, date_badge_label, weekday)
     for function in (*day_filters, clock_text, time_text, time_text_on, event_time_text, near_day_text):
         app.jinja_env.filters[function.__name__] = function
-    app.jinja_env.filters["provisionally"] = mark_provisional

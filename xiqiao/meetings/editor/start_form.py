@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from datetime import date
+from pkgutil import resolve_name
 
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, HiddenField, MultipleFileField, StringField
@@ -14,6 +15,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, clean_text, not_blank, text_field
 from xiqiao.core.forms import Form
+from xiqiao.files.uploads import Received
 from xiqiao.meetings.proposals.differences import day_label, day_value, guess_key
 from xiqiao.meetings.proposals.questions import Offer
 from xiqiao.meetings.reading import marks
@@ -126,6 +128,10 @@ class StartForm(Form):
             elif new_text not in text:
                 text = f"{text}\n{new_text}"
             self._fill(text=text, filled_text=new_text)
+
+    def read_files(self, received: Sequence[Received]) -> list[Received]:
+        """Read uploads as earlier releases did. Only other programs call this."""
+        return list(resolve_name("xiqiao.former.word_files:read_files")(self, received))
 
 
 def day_offers(text: str, event: Event | None, latest: date) -> list[tuple[str, Offer]]:

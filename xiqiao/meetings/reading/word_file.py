@@ -51,13 +51,6 @@ def read_word_file(content: bytes) -> WordContent:
         raise RuleBroken("这份 Word 文件打不开，请在 Word 或 WPS 里复制全文，粘贴到这里。", "file") from error
 
 
-def text_of_word_file(content: bytes) -> str:
-    """Return the text of a .docx that passed the checks of an upload. Raises RuleBroken if it has none."""
-    if text := read_word_file(content).text:
-        return text
-    raise RuleBroken(NO_TEXT, "file")
-
-
 def _is_too_long(content: bytes) -> bool:
     """Count the characters without parsing the document, and stop at the limit. A run across two pieces is missed."""
     length = 0

@@ -1,0 +1,13 @@
+"""The released page of replies, which is now one list with the arrivals. Only names.txt leads here."""
+
+from flask import Response
+
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.replies.actions import ReplySummary
+from xiqiao.calendar.replies.views import list_page
+from xiqiao.core.forms import Form
+
+
+def replies_page(event: Event, summary: ReplySummary, form: Form, phones: dict[int, str] | None = None) -> Response:
+    """Return the page of replies. It reads the replies itself, so `summary` is ignored."""
+    return list_page(event, form, phones)
