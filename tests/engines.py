@@ -102,7 +102,8 @@ class CompiledTemplates(FileSystemBytecodeCache):
     """Cache of compiled templates that outlives the run: to compile all takes three seconds."""
 
     def get_bucket(self, environment: Any, name: str, filename: str | None, source: str) -> Any:
-        known = *COMPILER, environment.trim_blocks, *sorted(environment.filters), *sorted(environment.tests)
+        filters = [(key, getattr(value, "jinja_pass_arg", None)) for key, value in sorted(environment.filters.items())]
+        known = *COMPILER, environment.trim_blocks, *filters, *sorted(environment.tests)
         return super().get_bucket(environment, name, f"{filename} {known}", source)
 
 

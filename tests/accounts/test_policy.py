@@ -17,6 +17,8 @@ read_permissions               o    o   o    o  o   o   o     o  o     o   o   o
 list_accounts                  .    .   .    .  o   o   .     .  .     .   .   o    .  .    .
 open_account                   .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
 give_grant                     .    .   .    .  .   o   .     .  .     .   .   .    .  .    .
+give_local_grant               .    .   .    .  .   o   .     .  .     .   .   .    .  .    .
+change_grants@hebo             .    .   .    .  .   o   .     .  .     .   .   .    .  .    .
 read_account@hebo              .    .   .    .  o   o   .     .  .     .   .   o    .  o    .
 read_account@jie               .    .   .    .  o   o   .     .  .     .   o   .    .  .    .
 edit_account@hebo              .    .   .    .  o   .   .     .  .     .   .   .    .  .    .

@@ -10,6 +10,7 @@ from tests.conventions.sources import MODULES, name_of, parsed
 from xiqiao.app import create_app
 from xiqiao.core import desk
 from xiqiao.core.storage import undo
+from xiqiao.meetings.attendance.arrivals import closed_head_counts, marks_without_arrival
 
 
 def test_a_module_of_views_owns_its_blueprints_and_calls_a_single_one_bp(app):
@@ -36,5 +37,8 @@ def test_all_desk_sources_and_undo_guards_are_registered_once_after_a_second_app
     create_app(app.config["SETTINGS"])
     modules = [vars(module) for name, module in sys.modules.items() if name.startswith("xiqiao.")]
     for name, registered in (("TODO_SOURCES", desk._sources), ("UNDO_GUARDS", [query for _, query in undo._guards])):
-        assert set(registered) == {entry for module in modules for entry in module.get(name, ())}
+        declared = {entry for module in modules for entry in module.get(name, ())}
+        if name == "UNDO_GUARDS":  # these two join relationships, so they are built after all models are loaded
+            declared |= {marks_without_arrival(), closed_head_counts()}
+        assert set(registered) == declared
         assert len(registered) == len(set(registered)) > 0

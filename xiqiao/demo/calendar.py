@@ -28,8 +28,8 @@ from xiqiao.calendar.series.actions import plan_series
 from xiqiao.core.clock import at_minute, local, minute_of
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
+from xiqiao.demo.bulk import extend_series
 from xiqiao.demo.material import picture, rows_of
-from xiqiao.demo.story.bulk import extend_series
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit

@@ -12,9 +12,9 @@ from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.display import formatting
+from xiqiao.demo.bulk import Row, add_rows
 from xiqiao.demo.cast_members import ELECTED_ON, ROSTER
 from xiqiao.demo.material import progress, rows_of
-from xiqiao.demo.story.bulk import Row, add_rows
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Member, Post, PostKind, Sex, Standing
 from xiqiao.members.party_age import party_age_start, period_of

@@ -64,7 +64,7 @@ def test_a_draft_keeps_its_number_and_takes_its_vote_from_the_released_form(visi
     """The branch had one final record. In the draft of the next meeting, a vote waited to be entered."""
     recorder = visitor("feng")
     recorder.post(OPEN_VOTE_ADDRESS, act="take", form_edition="2", subject="修缮党群服务站", status=303)
-    Clerk(recorder, "/meetings/2/minutes").press("此外都没有").press("主持人已在纸质签字").press("登记签字并定稿")
+    Clerk(recorder, "/meetings/2/minutes").press("此外都没有").press("登记纸质签字").press("登记签字并定稿")
     with in_db:
         versions = [one(MeetingVersion, meeting_id=key) for key in (1, 2)]
         assert all(map(is_unchanged, versions))

@@ -13,12 +13,12 @@ from xiqiao.core.clock import local
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.demo.bulk import add_rows, copy_event
 from xiqiao.demo.cast_members import ROSTER, election_day
 from xiqiao.demo.material import progress
 from xiqiao.demo.random_township import invent_member
 from xiqiao.demo.record_maker import RecordMaker
 from xiqiao.demo.story.briefs import Branch, record_month
-from xiqiao.demo.story.bulk import add_rows, copy_event
 from xiqiao.demo.story.calendar import PARTY_DAY, events_of
 from xiqiao.demo.story.days import first_recorded_day
 from xiqiao.demo.township import units_by_short_name

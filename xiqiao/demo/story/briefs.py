@@ -14,8 +14,8 @@ from xiqiao.core.clock import at_minute
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.demo.bulk import Row, add_rows, column_values, insert_with_ids
 from xiqiao.demo.record_maker import EVENING, RecordMaker
-from xiqiao.demo.story.bulk import Row, add_rows, column_values, insert_with_ids
 from xiqiao.demo.story.days import working_day
 from xiqiao.meetings.external.actions import record_brief
 from xiqiao.meetings.models import Meeting, MeetingVersion, Sitting, sitting_to_kind

@@ -11,7 +11,7 @@ from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark, SharedO
 from xiqiao.audit.record import audit_log, record_each
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import new_nonce
-from xiqiao.demo.story.bulk import Row, add_rows
+from xiqiao.demo.bulk import Row, add_rows
 
 
 def add_collected_marks(

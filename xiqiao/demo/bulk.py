@@ -1,4 +1,4 @@
-"""Bulk inserts for the many similar rows of the story. Entering each by its action would double the first start."""
+"""Bulk inserts for the many similar rows of the demo. Entering each by its action would double the first start."""
 
 from collections.abc import Sequence
 from typing import Any
