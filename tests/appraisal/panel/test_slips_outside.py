@@ -170,6 +170,14 @@ def test_voiding_an_own_slip_ends_only_its_session(outside, own_slip, judge):
     assert (dialog.status_code, "请再扫一次评委条" in dialog.text, "密码" in dialog.text) == (401, True, False)
 
 
+def test_signing_out_after_the_session_has_ended_asks_for_the_slip(outside, own_slip, judge, in_db):
+    phone = phone_with(outside, own_slip)
+    judge.post(OWN, act="void", status=303)
+    assert "请扫评委条" in phone.open("/leave", status=401)
+    in_db(lambda: set_rule(SCORES_OUTSIDE, False))
+    phone.open("/leave", status=404)
+
+
 def test_a_new_password_voids_an_own_slip(outside, own_slip, in_db):
     with in_db:
         holder = account(PANEL[0])
