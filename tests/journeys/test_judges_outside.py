@@ -47,9 +47,9 @@ def phone(walker, slips):
     return user
 
 
-def without_marks(app):
+def without_marks(app, path="/marks/"):
     """Return a gateway that lets no mark through. Playwright's own routing would switch the browser's cache off."""
-    return lambda environ, respond: (TooManyRequests() if "/marks/" in environ["PATH_INFO"] else app)(environ, respond)
+    return lambda environ, respond: (TooManyRequests() if path in environ["PATH_INFO"] else app)(environ, respond)
 
 
 def scan(phone, slip, name):
@@ -99,6 +99,15 @@ def test_a_shared_phone_says_whose_sheet_it_shows_and_keeps_waiting_marks_apart(
     line(phone, "已保存")
     assert marks_of(house.app, "gu") == {"无障碍与适老": "A", "站点标识": "0"}
     assert marks_of(house.app, "mai") == {"无障碍与适老": "C"}
+
+
+def test_the_offline_copy_follows_the_slip_that_was_scanned_last(phone, slips, house):
+    scan(phone, slips["gu"], "顾明德")
+    phone.open(slips["mai"]).sees("现在是顾明德在用")
+    house.server.app = without_marks(house.app, "/day/marks")  # a cached page cannot learn that it is another's
+    phone.press("开始评分")
+    phone.sees("待评服务站")
+    is_named(phone, "麦小苗")
 
 
 def test_signing_out_keeps_a_waiting_mark_that_the_page_could_not_show(phone, slips, house):

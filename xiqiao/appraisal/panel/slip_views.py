@@ -2,6 +2,7 @@
 
 from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
+from flask_wtf.csrf import generate_csrf
 from wtforms import SelectField
 
 from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE, new_device
@@ -88,6 +89,8 @@ def open_sheets(code: str) -> Response:
         session = open_session(
             slip.judge.account, remember=True, pending=None, at=now(), slip_round_id=slip.judge.round_id
         )
+        # Otherwise the request for the offline copy would change the cookie, and the browser would not find the copy.
+        generate_csrf()
         return go_to_next_step(session, url_for("day.show"))
     response = render_page(
         "appraisal/panel/open_slip.html",
