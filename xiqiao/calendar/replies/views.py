@@ -8,7 +8,6 @@ from flask_login import current_user
 
 from xiqiao.audit.record import audit_log
 from xiqiao.audit.undo import undoable
-from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.links import link_to
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp
 from xiqiao.calendar.queries import editable_event, event_for, read_event
@@ -324,15 +323,7 @@ def event_by_door_code(event_id: int, code: str) -> Event:
 def at_the_door(event_id: int, code: str) -> Response:
     """Show the page that the QR code at the door leads to. It only asks, since a GET cannot write."""
     event = event_by_door_code(event_id, code)
-    return render_page(
-        "ui/ask.html",
-        form=Form(),
-        heading=event.title,
-        intro=f"{event_time_text(event)}。",
-        submit="我到了",
-        back=link_to(event),
-        cancel_url="",
-    )
+    return render_page("calendar/replies/door.html", form=Form(), event=event, back=link_to(event))
 
 
 @bp.post("/door/<code>")
