@@ -6,13 +6,15 @@ import pytest
 from docx import Document
 
 from tests.calendar.helpers import published
-from tests.cast import unit
+from tests.cast import account, unit
 from tests.days import ago
 from tests.files.samples import photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import awaiting
+from xiqiao.calendar.guides.actions import publish_guide, save_guide
+from xiqiao.core.clock import now
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks
 from xiqiao.meetings.records.display import Record, record_of
@@ -170,3 +172,17 @@ def test_a_record_that_waited_at_the_upgrade_is_compared_only_after_it_was_given
     assert wen.red_buttons == ["确认定稿"]
     wen.visitor.fill_in("/meetings/1/giving-back", note="再看看")
     assert len(wen.open("/meetings/1/check").differences) == 1
+
+
+def test_a_party_day_is_offered_the_theme_of_its_month(visitor, in_db):
+    def party_day(day, topic):
+        guide = save_guide(day.year, day.month, {"topic": topic}, drawn_from=None, by=account("zhou"))
+        publish_guide(guide, by=account("zhou"), at=now())
+        return published("东一", day).id
+
+    in_db(lambda: party_day(ago(540), "学雷锋"))
+    event = in_db(lambda: party_day(ago(500), "守护河涌"))
+    feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
+    assert ("学雷锋" in feng.page, in_db(lambda: loaded(1).sitting.minutes.subjects or "")) == (False, "")
+    feng.press("守护河涌")
+    assert in_db(lambda: loaded(1).sitting.minutes.subjects) == "守护河涌"

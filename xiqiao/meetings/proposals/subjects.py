@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from xiqiao.calendar.guides.local_facts import local_facts_of
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.proposals.questions import Offer, has_lecture
 from xiqiao.meetings.reading.facts import read_lecture
@@ -24,7 +25,7 @@ class SubjectQuestion(NamedTuple):
 
 
 def subject_questions(meeting: Meeting) -> Iterator[SubjectQuestion]:
-    """Yield the questions that the papers of this kind of meeting have a line for. Their offers quote the minutes."""
+    """Yield the questions that the papers of this kind of meeting have a line for."""
     minutes = meeting.sitting.minutes
     if minutes is None:
         return
@@ -37,6 +38,8 @@ def subject_questions(meeting: Meeting) -> Iterator[SubjectQuestion]:
         single_headings = heading_offers if is_party_day or not all_headings else []
         answer = "\n".join(headings_in(minutes.text)) if minutes.subjects is None else minutes.subjects
         offers = [*all_headings, *single_headings, *title_offers]
+        if is_party_day and (event := meeting.sitting.event) and (topic := local_facts_of(event).topic):
+            offers = [Offer(topic, "当月主题"), *(offer for offer in offers if offer.value != topic)]
         yield SubjectQuestion(SUBJECTS, "主题" if is_party_day else "议题", answer, offers)
     if has_lecture(meeting):
         offers = [*title_offers, *heading_offers]
