@@ -26,7 +26,7 @@ from tests.calendar.helpers import (
 )
 from tests.cast import account, one, unit
 from xiqiao.calendar.announcements.pictures import notice_picture
-from xiqiao.calendar.announcements.texts import event_text, notice_paper
+from xiqiao.calendar.announcements.texts import event_text, notice_facts, notice_paper
 from xiqiao.calendar.announcements.views import poster_url
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.guides.actions import MonthlyGuide, publish_guide, save_guide
@@ -193,3 +193,11 @@ def test_the_text_has_the_posters_address_only_if_the_group_can_open_it(app, mon
     assert have_addresses() == [False, False]
     monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example/")
     assert have_addresses() == [True, False]
+
+
+def test_the_notice_of_a_second_move_also_names_the_day_that_was_last_announced(context):
+    event = published(day=DAY)
+    for days, between in ((1, ""), (2, f"，曾改到{short_day(DAY + ONE_DAY)}")):
+        day = DAY + days * ONE_DAY
+        move_event(event, at(day, "14:30"), at(day, "16:00"), "停电")
+        assert dict(notice_facts(event))["原定"] == f"{short_day(DAY)} 14:30{between}"

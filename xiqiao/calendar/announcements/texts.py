@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from xiqiao.calendar.agenda.lines import AgendaLine
 from xiqiao.calendar.days.texts import event_time_text, last_day_until, short_day
+from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.local_facts import LocalFacts, local_facts_of
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
@@ -44,7 +45,9 @@ def notice_facts(event: Event) -> list[tuple[str, str]]:
     if event.state is EventState.MOVED and event.told_starts_at:
         told = local_time(event.told_starts_at)
         hours = "" if event.is_whole_day else f" {told:%H:%M}"
-        reason.insert(0, ("原定", short_day(told.date()) + hours))
+        last_day = day_before_last_move(event)
+        between = f"，曾改到{short_day(last_day)}" if last_day and last_day != told.date() else ""
+        reason.insert(0, ("原定", short_day(told.date()) + hours + between))
     return _facts(event, reply=_reply_text(event)) + reason
 
 

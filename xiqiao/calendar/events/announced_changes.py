@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import Select, and_, bindparam, or_, select
 from sqlalchemy.orm import contains_eager
@@ -91,3 +91,9 @@ def change_sentence(first: EventChange, count: int) -> str:
     verb = "发布" if first.what is Change.PUBLISHED else "改"
     count_text = f"同系列共 {count} 次" if first.event.series_id else f"一起{verb}的共 {count} 项，日程里都有"
     return f"{first.sentence}（{count_text}）"
+
+
+def day_before_last_move(event: Event) -> date | None:
+    """Return the last other day for which the event was announced, if there was one."""
+    days = select(EventChange.old_day).where(EventChange.event_id == event.id, EventChange.old_day != event.day)
+    return db.session.scalar(days.order_by(EventChange.id.desc()).limit(1))
