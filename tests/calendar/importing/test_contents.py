@@ -83,3 +83,13 @@ def test_a_clerk_writes_and_sees_only_the_plans_of_her_branch():
     assert "只能导入本支部的活动" in reasons(own)
     counts = {login: len(db.session.scalars(visible_batches(person(login))).all()) for login in ("feng", "jie", "lin")}
     assert counts == {"feng": 1, "jie": 0, "lin": 2}
+
+
+def test_an_agenda_is_no_title_but_still_finds_the_event_that_has_it_as_one():
+    plan = f"标题,日期,主题\n1.第一议题 2.研究党费,{YEAR}-3-10,支委会\n2.研究换届,{YEAR}-4-10,支委会"
+    event, other = sorted(new_events(confirmed(plan_of_clerk(plan))), key=lambda event: event.day)
+    assert (event.title, event.content, other.title) == ("支委会", "1.第一议题 2.研究党费", "2.研究换届")
+    for title in (event.title, event.content):  # earlier releases stored the second
+        event.title = title
+        assert actions(plan_of_clerk(plan)) == [Action.SAME, Action.SAME]
+        assert actions(plan_of_clerk(plan.replace("-3-10", "-3-12"))) == [Action.UPDATE, Action.SAME]

@@ -72,10 +72,15 @@ def match_by_title(row_values: Sequence[dict[str, Any]], matched: Sequence[Event
     return matches
 
 
+def _titles(values: dict[str, Any]) -> list[str]:
+    """Return the titles that the row's event may have. Earlier releases stored an agenda as the title."""
+    return list(dict.fromkeys((values["title"], values.get("written_title", values["title"]))))
+
+
 def _candidates(row_values: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[PossibleMatch]:
     """Pair each row with every event of its title and unit that is not in `matched`."""
     similar = select(Event).where(
-        Event.title.in_({values["title"] for values in row_values}),
+        Event.title.in_({title for values in row_values for title in _titles(values)}),
         Event.unit_id.in_({values["unit_id"] for values in row_values}),
         Event.id.not_in([event.id for event in matched]),
     )
@@ -89,7 +94,8 @@ def _candidates(row_values: Sequence[dict[str, Any]], matched: Sequence[Event]) 
             has_other_kind=all(kind.id != values["kind_id"] for kind in event.kinds),
         )
         for values in row_values
-        for event in by_title_and_unit[values["title"], values["unit_id"]]
+        for title in _titles(values)
+        for event in by_title_and_unit[title, values["unit_id"]]
     ]
 
 
@@ -141,6 +147,8 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     old_values = values_of_event(event)
     # An empty cell keeps the stored value.
     values = outcome.plan | {key: outcome.plan[key] or old_values[key] for key in ("place", "contact", "content")}
+    if event.title in _titles(values):
+        values["title"] = event.title
     changes = {
         label: (old_values[key] or "无", values[key] or "无")
         for key, label in COMPARED_VALUES.items()

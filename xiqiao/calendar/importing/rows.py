@@ -10,7 +10,7 @@ from xiqiao.calendar.days.labels import sign_of
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.events.plan import Plan, asks_for_replies, fill_event, refuse_plan
 from xiqiao.calendar.events.texts import audience_text
-from xiqiao.calendar.importing.cells import NUMBERING
+from xiqiao.calendar.importing.cells import MEETING, NUMBERING
 from xiqiao.calendar.importing.days import ONE_OF, OWN_WORDS, REPEATED, ends_of
 from xiqiao.calendar.importing.series_offers import series_outcome
 from xiqiao.calendar.importing.times import EventTimes, normalise_row, times_of
@@ -69,6 +69,12 @@ def _holiday_doubt_text(day: date) -> str:
     """Return a question about a holiday; "" for other days."""
     sign = sign_of(day)
     return f"{day.month}月{day.day}日{sign.notice_name}放假，照常举行吗？" if sign and sign.is_holiday else ""
+
+
+def _is_agenda(title: str, kind: Kind) -> bool:
+    """Return whether the title lists several items of a meeting. That of a party day may become the month's theme."""
+    is_meeting = kind.key != PARTY_DAY and re.fullmatch(MEETING, kind.name)
+    return bool(is_meeting and NUMBERING.match(title) and len(NUMBERING.findall(title)) > 1)
 
 
 def _is_office(organiser: str) -> bool:
@@ -187,7 +193,8 @@ class PlanRegister:
         theme = named_theme or self._usual_theme(kind, local(starts_at).year)
         values = {
             "uid": _uid_of(texts["uid"] or f"{texts['title']}|{starts_at.isoformat()}|{unit.id}"),
-            "title": texts["title"],
+            "title": kind.name if named_kinds and _is_agenda(texts["title"], kind) else texts["title"],
+            "written_title": texts["title"],
             "unit_id": unit.id,
             "theme_id": theme.id,
             "kind_id": kind.id,
