@@ -139,3 +139,16 @@ def test_a_joint_record_starts_from_each_list_though_the_guest_never_answered(vi
     feng.fill_in(f"{path}/replies", chosen=member("潘秀珍").id, act="arrive")
     page = feng.open(path)
     assert ("现在是实到 2 人" in page, "已开始，还没有定稿" in page) == (True, True)
+
+
+def test_the_host_ticks_the_guests_members_only_by_name(visitor):
+    path = f"/calendar/events/{joint_day(ago(500)).id}/replies"
+
+    def boxes(page):
+        """Return for each member id whether 全选 leaves it out."""
+        return {int(key): "data-by-name" in rest for key, rest in re.findall(r'id="chosen-(\d+)"([^>]*)', page.html)}
+
+    host, guest, office = (visitor(login).open(path) for login in ("jie", "feng", "zhou"))
+    assert {key for key, is_left_out in boxes(host).items() if is_left_out} == set(boxes(guest)) < set(boxes(host))
+    assert "何炳坤 东一，未回复" in host.words
+    assert not any([*boxes(guest).values(), *boxes(office).values()])

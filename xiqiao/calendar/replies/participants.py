@@ -86,6 +86,19 @@ def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
     return [member for member in people if member.id in member_ids]
 
 
+def guest_branches(event: Event) -> dict[int, str]:
+    """Return the unit's name, by member id, for the members of co-hosts that the signed-in organiser does not serve."""
+    if not event.co_holders or not may("keep_event", event):
+        return {}
+    guests = [unit for unit in event.co_holders if not unit.contains(event.unit) and not may("plan_event_at", unit)]
+    return {
+        line.member_id: unit.short_name
+        for unit in guests
+        for line in roll(unit, event.day, at_meeting=True)
+        if line.is_expected
+    }
+
+
 def own_expected_people(event: Event) -> list[Member]:
     return people_on_own_lists(expected_people(event), event)
 
