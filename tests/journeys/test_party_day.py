@@ -31,9 +31,8 @@ def test_the_record_has_as_present_those_who_were_ticked(walker, house):
     feng.sees_not("其余 1 人选参加")
     feng.press("登记回复")
     feng.sees("已登记 30 人的回复。")
-    feng.page.get_by_text("全选").click()
-    for name in names[26:]:
-        feng.page.locator(".one-each label", has_text=name).click()
+    feng.page.get_by_label("全选").check()
+    feng.page.locator(".one-each label", has_text=names[26]).click()
     feng.press("到场")
     feng.sees("已登记 26 人到场。")
     feng.step("list")
