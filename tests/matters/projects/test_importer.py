@@ -11,6 +11,7 @@ from tests.helpers import cases
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.matters.telling import begun, plan, snapshot_today
+from tests.visitor import links_on
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches.rereading import read_with_answers
@@ -20,7 +21,7 @@ from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.projects.import_cells import is_finished, money_below, parse_milestones, parse_period, read_period
 from xiqiao.matters.projects.importer import ProjectsImporter
 from xiqiao.matters.projects.papers import COLUMNS, list_rows, project_cells
-from xiqiao.matters.projects.rules import ProjectState, project_snapshot, projects_on
+from xiqiao.matters.projects.rules import ProjectState, project_snapshot, projects_of_year, projects_on
 from xiqiao.matters.queries import WHOLE
 from xiqiao.meetings.search.index import SearchPassage
 
@@ -156,6 +157,22 @@ def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
 
 def test_a_list_is_of_this_year_from_january_on():
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (1, 12)] == [2026, 2026]
+
+
+def test_the_list_of_next_year_is_imported_and_stays_out_of_this_year(person):
+    next_year = today().year + 1
+    confirmed(take_in(["项目名称", "责任单位", "里程碑"], ["路灯", "樵东村", "3月 设计"], year=next_year))
+    (snapshot,), _ = projects_of_year(person("lin"), next_year)
+    assert [step.until for step in snapshot.milestones] == [date(next_year, 3, 31), date(next_year, 12, 31)]
+    assert projects_on(person("lin"), today()) == ([], [])
+
+
+def test_the_upload_proposes_the_year_of_the_list_that_links_to_it(visitor):
+    office = visitor("lin")
+    for year in (YEAR, YEAR + 1, YEAR + 2):
+        (link,) = links_on(office.open(f"/projects/{year}"), "/imports/projects/new")
+        inputs = office.open(link).document.all("input")
+        assert [field["value"] for field in inputs if field.get("name") == "day"] == [str(year)]
 
 
 #: A list as a township wrote it; the departments of the town are no units of the Party.

@@ -6,6 +6,7 @@ from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 from wtforms import HiddenField, SelectField
+from wtforms.validators import Optional
 
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
@@ -72,6 +73,12 @@ class YearlyUploadForm(UploadForm):
     day = YearField("年份", [not_blank("请填写年份。")])
 
 
+class _UploadQuery(QueryForm):
+    """Query of the upload page. The page of one year's list passes that year."""
+
+    year = YearField("年份", [Optional()])
+
+
 class PreviewFilter(QueryForm):
     number = page_number()
     action = SelectField("结果", choices=choices([("", "全部"), *((key, title) for key, (title, _) in GROUPS.items())]))
@@ -116,7 +123,8 @@ def upload(kind: str) -> Response:
     if importer.day_label:
         form.day.label.text = importer.day_label
         if not form.day.raw_data:  # a field that was emptied is refused
-            form.day.data = importer.proposed_day(today())
+            linked_year = _UploadQuery.read().year.data if year else None
+            form.day.data = linked_year or importer.proposed_day(today())
             form.proposed_day.data = form.day.data.isoformat()
     else:
         del form.day, form.proposed_day

@@ -62,6 +62,7 @@ class ProjectsImporter(ModelImporter):
     rule = "plan_projects"
     page_endpoint = "project.of_year"
     day_label = "哪一年的清单"
+    looks_ahead = True  # next year's list is made in December
     explanation = (
         "一年一张表。进度写“已完成”的存为已完成，其余的接着推进。清单里已有的项目不改动。"
         f"表里的字照样进清单，{PROJECT_READERS}。"
