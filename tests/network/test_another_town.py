@@ -125,6 +125,8 @@ def test_a_street_reaches_a_members_phone_and_no_page_names_another_town(app, sl
     clerk.follow("建档下一步")
     assert 'value="西樵镇"' in clerk.page
     clerk.press(short_name="白沙街道")
+    assert "复核人和街道领导的角色" in clerk.page
+    assert "街道里其他角色" in clerk.open("/accounts")
     clerk.follow("导入名单")
     clerk.follow("单位和党小组")
     clerk.import_list("units", UNITS)
