@@ -19,6 +19,7 @@ from tests.journeys.browser_user import PHONE, measures
 from tests.journeys.layout import SIZES, crushed_at_any_width, crushed_texts
 from tests.journeys.server import Server
 from tests.matters.telling import code_of, switch
+from tests.meetings.duties.helpers import enable
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.accounts.cards.actions import Card
 from xiqiao.accounts.models import Account
@@ -219,6 +220,19 @@ def test_pages_of_everybody_read_well(walker, house, is_soak):
     pages = [*open_to_strangers(house.app), *in_the_navigation(house.app, is_soak), *pages_of(OTHERS, {})]
     faults = faults_of(walker(), pages, is_soak)
     assert not faults, faults
+
+
+def test_the_desk_of_a_village_shows_every_kind_of_meeting_that_is_owed(walker, house):
+    with house.app.app_context():
+        enable("东一", "东二", on=today().replace(month=1, day=1))
+        db.session.commit()
+    secretary = walker().open("/sign-in")
+    secretary.enter("wen")
+    see(secretary, "/", LOOKS[:1])
+    secretary.page.set_viewport_size({"width": 1024, "height": 768})
+    board = secretary.page.get_by_role("region", name="应开会议")
+    assert board.get_by_role("columnheader").count() == 9
+    assert board.evaluate("board => board.scrollWidth - board.clientWidth") == 0
 
 
 def records_told(house):
