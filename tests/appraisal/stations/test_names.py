@@ -2,16 +2,19 @@
 
 import pytest
 from flask_migrate import downgrade, upgrade
-from sqlalchemy import select, update
+from sqlalchemy import insert, select, update
 
 from tests.appraisal.rounds.helpers import office
 from tests.appraisal.short import short_round
 from tests.cast import unit
-from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.office_figures.pasting import read_paste
 from xiqiao.appraisal.office_figures.queries import station_finder
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations.actions import admit_places
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.operations import schema
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
@@ -43,14 +46,32 @@ def test_namesakes_carry_their_village_and_are_found_by_it(context):
     assert admitted(round_, "东二").name == f"樵东村东二{NAME}"
 
 
+def copy_round(round_id, **changes):
+    """Store a copy of the round and of its stations."""
+    row = dict(db.session.execute(select(Round.__table__).filter_by(id=round_id)).mappings().one())
+    del row["id"]
+    copy_id = db.session.scalar(insert(Round).values(row | changes).returning(Round.id))
+    stations = select(Station.__table__).filter_by(round_id=round_id).order_by(Station.id)
+    for station in db.session.execute(stations).mappings().all():
+        values = {key: value for key, value in station.items() if key != "id"}
+        db.session.execute(insert(Station).values(values | {"round_id": copy_id}))
+
+
 @pytest.mark.both_engines
-def test_stored_namesakes_get_their_village(context):
+def test_stored_namesakes_get_their_village_unless_the_round_is_signed_published_or_finished(context):
     round_ = short_round()
     admitted(round_, "东一")
     db.session.execute(update(Station).where(Station.name != NAME).values(name="一组"))
+    db.session.execute(update(Round).values(title="评分"))
+    for stage in (Stage.DELIBERATING, Stage.NOTICE, Stage.DECIDED, Stage.STOPPED):
+        copy_round(round_.id, title=stage.label, stage=stage)
+    copy_round(round_.id, title="已签字", stage=Stage.DELIBERATING, signed_on=today(), signed_by_name="林")
     db.session.commit()
     db.session.remove()
     downgrade(directory=str(schema.MIGRATIONS), revision="0098")
     upgrade(directory=str(schema.MIGRATIONS))
-    names = db.session.scalars(select(Station.name).order_by(Station.id)).all()
-    assert names == ["樵东村东一一组", "樵东村东二一组", "樵西村一组", NAME]
+    rows = db.session.execute(select(Round.title, Station.name).join(Station.round).order_by(Station.id))
+    assert grouped_rows(rows) == {
+        **{title: ["樵东村东一一组", "樵东村东二一组", "樵西村一组", NAME] for title in ("评分", "签字")},
+        **{title: ["一组", "一组", "一组", NAME] for title in ("已签字", "公示", "定级", "已终止")},
+    }
