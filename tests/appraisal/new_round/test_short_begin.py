@@ -64,6 +64,7 @@ def test_open_wording_is_answered_by_a_button_and_points_are_scaled_to_a_hundred
     place = table_sent(lin, *TABLE[:3], *unclear)
     page = lin.open(place)
     assert "待确认的指标（2）" in page
+    assert "卫生：满意度" in page, "a line outside its table names its heading"
     assert page.form(place)["fields"]["answer_4"] == "0", "free scoring needs no press"
     page = lin.submit(page, place, status=422, answer_5="1", **ticks)
     assert "全表加起来是 <b>80 分</b>" in page
