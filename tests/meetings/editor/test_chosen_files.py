@@ -118,3 +118,12 @@ def test_a_scan_outlasts_the_choice_of_a_day_is_closed_until_the_answer_and_is_t
 def test_a_scan_beside_a_text_is_an_attachment_and_no_photograph(visitor, in_db):
     begun(visitor, file=[(BytesIO(pdf()), "签到表.pdf"), (BytesIO(photograph("red")), "会场.jpg")])
     assert files(in_db) == [("签到表.pdf", None), ("会场.jpg", "")]
+
+
+def test_ticked_pages_stay_when_more_are_chosen_and_one_chosen_twice_comes_once(visitor, in_db):
+    def pages(*colours):
+        return [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in colours]
+
+    feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会").press("开始记录", file=pages("red"))
+    feng.press("读取原文", file=pages("green", "red")).press("开始记录", day="昨天", file=pages("blue", "green"))
+    assert files(in_db) == [("red.jpg", None), ("green.jpg", None), ("blue.jpg", None)]

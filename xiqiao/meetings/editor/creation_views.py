@@ -143,7 +143,7 @@ def _take_files(form: StartForm, files: ChosenFiles | RuleBroken) -> ChosenFiles
         flash_message("原文里还有您先前填写的文字。不是同一次会议的，请删去。", "warning")
     return replace(
         files,
-        pages=files.pages or kept_pages(request.form.getlist("page"), current_user),
+        pages=[*kept_pages(request.form.getlist("page"), current_user), *files.pages],
         pictures=files.pictures if files.texts else kept_pictures(request.form.getlist("picture"), current_user),
     )
 
