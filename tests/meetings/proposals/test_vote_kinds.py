@@ -34,3 +34,13 @@ def test_written_opinions_are_asked_for_and_a_kind_of_another_meeting_is_refused
     assert "请核对有没有会前的书面意见" in feng.press("记为预备党员转正").page
     assert "不能作这种表决" in feng.open("/meetings/1/minutes").press("记为", decision="voting.committee").page
     assert stored(in_db) == ([], "10年")
+
+
+def test_a_show_of_hands_becomes_a_secret_ballot_only_through_the_form(visitor, in_db):
+    in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
+    text = "一、刘新苗宣读申请\n二、表决\n经举手表决，赞成8票，反对0票，弃权1票。"
+    feng = answered(begun(visitor, text)).press("记为预备党员转正")
+    assert stored(in_db) == ([], "10年")
+    assert "文字写着举手，按规则要无记名投票" in feng.page
+    feng.press("保存表决")
+    assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
