@@ -1,5 +1,7 @@
 """The 党建办主任 looks after the accounts of branches and villages, and has no way into any other."""
 
+import re
+
 import pytest
 
 from tests.accounts.access import CODE, FRESH, activate, end_role, give, grant_of, lend, sign_in
@@ -145,6 +147,21 @@ def test_a_name_is_enough_for_account_role_phone_and_slip(manager, visitor, in_d
         assert roles_of("maixiaomiao") == {"支部文书（东一）"}
         acts = [entry.act for entry in log_entries(about=account("maixiaomiao")) if entry.actor_name == "林素芬"]
         assert acts == ["account.opened", "grant.given", "account.slip_issued"]
+
+
+def test_somebody_outside_the_roster_gets_no_second_account(manager, in_db):
+    first, second = in_db(lambda: (unit("东一").id, unit("东二").id))
+    manager.fill_in("/accounts/new", status=200, name="钟新", unit_id=first)
+    assert "已有账号 zhongxin" in manager.fill_in("/accounts/new", status=422, name="钟新", unit_id=first)
+    manager.fill_in("/accounts/new", status=200, name="钟新", unit_id=second)
+    for status in 200, 422:
+        manager.fill_in("/accounts/new", status=status, name="钟新", unit_id=first, birth_month="1990-07")
+
+
+def test_she_prints_slips_for_her_whole_list(manager):
+    listed = re.findall(r'name="chosen" value="(\d+)"', manager.open("/accounts").html)
+    page = manager.post("/accounts/slips", status=200, chosen=listed, valid_slips="replace")
+    assert len(set(CODE.findall(page.html))) == len(listed) > 1
 
 
 def test_the_administrator_gets_the_rosters_phone_unless_another_account_has_it(visitor, in_db):

@@ -38,6 +38,8 @@ def visible_accounts(person: Person) -> Select[Account]:
 def filtered_accounts(person: Person, *, search_text: str, state: str) -> Select[Account]:
     """Select the visible accounts that match the search text and a key of `STATES`. An empty filter matches all."""
     accounts = visible_accounts(person)
+    if keeps_local_accounts(person):  # no action of the list is allowed on her own account, so 全选 would be refused
+        accounts = accounts.where(Account.id != person.id)
     if search_text:
         in_login = Account.login.contains(normal_login(search_text), autoescape=True)
         accounts = accounts.where(or_(in_login, matches_name(search_text, Account)))
