@@ -5,7 +5,7 @@ from datetime import date
 from fractions import Fraction
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, false, or_, select
+from sqlalchemy import ColumnElement, and_, or_, select
 
 from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.dates import later
@@ -42,13 +42,19 @@ def _may_count_in(period: Period) -> ColumnElement[bool]:
 
 def owed_records(paths: Collection[str], rules: Rules) -> list[CountedRecord]:
     """Return the records of the kinds that the rules ask for in each period, without void ones."""
-    sittings_with_kind = select(sitting_to_kind.c.sitting_id).join(Kind, Kind.id == sitting_to_kind.c.kind_id)
+    if not rules:
+        return []
+    # The kinds are looked up for each record, since a list of all sittings of a kind grows with every year and unit.
+    own_kinds = select(sitting_to_kind.c.kind_id).where(sitting_to_kind.c.sitting_id == Meeting.sitting_id)
+    own_kinds = own_kinds.join(Kind, Kind.id == sitting_to_kind.c.kind_id).correlate(Meeting)
     conditions = []
     for period in rules:
         keys = {rule.kind_key for rule in of_period(rules[period], period)}
-        sittings = sittings_with_kind.where(Kind.key.in_(keys))
-        conditions.append(_may_count_in(period) & Meeting.sitting_id.in_(sittings))
-    return _read_records(paths, and_(or_(false(), *conditions), Meeting.state != MeetingState.VOID))
+        conditions.append(_may_count_in(period) & own_kinds.where(Kind.key.in_(keys)).exists())
+    # With one range around all periods, SQLite reads only the records of these units, by the index of unit and day.
+    last_day = later(max(period.until for period in rules), months=LAST_MONTH_FOR_LAST_YEAR)
+    is_in_range = Meeting.day.between(min(period.since for period in rules), last_day)
+    return _read_records(paths, and_(is_in_range, or_(*conditions), Meeting.state != MeetingState.VOID))
 
 
 def _read_records(paths: Collection[str], condition: ColumnElement[bool]) -> list[CountedRecord]:
