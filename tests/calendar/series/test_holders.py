@@ -117,6 +117,10 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     page = office.open(path)
     assert ("地点待定" in page, "填写地点" in page, "各支部党群服务站" in page) == (True, True, False)
     assert "各支部党群服务站" not in office.open(f"{path}/sign-in-sheet")
+    assert 'value="各支部党群服务站"' not in office.open(f"{path}/edit").html
+    office.fill_in(f"{path}/edit", content="带笔记本")
+    page = office.open(path)
+    assert ("带笔记本" in page, "地点待定" in page, "填写地点" in page) == (True, True, True)
     office.fill_in(f"{path}/edit", place_words="祠堂")
     page = office.open(path)
     assert ("祠堂" in page, "填写地点" in page, "复制通知" in page) == (True, False, True)

@@ -3,6 +3,7 @@
 Everybody who sees the event may read its 附件.
 """
 
+from dataclasses import replace
 from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any
@@ -18,6 +19,7 @@ from xiqiao.calendar.days.working_days import is_working_day
 from xiqiao.calendar.events import actions
 from xiqiao.calendar.events.bookings import bookings_of, clashes
 from xiqiao.calendar.events.fields import blank_values
+from xiqiao.calendar.events.halls import has_open_place
 from xiqiao.calendar.events.queries import planner_of
 from xiqiao.calendar.events.record_hooks import has_record
 from xiqiao.calendar.events.texts import audience_text
@@ -169,6 +171,8 @@ def new() -> Response:
 def edit(event_id: int) -> Response:
     event = editable_event(event_id)
     values = SimpleNamespace(**form_values(event))
+    if has_open_place(event):
+        values.place_words = ""
     form = EventForm.drawn(values)
     fill_event_choices(form, event.unit, event)
     if event.has_open_day and form.is_submitted():
@@ -196,6 +200,8 @@ def edit(event_id: int) -> Response:
 
 def _save(form: EventForm, event: Event) -> None:
     plan = plan_from(form, event.unit)
+    if has_open_place(event) and not (plan.place or plan.place_words or plan.online or plan.route):
+        plan = replace(plan, place_words=event.place_words)  # the series' words keep the place open
     actions.edit_event(event, plan, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=now())
     store_confirmed_day_off(event, form)
 
