@@ -296,3 +296,12 @@ def test_a_bonus_is_withdrawn_from_a_signed_list_only_with_a_reason(lin, signed_
     assert "已签字，星级已生效" in page
     assert "签字前撤销" not in page
     assert 'href="/rounds/1/review/adjustments/1/withdrawal"' in page
+
+
+def test_a_withdrawal_needs_a_reason_while_the_list_waits_for_new_signatures(lin, signed_list):
+    address = "/rounds/1/review/adjustments/new"
+    lin.fill_in(f"{address}?kind=veto&station_id=1", address, reason="安全事故", minute="纪要3号")
+    page = lin.open(ROUND)
+    assert "重新签字" in page
+    assert "签字前撤销" not in page
+    assert 'href="/rounds/1/review/adjustments/1/withdrawal"' in page
