@@ -16,7 +16,11 @@ def test_the_record_has_as_present_those_who_were_ticked(walker, house):
         db.session.commit()
         names = [member.name for member in expected_people(loaded(past))]
     chain = "\n".join(f"{number}. {name}{' 请假' * (number > 27)}" for number, name in enumerate(names, 1))
-    feng = walker("feng", size="360x740").open(f"/calendar/events/{coming}")
+    feng = walker("feng", size="360x740").open(f"/calendar/events/{past}/replies")
+    feng.page.get_by_label("全选").check()
+    feng.sees("已选 30 项")
+    assert feng.page.locator(".action-bar .buttons").evaluate("bar => bar.scrollWidth - bar.clientWidth") == 0
+    feng.open(f"/calendar/events/{coming}")
     with feng.page.expect_navigation():
         feng.press("大字", within="footer")
     feng.step("notice")
