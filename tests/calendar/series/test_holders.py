@@ -124,6 +124,7 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     office.fill_in(f"{path}/edit", place_words="祠堂")
     page = office.open(path)
     assert ("祠堂" in page, "填写地点" in page, "复制通知" in page) == (True, False, True)
+    assert "地点待定 → 祠堂" in office.open(f"{path}/text")
 
 
 def test_the_desk_names_a_branch_without_a_party_day(office, in_db):

@@ -14,7 +14,7 @@ from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.digest import queue_urgent_message
-from xiqiao.calendar.events.halls import local_place_text
+from xiqiao.calendar.events.halls import local_place_text, own_halls
 from xiqiao.calendar.events.plan import (
     Plan,
     fill_event,
@@ -132,6 +132,7 @@ def apply_plan(
     had_open_day = event.has_open_day
     old_rows = _related_rows(event)
     old_texts = texts_of(event)
+    old_hall = own_halls([event]).get(event.id) if plan.place_words != event.place_words else None
     fill_event(event, plan)
     if is_by_hand and event.hours != old_hours:
         _update_series_flags(event)
@@ -144,6 +145,8 @@ def apply_plan(
     }
     if not changes:
         return {}
+    if old_hall:  # which the participants have read instead of the series' words
+        changes["place_words"] = (old_hall, new_texts["place_words"])
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
     _touch(event, at)
     if event.state is not EventState.DRAFT:
