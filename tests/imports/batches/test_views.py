@@ -147,6 +147,14 @@ def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, 
     assert "还有 1 处" in page
 
 
+def test_a_question_that_is_sent_without_an_answer_says_so(lin):
+    path = uploaded(lin, book("站点名称 所属单位|滨江驿站 东一|桥头党群服务站 东二"), "places")
+    assert "还没有回答" not in lin.open(path)
+    assert "还没有回答" in answered_page(lin, path)
+    page = answered_page(lin, path, unit_0="党群服务站")
+    assert ("导入 2 个" in page, "还没有回答" in page) == (True, False)
+
+
 def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(lin):
     path = uploaded(lin, roster([*HE, "东二"], [*LU, "樵西村东一"], more="组织"))
     page = lin.open(path)

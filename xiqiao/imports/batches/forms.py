@@ -34,14 +34,17 @@ class AnswersForm(Form):
 
     #: Fingerprint of the preview. The fields are numbered, so they do not fit the questions of another preview.
     drawn_from = HiddenField()
+    #: Posted with the open questions, since radio buttons post nothing while none is chosen.
+    shows_questions = BooleanField()
 
     def question_answers(self, batch: Batch) -> dict[str, str]:
         """Return the answers by question. An empty answer means that the question is asked again.
 
-        Fields that were not posted are skipped, because they only hold a default that the user has not seen.
+        Fields that were not posted give no answer, because they only hold a default that the user has not seen.
         """
         fields = {question: self[f"unit_{number}"] for number, question in enumerate(batch.questions)}
-        answers = {question: field.data for question, field in fields.items() if field.raw_data}
+        answers = dict.fromkeys(fields, "") if self.shows_questions.data else {}
+        answers |= {question: field.data for question, field in fields.items() if field.raw_data}
         answers |= new_unit_answers(self, batch)
         for number, question in enumerate(settled_answers(batch)):
             if self[f"again_{number}"].data:

@@ -203,13 +203,16 @@ def waiting_for(batch: Batch) -> dict[str, list[str]]:
 
 
 def refused_answers(batch: Batch) -> dict[str, str]:
-    """Return a sentence for each question that is still open although the user has answered it."""
-    answers = {question: answer for question, answer in batch.given_answers.items() if question in batch.questions}
+    """Return a sentence for each question that is still open after the user has sent the form."""
+    sent_answers = batch.answers_about("units")
+    answers = {question: answer for question, answer in sent_answers.items() if question in batch.questions}
     rows = staged_rows(batch).with_only_columns(StagedRow.changed).where(_has_change(ASKS), _has_change(REASON))
     all_changes = db.session.scalars(rows) if answers else ()
     reasons = {question: changes[REASON][1] for changes in all_changes for question in changes[ASKS]}
     return {
         question: f"“{answer}”没有采用：{reasons.get(question, '和系统里的对不上，请核对。')}"
+        if answer
+        else "这一处还没有回答。"
         for question, answer in answers.items()
     }
 
