@@ -125,7 +125,11 @@ def test_each_role_and_seat_against_each_act(person, rule, dengbao):
         has_ended = stage in (Stage.DECIDED, Stage.STOPPED)
         check(manager, subject, is_on and has_ended, stage)
         assert bool(verdict("issue_slip", person("feng"), subject)) is has_ended, stage
-    round_.stage = Stage.PREPARING
+    round_.stage, round_.stopped_in = Stage.STOPPED, Stage.SCORING.value
+    check(manager, subject, False, "stopped while the marks are secret")
+    round_.stopped_in = Stage.PREPARING.value
+    check(manager, subject, is_on, "stopped before scoring")
+    round_.stage, round_.stopped_in = Stage.PREPARING, None
     dismissed(round_, subject.login)
     check(manager, subject, False, "a dismissed judge")
     round_.stage, round_.signed_on, round_.signed_by_name = Stage.DELIBERATING, today(), "陈立民"

@@ -14,9 +14,11 @@ _HAS_RETURNED_SHEET = exists().where(
     ScoreSheet.state == SheetState.DRAFT,
     ScoreSheet.number > 1,
 )
+#: The office itself stops and resumes a round, and must not read a judge's marks in between.
+_HAS_NOT_ENDED = or_(Round.stage.not_in(FINISHED), Round.stopped_in == Stage.SCORING.value)
 #: Dismissed judges count too, since the office itself dismisses and reinstates them.
 SEATED_ACCOUNT_IDS = (
     select(Judge.account_id)
     .join(Round, Round.id == Judge.round_id)
-    .where(Round.stage.not_in(FINISHED), or_(~_IS_SIGNED, _HAS_RETURNED_SHEET))
+    .where(_HAS_NOT_ENDED, or_(~_IS_SIGNED, _HAS_RETURNED_SHEET))
 )
