@@ -174,3 +174,16 @@ def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):
         assert [(words in page, "None" in page) for page in pages] == [(True, False), (True, False), (False, False)]
     visitor("feng").fill_in(f"/meetings/{key}/reopening", reason="抄错")
     visitor("feng").fill_in(f"/meetings/{key}/entry", is_another="y")
+
+
+def test_a_组织生活会_of_the_first_quarter_can_count_for_the_year_before(visitor, in_db, path, fields):
+    in_db(lambda: enable("东一", on=date(ON.year - 1, 1, 1)))
+    feng, entry = visitor("feng"), "/meetings/1/entry"
+    fields |= {"kinds": kind_id(in_db, "life_meeting"), "is_for_last_year": "y"}
+    assert "只有第一季度" in feng.post(path, **fields)
+    feng.post(path, **fields | {"day": f"{ON.year}-3-31"})
+    assert f"组织生活会，{ON.year - 1}年" in feng.open("/meetings/1")
+    for typed, year in (({"present": "9"}, ON.year - 1), ({"is_for_last_year": ""}, ON.year)):
+        feng.fill_in("/meetings/1/reopening", reason="抄错")
+        feng.fill_in(entry, **typed)
+        assert f"组织生活会，{year}年" in feng.open("/meetings/1")

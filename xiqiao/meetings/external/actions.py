@@ -20,8 +20,10 @@ from xiqiao.organisation.models import UnitForm
 def new_external_record(outline: Outline, source: Source, *, by: Person, at: datetime) -> Meeting:
     """Make an unsaved record whose text is kept elsewhere. It is final at once and has no roll."""
     (unit,) = outline.units
+    sitting = sitting_from(outline)
+    sitting.year = outline.year
     return Meeting(
-        sitting=sitting_from(outline),
+        sitting=sitting,
         unit=unit,
         day=outline.day,
         state=MeetingState.FINAL,

@@ -12,7 +12,7 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.calendar.planning.unit_choice import unit_from_query
 from xiqiao.calendar.themes.queries import default_title, kinds
 from xiqiao.core.authority import require, require_user
-from xiqiao.core.clock import minute_of, now
+from xiqiao.core.clock import minute_of, now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
@@ -20,7 +20,7 @@ from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.attendance.rolls import expected_by_roll
 from xiqiao.meetings.external.actions import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
-from xiqiao.meetings.policy import units_to_record_for
+from xiqiao.meetings.policy import LAST_MONTH_FOR_LAST_YEAR, units_to_record_for, years_to_choose
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.creation import Outline
 from xiqiao.meetings.records.forms import (
@@ -44,6 +44,7 @@ class BriefForm(Form):
 
     day = DayField("日期", [not_blank("请填写开会的日期。")], is_past=True)
     kinds = kinds_field("一次会同时是几类的，都勾上")
+    is_for_last_year = BooleanField("是上一年度的组织生活会、民主评议")
     group = party_group_field()
     expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE], description="不填的，按当天的名册")
     present = IntegerField("实到人数", [not_blank("请填写实到人数。"), PEOPLE_RANGE])
@@ -53,9 +54,17 @@ class BriefForm(Form):
     number = ordinal_field()
     is_another = BooleanField("确实是另一次会议")
 
+    @property
+    def offers_last_year(self) -> bool:
+        return bool(self.is_for_last_year.data) or (self.day.data or today()).month <= LAST_MONTH_FOR_LAST_YEAR
+
     def outline(self, units: Sequence[Unit]) -> Outline:
+        outline = basic_outline_from(self, units)
+        if self.is_for_last_year.data and not years_to_choose(outline.kinds, outline.day):
+            raise RuleBroken("只有第一季度的组织生活会、民主评议党员可以计入上一年度。", "is_for_last_year")
         return replace(
-            basic_outline_from(self, units),
+            outline,
+            year=outline.day.year - 1 if self.is_for_last_year.data else None,
             expected=self.expected.data,
             present=self.present.data,
             kept_at=self.kept_at.data,
@@ -131,6 +140,7 @@ def correction_values(meeting: Meeting) -> SimpleNamespace:
         "present": meeting.present,
         "kept_at": meeting.kept_at,
         "number": meeting.number,
+        "is_for_last_year": sitting.year == sitting.day.year - 1,
     }
     return SimpleNamespace(**values)
 

@@ -100,6 +100,7 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> Non
         meeting.expected = outline.expected
         meeting.present = outline.present
         meeting.kept_at = outline.kept_at
+        sitting.year = outline.year
     changes = {
         difference.label: (difference.old, difference.new)
         for difference in differences(old_content, content_of(meeting))

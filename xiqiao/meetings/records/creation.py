@@ -57,6 +57,8 @@ class Outline:
     kept_at: str = ""
     #: 第几次, which `start_record` ignores too. In a correction, None keeps the stored number and 0 removes it.
     number: int | None = None
+    #: The 年度 of a record that is kept elsewhere, if it is not the year of its day.
+    year: int | None = None
 
     @property
     def day(self) -> date:
