@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import run_jobs
@@ -19,6 +19,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home.town.main_jobs import next_party_day
+from xiqiao.resources.models import Place
 
 
 @pytest.fixture
@@ -125,6 +126,16 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     page = office.open(path)
     assert ("祠堂" in page, "填写地点" in page, "复制通知" in page) == (True, False, True)
     assert "地点待定 → 祠堂" in office.open(f"{path}/text")
+
+
+def test_a_listed_place_instead_of_the_own_hall_is_announced_as_one_change(office, in_db):
+    bring(office, stations("岩门村 桥头党群服务站|柳塘新村 河口党群服务站"), "places")
+    bring(office, roster("龙启明 岩门村第一党支部"))
+    with in_db:
+        path = f"/calendar/events/{coming('岩门村第一党支部')[-1].id}"
+        place_id = db.session.scalar(select(Place.id).where(Place.name == "河口党群服务站"))
+    office.fill_in(f"{path}/edit", place_id=str(place_id))
+    assert "，地点：桥头党群服务站 → 河口党群服务站。" in office.open(f"{path}/text")
 
 
 def test_the_desk_names_a_branch_without_a_party_day(office, in_db):

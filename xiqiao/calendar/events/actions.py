@@ -146,7 +146,8 @@ def apply_plan(
     if not changes:
         return {}
     if old_hall:  # which the participants have read instead of the series' words
-        changes["place_words"] = (old_hall, new_texts["place_words"])
+        changes.pop("place", None)
+        changes["place_words"] = (old_hall, event.place_label)
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
     _touch(event, at)
     if event.state is not EventState.DRAFT:
