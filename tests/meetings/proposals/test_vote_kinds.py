@@ -44,3 +44,11 @@ def test_a_show_of_hands_becomes_a_secret_ballot_only_through_the_form(visitor, 
     assert "文字写着举手，按规则要无记名投票" in feng.page
     feng.press("保存表决")
     assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
+
+
+def test_a_method_that_differs_from_the_text_is_objected_to_before_submission(visitor):
+    text = "一、讨论装灯，举手表决，赞成7票，反对2票。\n二、讨论张青的事，举手表决，赞成9票，反对0票。"
+    feng = answered(begun(visitor, text)).press("记为接收预备党员：赞成 9").press("保存表决", person_name="张青")
+    feng.press("记为党员大会决议", subject="装灯").press("此外都没有").press("提交主持人确认")
+    assert feng.differences == ["1. 表决|赞成9票，反对0票|接收张青为预备党员：无记名投票（原文写着举手）"]
+    assert "已提交" in feng.press("记录无误").press("提交主持人确认").page

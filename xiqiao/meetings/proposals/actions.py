@@ -35,6 +35,7 @@ from xiqiao.meetings.reading.tasks import LONGEST_TASK, TaskReading
 from xiqiao.meetings.reading.votes import VoteReading
 from xiqiao.meetings.tasks.actions import give_task, names_in
 from xiqiao.meetings.votes.actions import take_vote
+from xiqiao.meetings.votes.enums import Method
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.rules import DecisionRule, decisions_at
@@ -139,6 +140,15 @@ class Proposals:
                 vote = self._entered_votes.get(mention.key)
                 if vote and not has_same_figures(vote, new_vote):
                     yield reading.words, vote
+
+    def conflicts_with_methods(self) -> Iterator[tuple[str, Method, Vote]]:
+        """Yield each passage that names another method than its stored vote has, with that method and the vote."""
+        for key, mention in self.mentions.items():
+            reading = mention.fact
+            if isinstance(reading, VoteReading) and reading.method:
+                vote = self._entered_votes.get(key)
+                if vote and vote.method is not reading.method:
+                    yield reading.words, reading.method, vote
 
     def _proposal_for(self, mention: Mention) -> Proposal | None:
         """Return the proposal for a passage; None if it was entered already, or this meeting cannot take its vote."""

@@ -158,6 +158,8 @@ def _of_votes(meeting: Meeting, text: RecordText, proposals: Proposals) -> Itera
     yield from (Difference(VOTES, card.passage, "没有这次表决", proposal=card) for card in cards)
     conflicts = list(proposals.conflicts_with_votes())
     yield from (Difference(VOTES, words, f"{vote.subject}：{figures_text(vote)}") for words, vote in conflicts)
+    for words, method, vote in proposals.conflicts_with_methods():
+        yield Difference(VOTES, words, f"{vote.subject}：{vote.method.label}（原文写着{method.label}）")
     sentences = marks.with_word(text.sentences, marks.VOTED)
     if not (meeting.votes or meeting.assessments or cards):
         with_figures = [sentence for sentence in sentences if marks.in_favour_in(sentence)]
