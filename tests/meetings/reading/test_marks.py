@@ -69,3 +69,17 @@ def test_each_day_is_offered_with_its_hours_and_without_a_year_it_is_in_the_past
 def test_the_absent_are_offered_with_their_reasons(text, away):
     found = marks.away_in(marks.sentences_in(text), NAMES)
     assert {name: mark.reason and mark.reason.label for name, mark in found.items()} == away
+
+
+@pytest.mark.parametrize(
+    ("sentence", "present"),
+    [
+        ("到会党员一致同意", set()),
+        ("联系实际进一步落实三会一课", set()),
+        ("到会党员十一人一致同意", {11}),
+        ("实到九", {9}),
+        ("实到9其中预备党员1人", {9}),
+    ],
+)
+def test_a_numeral_in_a_word_is_not_a_head_count(sentence, present):
+    assert marks.head_counts_in(sentence) == (present, set())

@@ -46,7 +46,8 @@ _SPEECH = re.compile(r"((?:[（(][^）)]*[）)]|[^，,、:：]){0,6}?)(?:[:：]|
 OTHERS_CAME = re.compile("其[余他].{0,8}(?:到|来|参加|出席|齐)")
 #: Head counts; the first group is of those who came, the second of the absent.
 HEAD_COUNT = re.compile(
-    rf"(?:实到|实际|(?<![应未没])(?:到会|出席|参[会加]人))[^\d，,（(应缺]{{0,8}}?({COUNT})(?![\d票月年.])|"
+    rf"(?:实到|实际|(?<![应未没])(?:到会|出席|参[会加]人))[^\d，,（(应缺]{{0,8}}?({COUNT})(?![\d票月年.])"
+    r"(?:(?<=\d)|\b|(?=[人名位个]))|"  # not the numeral in 一致 or 三会一课
     rf"(?:缺席|请假)[^\d，,（(]{{0,4}}?({COUNT}) ?[人名]"
 )
 VOTED = re.compile("(?<![发门车股])票|表决(?!权)|选举(?!权)|当选|举手|赞成|一致(?:同意|通过)")
