@@ -16,11 +16,16 @@ from inspect import Parameter, isclass, isfunction, ismethod, signature, unwrap
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from wtforms import Field
+
 
 def arguments_of(value):
     """Return the arguments of a function or class in the notation of names.txt, or None for any other value."""
     if isinstance(value, EnumType) or not (isclass(value) or ismethod(value) or _is_function(value)):
         return None
+    if isclass(value) and issubclass(value, Field) and "__init__" not in vars(value):
+        # Python versions differ in whether `signature` prefers an inherited `__new__` or an inherited `__init__`.
+        return arguments_of(value.__new__).partition(",")[2]
     try:
         parameters = signature(value).parameters.values()
     except ValueError:  # the constructor of a built-in class, such as Exception
