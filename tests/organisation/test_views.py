@@ -85,7 +85,7 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
 def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/move"
     assert (
-        "请选择 樵乐社区 山根社区 东碧社区 西樵社区 樵东村 樵西村 樵园社区 樵泰社区 从哪天起" in person.open(path).words
+        "请选择 樵东村 樵西村 樵园社区 樵泰社区 樵乐社区 山根社区 东碧社区 西樵社区 从哪天起" in person.open(path).words
     )
     moved = person.fill_in(path, parent_id="6", since=str(ago(1)), basis="区划调整")
     assert "撤回移动" in person.open(moved.location)

@@ -21,6 +21,7 @@ JOB_NAMES = {
     "calendar.at_once": "活动变更通知",
     "calendar.keep_up": "系列活动续排",
     "calendar.series": "系列活动调整",
+    "calendar.series_join": "新支部加入系列活动",
     "calendar.act": "一起办的活动",
     "imports.read": "读取导入文件",
     "meetings.draw_document": "生成定稿文件",

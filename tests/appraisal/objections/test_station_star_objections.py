@@ -18,6 +18,7 @@ from xiqiao.appraisal.objections.second_looks import sheets_to_return
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -170,3 +171,11 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     assert "早于签字" in lin.fill_in(new, received_on=ago(1), **facts, status=422)
     in_db(lambda: setattr(last_round(), "signed_on", ago(30)))
     assert "提异议的期限已过" in lin.fill_in(new, **facts, status=422)
+
+
+def test_an_upheld_objection_to_a_figure_of_the_office_leads_to_its_grid(visitor, notice_up, monkeypatch):
+    object_(visitor("feng"), 4)
+    monkeypatch.setattr(Indicator, "is_by_office", property(lambda indicator: indicator.id == 4))
+    lin = visitor("lin")
+    answer = lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="录错了")
+    assert answer.location == "/rounds/1/figures"

@@ -142,6 +142,7 @@ def test_our_own_feeds_have_no_fault():
         (lambda _: b"X" * 76 + b"\r\n", "75 个字节"),
         (lambda feed: feed.decode().encode("gb18030", "ignore"), "读不懂"),
         (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia"), "读不懂"),
+        (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia/Xiqiao"), "没有“Asia/Xiqiao”这个时区"),
         (lambda _: b"BEGIN:VEVENT\r\nEND:VEVENT\r\n", "缺少 UID。“”缺少 DTSTAMP。“”缺少 DTSTART。“”缺少 SUMMARY"),
         (lambda feed: feed.replace(b"20261225T", b"20261325T"), "读不懂"),
         (lambda feed: feed.replace(b"pd-2@", b"pd-1@"), "UID 相同"),

@@ -1,5 +1,7 @@
 """同上次: the usual absentees take one press."""
 
+import pytest
+
 from tests.calendar.helpers import published
 from tests.cast import member
 from tests.days import ago
@@ -8,7 +10,7 @@ from tests.meetings.editor.helpers import begun
 from tests.meetings.helpers import committed, loaded, started
 from tests.members.people import enrol, enter
 from xiqiao.calendar.models import Arrival
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.workflow.actions import void
@@ -29,7 +31,8 @@ def absences(key):
     return {line.name: line.absence for line in loaded(key).attendance if not line.was_there and line.is_expected}
 
 
-def test_the_second_meeting_of_fifty_with_the_same_twelve_absent_takes_nine_clicks(visitor, in_db):
+@pytest.mark.parametrize(("states_day", "clicks"), [(True, 9), (False, 10)])
+def test_the_clicks_of_a_second_meeting_of_fifty_with_the_same_twelve_absent(visitor, in_db, states_day, clicks):
     names = [
         f"{family}{given}"
         for family in "赵钱孙吴郑"
@@ -40,10 +43,13 @@ def test_the_second_meeting_of_fifty_with_the_same_twelve_absent_takes_nine_clic
         for name in names:
             enrol(name, short="东一")
         last_meeting(absent)
-    feng = Clerk(visitor("feng"), "/").press("记录会议").paste("地点：祠堂\n商量修路。").tick("支部党员大会")
-    feng.press("", "days").press("祠堂", "place").press("温家兴", "chair").press("冯月好", "recorder")
+    head = f"时间：{today():%Y年%m月%d日}\n" if states_day else ""
+    feng = Clerk(visitor("feng"), "/").press("记录会议").paste(f"{head}地点：祠堂\n商量修路。").tick("支部党员大会")
+    if not states_day:
+        feng.press("", "days")
+    feng.press("开始记录").press("祠堂", "place").press("温家兴", "chair").press("冯月好", "recorder")
     feng.press("同上次：缺席 12 人").press("都没有").press("提交主持人确认")
-    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 9)
+    assert ("待主持人确认" in feng.page, feng.clicks) == (True, clicks)
     assert in_db(lambda: absences(2)) == absent
 
 

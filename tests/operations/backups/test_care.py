@@ -84,16 +84,19 @@ def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
 def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
     monkeypatch.setattr(command_lines, "WRAPPER_PATH", tmp_path)
     monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
-    with pytest.raises(BadSettings, match=rf"-- env .*XIQIAO_INSTANCE={SERVICE_INSTANCE} \S+/bin/xiqiao run$"):
+    with pytest.raises(
+        BadSettings, match=rf"-- env .*XIQIAO_INSTANCE={SERVICE_INSTANCE} (\S+/bin/xiqiao|'.+/bin/xiqiao') run$"
+    ):
         command_lines.refuse_to_serve_as_root(SERVICE_INSTANCE, "run")
 
 
 @with_owners
 def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, monkeypatch):
     launcher.prepare_instance(house)
-    monkeypatch.setattr(os, "geteuid", lambda: NOBODY)
+    user_id, user = (1, "daemon") if os.geteuid() == NOBODY else (NOBODY, "nobody")  # not the folder's owner
+    monkeypatch.setattr(os, "geteuid", lambda: user_id)
     for words in (("list",), ("drill",), ("restore", "2026-12-23-020000", "--yes")):
-        assert f"chown -R nobody: {house}/backups" in said("backup", *words), words
+        assert f"chown -R {user}: {house}/backups" in said("backup", *words), words
 
 
 @as_root
@@ -184,7 +187,8 @@ def test_the_command_for_an_older_database_names_its_folder(app, tmp_path, monke
     monkeypatch.setattr(schema, "stored_revision", lambda: "0035")
     with app.app_context():
         assert f"XIQIAO_INSTANCE='{folder}' " in schema.why_not_started()
-    assert command_line("doctor", launcher.instance_folder({})).startswith("/"), "none is needed for the usual folder"
+    program, *_ = shlex.split(command_line("doctor", launcher.instance_folder({})))
+    assert program.startswith("/"), "none is needed for the usual folder"
     monkeypatch.setattr("sys.prefix", str(tmp_path))  # as after `pip install --user`
     assert command_line("doctor", folder) == f"XIQIAO_INSTANCE='{folder}' xiqiao doctor"
 

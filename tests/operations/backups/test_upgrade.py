@@ -206,7 +206,7 @@ def test_a_backup_of_the_older_schema_restores_and_says_to_upgrade(run, app, mig
         db.session.remove()
     code, output = run("backup", "restore", backup.name, "--yes")
     assert code == 0, output
-    assert re.search(r"XIQIAO_INSTANCE=\S+ (make -C \S+|\S+/xiqiao) upgrade", output), output
+    assert re.search(r"XIQIAO_INSTANCE=\S+ (make -C (\S+|'.+')|\S+/xiqiao|'.+/xiqiao') upgrade", output), output
     assert run("upgrade")[0] == 0
 
 

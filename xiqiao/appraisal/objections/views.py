@@ -166,6 +166,8 @@ def answer(round_id: int, objection_id: int) -> Response:
         flash_message("已答复，评分表已退给评委，只打开这一项。")
     elif objection.recount_since and objection.marked_indicator:
         flash_message("已答复。请更正这一项，再重新计算。")
+        if objection.marked_indicator.is_by_office:
+            return redirect_to("office_figure.edit", round_id=round_id)
         return redirect_to("shared_mark.correct", station_id=objection.station_id, indicator_id=objection.indicator_id)
     else:
         flash_message("已答复。")

@@ -32,6 +32,7 @@ from xiqiao.appraisal.shared_marks.actions import recused_station_ids
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.authority import Person
 from xiqiao.core.fields import clean_text
+from xiqiao.core.text.lists import grouped_rows
 
 
 @dataclass
@@ -105,12 +106,12 @@ class FigureGrid:
     def choices_for(self, column: PastedColumn) -> dict[ColumnTarget, str]:
         """Return the choices for this column. Each says how many figures it replaces, since 保存 may follow at once."""
         labels = {}
+        cells = grouped_rows((cell.indicator.id, (cell, row)) for cell, row in self._pasted_cells() if cell.stored.text)
         for target, label in self.target_labels.items():
             if column.has_fractions or not target.is_fraction:
                 count = sum(
-                    bool(cell.stored.text) and cell.stored.text != target.text_of(row.figure(column.position))
-                    for cell, row in self._pasted_cells()
-                    if cell.indicator is target.indicator
+                    cell.stored.text != target.text_of(row.figure(column.position))
+                    for cell, row in cells.get(target.indicator.id, ())
                 )
                 labels[target] = f"{label}，替换 {count} 个原有的数" if count else label
         return labels

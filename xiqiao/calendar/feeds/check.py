@@ -1,7 +1,9 @@
 """Check of an iCalendar file's lines and events against RFC 5545, for `xiqiao check-feed`."""
 
 from collections.abc import Iterator
+from datetime import datetime
 from io import BytesIO
+from typing import Any
 
 from icalendar import Calendar
 
@@ -29,8 +31,16 @@ def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
         for name in REQUIRED_PROPERTIES:
             if name not in event:
                 yield 0, f"“{event.get('SUMMARY', '')}”缺少 {name}。"
-        for part, reason in event.errors:
+        for part, reason in event.errors or _unknown_zones(event):
             yield 0, f"“{event.get('SUMMARY', '')}”的 {part or '一行'} 读不懂：{reason}"
     uids = [str(event["UID"]) for event in events if "UID" in event]
     if len(set(uids)) < len(uids):
         yield 0, "有的活动 UID 相同，有的程序只显示其中一个。"
+
+
+def _unknown_zones(event: Any) -> Iterator[tuple[str, str]]:
+    """Yield name and reason for each time in an unknown zone, which icalendar reads without a zone or an error."""
+    for name in ("DTSTART", "DTEND"):
+        moment = getattr(event.get(name), "dt", None)
+        if isinstance(moment, datetime) and not moment.tzinfo and (zone := event[name].params.get("TZID")):
+            yield name, f"没有“{zone}”这个时区。"
