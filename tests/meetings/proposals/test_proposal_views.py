@@ -23,7 +23,7 @@ def test_a_record_is_final_after_a_press_for_each_thing_and_one_question_on_an_e
     in_db(still_on_probation)
     feng = visitor("feng")
     feng.post("/meetings/1/absences", act="absent:0", shown="")
-    (vote,) = write(feng, "全体党员都到会。\n讨论麦小苗转正。举手表决，赞成9票。")
+    (vote,) = write(feng, "全体党员都到会。\n讨论麦小苗转正。无记名投票表决，赞成9票。")
     assert feng.fill_in(PAGE, vote, act="refuse").location == f"{PAGE}#proposals"
     assert "未记入的内容（1）" in feng.open(PAGE)
     feng.post(vote, status=409, act="undo")
