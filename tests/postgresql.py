@@ -54,7 +54,8 @@ def call(program: str, folder: Path, *arguments: str) -> None:
     assert directory is not None
     rights: dict[str, Any] = {"user": account, "group": account, "extra_groups": []} if account else {}
     command = [directory / program, f"--pgdata={folder}", *arguments]
-    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=folder, timeout=120, **rights)
+    environment = os.environ | {"LD_PRELOAD": ""}  # under libfaketime, its lock timeouts never fire
+    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=folder, env=environment, timeout=120, **rights)
 
 
 def owner() -> str | None:
