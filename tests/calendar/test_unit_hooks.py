@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import delete, select
 
-from tests.actions import cancel_event, plan_event
+from tests.actions import cancel_event, plan_event, start_record
 from tests.calendar.answers import excuse, replies
 from tests.calendar.helpers import YEAR_END, drawn_up, events_of, loaded, published, put_off, told_of
 from tests.calendar.subscriptions.helpers import subscribed
@@ -23,6 +23,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
+from xiqiao.meetings.records.creation import outline_of
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
@@ -144,3 +145,11 @@ def test_a_merger_carries_replies_to_the_event_that_stays_and_the_agenda_lists_o
     assert replies(kept) == {key: (Answer.EXCUSED, "住院")}
     criteria = AgendaCriteria(viewer_of(account("zhou")), Scope.TOWN, kept.day, kept.day)
     assert db.session.scalars(select(Event).where(matches(criteria), Event.series_id == series.id)).all() == [kept]
+
+
+def test_a_backdated_merger_leaves_an_event_with_a_draft_record_to_the_branch_that_held_it(repeat, person):
+    series = repeat("樵东村", units=["东一", "东二"], until=date(2026, 10, 31))
+    recorded, _ = events_of(series, "东二")
+    start_record(outline_of(recorded, [recorded.unit]), event=recorded)
+    EventsOnUnits().hand_on(unit("东二"), unit("东一"), recorded.day, "批复", person("lin"))
+    assert [event.state.label for event in events_of(series, "东二")] == ["已发布", "已取消"]

@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, and_, func, or_, select, update
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.actions import drop_events, tell_change
+from xiqiao.calendar.events.record_hooks import has_record
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import Feed
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState, EventUnit, Part
@@ -68,9 +69,10 @@ class EventsOnUnits(UnitHooks):
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Give the unit's series and feeds to its successor, and its events that begin on the day `on` or later.
 
-        An event of several days that began earlier stays with the unit that began it. If both units have an event
-        for the same date of a series, the successor's event is kept, even if it is cancelled. The log entry counts
-        events, so there is none if only series or feeds are handed on.
+        An event of several days that began earlier stays with the unit that began it, and so does an event that was
+        held and has a record, even a draft. If both units have an event for the same date of a series, the successor's
+        event is kept, even if it is cancelled. The log entry counts events, so there is none if only series or feeds
+        are handed on.
         """
         reason = f"{unit.short_name}并入{successor.short_name}"
         at = now()
@@ -78,6 +80,7 @@ class EventsOnUnits(UnitHooks):
         db.session.execute(update(Feed).where(Feed.unit_id == unit.id).values(unit_id=successor.id))
         concerned = select(Event).where(_event_involves(unit), Event.day >= on, Event.state.in_(OPEN_STATES))
         events = db.session.scalars(concerned.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all()
+        events = [event for event in events if event.day > today() or not has_record(event)]
         dates_of_successor = _dates_of_series(successor)
         for event in events:
             if event.unit_id == unit.id and (event.series_id, event.nominal) in dates_of_successor:
