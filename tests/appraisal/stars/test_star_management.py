@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.appraisal.results.helpers import DECIDED, MINUTE, change, concluded, settled
+from tests.appraisal.results.helpers import DECIDED, MINUTE, announced, change, conclude, concluded, settled
 from tests.appraisal.rounds.helpers import add_past_star, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from tests.cast import person
@@ -18,7 +18,7 @@ from xiqiao.appraisal.settings import VALID_YEARS
 from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.appraisal.stars import views as star_views
 from xiqiao.appraisal.stars.actions import change_star, confirm_change, present_record
-from xiqiao.appraisal.stars.queries import present_records, reminder_counts
+from xiqiao.appraisal.stars.queries import present_records, reminder_counts, stars_before
 from xiqiao.appraisal.stars.record import last_day
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import now, today
@@ -277,3 +277,12 @@ def test_a_downgrade_is_entered_confirmed_and_corrected_on_pages(in_db, visitor)
     lin.fill_in(f"{CHANGE}?kind=correction", CHANGE, reason="抽查有误", star="5", minute=MINUTE)
     assert "更正为五星：抽查有误" in feng.open(STAR)
     hebo.open(STAR, status=403)
+
+
+def test_a_late_decision_does_not_replace_the_stars_of_a_round_that_was_scored_later(context):
+    older, _ = announced()
+    newer = signed_in_a_short_round().round
+    newer.year = older.year
+    conclude(loaded(older.id))
+    assert [(record.station.round_id, record.star) for record in present_records()] == [(newer.id, 5)] * 3
+    assert (stars_before(older), sorted(stars_before(newer).values())) == ({}, [3, 4, 5])

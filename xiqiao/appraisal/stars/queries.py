@@ -1,9 +1,9 @@
 """Queries of the stars of places: their records from rounds, what is due or unconfirmed in them, and imported stars."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import and_, exists, or_, select
+from sqlalchemy import and_, exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import PastStar, Round, StarChange, Station
@@ -22,16 +22,15 @@ from xiqiao.rulebook.queries import in_force
 
 
 def star_records(place_id: int | None = None) -> list[StarRecord]:
-    """Return the stars of decided and of signed rounds, latest first, for one place or for all.
-
-    The year of a round counts first, since its 定级 may be registered after the next year's list was signed.
-    """
+    """Return the stars of decided and of signed rounds, latest first, for one place or for all."""
     has_stars = or_(Round.stage == Stage.DECIDED, and_(Round.signed_on.is_not(None), Round.stage != Stage.STOPPED))
     query = select(Station).join(Station.round).where(has_stars)
     if place_id is not None:
         query = query.where(Station.place_id == place_id)
     query = query.options(joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place))
-    stations = db.session.scalars(query.order_by(Round.year.desc(), Round.stage_since.desc(), Round.id.desc())).all()
+    stations = list(db.session.scalars(query))
+    order = _order_of({station.round for station in stations})
+    stations.sort(key=lambda station: order[station.round_id], reverse=True)
     station_ids = [station.id for station in stations]
     decisions = _last_decisions(station_ids)
     changes = select(StarChange).where(StarChange.station_id.in_(station_ids)).order_by(StarChange.id)
@@ -53,6 +52,17 @@ def star_records(place_id: int | None = None) -> list[StarRecord]:
             records.append(star_record)
             next_decided_on[station.place_id] = decided_on
     return records
+
+
+def _order_of(rounds: Collection[Round]) -> dict[int, tuple[int, datetime, int]]:
+    """Return the sort key of each round by its id: the year, then the close of scoring.
+
+    The day of the 定级 does not count, since it may be registered after the list of a newer round was signed.
+    """
+    first_results = select(ResultSet.round_id, func.min(ResultSet.made_at)).group_by(ResultSet.round_id)
+    shares_year = len({round_.year for round_ in rounds}) < len(rounds)
+    closed_at = dict(db.session.execute(first_results).all()) if shares_year else {}
+    return {round_.id: (round_.year, closed_at.get(round_.id, round_.stage_since), round_.id) for round_ in rounds}
 
 
 def _last_decisions(station_ids: Sequence[int]) -> dict[int, Decision]:
@@ -81,11 +91,8 @@ def _decided_on(round_: Round) -> date:
 
 def earlier_records(round_: Round, records: Sequence[StarRecord]) -> dict[int, StarRecord]:
     """Return the last record before this round by place id. The records are those of `star_records`."""
-
-    def order(other: Round) -> tuple[int, datetime, int]:
-        return other.year, other.stage_since, other.id
-
-    earlier = [star_record for star_record in records if order(star_record.station.round) < order(round_)]
+    order = _order_of({round_, *(star_record.station.round for star_record in records)})
+    earlier = [star_record for star_record in records if order[star_record.station.round_id] < order[round_.id]]
     return {star_record.station.place_id: star_record for star_record in reversed(earlier)}
 
 
