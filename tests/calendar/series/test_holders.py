@@ -7,18 +7,21 @@ from sqlalchemy import delete, select
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import run_jobs
-from tests.cast import unit
+from tests.cast import account, unit
 from tests.days import ago, soon
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.organisation.growth import TITLE, bring, party_days, places_of_party_days, plan_party_days, roster, stations
 from tests.visitor import Visitor
+from xiqiao.calendar.bulk.actions import begin_act, undo_act
+from xiqiao.calendar.bulk.models import Act, ActKind
 from xiqiao.calendar.events.actions import cancel_event, move_event
 from xiqiao.calendar.guides.local_facts import local_place_label
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home.town.main_jobs import next_party_day
+from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
 
@@ -146,3 +149,29 @@ def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
         db.session.commit()
         assert next_party_day(today()).unplanned == ["柳塘新村"]
     assert "月还没有的：柳塘新村" in office.open("/")
+
+
+def test_a_branch_that_came_after_bulk_changes_follows_their_undo(office, in_db):
+    def plan(name):
+        event = party_days(name)[-1]
+        return event.starts_at, event.place_words, event.state.label
+
+    with in_db:
+        planned = plan("东二")
+        first = party_days("东一")[-1]
+        events = select(Event).filter_by(series_id=first.series_id, nominal=first.nominal)
+        db.session.scalar(events.order_by(Event.id)).place_words = "祠堂"
+        act_ids = [
+            begin_act(kind, events, "台风", by=account("lin"), at=now(), by_days=1, place_words="礼堂").id
+            for kind in (ActKind.PLACE, ActKind.MOVE, ActKind.CANCEL)
+        ]
+        db.session.commit()
+    path = bring(office, book("全称 类别|卫生院党支部 机关", "Sheet"), "units")
+    with in_db:
+        assert plan("卫生院") == (planned[0] + timedelta(days=1), "礼堂", "已取消")
+        for act_id in reversed(act_ids):
+            undo_act(db.session.get(Act, act_id), by=account("lin"), at=now())
+        assert plan("卫生院") == planned
+        db.session.commit()
+    office.fill_in(f"{path}/roll-back")
+    assert in_db(lambda: db.session.scalar(select(Unit.id).filter_by(short_name="卫生院"))) is None

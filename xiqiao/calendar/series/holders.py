@@ -11,6 +11,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, delete, exists, or_, select
 
 from xiqiao.audit.record import audit_log
+from xiqiao.calendar.bulk.latecomers import join_acts, shared_acts
+from xiqiao.calendar.bulk.models import ActEvent
 from xiqiao.calendar.days.recurrence import Occurrence
 from xiqiao.calendar.events.actions import cancel_event, restore_event, unavailable_resources
 from xiqiao.calendar.events.plan import set_times
@@ -83,6 +85,8 @@ def release_holders(units: Sequence[Unit], *, by: Person | None, at: datetime) -
     unit_ids = [unit.id for unit in units]
     update_holders(by=by, at=at, without=units)
     _delete_unused(is_held_as_branch(unit_ids))
+    is_deleted = ~exists().where(Event.id == ActEvent.event_id)
+    db.session.execute(delete(ActEvent).where(ActEvent.unit_id.in_(unit_ids), is_deleted))
     ended_series = select(Series).where(Series.is_for_all_branches, Series.units.any(Unit.id.in_(unit_ids)))
     for series in db.session.scalars(ended_series).unique().all():
         series.units = [unit for unit in series.units if unit not in units]
@@ -105,6 +109,7 @@ def _add_events(series: Series, units: Sequence[Unit], *, by: Person | None, at:
     siblings_by_date = _coming_dates(series, at)
     count = max(1, BATCH_SIZE // max(1, len(siblings_by_date)))
     schedule = series.schedule
+    acts_by_date = {nominal: shared_acts([row.id for row in rows]) for nominal, rows in siblings_by_date.items()}
     for unit in units[:count]:
         of_unit = select(Event).where(Event.series_id == series.id, Event.unit_id == unit.id)
         own_events = {event.nominal: event for event in db.session.scalars(of_unit.options(*WHOLE_EVENTS)).unique()}
@@ -119,6 +124,7 @@ def _add_events(series: Series, units: Sequence[Unit], *, by: Person | None, at:
                     _take_common_changes(event, siblings)
                 if event.starts_at > at:
                     db.session.add(event)
+                    join_acts(event, series, acts_by_date[nominal])
     if later_units := units[count:]:
         queue_job(JOIN, at, series_id=series.id, unit_ids=[unit.id for unit in later_units])
 
