@@ -10,6 +10,7 @@ from tests.cast import unit
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.office_figures.pasting import read_paste
 from xiqiao.appraisal.office_figures.queries import station_finder
+from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations.actions import admit_places
 from xiqiao.core.clock import today
@@ -44,6 +45,18 @@ def test_namesakes_carry_their_village_and_are_found_by_it(context):
         rows = read_paste(text, stations, station_finder(stations)).rows
         assert {station_id: row.figure(2) for station_id, row in rows.items()} == figures, text
     assert admitted(round_, "东二").name == f"樵东村东二{NAME}"
+
+
+def test_a_row_that_names_another_village_than_that_of_its_station_is_left_out(context):
+    stations = judged_stations(short_round())
+    text = "东一服务站\t樵西村\t95\n东二服务站\t樵东村\t70\n西一服务站\t东一\t60"
+    paste = read_paste(text, stations, station_finder(stations))
+    assert [(column.header, column.figures) for column in paste.columns] == [("", ["70", "60"])]
+    assert paste.left_out == ["东一服务站：这一行写的村（社区）和站点所在的不一样，请核对"]
+    assert read_paste("东一（樵西村）\t95", stations, station_finder(stations)).rows == {}
+    unit("樵西村").ended_on = today()  # a list may still name the village from before a merger
+    with db.session.no_autoflush:
+        assert read_paste(text, stations, station_finder(stations)).left_out == []
 
 
 def copy_round(round_id, **changes):

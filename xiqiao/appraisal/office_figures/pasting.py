@@ -3,7 +3,7 @@
 import csv
 import io
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 from statistics import median
@@ -17,7 +17,7 @@ from xiqiao.appraisal.rubrics.parts import bare_heading
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells.columns import plain_header
 from xiqiao.imports.headers.headings import LINE_NUMBER
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import VILLAGES, Unit
 from xiqiao.organisation.unit_names import UnitFinder
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import TRAILING_NOTE, PlaceFinder
@@ -99,13 +99,19 @@ class StationFinder:
     def _find_at(self, name: str, unit: Unit | None) -> list[Station]:
         return list(dict.fromkeys(self._stations[place] for place in self._places.find_station(name, unit)))
 
+    def _is_elsewhere(self, station: Station, words: Iterable[str]) -> bool:
+        """Return whether the words name present villages, and the station lies in none of them."""
+        units = (unit for word in words for unit in self._units.find(word).units)
+        villages = [unit for unit in units if unit.kind in VILLAGES and not unit.ended_on]
+        return bool(villages) and not any(village.contains(self._units.by_id[station.unit_id]) for village in villages)
+
     def find(self, name: str, other_cells: Sequence[str] = ()) -> Sequence[Station]:
-        """Return the stations of this name. A unit in the row's other cells, or in brackets, tells namesakes apart."""
+        """Return the stations of this name that fit the units in the row's other cells, or in brackets."""
         stations = self._find_at(name, None) if _is_word(name) else []
+        words = filter(_is_word, (*other_cells, *TRAILING_NOTE.findall(name)))
         # A station that carries its village has a namesake, which need not take part.
         if len(stations) < 2 and all(station.name == self._place_name(station) for station in stations):
-            return stations
-        words = filter(_is_word, (*other_cells, *TRAILING_NOTE.findall(name)))
+            return [] if stations and self._is_elsewhere(stations[0], words) else stations
         matches = [
             {station for unit in units for station in self._find_at(name, unit)}
             for word in words
@@ -144,6 +150,8 @@ def read_paste(text: str, stations: Sequence[Station], finder: StationFinder | N
         candidates = finder.find(name, [*before_name, *after_name])
         if len(candidates) == 1:
             found.append((candidates[0], PastedRow(name, cells)))
+        elif not candidates and finder.find(name):
+            left_out.append(f"{name}：这一行写的村（社区）和站点所在的不一样，请核对")
         elif not (found or candidates or any(map(_is_figure, cells))):
             header_rows.append(cells)
         else:
