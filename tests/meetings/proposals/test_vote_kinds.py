@@ -52,3 +52,12 @@ def test_a_method_that_differs_from_the_text_is_objected_to_before_submission(vi
     feng.press("记为党员大会决议", subject="装灯").press("此外都没有").press("提交主持人确认")
     assert feng.differences == ["1. 表决|赞成9票，反对0票|接收张青为预备党员：无记名投票（原文写着举手）"]
     assert "已提交" in feng.press("记录无误").press("提交主持人确认").page
+
+
+def test_an_admission_whose_method_was_not_read_is_entered_through_a_form_that_shows_the_method(visitor, in_db):
+    feng = answered(begun(visitor, "讨论接收张青为预备党员。赞成9票，反对0票，是举手表决的。"))
+    assert "没有读出表决方法，请核对是不是无记名投票" in feng.page
+    feng.press("填写接收预备党员")
+    assert "表决方法：无记名投票" in feng.page.words
+    feng.press("保存表决")
+    assert stored(in_db) == ([("voting.admission", "张青", "接收张青为预备党员", 9)], "永久")
