@@ -280,6 +280,8 @@ def test_a_value_for_all_rows_is_checked_in_its_field(lin):
 def test_a_person_says_which_row_is_the_header(lin):
     path = uploaded(lin, book("必填1 必填2 必填3 选填|大名 男或女 哪天期满 归哪里|陆金 女 2006-7-1 东二支部", "Sheet1"))
     assert "这一行是表头" in lin.open(path)
+    refused = lin.fill_in(path, f"{path}/answers", status=422)
+    assert ("请点表头那一行的行号" in refused, "这一行是表头" in refused) == (True, True)
     answered_page(lin, path, header_0="2")
     assert "导入 1 人" in answered_page(
         lin, path, column_0="name", column_1="sex", column_2="confirmed", column_3="branch"

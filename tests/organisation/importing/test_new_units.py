@@ -275,3 +275,11 @@ def test_the_name_of_a_file_founds_no_unit_for_stations(lin, in_db, new_units):
             assert one(Place, name=station).unit_id == unit("西樵镇").id
         assert "系统里都有了" in lin.open(uploaded(lin, content, "places", name=name))
     assert new_units() == []
+
+
+def test_a_unit_that_she_declined_stays_declined_until_she_removes_the_tick(lin, new_units):
+    path = uploaded(lin, roster_of("榕树党支部", "无名党支部"))
+    page = answered_page(lin, path, without_1="y")
+    assert ("已选不设立" in page, "修改上级，或者" in page) == (True, False)
+    assert "导入 1 人" in answered_page(lin, path)
+    assert "导入 2 人" in answered_page(lin, path, without_0=None)

@@ -10,7 +10,7 @@ from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import NewUnit
-from xiqiao.imports.tables.texts import ANSWER_FOUND, founding_question, kind_question, parent_question
+from xiqiao.imports.tables.texts import ANSWER_DECLINE, ANSWER_FOUND, founding_question, kind_question, parent_question
 
 
 def _numbered(batch: Batch) -> Iterator[tuple[int, NewUnit]]:
@@ -27,7 +27,8 @@ def new_unit_fields(batch: Batch) -> dict[str, Any]:
             "新设单位的上级", [Length(max=100, message="最多 100 个字。")], default=unit.parent
         )
         fields[f"kind_{number}"] = SelectField("类别", [Optional()], choices=kinds, default="")
-        fields[f"without_{number}"] = BooleanField("不设立，这些行先不导")
+        is_declined = batch.answers_about("units").get(founding_question(unit.question)) == ANSWER_DECLINE
+        fields[f"without_{number}"] = BooleanField("不设立，这些行先不导", default=is_declined)
     return fields
 
 
@@ -36,7 +37,10 @@ def new_unit_answers(form: Form, batch: Batch) -> dict[str, str]:
     answers = {}
     for number, unit in _numbered(batch):
         parent = form[f"parent_{number}"]
-        if not parent.raw_data or form[f"unit_{number}"].data or form[f"without_{number}"].data:
+        declined = form[f"without_{number}"]
+        if parent.raw_data and declined.data != declined.default:
+            answers[founding_question(unit.question)] = ANSWER_DECLINE if declined.data else ""
+        if not parent.raw_data or form[f"unit_{number}"].data or declined.data:
             continue
         answers[founding_question(unit.question)] = ANSWER_FOUND
         if unit.name != unit.question:  # the name is an earlier answer, which the empty field must not erase

@@ -10,6 +10,7 @@ from wtforms.validators import Optional
 
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, YearField, choices, not_blank
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import Form
@@ -180,6 +181,10 @@ def answers(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     form = answers_form(batch)
     refuse_stale_preview(batch, request.form.get("drawn_from"))
+    asks_header = batch.state is BatchState.READY and not batch.columns_read and has_unclear_columns(batch)
+    if asks_header and form.sheets and not any(form[name].raw_data for name in form.sheets):
+        form.refuse(RuleBroken("请点表头那一行的行号；没有表头的，点“没有表头”。"))
+        return _columns_page(batch, form)
     keys_by_header = column_answers(form, batch.columns_read)
     other_answers = form.question_answers(batch)
     day = form["day"].data if "day" in form and "day" in request.form else None

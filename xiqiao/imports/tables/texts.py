@@ -15,6 +15,7 @@ ANSWER_SKIP = "不读入"
 #: Answer after which the question is asked for each row.
 ROW_BY_ROW = "各有不同，逐个说明"
 ANSWER_FOUND = "设立"
+ANSWER_DECLINE = "不设立"
 #: Never asked, but answered by an upload that keeps the proposed day: the first day in branches without members.
 FIRST_DAY = "还没有党员的支部，从哪天算起？"
 
