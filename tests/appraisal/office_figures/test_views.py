@@ -235,3 +235,10 @@ def test_columns_follow_their_headers_in_a_table_whose_headings_name_the_lines(l
     lin.submit(asked, GRID, status=422)
     lin.submit(asked, GRID, status=303, **{"column-1": "12"})
     assert in_db(figures) == {(1, 9): Decimal("16.86"), (1, 10): Decimal("8.93"), (1, 12): 2}
+
+
+def test_the_status_names_two_unfilled_lines_of_one_heading_in_full(lin, in_db):
+    daily = [["日常考核", title, "按平均分计入", 15, "统一核查"] for title in ("上半年", "下半年")]
+    begin(lin, in_db, (PARTS[0], *daily, PARTS[2]), role_2="office", role_3="office")
+    missing = "还没有录入（东一服务站、东二服务站、西一服务站）"
+    assert f"未提交；“日常考核：上半年”{missing}；“日常考核：下半年”{missing}" in lin.open(ROUND)

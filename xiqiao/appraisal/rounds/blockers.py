@@ -101,7 +101,7 @@ def _blockers_before_closing(round_: Round) -> Iterator[Blocker]:
     for indicator, stations in missing_figures(round_).items():
         names = first_five(station.name for station in stations)
         line_name = line_names(indicators_of(round_))[indicator]
-        yield Blocker(f"“{line_name}”还没有录入（{names}）。", part="office_figures")
+        yield Blocker(f"“{line_name}”还没有录入（{names}）。", part="office_figures", is_whole=True)
     if progress.undrawn:
         yield Blocker("系统数据还没有提取。", part="shared_marks")
     yield from _open_recusals(round_)

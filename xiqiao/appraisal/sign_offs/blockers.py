@@ -21,16 +21,19 @@ class Blocker(str):
 
     #: Part of the round's work that resolves the blocker. `next_steps.REMEDIES` has a button for some of the parts.
     part: str
+    #: True if the sentence must not be cut, because a colon in it belongs to a name.
+    is_whole: bool
 
-    def __new__(cls, sentence: str, part: str) -> "Blocker":
+    def __new__(cls, sentence: str, part: str, *, is_whole: bool = False) -> "Blocker":
         blocker = super().__new__(cls, sentence)
         blocker.part = part
+        blocker.is_whole = is_whole
         return blocker
 
     @property
     def subject(self) -> str:
         """Return the sentence up to its first colon, which as a rule leaves out a list of names."""
-        return self.partition("：")[0].removesuffix("。")
+        return (self if self.is_whole else self.partition("：")[0]).removesuffix("。")
 
 
 def notice_blockers(round_: Round) -> Iterator[Blocker]:
