@@ -20,6 +20,13 @@ from xiqiao.audit.record import audit_log
         ),
         ("account.disabled", "何某", {}, "停用了账号 何某：—"),
         ("task.corrected", "修路", {"changes": {"期限": ["无", "5月1日"]}}, "更正了任务 修路"),
+        ("judge.appointed", "何某", {"round": "初评", "background": "", "reason": ""}, "聘请 何某 为初评的评委"),
+        (
+            "judge.appointed",
+            "何（）",
+            {"round": "初评", "background": "教师", "reason": "补聘"},
+            "聘请 何（） 为初评的评委（教师）：补聘",
+        ),
         ("act.of.a.later.version", "何某", {"x": 1}, "act.of.a.later.version"),
     ],
 )
