@@ -1,15 +1,23 @@
 """Lists and feeds name a branch's own station where the town's series says 各支部党群服务站."""
 
 import pytest
+from sqlalchemy import select
 
-from tests.calendar.helpers import events_of
+from tests.calendar.helpers import events_of, told_of
 from tests.calendar.subscriptions.helpers import read, subscribed
+from tests.cast import one
 from tests.days import soon
+from xiqiao.calendar.bulk.selection import selection_of
+from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import FeedKind
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.reminders.queries import notices_for
+from xiqiao.calendar.series.actions import change_following
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.clock import at_hour, today
+from xiqiao.core.clock import at_hour, now, today
 from xiqiao.core.dates import ONE_DAY
+from xiqiao.core.db import db
+from xiqiao.resources.models import Place
 
 EACH, OWN = "各支部党群服务站", "东一经济社党群服务站"
 
@@ -50,3 +58,21 @@ def test_the_reminder_of_the_day_before_names_the_station(party_day, person):
     notices = notices_for(viewer_of(member), member.id, at_hour(party_day.day - ONE_DAY, 12))
     (detail,) = (notice.detail for notice in notices if (notice.event, notice.heading) == (party_day, "明天"))
     assert detail.endswith(f"{OWN}。")
+
+
+def test_the_notice_of_a_changed_series_names_the_station(party_day, draw_series, person):
+    series = db.session.get(Series, party_day.series_id)
+    room = one(Place, name="机关党员活动室")
+    for place, words, change in ((room, "", f"{OWN} → {room.name}"), (None, EACH, f"{room.name} → {OWN}")):
+        drawn = draw_series(
+            "西樵镇", units=["东一", "东二"], since=soon(2), until=soon(50), place=place, place_words=words
+        )
+        series = change_following(series, soon(2), drawn, "调整", by=person("lin"), at=now(), today=today())
+        db.session.commit()
+        assert f"地点：{change}" in told_of(party_day)[-1]
+
+
+def test_the_message_of_a_bulk_change_names_the_station_if_all_its_events_share_it(party_day):
+    events = select(Event).filter_by(series_id=party_day.series_id)
+    assert selection_of(events.filter_by(unit_id=party_day.unit_id)).facts["where"] == OWN
+    assert selection_of(events).facts["where"] == EACH

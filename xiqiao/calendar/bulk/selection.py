@@ -10,6 +10,7 @@ from sqlalchemy import Select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.days.texts import clock_text, last_evening, month_day
+from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.db import db
 from xiqiao.organisation.models import BRANCH_FORMS
@@ -66,13 +67,15 @@ def selection_of(events: Select[Event]) -> Selection | None:
         return None
     units = {event.unit_id: event.unit for event in selected}
     has_only_branches = all(unit.form in BRANCH_FORMS for unit in units.values())
+    halls = own_halls(selected)
+    common_place = _common_value(halls.get(event.id, event.place_label) for event in selected)
     return Selection(
         event_and_unit_ids=[(event.id, event.unit_id) for event in selected],
         first_day=selected[0].day,
         last_day=max(event.last_day if event.has_open_day else event.day for event in selected),
         title=_common_value(event.title for event in selected),
         hours=_common_value(map(_hours_text, selected)),
-        place_label=_common_value(event.place_label for event in selected),
+        place_label=common_place.removesuffix(OPEN_PLACE) or _common_value(event.place_label for event in selected),
         units=_units_text(
             [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
         ),

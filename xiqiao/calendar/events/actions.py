@@ -117,13 +117,14 @@ def edit_event(
 
 
 def apply_plan(
-    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, is_by_hand: bool
+    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, is_by_hand: bool, old_hall: str = ""
 ) -> dict[str, tuple[str, str]]:
     """Write the plan into the event and announce the changes. Return them as label → (old, new).
 
     A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day. `is_by_hand` is
     true if a person edits this one event, and false if its series changes: only a time set by hand fixes an open
-    day, or stops the event from following its series.
+    day, or stops the event from following its series. `old_hall` is the unit's own hall in the series that the event
+    has just left.
     """
     refuse_plan(plan)
     _refuse_for_sign_ups(event, plan)
@@ -132,7 +133,10 @@ def apply_plan(
     had_open_day = event.has_open_day
     old_rows = _related_rows(event)
     old_texts = texts_of(event)
-    old_hall = own_halls([event]).get(event.id) if plan.place_words != event.place_words else None
+    has_new_words = plan.place_words != event.place_words
+    if has_new_words and not old_hall:
+        old_hall = own_halls([event]).get(event.id, "")
+    old_place = old_hall or event.place_label
     fill_event(event, plan)
     if is_by_hand and event.hours != old_hours:
         _update_series_flags(event)
@@ -145,9 +149,13 @@ def apply_plan(
     }
     if not changes:
         return {}
-    if old_hall:  # which the participants have read instead of the series' words
+    new_hall = ""
+    if has_new_words and event.series_id:
+        db.session.flush()  # updates `place_id`
+        new_hall = own_halls([event]).get(event.id, "")
+    if has_new_words and (old_hall or new_hall):  # participants read it instead of the series' words
         changes.pop("place", None)
-        changes["place_words"] = (old_hall, event.place_label)
+        changes["place_words"] = (old_place, new_hall or event.place_label)
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
     _touch(event, at)
     if event.state is not EventState.DRAFT:

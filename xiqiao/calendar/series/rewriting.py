@@ -18,6 +18,7 @@ from xiqiao.calendar.bulk.queries import units_in_acts
 from xiqiao.calendar.days.recurrence import Occurrence, Repeat, longer_period
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.actions import apply_plan, drop_events, tell_change
+from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series, after_first_period, occurrences, units_served_before
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -161,6 +162,8 @@ class Rewriting:
 
         An event that is cancelled, held or not after today only joins the new series, and keeps its time.
         """
+        has_new_words = event.place_words != series.place_words
+        old_hall = own_halls([event]).get(event.id, "") if has_new_words else ""
         event.series_id = series.id
         event.nominal = occurrence.nominal
         if self.old_series is None or not is_to_come(event, self.today):
@@ -173,7 +176,9 @@ class Rewriting:
         subject = f"{event.unit.short_name}{short_day(event.day)}的一次"
         try:
             with db.session.begin_nested():
-                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False)
+                apply_plan(
+                    event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False, old_hall=old_hall
+                )
                 set_window(event, actual.day, series.window_days)
                 if event.state is EventState.DRAFT and series.is_published:
                     publish_with_series(event, self.at)
