@@ -1,5 +1,6 @@
 """A station objects to its star, and the office answers."""
 
+from tests.appraisal.office_figures.helpers import begin, paste
 from tests.appraisal.results.helpers import (
     announced,
     recomputed,
@@ -16,9 +17,9 @@ from xiqiao.appraisal.objections.actions import note_answers_read
 from xiqiao.appraisal.objections.queries import is_to_correct, upheld_objections
 from xiqiao.appraisal.objections.second_looks import sheets_to_return
 from xiqiao.appraisal.results.models import Objection, ObjectionState
+from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -173,9 +174,19 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     assert "提异议的期限已过" in lin.fill_in(new, **facts, status=422)
 
 
-def test_an_upheld_objection_to_a_figure_of_the_office_leads_to_its_grid(visitor, notice_up, monkeypatch):
-    object_(visitor("feng"), 4)
-    monkeypatch.setattr(Indicator, "is_by_office", property(lambda indicator: indicator.id == 4))
-    lin = visitor("lin")
+def test_an_upheld_objection_to_a_figure_of_the_office_is_corrected_in_its_grid(lin, visitor, in_db):
+    def outcome():
+        results = {row.station_id: (row.published, row.computed_star) for row in results_of(valid_set(last_round()).id)}
+        return results, is_to_correct(db.session.scalars(upheld_objections()).one())
+
+    begin(lin, in_db)
+    paste(lin, "东一\t20\n东二\t30\n西一\t18")
+    in_db(hand_in)
+    lin.fill_in("/rounds/1", "/rounds/1/advance")
+    lin.fill_in("/rounds/1", "/rounds/1/signing")
+    object_(visitor("feng"), 1)
     answer = lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="录错了")
     assert answer.location == "/rounds/1/figures"
+    assert in_db(outcome) == ({1: (83, 4), 2: (93, 5), 3: (81, 4)}, True)
+    lin.fill_in(answer.location, reason="异议成立", minute="纪要3号", **{"f1-1": "28"})
+    assert in_db(outcome) == ({1: (91, 5), 2: (93, 5), 3: (81, 4)}, False)
