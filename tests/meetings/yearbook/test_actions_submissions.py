@@ -1,6 +1,7 @@
 """报送 of 支部工作手册: kept as it was handed in, and what is missing in a list that compares nobody."""
 
 import hashlib
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 
 import pytest
@@ -54,6 +55,20 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
         in_db(lambda: logged("access."))[-1]
         == f"梁彩霞下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册"
     )
+
+
+def test_a_record_finalised_while_the_book_is_built_asks_for_another_submission(visitor, in_db, monkeypatch):
+    def build_while_a_colleague_saves(_papers):
+        with ThreadPoolExecutor(1) as colleague:
+            colleague.submit(in_db, lambda: final("东一", MAY)).result()
+        return b"book"
+
+    key, feng = in_db(enabled), visitor("feng")
+    monkeypatch.setattr("xiqiao.meetings.yearbook.views.word_of", build_while_a_colleague_saves)
+    feng.post(f"/meetings/books/{key}/submission?year={YEAR}")
+    page = feng.open(f"/meetings/books/{key}?year={YEAR}")
+    assert "冯月好报送" in page
+    assert "以后又有记录定稿，请再报送一次" in page
 
 
 def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor, in_db):
