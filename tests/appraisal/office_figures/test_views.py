@@ -242,3 +242,14 @@ def test_the_status_names_two_unfilled_lines_of_one_heading_in_full(lin, in_db):
     begin(lin, in_db, (PARTS[0], *daily, PARTS[2]), role_2="office", role_3="office")
     missing = "还没有录入（东一服务站、东二服务站、西一服务站）"
     assert f"未提交；“日常考核：上半年”{missing}；“日常考核：下半年”{missing}" in lin.open(ROUND)
+
+
+def test_a_paste_with_too_many_columns_is_refused_and_kept(lin, in_db):
+    begin(lin, in_db)
+    text = "东一\t25\n东二\t20" + "\t" * 39 + "7"
+    refused = lin.fill_in(GRID, status=422, pasted=text, **{"f3-1": "10"})
+    assert "一次最多贴 40 列，请分几次粘贴" in refused
+    assert text in refused.html
+    assert in_db(figures) == {}
+    paste(lin, "东一" + "\t" * 39 + "25\t \t")
+    assert in_db(figures) == {(1, 1): 25}, "empty columns at the end do not count"

@@ -31,6 +31,7 @@ from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.shared_marks.actions import recused_station_ids
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.authority import Person
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.core.text.lists import grouped_rows
 
@@ -80,8 +81,12 @@ class FigureGrid:
         #: Kept as it came, because cleaning would remove its tabs.
         self.pasted_text = sent.get("pasted", "").replace("\0", "")
         self.paste: Paste | None = None
+        self._paste_error = ""
         if self.pasted_text.strip():
-            self.paste = read_paste(self.pasted_text, self.stations, station_finder(self.stations))
+            try:
+                self.paste = read_paste(self.pasted_text, self.stations, station_finder(self.stations))
+            except RuleBroken as error:
+                self._paste_error = error.sentence
         self.targets = self._targets()
         self.rows = {
             station: [self._cell(station, indicator) for indicator in self.indicators] for station in self.stations
@@ -186,7 +191,9 @@ class FigureGrid:
 
     def faults(self) -> Iterator[str]:
         """Yield a sentence for everything that prevents saving."""
-        if self.paste and not self.paste.rows:
+        if self._paste_error:
+            yield self._paste_error
+        elif self.paste and not self.paste.rows:
             yield "贴进来的没有一行对上站点。请把站点名称那一列一起复制。"
         elif self.paste and not self.paste.columns:
             yield "贴进来的没有分数。请把站点名称和分数一起复制。"

@@ -14,6 +14,7 @@ from xiqiao.appraisal.office_figures.figures import number_in, plain_figure
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.rubrics.parts import bare_heading
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells.columns import plain_header
 from xiqiao.imports.headers.headings import LINE_NUMBER
@@ -22,7 +23,7 @@ from xiqiao.organisation.unit_names import UnitFinder
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import TRAILING_NOTE, PlaceFinder
 
-#: A paste with more columns is cut, since each column gets a question.
+#: A paste with more columns is refused, since each column gets a question.
 MOST_COLUMNS = 40
 
 
@@ -131,7 +132,7 @@ def _is_figure(cell: str) -> bool:
 def read_paste(text: str, stations: Sequence[Station], finder: StationFinder | None = None) -> Paste:
     """Read rows with a station's name and figures. A name that fits no station or several is never guessed.
 
-    Without a `finder` that knows the units, villages in the rows are ignored.
+    Without a `finder` that knows the units, villages in the rows are ignored. Raises RuleBroken for too many columns.
     """
     table = _cells_of(text)
     finder = finder or StationFinder(stations)
@@ -188,6 +189,8 @@ def _cells_of(text: str) -> list[list[str]]:
             rows = list(csv.reader(io.StringIO(text, newline=""), delimiter="\t", strict=True))
         except csv.Error:  # a quotation mark that Excel did not write
             rows = [line.split("\t") for line in text.splitlines()]
+    if any(cell.strip() for row in rows for cell in row[MOST_COLUMNS:]):
+        raise RuleBroken(f"一次最多贴 {MOST_COLUMNS} 列，请分几次粘贴，每次都带上站点名称那一列。")
     return [[cell.strip() for cell in row[:MOST_COLUMNS]] for row in rows if "".join(row).strip()]
 
 
