@@ -253,3 +253,14 @@ def test_a_paste_with_too_many_columns_is_refused_and_kept(lin, in_db):
     assert in_db(figures) == {}
     paste(lin, "东一" + "\t" * 39 + "25\t \t")
     assert in_db(figures) == {(1, 1): 25}, "empty columns at the end do not count"
+
+
+def test_saving_more_cells_reads_the_stored_figures_no_more_often(lin, in_db, statements):
+    def reads_for(cells):
+        with statements() as seen:
+            lin.fill_in(GRID, **cells)
+        return sum("FROM shared_mark" in statement for statement in seen)
+
+    begin(lin, in_db)
+    assert reads_for({"f1-1": "10"}) == reads_for({"f1-1": "11", "f2-1": "12", "f3-1": "13"})
+    assert in_db(figures) == {(1, 1): 11, (2, 1): 12, (3, 1): 13}

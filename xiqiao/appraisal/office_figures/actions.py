@@ -14,7 +14,7 @@ from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import adjustments_of
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.shared_marks.actions import refuse_recused, store_version
+from xiqiao.appraisal.shared_marks.actions import refuse_recused
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.texts import with_minute
 from xiqiao.audit.record import audit_log
@@ -59,9 +59,10 @@ def enter_figures(
         if adjustment.withdrawn_at is None
     )
     with recomputing(round_, reason, by=by, at=at):
+        mark_changes = [change for change in changes if change.indicator.is_by_office]
+        _store_marks(mark_changes, reason=reason, minute=minute, by=by, at=at)
         for change in changes:
             if change.indicator.is_by_office:
-                _store_mark(change, reason=reason, minute=minute, by=by, at=at)
                 continue
             for adjustment in adjustments[change.station.id, change.indicator.id]:
                 withdraw_adjustment(adjustment, with_minute(reason, minute)[:200], by=by, at=at)
@@ -93,29 +94,48 @@ def _store_adjustment(change: FigureChange, *, reason: str, minute: str, by: Per
         raise RuleBroken(f"{change.station.name}的“{change.indicator.title}”：{error.sentence}") from error
 
 
-def _store_mark(change: FigureChange, *, reason: str, minute: str, by: Person, at: datetime) -> None:
-    """Store the next version of a figure. After scoring has closed it is a correction, and cannot be emptied."""
+def _store_marks(changes: Sequence[FigureChange], *, reason: str, minute: str, by: Person, at: datetime) -> None:
+    """Store the next version of each figure. A paste has thousands, so they are read and written together."""
+    versions = select(SharedMark).where(
+        SharedMark.station_id.in_({change.station.id for change in changes}),
+        SharedMark.indicator_id.in_({change.indicator.id for change in changes}),
+    )
+    last_marks = {
+        (mark.station_id, mark.indicator_id): mark for mark in db.session.scalars(versions.order_by(SharedMark.number))
+    }
+    new_marks = []
+    for change in changes:
+        cell = change.station.id, change.indicator.id
+        if last := last_marks.get(cell):
+            last.is_current = False
+        if mark := _logged_mark(change, reason=reason, minute=minute, by=by, at=at):
+            mark.station_id, mark.indicator_id = cell
+            mark.number = last.number + 1 if last else 1
+            last_marks[cell] = mark
+            new_marks.append(mark)
+    db.session.flush()  # the unique index allows only one current version
+    db.session.add_all(new_marks)
+    db.session.flush()
+
+
+def _logged_mark(change: FigureChange, *, reason: str, minute: str, by: Person, at: datetime) -> SharedMark | None:
+    """Log a change and return its unsaved mark; None for an emptied cell, which is refused once scoring has closed."""
     station = change.station
     indicator = change.indicator
     is_correction = not station.round.switches.scores
-    versions = select(SharedMark).filter_by(station_id=station.id, indicator_id=indicator.id)
-    last = db.session.scalars(versions.order_by(SharedMark.number.desc()).limit(1)).first()
     if change.points is None:
         if is_correction:
             raise RuleBroken(f"评分已经结束，{station.name}的“{indicator.title}”不能空着。")
-        if last:
-            last.is_current = False
         audit_log("shared_mark.cleared", by=by, about=station, indicator=indicator.name)
-        return
+        return None
     mark = SharedMark(origin=SharedOrigin.OFFICE, entry=change.text, points=change.points, by_name=by.name, at=at)
     if is_correction:
         mark.origin = SharedOrigin.CORRECTED
         mark.note = reason
         mark.minute = minute
-    store_version(mark, station, indicator, replaced=last)
-    if is_correction:
         grounds = with_minute(reason, minute)
         audit_log("shared_mark.corrected", by=by, about=station, indicator=indicator.name, reason=grounds)
     else:
         points = points_text(change.points)
         audit_log("shared_mark.entered", by=by, about=station, indicator=indicator.name, points=points)
+    return mark
