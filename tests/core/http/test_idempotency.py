@@ -60,6 +60,21 @@ def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visit
     assert count_stored() == 1
 
 
+@pytest.mark.parametrize(
+    ("path", "name", "fields"),
+    [
+        ("/lessons/new", "title", {"speaker": "程晓岚", "address": "https://video.example.cn/1"}),
+        ("/calendar/guides/2027/6/edit", "topic", {}),
+    ],
+)
+def test_a_form_with_version_zero_creates_a_record(visitor, path, name, fields):
+    person = visitor("zhou")
+    page = person.open(path)
+    fields = {**fields, "form_key": key_of(page, path)}
+    person.submit(page, path, **fields, **{name: "读懂党章"}, status=303)
+    assert "这份已经保存过" in person.submit(page, path, **fields, **{name: "村史一页"}, status=409)
+
+
 def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):
     person, path = visitor("zhou"), "/suggestions/2/answer"
     page = person.open("/suggestions/2")

@@ -127,8 +127,8 @@ def _restore_hidden_values(row: AnsweredForm) -> None:
 
 def _is_edit_form() -> bool:
     """Return whether the form edits an existing record: it holds a version, or it saves itself."""
-    # The name of the field may have a prefix.
-    has_version = any(value and name.endswith("version") for name, value in request.form.items())
+    # The name of the field may have a prefix. A record that does not exist yet has no version, or 0.
+    has_version = any(value not in ("", "0") and name.endswith("version") for name, value in request.form.items())
     return has_version or "X-Saves-Itself" in request.headers
 
 
