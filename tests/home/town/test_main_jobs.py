@@ -7,6 +7,7 @@ from tests.accounts.access import give
 from tests.actions import cancel_event, plan_event
 from tests.appraisal.rounds.helpers import add_past_star
 from tests.calendar.helpers import drawn_up, published, put_off
+from tests.cast import account, unit
 from tests.meetings.duties.helpers import bare, enable, final
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
@@ -14,15 +15,17 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import Role
 from xiqiao.home.town.lines import month_of
 from xiqiao.home.town.main_jobs import meeting_figures, next_party_day
+from xiqiao.meetings.duties.queries import board_of
 from xiqiao.meetings.models import MeetingState
+from xiqiao.organisation.mergers import end_unit
 
 
 def test_the_desk_of_the_town_staff_and_the_overview_begin_with_the_cards(visitor, in_db):
     office = visitor("lin")
     assert re.search(r"星级评定 0 / \d+ 个站有星级", office.open("/").words)
     with in_db:
-        for unit, years_ago, star in (("东一", 1, 5), ("东二", 1, 4), ("西一", 20, 3)):
-            add_past_star(unit, today().year - years_ago, star)
+        for name, years_ago, star in (("东一", 1, 5), ("东二", 1, 4), ("西一", 20, 3)):
+            add_past_star(name, today().year - years_ago, star)
     cards = r"星级评定 2 / \d+ 个站有星级 五星 1 个，四星 1 个 现有星级 {}会议记录 .*?应开会议 {}主题党日 .*?日程 {}"
     with_ways_to_begin = cards.format("发起评定 ", "记录会议 ", "安排活动")
     assert re.match(f"我的工作台 {with_ways_to_begin}", office.open("/").words)
@@ -35,15 +38,28 @@ def test_the_desk_of_the_town_staff_and_the_overview_begin_with_the_cards(visito
 def test_a_branch_has_held_all_when_it_and_its_groups_lack_nothing_that_is_due_with_the_month(context):
     bare()
     enable("东一", "东二", "西一")
-    for unit in ("东一", "东二"):
-        final(unit, date(2026, 2, 5), "party_day")
-        final(unit, date(2026, 3, 5), "party_day")
+    for name in ("东一", "东二"):
+        final(name, date(2026, 2, 5), "party_day")
+        final(name, date(2026, 3, 5), "party_day")
     final("西一", date(2026, 2, 5), "party_day", state=MeetingState.DRAFT)
     february = meeting_figures(month_of(date(2026, 2, 1)))
     assert (february.complete, february.branches) == (1, 3), "东一 has two groups, which did not meet"
     assert february.lacking == [("党小组会", 2), ("主题党日", 1)]
     march = meeting_figures(month_of(date(2026, 3, 1)))
     assert (march.complete, dict(march.lacking)["支部党员大会"]) == (0, 3), "the quarter ends with it"
+
+
+def test_a_merged_branch_counts_only_for_the_months_that_it_completed(context):
+    bare()
+    enable("东二", "西一")
+    final("东二", date(2026, 1, 5), "members_meeting")
+    end_unit(unit("东二"), unit("西一"), on=date(2026, 2, 28), basis="镇党委批复", by=account("lin"))
+    db.session.commit()
+    february, march = (meeting_figures(month_of(date(2026, number, 1))) for number in (2, 3))
+    assert (february.branches, march.branches, march.complete) == (2, 1, 0)
+    board = board_of(["/"], march.month)
+    lines = [line for line in board.lines(today()) if line.period.until == march.month.until]
+    assert {board.name(line.rule): line.lacking for line in lines} == dict(march.lacking), "应开会议 agrees"
 
 
 def test_the_next_party_day_is_that_of_most_branches(context):

@@ -102,6 +102,8 @@ def _meeting_figures(month: Period, _first_day_of_use: date) -> MeetingFigures:
     """The board depends on the first day of use, so that day is part of the cache's key."""
     board = board_of(["/"], month)
     duties = [duty for duty in board.duties if duty.period.until == month.until and not duty.why_not]
+    # A unit that has ended keeps only the duties that it met, so it would always seem to have held everything.
+    duties = [duty for duty in duties if duty.is_asked or not duty.debtor.has_ended_in(duty.period)]
     unmet = [duty for duty in duties if not duty.is_met]
     owing = {_branch_path(duty.debtor) for duty in duties}
     return MeetingFigures(
