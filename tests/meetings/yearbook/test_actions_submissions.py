@@ -6,13 +6,15 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.cast import unit
+from tests.cast import account, unit
 from tests.log import logged
 from tests.meetings.duties.helpers import begin, enable, final, unit_id
+from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import name_of, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState
+from xiqiao.meetings.workflow.actions import reopen, void
 from xiqiao.meetings.yearbook.actions import branches_to_remind, last_submission, missing_yearbooks, submit_yearbook
 from xiqiao.meetings.yearbook.views import YearQuery
 
@@ -42,7 +44,7 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
     in_db(lambda: final("东一", MAY, state=MeetingState.VOID))
     assert "以后又有记录定稿" not in feng.open(page)
     in_db(lambda: final("第一小组", MAY, title="后来的会"))
-    assert "以后又有记录定稿，请再报送一次" in feng.open(page)
+    assert "以后又有记录定稿或作废，请再报送一次" in feng.open(page)
     liang = visitor("liang")
     assert "冯月好报送" in liang.open(page)
     file = liang.client.get(f"/meetings/books/{key}/submission.docx?year={YEAR}")
@@ -68,7 +70,27 @@ def test_a_record_finalised_while_the_book_is_built_asks_for_another_submission(
     feng.post(f"/meetings/books/{key}/submission?year={YEAR}")
     page = feng.open(f"/meetings/books/{key}?year={YEAR}")
     assert "冯月好报送" in page
-    assert "以后又有记录定稿，请再报送一次" in page
+    assert "以后又有记录定稿或作废，请再报送一次" in page
+
+
+def test_voiding_a_record_of_the_submitted_book_asks_for_another_submission(context):
+    def submit(name):
+        submit_yearbook(unit(name), YEAR, b"book", by=account("lin"), at=now())
+
+    def outdated():
+        return [missing.unit.short_name for missing in missing_yearbooks(unit("西樵镇"), YEAR)]
+
+    enabled()
+    of_group, reopened = final("第一小组", MAY), final("东二", MAY)
+    not_in_book = final("西一", MAY, state=MeetingState.DRAFT), final("西一", MAY.replace(YEAR - 1))
+    for name in ("东一", "东二", "西一"):
+        submit(name)
+    reopen(loaded(reopened.id), "核对", by=None, at=now())
+    for meeting in (of_group, reopened, *not_in_book):
+        void(loaded(meeting.id), "记重了", by=None, at=now())
+    assert outdated() == ["东一", "东二"]
+    submit("东一")
+    assert outdated() == ["东二"]
 
 
 def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor, in_db):
@@ -101,7 +123,7 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
     assert missing() == (["东一"], {"东一": "报送", "东二": "报送"})
     other.enabled_on = date(YEAR + 1, 1, 1)
     submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at - timedelta(seconds=1))
-    assert missing() == ([], {"东一": "定稿"})
+    assert missing() == ([], {"东一": "作废"})
     newest = submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at)
     final("东一", MAY.replace(YEAR - 1))
     for sender, year in ((unit("西一"), YEAR), (branch, YEAR - 1)):

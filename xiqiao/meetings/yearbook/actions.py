@@ -18,7 +18,7 @@ from xiqiao.files.settings import DOCX
 from xiqiao.files.store import store_unlogged
 from xiqiao.files.uploads import Inspected
 from xiqiao.meetings.duties.queries import in_use_since
-from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting
+from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, MeetingVersion, Sitting
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.queries import is_in_year, with_relations, without_void
 from xiqiao.organisation.models import Unit, UnitKind
@@ -121,11 +121,11 @@ class MissingYearbook(NamedTuple):
 
     @property
     def state_text(self) -> str:
-        return f"{day(self.submitted_at)}报送，以后又有记录定稿" if self.submitted_at else "未报送"
+        return f"{day(self.submitted_at)}报送，以后又有记录定稿或作废" if self.submitted_at else "未报送"
 
 
 def missing_yearbooks(unit: Unit, year: int) -> list[MissingYearbook]:
-    """Return the branches at or below this unit that submitted no yearbook, or finalised a record afterwards.
+    """Return the branches at or below this unit that submitted no yearbook, or finalised or voided a record since.
 
     No yearbook is due for a year before the office, or the branch, began to use this system.
     """
@@ -147,12 +147,24 @@ def missing_yearbooks(unit: Unit, year: int) -> list[MissingYearbook]:
         .group_by(YearbookSubmission.unit_id)
         .subquery()
     )
+    # Reopening a record clears its `finalised_at`, but its versions still tell when it was final.
+    was_submitted = or_(
+        Meeting.finalised_at <= last_submitted.c.at,
+        Meeting.versions.any(last_submitted.c.at.between(MeetingVersion.frozen_at, MeetingVersion.reopened_at)),
+    )
+    with_voided_record = (
+        select(last_submitted.c.unit_id)
+        .join_from(Meeting, Unit, Unit.id == Meeting.unit_id)
+        .join(last_submitted, last_submitted.c.unit_id == branch_id)
+        .where(_is_in_book(year), Meeting.voided_at > last_submitted.c.at, was_submitted)
+    )
+    is_outdated = or_(last_finalised.c.at > last_submitted.c.at, Unit.id.in_(with_voided_record))
     query = (
         branches()
         .add_columns(last_submitted.c.at)
         .outerjoin(last_submitted, last_submitted.c.unit_id == Unit.id)
         .outerjoin(last_finalised, last_finalised.c.branch_id == Unit.id)
         .where(Unit.path.startswith(unit.path, autoescape=True), Unit.enabled_on <= last_day)
-        .where(or_(last_submitted.c.at.is_(None), last_finalised.c.at > last_submitted.c.at))
+        .where(or_(last_submitted.c.at.is_(None), is_outdated))
     )
     return [MissingYearbook(branch, submitted_at) for branch, submitted_at in db.session.execute(query)]
