@@ -241,3 +241,10 @@ def test_a_step_with_a_text_keeps_its_day(lin, in_db):
     in_db(lambda: begun(Track.FUNDED))
     enter(lin, 1, text="十户提出", on=ago(2))
     assert in_db(lambda: (load(1).steps[0].text, load(1).since)) == ("十户提出", ago(2))
+
+
+def test_the_selection_of_a_project_says_where_to_reject_it(visitor, in_db):
+    key = in_db(lambda: begun(Track.PROJECT, at="西樵镇", listed_as="").id)
+    page = visitor("lin").open(f"/matters/{key}")
+    assert "在“更多操作”里点“不再办理”" in page
+    assert f'href="/matters/{key}/closing"' in page.html.partition("更多操作")[2]

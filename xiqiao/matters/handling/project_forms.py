@@ -54,7 +54,7 @@ class ProjectTitleForm(StepForm):
 class SelectionForm(ProjectTitleForm):
     """Form for 筛选. Rejected candidates are dropped (不再办理)."""
 
-    text = text_field("理由", 300, hint="不列入清单的，请按下面的“不再办理”", rows=2)
+    text = text_field("理由", 300, hint="不列入清单的，请在“更多操作”里点“不再办理”", rows=2)
     on = day_done()
 
     def enter(self, matter: Matter, step: Step) -> None:
