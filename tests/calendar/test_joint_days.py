@@ -4,6 +4,7 @@ import re
 from datetime import date, timedelta
 
 import pytest
+from sqlalchemy import select, text
 
 from tests.actions import cancel_event, confirm, restore_event, start_record
 from tests.calendar.answers import came, excuse, replies
@@ -14,11 +15,12 @@ from tests.meetings.helpers import committed
 from tests.meetings.ready import made_ready
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda.queries import lines
-from xiqiao.calendar.models import Answer, EventState
+from xiqiao.calendar.models import Answer, Event, EventState
 from xiqiao.calendar.reminders.queries import moves_and_cancellations
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.clock import now
+from xiqiao.core.db import db
 from xiqiao.meetings.attendance.models import Presence
 from xiqiao.meetings.editor.event_records import unrecorded_events
 from xiqiao.meetings.records.creation import outline_of
@@ -152,3 +154,16 @@ def test_the_host_ticks_the_guests_members_only_by_name(visitor):
     assert {key for key, is_left_out in boxes(host).items() if is_left_out} == set(boxes(guest)) < set(boxes(host))
     assert "何炳坤 东一，未回复" in host.words
     assert not any([*boxes(guest).values(), *boxes(office).values()])
+
+
+@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
+def test_postgresql_pairs_no_party_days_while_none_is_joint(context):
+    for months in range(6):
+        for name in ("东一", "东二", "西一"):
+            published(name, DAY + timedelta(days=30 * months))
+    db.session.execute(text("ANALYZE"))
+    query = select(Event.id).where(viewer_of_member(member("何炳坤").id).participant_condition)
+    sql = query.compile(db.engine, compile_kwargs={"literal_binds": True})
+    reads = [line for line in db.session.scalars(text(f"EXPLAIN ANALYZE {sql}")) if "on event own_event" in line]
+    assert reads
+    assert all("never executed" in line for line in reads)

@@ -5,8 +5,9 @@ follows every later change of either.
 """
 
 from functools import cache
+from typing import Any
 
-from sqlalchemy import ColumnElement, FromClause, Subquery, and_, exists, extract, func, or_, select
+from sqlalchemy import ColumnElement, FromClause, Select, Subquery, and_, exists, extract, func, or_, select
 
 from xiqiao.calendar.models import (
     PARTY_DAY,
@@ -23,10 +24,18 @@ from xiqiao.calendar.models import (
 from xiqiao.core.db import db
 
 
+def _has_rows(rows: Select[Any]) -> ColumnElement[bool]:
+    """SQL: this correlated subquery has rows. It is evaluated for each row of the outer query.
+
+    PostgreSQL would turn EXISTS into a join. It assumes that party days are rare, and would begin by pairing them all.
+    """
+    return rows.with_only_columns(func.count()).scalar_subquery() > 0
+
+
 def _is_party_day(event: FromClause) -> ColumnElement[bool]:
     """SQL: the event is a party day at which all members are expected."""
-    kinds = select(event_to_kind).join(Kind.__table__).where(event_to_kind.c.event_id == event.c.id)
-    return and_(event.c.audience == Audience.UNITS, kinds.where(Kind.key == PARTY_DAY).correlate(event).exists())
+    kinds = select(Kind.id).where(event_to_kind.c.event_id == event.c.id, event_to_kind.c.kind_id == Kind.id)
+    return and_(event.c.audience == Audience.UNITS, _has_rows(kinds.where(Kind.key == PARTY_DAY).correlate(event)))
 
 
 def _month(event: FromClause) -> ColumnElement[int]:
@@ -77,8 +86,10 @@ PAIR = _pairs().c
 @cache
 def stays_apart() -> ColumnElement[bool]:
     """SQL over `EventUnit`: the members of this unit are not called to this event, but to their own party day."""
-    is_of_row = PAIR.joint_id == EventUnit.event_id, PAIR.unit_id == EventUnit.unit_id
-    return exists().where(*is_of_row, PAIR.is_apart).correlate(EventUnit)
+    pairs = select(PAIR.own_id).where(PAIR.joint_id == EventUnit.event_id, PAIR.unit_id == EventUnit.unit_id)
+    host_id = select(Event.unit_id).where(Event.id == EventUnit.event_id).correlate(EventUnit).scalar_subquery()
+    is_guest = EventUnit.unit_id != host_id  # settles nearly all rows with one lookup
+    return and_(is_guest, _has_rows(pairs.where(PAIR.is_apart).correlate(EventUnit)))
 
 
 @cache
