@@ -123,8 +123,9 @@ def has_correction(objection: Objection) -> bool:
 
 def outdated_condition() -> ColumnElement[bool]:
     """Build the SQL condition that the valid results of a Round are outdated."""
-    made_at = select(ResultSet.made_at).where(ResultSet.round_id == Round.id, ResultSet.state == SetState.VALID)
-    return and_(Round.stage.in_(REVIEWING), _changed_since(Round.id, made_at.correlate(Round).scalar_subquery()))
+    valid = select(ResultSet.id).where(ResultSet.round_id == Round.id, ResultSet.state == SetState.VALID)
+    outdated = valid.where(_changed_since(ResultSet.round_id, ResultSet.made_at))
+    return and_(Round.stage.in_(REVIEWING), outdated.correlate(Round).exists())
 
 
 def why_outdated(results: ResultSet) -> str:
