@@ -56,7 +56,7 @@ def _probation_items(person: Person) -> Iterator[TodoItem]:
     if probations := probations_ending(_probationers(person, today()), today()):
         title = f"{len(probations)} 名预备党员预备期将满或已满"
         names = first_five(probation.member.name for probation in probations)
-        detail = f"{names}：由支部党员大会讨论转正"
+        detail = f"{names}：党员大会讨论、上级批准后登记转正"
         yield organisation_todo(
             title, detail=detail, action="查看名单", url=url_for("lists.probation"), due=probations[0].ends
         )
