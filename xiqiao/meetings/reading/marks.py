@@ -59,7 +59,7 @@ CRITICISM = re.compile("(?<!通报)批评(?!教育)|互评|互提意见")
 REASONS = {
     AbsenceReason.UNEXCUSED: re.compile("没请假|没有请假|未请假|无故"),
     AbsenceReason.WORK_AWAY: re.compile("务工|打工"),
-    AbsenceReason.OTHER: re.compile("孙|孩子|儿子|女儿|老婆|丈夫|父亲|母亲|照顾|事假|有事|因事|家里|婚"),
+    AbsenceReason.PERSONAL: re.compile("孙|孩子|儿子|女儿|老婆|丈夫|父亲|母亲|照顾|事假|有事|因事|家里|婚"),
     AbsenceReason.AGE: re.compile("年老|年迈|体弱|高龄|行动不便|走不动"),
     AbsenceReason.ILLNESS: re.compile("病|住院|手术|医院|医生|[痛疼伤]|身体|不舒服|卧床"),
     AbsenceReason.DUTY: re.compile("因公|公[出务事差]|出差|开会|培训|值班|工作"),
@@ -196,9 +196,13 @@ def away_in(sentences: Sequence[str], names: Sequence[str]) -> dict[str, AwayMar
 
 
 def _is_speaker(name: str, sentence: str) -> bool:
-    """Return whether the sentence is a speech of this person, with no word of absence before it begins."""
-    speech = _SPEECH.match("".join(sentence.split()).partition(_alone(name))[2])
-    return speech is not None and not AWAY.search(speech[1])
+    """Return whether the sentence is a speech of this person, with no word of absence before it begins.
+
+    Asking for leave is no speech: 何炳坤提出请假，原因是在广州住院.
+    """
+    words = "".join(sentence.split()).partition(_alone(name))[2]
+    speech = _SPEECH.match(words)
+    return speech is not None and not AWAY.search(speech[1]) and "请假" not in words
 
 
 def _away_clauses(sentence: str, names: Sequence[str]) -> Iterator[tuple[str, tuple[str, ...]]]:
