@@ -144,6 +144,15 @@ def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(
     assert feng.open(path, status=303).location == waiting
 
 
+def test_the_undo_of_a_handover_is_offered_for_a_week(visitor, in_db):
+    in_db(lambda: task_given("东一", owner="冯月好"))
+    key, aan = in_db(lambda: handed_over("feng", "mai").id), visitor("aan")
+    for age, is_offered in ((WITHDRAWN_WITHIN, True), (WITHDRAWN_WITHIN + timedelta(days=1), False)):
+        with in_db:
+            one(Handover, id=key).done_at = now() - age
+        assert ("撤回交接" in aan.open(f"/handovers/{key}")) is is_offered
+
+
 def test_the_list_keeps_a_task_that_went_on_or_left_the_branch(visitor, in_db):
     in_db(lambda: task_given("东一", owner="冯月好"))
     for key in in_db(lambda: (handed_over("feng", "mai").id, handed_over("mai", "gu").id)):

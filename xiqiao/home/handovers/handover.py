@@ -82,6 +82,11 @@ class Handover(Model):
         return last_day if last_day >= today() else None
 
     @property
+    def can_be_withdrawn(self) -> bool:
+        """Return whether the handover is still open, or was done recently enough to be taken back."""
+        return self.withdrawn_at is None and (self.done_at is None or self.undoable_until is not None)
+
+    @property
     def is_waiting(self) -> bool:
         """Return whether the handover waits for confirmation."""
         return self.confirmed_at is None and self.withdrawn_at is None
