@@ -12,7 +12,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import offer_undo
-from xiqiao.core.storage.undo import RememberedAct, remembered, remembered_act, take_back
+from xiqiao.core.storage.undo import RememberedAct, remembered, take_back
 
 T = TypeVar("T")
 #: Time in which people can undo an act of their own.
@@ -30,13 +30,11 @@ def undoable(name: str, action: Callable[[], T], *, by: Person, about: Reference
     The name is one word for the button, such as 归档, without a colon. The offer is made even if no row was changed.
     The log entry of the undo names the subject `about`.
     """
-    at = now()
-    key = _key_prefix(by) + name
-    with remembered(key, at):
+    with remembered(_key_prefix(by) + name, now()) as act:
         result = action()
-    if act := remembered_act(key, at):
-        act.subject = list(about) if about else None
-        offer_undo(f"撤回{name}", url_for("undo.undo", act_id=act.id))
+    act.subject = list(about) if about else None
+    db.session.flush()
+    offer_undo(f"撤回{name}", url_for("undo.undo", act_id=act.id))
     return result
 
 

@@ -38,13 +38,13 @@ from xiqiao.organisation.unit_hooks import HOOKS
 DEEPEST = 8
 
 _other = aliased(Unit)
-_with_parent = select(Unit.id).join(_other, Unit.parent_id == _other.id)
-_namesakes = select(Unit.id).join(_other, Unit.name == _other.name).where(Unit.id != _other.id)
+_is_child = Unit.parent_id == _other.id
+_namesakes = select(Unit.id.label("name_taken")).join(_other, Unit.name == _other.name).where(Unit.id != _other.id)
 UNDO_GUARDS = (
     # Refuse to undo a move if a unit was founded below the moved one since. That unit would keep a wrong path.
-    _with_parent.where(~Unit.path.startswith(_other.path)),
+    select(Unit.id.label("wrong_path")).where(_is_child, ~Unit.path.startswith(_other.path)),
     # Refuse to bring a unit back if its parent has ended since, or another unit has taken its name.
-    _with_parent.where(Unit.ended_on.is_(None), _other.ended_on.is_not(None)),
+    select(Unit.id.label("parent_ended")).where(_is_child, Unit.ended_on.is_(None), _other.ended_on.is_not(None)),
     _namesakes.where(Unit.ended_on.is_(None), _other.ended_on.is_(None)),
 )
 

@@ -4,9 +4,12 @@ import re
 from datetime import date
 from operator import attrgetter
 
+import pytest
+
 from tests.calendar.helpers import events_of, published
 from tests.calendar.pages.helpers import offered
 from tests.cast import one, unit
+from tests.undo import assert_undo_restores
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.days.working_days import Shift
@@ -112,6 +115,19 @@ def test_a_unit_offers_all_its_branches_at_once_and_each_by_name_if_they_are_few
         monkeypatch.setattr("xiqiao.calendar.series.forms.MOST_NAMED", most)
         page = visitor("wen").open(f"/calendar/series/new?unit={ids[unit_key]}")
         assert (offered(page, "units"), offered(page, "audience_units")) == (units, audience)
+
+
+@pytest.mark.parametrize("is_published", [False, True])
+def test_the_end_of_a_series_that_deleted_its_events_is_undone(visitor, repeat, is_published):
+    series = repeat("东一", on=today(), since=today(), is_published=is_published)
+    feng, path = visitor("feng"), f"/calendar/series/{series.id}/end"
+    assert_undo_restores(
+        "calendar.bulk.event_changes._end",
+        feng,
+        lambda: feng.fill_in(path, reason="停办"),
+        undo=lambda page: feng.submit(page, "/calendar/acts/1/taking-back", status=303),
+        kept=["event_act", "event_in_act"],
+    )
 
 
 def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visitor, repeat):

@@ -1,5 +1,6 @@
 """An act is taken back as a whole, or not at all."""
 
+import pytest
 from sqlalchemy import delete, insert, select
 
 from tests.cast import account, member, one, unit
@@ -69,10 +70,49 @@ def test_a_guard_refuses_only_contradictions_that_the_undo_would_cause(context, 
     with remembered("act", now()):
         account("feng").name = "别人"
     act = remembered_act("act", LONG_AGO)
+    act.contradictions = None  # as an earlier release stored it
     for name, is_undone in (("冯月好", False), ("温家兴", True)):
-        monkeypatch.setattr("xiqiao.core.storage.undo._guards", [])
+        monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
         guard_undo(Account, select(Account.id).filter_by(name=name))
         assert take_back(act) is is_undone
+
+
+@pytest.mark.both_engines
+def test_an_undo_brings_back_contradictions_that_the_act_ended_but_causes_no_other(context, monkeypatch):
+    monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
+    is_feng = Account.name == "冯月好"
+    guard_undo(Account, select(Account.id.label("named")).where(is_feng))
+    guard_undo(Account, select(Account.id.label("with_phone")).where(is_feng, Account.phone == "123456"))
+    feng = account("feng")
+    with remembered("act", now()) as act:
+        feng.name = "别人"
+    assert act.contradictions == [["account.named", feng.id]]
+    assert db.session.scalar(select(Account.name).filter_by(id=feng.id)) == "别人"
+    feng.phone = "123456"
+    assert not take_back(act)
+    feng.phone = ""
+    assert take_back(act)
+
+
+def test_a_guard_with_a_scope_reads_only_the_changed_rows(context, monkeypatch):
+    monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
+    guard_undo(Account, select(Account.id), scope=(Account.id, Account.id))
+    with remembered("act", now()) as act:
+        account("feng").name = "别人"
+    assert act.contradictions == [["account.id", account("feng").id]]
+
+
+def test_changes_rolled_back_to_a_savepoint_are_no_part_of_the_act(context):
+    old_rows = stored_rows()
+    with remembered("act", now()) as act:
+        account("feng").name = "一"
+        with db.session.begin_nested() as attempt:
+            with db.session.begin_nested():
+                account("gu").name = "二"
+            attempt.rollback()
+        with db.session.begin_nested():
+            account("wen").name = "三"
+    assert (take_back(act), stored_rows()) == (True, old_rows)
 
 
 def test_a_row_that_was_deleted_since_prevents_the_undo(context):

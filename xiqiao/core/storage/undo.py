@@ -8,12 +8,12 @@ change the rows that depend on a row it deletes, or they do not come back. And t
 with such a foreign key along, unless the caller refuses it first.
 """
 
-from collections.abc import Collection, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import (
     Connection,
@@ -30,9 +30,10 @@ from sqlalchemy import (
     insert,
     select,
     true,
+    update,
 )
 from sqlalchemy.exc import IntegrityError
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column
 
 from xiqiao.core.db import Base, JsonText, Model, db
 from xiqiao.core.storage.json_values import to_column_values, to_json_value
@@ -48,8 +49,8 @@ NOT_COMPARED = (*COUNTERS, "changed_at")
 Row = dict[str, Any]
 #: Stored form of a `RowChange`: name of the table, key, and values before and after.
 StoredChange = tuple[str, Row, Row | None, Row | None]
-#: Queries of `guard_undo`, each with the table whose undo it guards.
-_guards: list[tuple[FromClause, Select[Any]]] = []
+#: Row that a guard finds: the name of the guard, followed by the values.
+_Contradiction = tuple[Any, ...]
 
 
 class RememberedAct(Model):
@@ -60,6 +61,8 @@ class RememberedAct(Model):
     steps: Mapped[list[StoredChange]] = mapped_column(JsonText)
     #: Kind, id and title of the thing that the act was about, for the log entry of its undo.
     subject: Mapped[list[Any] | None] = mapped_column(JsonText)
+    #: Rows that the guards found in the state before the act. Its undo may bring them back.
+    contradictions: Mapped[list[list[Any]] | None] = mapped_column(JsonText)
 
 
 @dataclass(frozen=True)
@@ -72,12 +75,47 @@ class RowChange:
     after: Row | None
 
 
+class _Guard(NamedTuple):
+    """Query of `guard_undo`. With a `scope`, it reads only the values of that key column which an act has changed."""
+
+    table: FromClause
+    query: Select[Any]
+    scope: str
+
+
+#: The guards, by their table and the query as it was given.
+_guards: dict[tuple[FromClause, Select[Any]], _Guard] = {}
+
+
 class RowRecorder:
     """Recorder of the rows that a connection writes, in their order."""
 
     def __init__(self) -> None:
         self.steps: list[StoredChange] = []
         self._before: list[Row] = []
+        self._steps_at_savepoints: list[int] = []
+
+    @contextmanager
+    def listening(self, connection: Connection) -> Iterator[None]:
+        """Record within this context. Changes that are rolled back to a savepoint are forgotten."""
+        listeners: dict[str, Callable[..., object]] = {
+            "before_execute": self.before_execute,
+            "after_execute": self.after_execute,
+            "savepoint": lambda *_: self._steps_at_savepoints.append(len(self.steps)),
+            "release_savepoint": lambda *_: self._steps_at_savepoints.pop(),
+            "rollback_savepoint": self._forget_savepoint,
+        }
+        for name, listener in listeners.items():
+            event.listen(connection, name, listener)
+        try:
+            yield
+        finally:
+            for name, listener in listeners.items():
+                event.remove(connection, name, listener)
+
+    def _forget_savepoint(self, *_: object) -> None:
+        # A failed flush may roll back a savepoint that was begun before the act.
+        del self.steps[self._steps_at_savepoints.pop() if self._steps_at_savepoints else 0 :]
 
     def before_execute(
         self, connection: Connection, statement: Any, multiparams: Sequence[Row], params: Row, _options: Any
@@ -121,25 +159,21 @@ def _noted_table(statement: Any) -> Table | None:
 
 
 @contextmanager
-def remembered(about: str, at: datetime) -> Iterator[None]:
-    """Store the changes within this context as one act that can be undone.
+def remembered(about: str, at: datetime) -> Iterator[RememberedAct]:
+    """Store the changes within this context as one act that can be undone. The yielded act is added at the end.
 
     The act must not write a `Decimal`, such as the points of an appraisal: `to_json_value` has no form for it.
     """
     session = db.session()
     recorder = RowRecorder()
+    act = RememberedAct(about=about, at=at, steps=recorder.steps)
     session.flush()
-    connection = session.connection()
-    event.listen(connection, "before_execute", recorder.before_execute)
-    event.listen(connection, "after_execute", recorder.after_execute)
-    try:
-        yield
+    with recorder.listening(session.connection()):
+        yield act
         session.flush()
-    finally:
-        event.remove(connection, "before_execute", recorder.before_execute)
-        event.remove(connection, "after_execute", recorder.after_execute)
     session.execute(delete(RememberedAct).where(RememberedAct.at < at - RETENTION))
-    session.add(RememberedAct(about=about, at=at, steps=recorder.steps))
+    act.contradictions = [list(row) for row in _contradictions_before(act.steps)]
+    session.add(act)
 
 
 def remembered_act(about: str, since: datetime) -> RememberedAct | None:
@@ -148,21 +182,58 @@ def remembered_act(about: str, since: datetime) -> RememberedAct | None:
     return db.session.scalar(acts.order_by(RememberedAct.id.desc()).limit(1))
 
 
-def guard_undo(model: type[Base], contradictions: Select[Any]) -> None:
-    """Refuse the undo of an act on rows of this model if this query would find more rows afterwards.
+def guard_undo(
+    model: type[Base],
+    contradictions: Select[Any],
+    scope: tuple[InstrumentedAttribute[Any], InstrumentedAttribute[Any]] | None = None,
+) -> None:
+    """Refuse the undo of an act on rows of this model if this query would then find a new row.
 
     The query selects rows that break a rule, such as an active unit below an ended one. An undo can cause that,
-    since it leaves alone the rows that were added after the act.
+    since it leaves alone the rows that were added after the act. A row is not new if the query finds it now, or found
+    it before the act. Label the first column with a name for the rule; the rows are stored under that name.
+
+    The query runs with each act on the model. If its tables grow over the years, pass a `scope`: a key column of the
+    model, and the column of the query that must have the value of a changed row.
     """
-    guard = (model.__table__, contradictions)
-    if guard not in _guards:  # a process may create several applications
-        _guards.append(guard)
+    query = contradictions
+    if scope:
+        query = query.where(scope[1].in_(bindparam("scope", expanding=True)))
+    _guards[model.__table__, contradictions] = _Guard(model.__table__, query, scope[0].name if scope else "")
 
 
-def _contradictions(tables: Collection[FromClause]) -> set[tuple[Any, ...]]:
-    """Return the rows that the guards of these tables find now, each with its query."""
-    queries = [query for table, query in _guards if table in tables]
-    return {(query, *row) for query in queries for row in db.session.execute(query)}
+def _guards_of(steps: Sequence[StoredChange]) -> list[_Guard]:
+    table_names = {table_name for table_name, *_ in steps}
+    return [guard for guard in _guards.values() if guard.table.description in table_names]
+
+
+def _contradictions(steps: Sequence[StoredChange]) -> set[_Contradiction]:
+    """Return the rows that the guards of these changes find now."""
+    rows = set()
+    for table, query, scope in _guards_of(steps):
+        values = {key[scope] for table_name, key, *_ in steps if scope and table_name == table.description}
+        for row in db.session.execute(query, {"scope": list(values)} if scope else {}):
+            rows.add((f"{table.description}.{row._fields[0]}", *map(to_json_value, row)))
+    return rows
+
+
+def _contradictions_before(steps: Sequence[StoredChange]) -> set[_Contradiction]:
+    """Return the rows that the guards found before these changes, which were just made.
+
+    Only the changes tell which guards to ask, and about which rows. So they are reversed within a savepoint, which is
+    then rolled back. The loaded objects are not touched.
+    """
+    if not _guards_of(steps):
+        return set()
+    connection = db.session.connection()
+    with suppress(IntegrityError), connection.begin_nested() as trial:  # `take_back` may still find a valid order
+        for table_name, key, old, new in reversed(steps):
+            table = Base.metadata.tables[table_name]
+            _write_back(RowChange(table, key=to_column_values(table, key), before=old, after=new))
+        rows = _contradictions(steps)
+        trial.rollback()
+        return rows
+    return set()
 
 
 def take_back(act: RememberedAct) -> bool:
@@ -176,8 +247,7 @@ def take_back(act: RememberedAct) -> bool:
     changes = _changes(act)
     if not all(_is_unchanged_since(change) for change in changes):
         return False
-    tables = {change.table for change in changes}
-    former_contradictions = _contradictions(tables)
+    known_contradictions = _contradictions(act.steps) | {tuple(row) for row in act.contradictions or ()}
     with db.session.begin_nested() as attempt:
         while changes:
             failed_changes = [change for change in changes if not _try_restore(change)]
@@ -185,7 +255,7 @@ def take_back(act: RememberedAct) -> bool:
                 attempt.rollback()
                 return False
             changes = failed_changes  # they depend on rows that are restored by now
-        if _contradictions(tables) - former_contradictions:
+        if _contradictions(act.steps) - known_contradictions:
             attempt.rollback()
             return False
         act.about = ""  # the row stays, or SQLite would give its id, and so its link, to the next act
@@ -228,14 +298,24 @@ def _try_restore(change: RowChange) -> bool:
     return True
 
 
-def _restore(change: RowChange) -> None:
-    """Delete an inserted row, insert a deleted one, or write the former values back and raise the `COUNTERS`."""
+def _write_back(change: RowChange) -> None:
+    """Delete an inserted row, insert a deleted one, or write the former values back, without the row's model."""
     table = change.table
     connection = db.session.connection()
+    is_row = [table.c[name] == value for name, value in change.key.items()]
     if change.before is None:
-        connection.execute(delete(table).where(*(table.c[name] == value for name, value in change.key.items())))
+        connection.execute(delete(table).where(*is_row))
     elif change.after is None:
-        connection.execute(insert(table).values(**to_column_values(table, change.before)))
+        connection.execute(insert(table), to_column_values(table, change.before))
+    else:
+        connection.execute(update(table).where(*is_row), to_column_values(table, change.before))
+
+
+def _restore(change: RowChange) -> None:
+    """Restore a row. If the act only changed it, raise its `COUNTERS`."""
+    table = change.table
+    if change.before is None or change.after is None:
+        _write_back(change)
     else:
         # The row is changed by its model, since other code listens to the changes of some models.
         mapper = next(mapper for mapper in Base.registry.mappers if mapper.local_table is table)

@@ -60,12 +60,14 @@ def _mark_by_list(meeting: Meeting, member_ids: Collection[int], *, by: Person, 
 def marks_without_arrival() -> Rows:
     """Select the people whom an open record has as present without an arrival. The undo of a tick must add none."""
     has_arrived = exists().where(Arrival.event_id == Sitting.event_id, Arrival.member_id == Attendance.member_id)
-    marks = select(Meeting.id, Attendance.member_id).join(Meeting.attendance).join(Meeting.sitting)
+    marks = select(Meeting.id.label("mark_without_arrival"), Attendance.member_id)
+    marks = marks.join(Meeting.attendance).join(Meeting.sitting)
     return marks.where(Meeting.state.in_(OPEN), Attendance.presence == Presence.PRESENT, ~has_arrived)
 
 
 @cache
 def closed_head_counts() -> Rows:
     """Select the number of people present in each record that is no longer open. No undo may change it."""
-    present = select(Meeting.id, func.count().filter(Attendance.presence == Presence.PRESENT)).join(Meeting.attendance)
+    head_count = func.count().filter(Attendance.presence == Presence.PRESENT)
+    present = select(Meeting.id.label("closed_head_count"), head_count).join(Meeting.attendance)
     return present.where(Meeting.state.not_in(OPEN)).group_by(Meeting.id)

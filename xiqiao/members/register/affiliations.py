@@ -32,8 +32,10 @@ ENDED_BY_TRANSFER = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY)
 _branch = aliased(Unit)
 #: An undo that moves members must leave nobody in a group of another branch, or with a post outside their own units.
 UNDO_GUARDS = (
-    select(Member.id).join(Unit, Member.group_id == Unit.id).where(Unit.parent_id != Member.branch_id),
-    select(Post.id)
+    select(Member.id.label("group_of_other_branch"))
+    .join(Unit, Member.group_id == Unit.id)
+    .where(Unit.parent_id != Member.branch_id),
+    select(Post.id.label("post_outside_own_units"))
     .join(Post.member)
     .join(Post.unit)
     .join(_branch, Member.branch_id == _branch.id)
