@@ -18,12 +18,12 @@ ASKED = 100
 
 @dataclass(frozen=True)
 class Start:
-    """Wall and processor seconds until the sign-in page came; MB of all processes at rest and after some pages."""
+    """Wall and processor seconds until the sign-in page came; MB of all processes at rest and in use."""
 
     seconds: float
     cpu_seconds: float
     at_rest: float
-    after_pages: float
+    in_use: float
 
 
 def mark(is_reached: bool) -> str:
@@ -69,10 +69,10 @@ def savings(found: dict[str, Saving]) -> None:
 
 
 def starts(found: list[Start]) -> None:
-    """Print how long `make run` takes to answer, and what it uses at rest."""
-    print(f"\n{'make run':16}{'seconds':>9}{'CPU s':>9}{'MB at rest':>14}{f'after {ASKED} pages':>18}")
+    """Print how long `make run` takes to answer, and its memory."""
+    print(f"\n{'make run':16}{'seconds':>9}{'CPU s':>9}{'MB at rest':>14}{'MB in use':>18}")
     for name, one in zip(("first start", "second start"), found, strict=True):
-        print(f"{name:16}{one.seconds:9.1f}{one.cpu_seconds:9.1f}{one.at_rest:14.0f}{one.after_pages:18.0f}")
+        print(f"{name:16}{one.seconds:9.1f}{one.cpu_seconds:9.1f}{one.at_rest:14.0f}{one.in_use:18.0f}")
 
 
 def weights(visit: dict[str, Weight], base: Subject) -> None:

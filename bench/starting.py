@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import random
 import subprocess
 import sys
 import tempfile
@@ -14,14 +15,23 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from http.client import HTTPConnection
 from itertools import cycle, islice
+from typing import Any
+from urllib.parse import urlencode
 
 import psutil
 
 from bench import report
-from bench.client import Browser
+from bench.client import Answer, Browser
+from bench.importing import done, wait_for, workbook
 from bench.report import ASKED, Start
 from bench.rows import ROWS
 from bench.serving import free_port
+from xiqiao.core.clock import today
+from xiqiao.demo.random_township import invent_member
+
+#: A member of the demo, spelt 温家兴 there, and his branch.
+MISSPELT_NAME = "温佳兴"
+BRANCH = "东一"
 
 
 def starts() -> list[Start]:
@@ -42,11 +52,44 @@ def measured(folder: str) -> Start:
         seconds, cpu = time.monotonic() - begun, cpu_of(launcher.pid)
         until_at_rest(launcher.pid)
         at_rest = memory(launcher.pid)
-        rows = [row for row in ROWS if row.login and row.is_daily and row.post is None and "{" not in row.path]
-        browsers = {login: Browser(port, login) for login in {row.login for row in rows}}
-        for row in islice(cycle(rows), ASKED):
-            browsers[row.login].get(row.path)
+        for server in family(launcher.pid)[1:]:
+            if any(each.laddr.port == port for each in server.net_connections("tcp")):
+                _use(server, port)
+        until_at_rest(launcher.pid)
         return Start(seconds, cpu, at_rest, memory(launcher.pid))
+
+
+class _PinnedBrowser(Browser):
+    """A browser that is served by one process only. Left to chance, one process gets most of the connections."""
+
+    def __init__(self, port: int, login: str | None, server: psutil.Process) -> None:
+        self.server = server
+        super().__init__(port, login, timeout=120)
+
+    def request(self, *arguments: Any, **options: Any) -> Answer:
+        for _ in range(1000):
+            super().request("GET", "/healthz")
+            own_address = self.connection.sock and self.connection.sock.getsockname()
+            if any(each.raddr == own_address for each in self.server.net_connections("tcp")):
+                return super().request(*arguments, **options)
+            self.connection.close()
+        raise RuntimeError(f"process {self.server.pid} accepts no connection")
+
+
+def _use(server: psutil.Process, port: int) -> None:
+    """Let one process serve the daily pages, a search for a misspelt name, and an import of three members."""
+    rows = [row for row in ROWS if row.login and row.is_daily and row.post is None and "{" not in row.path]
+    browsers = {login: _PinnedBrowser(port, login, server) for login in {row.login for row in rows}}
+    for row in islice(cycle(rows), ASKED):
+        browsers[row.login].get(row.path)
+    office = browsers["lin"]
+    if "读音相同" not in office.get(f"/find?{urlencode({'words': MISSPELT_NAME})}").text:
+        raise RuntimeError(f"{MISSPELT_NAME} was not found by its sound")
+    chance = random.Random(server.pid)
+    roster = workbook([(invent_member(chance, set(), today()), BRANCH) for _ in range(3)])
+    batch = done(office.upload("/imports/members/new", roster, "名册.xlsx", day="2026-1-1")).headers["location"]
+    wait_for(office, batch)
+    done(office.post(f"{batch}/confirm"))
 
 
 def until_at_rest(pid: int) -> None:

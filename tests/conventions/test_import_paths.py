@@ -162,6 +162,7 @@ def test_only_packages_and_listed_modules_have_the_fallback():
 def test_only_entry_points_tune_the_collector(start, is_tuned, tmp_path):
     prepare_instance(tmp_path)
     program = f"import gc, sys; usual = gc.get_threshold(); frozen = gc.get_freeze_count(); {start}; "
+    program += "assert not {'pypinyin', 'strokes'} & sys.modules.keys(), 'a dictionary was loaded'; "
     program += "print(gc.isenabled(), gc.get_threshold() != usual, gc.get_freeze_count() > frozen)"
     environment = os.environ | {"XIQIAO_INSTANCE": str(tmp_path)}
     output = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, env=environment, text=True)
