@@ -3,6 +3,8 @@ from __future__ import annotations
 import atexit
 import gc
 import os
+import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
 from importlib import import_module
@@ -21,6 +23,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.config import ROOT, Settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
+from xiqiao.core.http.assets import HTMX
 
 # Each run tries the same examples; only `--soak` draws new ones. A busy machine is no fault of the code: how fast things
 # are is for `make bench` to say.
@@ -37,6 +40,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Settle what all processes of this run share, before any of them starts."""
     gc.set_threshold(*SELDOM)
+    if not (ROOT / "static" / HTMX).exists():  # the packages were installed without make
+        subprocess.run([sys.executable, ROOT / "tools/set_up.py", "--front-end"], check=True)
     engines.scratch()
     programs.answer_here()
     hypothesis.settings.load_profile("long" if config.getoption("--soak") else "short")

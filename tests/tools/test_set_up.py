@@ -88,3 +88,12 @@ def test_an_old_python_gets_a_sentence_in_both_languages():
     source = script.read_text("utf-8")
     ast.parse(source, feature_version=(3, 6))
     assert "from __future__" not in source
+
+
+def test_front_end_option_uses_the_running_python_and_makes_no_environment(set_up, monkeypatch):
+    monkeypatch.setattr(sys, "argv", ["set_up.py", "--front-end"])
+    monkeypatch.setattr(
+        set_up, "install_vendor_file", lambda entry, python: set_up.done.append((entry["name"], python))
+    )
+    set_up.main()
+    assert set_up.done == [("htmx", sys.executable)]

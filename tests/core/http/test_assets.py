@@ -79,3 +79,11 @@ def test_files_are_joined_by_name_without_comments_and_their_address_changes_wit
         assert app.extensions["assets"]["app.js"].decode() == f"{text}\nb('/* c */') // end"
         digests.add(app.extensions["asset_digests"]["app.js"])
     assert len(digests) == 2
+
+
+def test_missing_front_end_files_are_reported_at_start_and_pages_get_no_scripts(tmp_path, caplog):
+    init_assets(app := Flask(__name__, static_folder=tmp_path / "static"))
+    assert f"{tmp_path}/tools/set_up.py --front-end" in caplog.text
+    with app.test_request_context():
+        assert script_urls() == []
+    assert not list(tmp_path.iterdir()), "it fetches nothing itself"

@@ -7,6 +7,8 @@ process starts. The files in a folder are only for some pages: styles for those 
 import gzip
 import hashlib
 import re
+import shlex
+import sys
 from functools import cache
 from pathlib import Path
 
@@ -41,6 +43,10 @@ SOURCES = {
     **{f"{folder}.js": (f"js/{folder}/*.js",) for folder in SCRIPTS},
     "worker.js": ("worker/*.js",),
 }
+HTMX = "vendor/htmx-2.0.4/htmx.min.js"
+NO_FRONT_END = """缺少前端文件，自动保存和离线评分都不能用。请执行下面的命令，然后重新启动。
+Front-end files are missing, so pages have no scripts. Run this command, then start again:
+%s"""
 
 #: Comment at the beginning of a line. Within a line it may be part of a string.
 COMMENT = re.compile(rb"^[ \t]*/\*.*?\*/\s*", re.DOTALL | re.MULTILINE)
@@ -55,6 +61,9 @@ def init_assets(app: Flask) -> None:
     vendor = static / "vendor"  # in memory too, since each page needs it
     files = {name: _join(static, patterns) for name, patterns in SOURCES.items()}
     files |= {f"vendor/{path.relative_to(vendor).as_posix()}": path.read_bytes() for path in vendor.rglob("*.js")}
+    if HTMX not in files:  # commands such as `backup` must still work
+        command = [sys.executable, str(static.parent / "tools/set_up.py"), "--front-end"]
+        app.logger.warning(NO_FRONT_END, shlex.join(command))
     app.extensions["assets"] = files
     app.extensions["asset_digests"] = {name: hashlib.sha256(text).hexdigest()[:12] for name, text in files.items()}
     app.jinja_env.globals.update(asset_url=asset_url, style_urls=style_urls, script_urls=script_urls)
@@ -79,9 +88,11 @@ def style_urls() -> list[str]:
 
 def script_urls(*extra_folders: str) -> list[str]:
     """Return the addresses of the scripts for this page, and for further folders of `static/js`."""
+    if HTMX not in current_app.extensions["assets"]:  # our own scripts need it
+        return []
     here = {feature_here(), request.blueprint}
     folders = [folder for folder, users in SCRIPTS.items() if folder in extra_folders or here.intersection(users)]
-    scripts = ("vendor/htmx-2.0.4/htmx.min.js", "app.js", *(f"{folder}.js" for folder in folders))
+    scripts = (HTMX, "app.js", *(f"{folder}.js" for folder in folders))
     return [asset_url(name) for name in scripts]
 
 
