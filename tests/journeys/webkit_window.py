@@ -38,6 +38,7 @@ def view(_session):
     window = Gtk.Window(decorated=False, default_width=1280, default_height=800)
     window.add(page)
     window.show_all()
+    page.connect("close", lambda _: window.destroy())  # or the driver waits for ever when its session ends
     return page
 
 
