@@ -13,11 +13,11 @@ install: setup ## install a systemd service for the office's network (needs root
 upgrade: setup ## make a backup, verify it, then migrate the database
 	@$(BIN)/xiqiao upgrade
 
-test: setup-tests ## run all tests: rules, pages, both database engines, real browsers
+test: setup-tests ## run all tests: rules, pages, both database engines, real browsers (WORKERS=)
 	@$(BIN)/python -m tests.run
 
 quick: setup-dev ## run the tests that need no browser, office suite or second process
-	@$(BIN)/python -m pytest -n auto --dist worksteal -m "not slow"
+	@$(BIN)/python -m tests.run -m "not slow"
 
 smoke: setup-dev ## test the three main jobs from an empty installation (about a minute)
 	@$(BIN)/python -m pytest tests/town_year/test_year.py

@@ -36,6 +36,7 @@ from sqlalchemy.exc import DataError
 from tests import postgresql
 from tests.clock import START
 from tests.in_place import overwrite
+from tests.machine import scratch_parent
 from xiqiao import create_app
 from xiqiao.config import ROOT, Settings
 from xiqiao.core.app import Intranet
@@ -54,8 +55,7 @@ SHARED = "XIQIAO_TESTS"
 def scratch() -> Path:
     """Return the folder that all processes of a run share: in memory if possible, removed at the end of the run."""
     if SHARED not in os.environ:
-        memory = Path("/dev/shm")
-        os.environ[SHARED] = tempfile.mkdtemp(prefix="xiqiao-tests-", dir=memory if memory.is_dir() else None)
+        os.environ[SHARED] = tempfile.mkdtemp(prefix="xiqiao-tests-", dir=scratch_parent())
         clear_afterwards(Path(os.environ[SHARED]))
     return Path(os.environ[SHARED])
 
@@ -347,8 +347,9 @@ def administration() -> Engine:
 
 def create_database(name: str, template: str = "template1") -> str:
     with administration().connect() as connection:
-        # Copied as files, past the log: nobody will ever recover it.
-        connection.execute(text(f'CREATE DATABASE "{name}" TEMPLATE "{template}" STRATEGY FILE_COPY'))
+        # Copied as files, past the log: nobody will ever recover it. Before version 15 that is the only way.
+        strategy = "STRATEGY FILE_COPY" if connection.dialect.server_version_info >= (15,) else ""
+        connection.execute(text(f'CREATE DATABASE "{name}" TEMPLATE "{template}" {strategy}'))
     return cluster().set(database=name).render_as_string(hide_password=False)
 
 

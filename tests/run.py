@@ -1,20 +1,19 @@
-"""`make test`: every test, on all cores. It ends by naming the tests whose programs this machine lacks.
+"""`make test`: every test, in as many workers as fit. It ends by naming the tests whose programs this machine lacks.
 
 It hands on any options of pytest: `make soak` is the same with `--soak --postgresql`.
 """
 
 from __future__ import annotations
 
-import os
 import signal
 import subprocess
 import sys
 
+from tests.machine import worker_count
 from xiqiao.config import ROOT
 
-#: One process more than cores: stories in a browser and tests of other programs wait a third of their time. Each begins
-#: with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
-PROCESSES = str((os.cpu_count() or 1) + 1)
+#: Each begins with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
+PROCESSES = str(worker_count())
 #: Skips, failures and errors are named in the last lines, in this order, after the tests that took longest.
 ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "-rsfE", "--durations", "10")
 

@@ -32,8 +32,11 @@ http {{
 
 
 def free_port() -> int:
-    with socket.create_server((ADDRESS, 0)) as probe:
-        return probe.getsockname()[1]
+    try:
+        with socket.create_server((ADDRESS, 0)) as probe:
+            return probe.getsockname()[1]
+    except OSError as error:  # macOS has only 127.0.0.1
+        pytest.skip(f"cannot bind the loopback address {ADDRESS}: {error.strerror}")
 
 
 def make_certificate(folder: Path) -> list[str]:

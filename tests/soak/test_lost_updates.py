@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import multiprocessing
+import os
 import threading
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 from tests.cast import account
-from tests.forked import forked
+from tests.forked import forked, until
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -48,10 +48,21 @@ def in_threads(function, *arguments):
         return [future.result() for future in futures]
 
 
-def test_processes_lose_no_update(app, amount):
+class FileBarrier:
+    """A barrier for processes. That of `multiprocessing` needs /dev/shm, which a container may lack."""
+
+    def __init__(self, folder, parties):
+        self.folder, self.parties = folder, parties
+
+    def wait(self, seconds):
+        (self.folder / str(os.getpid())).touch()
+        until(lambda: len(list(self.folder.iterdir())) == self.parties, seconds)
+
+
+def test_processes_lose_no_update(app, amount, tmp_path):
     set_to_zero(app)
     times, processes = amount(20, 400), amount(2, WRITERS)
-    go = multiprocessing.get_context("fork").Barrier(processes)
+    go = FileBarrier(tmp_path, processes)
     with app.app_context():
         started = [forked(partial(count_up, app, times, go)) for _ in range(processes)]
     for process in started:

@@ -16,6 +16,7 @@ from click.testing import CliRunner
 from sqlalchemy.exc import OperationalError
 
 from tests import engines
+from tests.machine import NOBODY, may_give_files_away
 from xiqiao import cli, create_app
 from xiqiao.config import ROOT, BadSettings, load_settings
 from xiqiao.core.app import Intranet
@@ -30,9 +31,8 @@ from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.opening import wait_for_database
 from xiqiao.operations.systemd import unit_file
 
-as_root = pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can work for others")
+as_root = pytest.mark.skipif(not may_give_files_away(), reason="needs root with the right to change owners (CAP_CHOWN)")
 with_owners = pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
-NOBODY = 65534
 ELSEWHERE = "postgresql://xiqiao:secret@127.0.0.1/xiqiao"
 
 
