@@ -18,7 +18,10 @@ def as_jpeg(digest: str, pixels: tuple[int, int] = PRINTED_PIXELS) -> bytes:
     """Return the picture as JPEG, no larger than it is printed. In place of a lost one, a picture says so."""
     with Image.open(LOST_PICTURE if is_content_lost(digest) else path_of(digest)) as original:
         original.draft("RGB", pixels)  # a JPEG is decoded faster at half its size
-        image = original.convert("RGBA" if original.has_transparency_data else "RGB")
+        if original.mode.startswith("I"):  # 16-bit grey, whose values `convert` would cut off at 255
+            image = original.point(lambda value: value / 256).convert("L")
+        else:
+            image = original.convert("RGBA" if original.has_transparency_data else "RGB")
     image.thumbnail(pixels)
     on_white = Image.new("RGB", image.size, "white")  # JPEG has no transparency
     on_white.paste(image, mask=image if image.mode == "RGBA" else None)
