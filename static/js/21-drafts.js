@@ -79,7 +79,8 @@
 
   function same(a, b) { return said(a) === said(b); }
 
-  function keep(form) {
+  /* `late` has the values that were changed in the form that this one replaces, after that form was sent. */
+  function keep(form, late) {
     var name = form.getAttribute('data-draft-key');
     var line = form.querySelector('[data-draft-line]');
     var shown = snapshot(form);
@@ -87,6 +88,7 @@
     var isDirty = false;
     var isDone = false;
     var isConfirmed = false;
+    var ownSent = null;
     var offered = null;
     var offer = null;
 
@@ -167,11 +169,22 @@
     form.addEventListener('submit', save);
 
     /* An autosave confirms only the values that were sent. Anything typed during the request is still a draft. */
-    form.addEventListener('htmx:beforeRequest', function (event) { if (event.target === form) sent[name] = snapshot(form); });
+    form.addEventListener('htmx:beforeRequest', function (event) { if (event.target === form) ownSent = sent[name] = snapshot(form); });
 
+    function lateValues() {
+      if (!ownSent || isDone) return null;
+      var values = snapshot(form);
+      Object.keys(values).forEach(function (key) {
+        if (JSON.stringify(values[key]) === JSON.stringify(ownSent[key])) delete values[key];
+      });
+      return Object.keys(values).length ? values : null;
+    }
+
+    /* A form that the response has drawn anew shows what is stored, though not always as it was sent. */
     function confirmed() {
+      if (late && !ownSent) return;
       isConfirmed = true;
-      shown = sent[name] || shown;
+      shown = ownSent || shown;
       offered = null;
       closeOffer();
       if (same(snapshot(form), shown)) {
@@ -188,6 +201,7 @@
       name: name,
       save: save,
       confirmed: confirmed,
+      lateValues: lateValues,
       stop: function () { isDone = true; window.clearTimeout(waiting); closeOffer(); }
     });
 
@@ -195,6 +209,11 @@
 
     drafts.read(name).then(function (record) {
       if (!record || isDone || isConfirmed) return;
+      if (late && Object.keys(late).every(function (key) { return key in shown; })) {
+        if (record.earlier) makeOffer(record.earlier);
+        restore(form, late);
+        return;
+      }
       if (record.earlier && isHere(record.values)) record = record.earlier;
       if (isHere(record.values)) say('草稿已存在本机');
       else makeOffer(record);
@@ -214,8 +233,11 @@
 
   xiqiao.behaviour('draft', function (form) {
     if (!xiqiao.account()) return;
+    var replaced = keepers.filter(function (keeper) {
+      return keeper.name === form.getAttribute('data-draft-key') && !document.body.contains(keeper.form);
+    })[0];
     forgetReplaced();
-    keep(form);
+    keep(form, replaced && replaced.lateValues());
   });
 
   xiqiao.behaviour('draft-done', function (element) {

@@ -2,8 +2,13 @@
 
 from playwright.sync_api import expect
 
+from tests.actions import confirm
+from tests.days import ago
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
+from tests.meetings.helpers import committed, started
+from tests.meetings.ready import ready
+from xiqiao.meetings.attendance.models import AbsenceReason
 
 FIELD = "您的意见或建议"
 NONE = "xiqiao.drafts.mine().then(all => all.length === 0)"
@@ -61,3 +66,34 @@ def test_a_refused_form_is_not_offered_as_a_draft_too(walker):
     feng.open("/members/enrol/4").press("恢复")
     expect(feng.field("女")).to_be_checked()
     expect(feng.field("姓名")).to_have_value("李明")
+
+
+def test_saved_roll_leaves_no_draft_though_it_is_redrawn_with_other_suggestions(walker, house):
+    with house.app.app_context():
+        earlier = ready("东一", day=ago(3))
+        next(line for line in earlier.attendance if line.absence).absence = AbsenceReason.WORK_AWAY
+        confirm(earlier)
+        committed(earlier)
+        meeting_id = started("东一", day=ago(1)).id
+    feng = walker("feng").open(f"/meetings/{meeting_id}/minutes")
+    feng.sees("同上次")
+    feng.press("1 人")
+    feng.page.locator("#attendance").get_by_text("何炳坤", exact=True).click()
+    feng.page.get_by_role("group", name="何炳坤：").get_by_text("因病", exact=True).click()
+    feng.waits_for(feng.page.locator("#attendance.done"))
+    feng.comes_true(NONE)
+    feng.page.wait_for_timeout(600)  # longer than the pause before a draft is written
+    feng.open("/").comes_true(NONE)
+
+
+def test_text_typed_while_a_form_is_sent_is_carried_into_the_redrawn_form(walker):
+    feng = walker("feng").open("/members/enrol/4")
+    held = []
+    feng.page.route("**/members/enrol/4", lambda route: held.append(route), times=1)
+    feng.fill("姓名", "李明")
+    feng.press("登记")
+    feng.fill("手机", "13800001014")
+    held[0].continue_()
+    feng.sees("请选择性别。")
+    expect(feng.field("手机")).to_have_value("13800001014")
+    feng.sees_not("有一份未提交的草稿")
