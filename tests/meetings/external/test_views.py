@@ -180,6 +180,7 @@ def test_a_组织生活会_of_the_first_quarter_can_count_for_the_year_before(vi
     in_db(lambda: enable("东一", on=date(ON.year - 1, 1, 1)))
     feng, entry = visitor("feng"), "/meetings/1/entry"
     fields |= {"kinds": kind_id(in_db, "life_meeting"), "is_for_last_year": "y"}
+    assert "是上一年度的" in feng.open(path), "the form offers it in December too"
     assert "只有第一季度" in feng.post(path, **fields)
     feng.post(path, **fields | {"day": f"{ON.year}-3-31"})
     assert f"组织生活会，{ON.year - 1}年" in feng.open("/meetings/1")

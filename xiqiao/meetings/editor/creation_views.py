@@ -26,16 +26,21 @@ from xiqiao.core.roles import LOCAL
 from xiqiao.meetings.attachments.actions import add_attachments, add_photographs
 from xiqiao.meetings.editor.chosen_files import ChosenFiles, keep_pictures, kept_pages, kept_pictures, read_chosen_files
 from xiqiao.meetings.editor.event_records import event_of_outline, readable_record
-from xiqiao.meetings.editor.start_form import StartForm, day_offers, proposed_day
+from xiqiao.meetings.editor.start_form import StartForm, day_offers, late_day_offers, proposed_day, proposed_late_day
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.proposals.former_forms import begin_as_before, is_guessing_form
+from xiqiao.meetings.proposals.questions import Offer
 from xiqiao.meetings.queries import load_meeting, recorded_event, sibling_records
 from xiqiao.meetings.records.creation import can_start_at_once, outline_of, start_chosen_records, start_record
 from xiqiao.meetings.records.forms import (
+    days_in_doubt,
     full_outline_from,
     holding_units,
+    late_entry_since,
     offer_groups,
+    refuse_day_in_doubt,
+    years_in_doubt,
 )
 from xiqiao.meetings.records.items import write_item
 from xiqiao.meetings.unit_choice import units_page
@@ -100,24 +105,32 @@ def new() -> Response:
     # A form that was sent to an address without a unit may name any unit of the person.
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
     offer_groups(form, units_even_if_ended(form.units.data or ()))
-    since = _late_entry_since()
+    since = late_entry_since()
     latest = min(today(), eve(later(since, years=1))) if since else today()
     chosen = _take_files(form, files)
     if _asks_to_begin(form, chosen) and _is_begun(form, chosen, event, latest):
         if event is None and (found_event := form.action_result.sitting.event):
             flash_message(f"这是日程里当天“{found_event.title}”的记录，那里登记的签到和请假也算在内。")
         return show_new_record(form.action_result)
-    days = day_offers(form.text.data or "", event, latest)
-    proposal = proposed_day(form.text.data or "", event, latest)
+    days, proposal = _offered_days(form, event, latest)
     if "offer" in request.form:
         form.choose_day(request.form["offer"])
     elif not form.errors:
         form.propose_day(proposal)
     context: dict[str, Any] = {"form": form, "units": units, "event": event, "since": since, "days": days}
+    context["asks_year"] = bool(years_in_doubt(since)) and not proposal
     whole_page = render_page("meetings/editor/new.html", form.status, **context, **_carried_files(chosen))
     if is_target("days"):
-        return render_partial("meetings/editor/_days.html", whole_page, days=days, proposal=proposal)
+        return render_partial("meetings/editor/_days.html", whole_page, **context, proposal=proposal)
     return whole_page
+
+
+def _offered_days(form: StartForm, event: Event | None, latest: date) -> tuple[list[tuple[str, Offer]], str]:
+    """Return the days to offer, and the value that fills the field unasked."""
+    text = form.text.data or ""
+    if event is None and (years := years_in_doubt(late_entry_since())):
+        return late_day_offers(text, days_in_doubt(form, years), years), proposed_late_day(text, years)
+    return day_offers(text, event, latest), proposed_day(text, event, latest)
 
 
 def _read_files(uploads: Sequence[FileStorage]) -> ChosenFiles | RuleBroken:
@@ -179,6 +192,8 @@ def _is_begun(form: StartForm, chosen: ChosenFiles, event: Event | None, latest:
 
 def _begin(form: StartForm, chosen: ChosenFiles, event: Event | None, guesses: Sequence[str]) -> Meeting:
     """Begin the record that the form describes, and store its text and photographs in it."""
+    if not is_guessing_form():
+        refuse_day_in_doubt(form, years_in_doubt(late_entry_since()))
     units = holding_units(form, units_even_if_ended(form.units.data or ()))
     outline = replace(full_outline_from(form, units), headings=[MINUTES])
     if event is None and not form.is_another.data:
@@ -202,14 +217,6 @@ def _add_pictures(meeting: Meeting, chosen: ChosenFiles, *, has_text: bool) -> N
         for message in (*result.faults, *result.warnings):
             if message not in chosen.warnings:
                 flash_message(message, "warning")
-
-
-def _late_entry_since() -> date | None:
-    """Return `?since=`, the first day of the period whose meeting is entered late (补录); None if it is no date."""
-    try:
-        return date.fromisoformat(request.args.get("since", ""))
-    except ValueError:
-        return None
 
 
 def offer_units(form: StartForm, units: Sequence[Unit], person: Person) -> None:

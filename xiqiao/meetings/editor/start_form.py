@@ -164,6 +164,20 @@ def proposed_day(text: str, event: Event | None, latest: date) -> str:
     return day_value(stated) if stated else ""
 
 
+def late_day_offers(text: str, typed_days: Sequence[date], years: Sequence[int]) -> list[tuple[str, Offer]]:
+    """Like `day_offers`, but offer a day without a year in each of these years, beginning with the typed one."""
+    offers = [(day_label(marks.DayMark(day, "")), Offer(str(day), "您填的日期")) for day in typed_days]
+    for year in years:
+        offers += day_offers(text, None, date(year, 12, 31))
+    return [(label, offer) for label, offer in dict(offers).items() if not offer.is_default]
+
+
+def proposed_late_day(text: str, years: Sequence[int]) -> str:
+    """Like `proposed_day`, but propose only a day whose year the text states."""
+    proposal, *others = {proposed_day(text, None, date(year, 12, 31)) for year in years}
+    return "" if others else proposal
+
+
 def _planned_day(event: Event) -> marks.DayMark:
     values = form_values(event)
     return marks.DayMark(event.day, "活动安排的时间", values["starts"], values["ends"])

@@ -12,7 +12,7 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.calendar.planning.unit_choice import unit_from_query
 from xiqiao.calendar.themes.queries import default_title, kinds
 from xiqiao.core.authority import require, require_user
-from xiqiao.core.clock import minute_of, now, today
+from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
@@ -20,7 +20,7 @@ from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.attendance.rolls import expected_by_roll
 from xiqiao.meetings.external.actions import correct_external_record, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
-from xiqiao.meetings.policy import LAST_MONTH_FOR_LAST_YEAR, units_to_record_for, years_to_choose
+from xiqiao.meetings.policy import units_to_record_for, years_to_choose
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.creation import Outline
 from xiqiao.meetings.records.forms import (
@@ -28,9 +28,12 @@ from xiqiao.meetings.records.forms import (
     form_values,
     holding_units,
     kinds_field,
+    late_entry_since,
     offer_groups,
     ordinal_field,
     party_group_field,
+    refuse_day_in_doubt,
+    years_in_doubt,
 )
 from xiqiao.meetings.unit_choice import units_page
 from xiqiao.organisation.models import Unit
@@ -54,11 +57,8 @@ class BriefForm(Form):
     number = ordinal_field()
     is_another = BooleanField("确实是另一次会议")
 
-    @property
-    def offers_last_year(self) -> bool:
-        return bool(self.is_for_last_year.data) or (self.day.data or today()).month <= LAST_MONTH_FOR_LAST_YEAR
-
     def outline(self, units: Sequence[Unit]) -> Outline:
+        refuse_day_in_doubt(self, years_in_doubt(late_entry_since()))
         outline = basic_outline_from(self, units)
         if self.is_for_last_year.data and not years_to_choose(outline.kinds, outline.day):
             raise RuleBroken("只有第一季度的组织生活会、民主评议党员可以计入上一年度。", "is_for_last_year")
@@ -106,7 +106,8 @@ def new() -> Response:
             flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return redirect_to("meeting.show", meeting_id=meeting.id)
     # A refusal rolls back, so the unit is read again (`Form.validate_and_run`).
-    return render_page("meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
+    unit = unit_or_404(unit.id)
+    return render_page("meetings/external/brief_new.html", form.status, form=form, unit=unit, since=late_entry_since())
 
 
 def _choose_unit() -> Response:

@@ -5,16 +5,21 @@ A form that is passed to these functions needs the fields `kinds`, `title`, `day
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from datetime import date
 from typing import Any, ClassVar
 
+from flask import request
 from wtforms import IntegerField
 from wtforms.validators import Length
 
 from xiqiao.calendar.events.fields import options_of
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.themes.queries import default_title, kinds, kinds_by_ids
-from xiqiao.core.clock import at_minute, minute_of
+from xiqiao.core.clock import at_minute, minute_of, today
+from xiqiao.core.dates import parse_day
+from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, not_blank, number_field
 from xiqiao.core.forms import Form
@@ -114,3 +119,32 @@ def full_outline_from(form: Form, units: Sequence[Unit]) -> Outline:
         raise RuleBroken("写了结束时间的，请也写开始时间。", "starts")
     ends_at = None if form.ends.data is None else at_minute(form.day.data, form.ends.data)
     return replace(basic_outline_from(form, units), ends_at=ends_at, place=form.place.data, online=form.online.data)
+
+
+def late_entry_since() -> date | None:
+    """Return `?since=`, the first day of the period whose meeting is entered late (补录); None if it is no date."""
+    try:
+        return date.fromisoformat(request.args.get("since", ""))
+    except ValueError:
+        return None
+
+
+def years_in_doubt(since: date | None) -> tuple[int, ...]:
+    """Return the years that a day without a year may mean under 补录 of an earlier year; else none."""
+    return (since.year, since.year + 1) if since and since.year < today().year else ()
+
+
+def days_in_doubt(form: Form, years: Sequence[int]) -> list[date]:
+    """Return the past days of these years that the typed day may mean; none if it was typed with its year."""
+    typed_text = "".join(form.day.raw_data or ())
+    days = []
+    for year in years:
+        with suppress(ValueError):  # the text has a year already, or that year has no such day
+            days.append(parse_day(f"{year}年{typed_text.strip()}", today()))
+    return [day for day in days if day <= today()]
+
+
+def refuse_day_in_doubt(form: Form, years: Sequence[int]) -> None:
+    """Raise RuleBroken if the typed day lacks the year that a late entry needs."""
+    if days := days_in_doubt(form, years):
+        raise RuleBroken(f"是哪一年开的？请写全年月日：{'，还是'.join(map(day_text, days))}。", "day")
