@@ -29,6 +29,7 @@ def test_the_blank_sheet_and_the_summary_follow_the_roll_and_grade_no_probationa
 在同意的一格内画“○”，每人只选一格，多选的无效。本表不署名。
 # 民主评议党员汇总表 (草稿, letter: False, copies: 1)
 单位：样例镇样例村第一党支部委员会
+年度：2026年度
 会议：样例样例，2026年1月15日（周四）19:30–20:45
 序号\t姓名\t优秀\t合格\t基本合格\t不合格\t废票\t评定等次
 1\t样例甲\t0\t1\t2\t3\t4\t优秀

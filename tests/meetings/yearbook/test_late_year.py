@@ -9,8 +9,9 @@ from PIL import Image
 from sqlalchemy import update
 
 from tests.actions import confirm, void
-from tests.cast import account, unit
+from tests.cast import account, member, unit
 from tests.files.samples import pdf, photograph
+from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import committed, loaded
 from tests.meetings.papers.helpers import read, words_of
 from tests.meetings.ready import finalised, ready
@@ -21,7 +22,9 @@ from xiqiao.core.locking.transactions import own_transaction
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments.actions import add_files
 from xiqiao.meetings.papers import record
+from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.yearbook.content import Yearbook
+from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines
 from xiqiao.meetings.yearbook.papers import yearbook_papers
 from xiqiao.organisation.models import Unit
 
@@ -96,3 +99,37 @@ def test_page_and_book_say_why_nothing_was_due_before_the_branch_began(visitor, 
     for path in ("/meetings/books/4", "/meetings/books/4/book"):
         assert "启用日期是2025年12月27日" in feng.open(f"{path}?year={YEAR}")
     assert "启用日期" not in feng.open(f"/meetings/books/4?year={YEAR + 1}")
+
+
+@pytest.mark.both_engines
+def test_committee_meeting_without_a_quorum_is_named_but_not_counted(context):
+    for month, present in ((5, 1), (6, 2)):
+        final("东一", date(YEAR, month, 8), "committee_meeting", expected=3, present=present)
+    figures = YearFigures(unit("东一"), YEAR, today())
+    (line,) = (line for line in kind_lines(figures, today()) if line.name == "支委会")
+    assert (figures.total.meetings["committee_meeting"], line.held, line.months[4:6]) == (1, 1, [0, 1])
+    assert "另有支委会 1 次到会人数不够" in read(*yearbook_papers(Yearbook(unit("东一"), YEAR, today()), ""))
+
+
+def test_book_has_the_totals_of_the_review_without_names(context):
+    meeting = final("东一", date(YEAR, 12, 8), "member_review")
+    for position, (name, grade) in enumerate((("何炳坤", Grade.EXCELLENT), ("李丽华", Grade.QUALIFIED))):
+        db.session.add(
+            Assessment(meeting_id=meeting.id, member_id=member(name).id, position=position, name=name, grade=grade)
+        )
+    db.session.commit()
+    text = read(*yearbook_papers(Yearbook(unit("东一"), YEAR, today()), ""))
+    assert "评定 2 人：优秀 1 人，合格 1 人，基本合格 0 人，不合格 0 人。" in text
+    assert text.count("优秀") == 1
+
+
+@pytest.mark.parametrize(("more", "heads"), [({"title": "支部党员大会"}, []), ({"number": 2}, ["次数", "名称"])])
+def test_printed_list_of_meetings_drops_idle_columns_and_the_word_file_keeps_them(visitor, in_db, more, heads):
+    in_db(lambda: final("东一", date(YEAR, 5, 8), **more).id)
+    feng = visitor("feng")
+    printed = feng.open(f"/meetings/books/4/book?year={YEAR}").document.texts["th"]
+    assert [head for head in ("次数", "名称") if head in printed] == heads
+    word_file = Document(BytesIO(feng.client.get(f"/meetings/books/4/book.docx?year={YEAR}").data))
+    assert ["次数", "日期", "名称", "类别"] in [
+        [cell.text for cell in table.rows[0].cells[:4]] for table in word_file.tables
+    ]

@@ -32,6 +32,17 @@ def all_records_in(paths: Collection[str], period: Period) -> list[CountedRecord
     return _read_records(paths, _may_count_in(period))
 
 
+def kinds_with_too_few(paths: Collection[str], period: Period) -> list[tuple[CountedRecord, str]]:
+    """Return each final record of the period with the key of each of its kinds for which too few people came."""
+    keys = {key for day in (period.since, period.until) for key, _, _ in in_force(LEAST_PRESENT, day)}
+    has_minimum = Meeting.sitting.has(Sitting.kinds.any(Kind.key.in_(keys)))
+    may_lack_people = or_(Meeting.present < Meeting.expected, Meeting.source != Source.HERE)
+    records = _read_records(
+        paths, and_(_may_count_in(period), Meeting.state.in_(SETTLED), may_lack_people, has_minimum)
+    )
+    return [(record, key) for record in records if record.counted_day in period for key in record.too_few]
+
+
 def _may_count_in(period: Period) -> ColumnElement[bool]:
     """SQL: the meeting was held in the period, or for the year that ends with it."""
     if (period.until.month, period.until.day) != (12, 31):

@@ -50,8 +50,10 @@ def grades_paper(record: Record, mark: str = "") -> Paper:
     """Draw 民主评议党员汇总表. Raises RuleBroken if nothing was assessed."""
     if not record.assessments:
         raise RuleBroken("这份记录没有登记民主测评。")
+    year = record.content.get("year") or record.starts.year
+    facts = [("单位", record.unit), ("年度", f"{year}年度"), ("会议", f"{record.title}，{record.time_text}")]
     blocks = (
-        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_text}")], width=24),
+        Facts(facts, width=24),
         grades_table(record, list(_summary_rows(record)), SUMMARY_COLUMNS),
         paragraph(_summary_text(record)),
         Signatures(("监票人", "计票人", "党支部书记"), has_seal=True),

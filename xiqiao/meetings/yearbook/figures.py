@@ -15,6 +15,7 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.meetings.duties.counted_records import kinds_with_too_few
 from xiqiao.meetings.duties.kind_table import kind_names
 from xiqiao.meetings.duties.queries import PARTY_DAY, THREE_AND_ONE, board_of, in_use_since, year_of
 from xiqiao.meetings.duties.rules import Duty, DutyState
@@ -73,6 +74,8 @@ class YearFigures:
         self.kind_names = kind_names()
         units = db.session.scalars(select(Unit).where(is_inside([unit.path]))).all()
         self.units = {below.id: below for below in units}
+        #: Records with a kind for which too few people came. They count here as little as for duties.
+        self.too_few = kinds_with_too_few([unit.path], year_of(date(year, 1, 1)))
         figures = self._read_figures()
         #: A row for each branch, and for each other unit that has figures of its own.
         self.rows = [UnitRow(self.units[key], row) for key, row in figures.items()]
@@ -114,6 +117,8 @@ class YearFigures:
             row_of(unit_id).meetings[key] += count
             if key == ATTENDED_KIND:
                 row_of(unit_id).counts.update(expected=expected or 0, present=present or 0)
+        for record, key in self.too_few:
+            row_of(record.unit_id).meetings[key] -= 1
         for (unit_id, _), grade in _grades(is_final, self.year).items():
             row_of(unit_id).grades[grade] += 1
         tasks = select(Meeting.unit_id, func.count(Task.id), func.count(Task.closed_on)).join(Meeting.tasks)
@@ -189,6 +194,9 @@ def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
     }
     records = _kinds_counted_in(figures.year).where(Meeting.unit_id.in_(own_ids), Meeting.state.in_(SETTLED))
     days = grouped_rows(db.session.execute(records))
+    for record, key in figures.too_few:
+        if record.unit_id in own_ids:
+            days[key].remove(record.day)
     board = board_of([branch.path], year_of(figures.last_day))
     duties = grouped_rows(
         (duty.rule.kind_key, duty) for duty in board.duties if not duty.why_not and duty.debtor.unit_id in own_ids
@@ -204,6 +212,13 @@ def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
                 late=[duty for duty in duties[key] if duty.state(today) is DutyState.LATE],
                 debtors=list(dict.fromkeys(duty.debtor.name for duty in duties[key])),
             )
+
+
+def too_few_text(figures: YearFigures) -> str:
+    """Name the meetings that do not count because too few people came; "" if there are none."""
+    counts = Counter(figures.kind_names.get(key, key) for _, key in figures.too_few)
+    meetings = "、".join(f"{name} {count} 次" for name, count in counts.items())
+    return meetings and f"另有{meetings}到会人数不够，没有计入。"
 
 
 def late_start_text(branch: Unit, year: int) -> str:

@@ -5,6 +5,7 @@ The yearbook is submitted outside the branch, so it never contains criticism, wh
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from datetime import date
 from itertools import compress, takewhile
 from typing import NamedTuple
 
@@ -30,8 +31,9 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.papers.record import content_blocks, facts_of, sheet_of, yearbook_file_blocks
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records.display import Record
+from xiqiao.meetings.votes.models import Grade
 from xiqiao.meetings.yearbook.content import Entry, Yearbook
-from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines, late_start_text
+from xiqiao.meetings.yearbook.figures import YearFigures, kind_lines, late_start_text, too_few_text
 from xiqiao.members.models import PostKind
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.members.rolls import RollStanding, sentence, totals
@@ -70,9 +72,13 @@ class BookList(NamedTuple):
 
 def lists_of(book: Yearbook) -> list[BookList]:
     """Return the lists in their printed order. The workbook puts its sheets by kind before the last two."""
+    figures = YearFigures(book.unit, book.year, book.today)
     return [
         BookList(
-            "组织基本情况", {"项目": 34, "内容": 82, "说明": 40}, [*_branch_rows(book)], left_aligned_columns=(1, 2)
+            "组织基本情况",
+            {"项目": 34, "内容": 82, "说明": 40},
+            [*_branch_rows(book), *_review_rows(figures)],
+            left_aligned_columns=(1, 2),
         ),
         BookList(
             "党员名册",
@@ -94,9 +100,9 @@ def lists_of(book: Yearbook) -> list[BookList]:
         BookList(
             "应开会议",
             {"会议": 30, "由谁召开": 34, "应开": 14, "已开": 14, "没有记录的时间": 64},
-            [*_kind_rows(book)],
+            [*_kind_rows(figures, book.today)],
             left_aligned_columns=(0, 1, 4),
-            note=late_start_text(book.unit, book.year),
+            note=late_start_text(book.unit, book.year) + too_few_text(figures),
         ),
         BookList(
             "任务",
@@ -123,11 +129,11 @@ def yearbook_workbook(book: Yearbook, footer: str) -> bytes:
     return write_workbook(sheets)
 
 
-def yearbook_papers(book: Yearbook, footer: str) -> list[Paper]:
+def yearbook_papers(book: Yearbook, footer: str, *, is_compact: bool = False) -> list[Paper]:
     """Draw the cover, the contents and the book."""
     secretaries = "、".join(post.member.name for post in book.posts if post.kind is PostKind.SECRETARY)
     cover_facts = Facts((("党支部", book.unit_name), ("年度", f"{book.year}年"), ("书记", secretaries)))
-    body = yearbook_paper(book, footer)
+    body = yearbook_paper(book, footer, is_compact=is_compact)
     return [Paper(body.title, [cover_facts], is_cover=True), Paper("目　录", [_contents(book, body)]), body]
 
 
@@ -154,17 +160,38 @@ def _record_heading(number: int, record: Record) -> str:
     return f"（{numeral(number)}）{record.title}"
 
 
-def yearbook_paper(book: Yearbook, footer: str) -> Paper:
-    """Draw the lists of the book and all its records."""
+def yearbook_paper(book: Yearbook, footer: str, *, is_compact: bool = False) -> Paper:
+    """Draw the lists of the book and all its records.
+
+    `is_compact` leaves out the columns that say nothing. Downloads keep them, since programs may read those.
+    """
     open_text = f"还有 {book.open_count} 份记录没有定稿，不在手册里。" if book.open_count else ""
     blocks: list[Block] = [Note(f"{book.unit_name}　　{book.year}年度"), Note(f"{open_text}{footer}", is_small=True)]
-    lists = lists_of(book)
+    lists = [_compact(book_list) if is_compact else book_list for book_list in lists_of(book)]
     for number, book_list in enumerate(lists, 1):
         blocks += [Heading(f"{numeral(number)}、{book_list.title}"), book_list.table]
         if book_list.note:
             blocks.append(Note(book_list.note, is_small=True))
     blocks += [Heading(f"{numeral(len(lists) + 1)}、会议记录"), *_minutes_blocks(book.entries)]
     return Paper("支部工作手册", [*blocks, Signatures(("党支部书记", "填写人"), has_seal=True)])
+
+
+def _compact(book_list: BookList) -> BookList:
+    """Return a list of meetings without 次数 if none has one, and without 名称 if each repeats its 类别."""
+    if book_list.columns is not MEETING_COLUMNS:
+        return book_list
+    rows = [dict(zip(MEETING_COLUMNS, row, strict=True)) for row in book_list.rows]
+    columns = dict(MEETING_COLUMNS)
+    says_nothing = {
+        "次数": not any(row["次数"] for row in rows),
+        "名称": all(row["名称"] == row["类别"] for row in rows),
+    }
+    for head in filter(says_nothing.get, says_nothing):
+        columns["类别"] += columns[head]
+        columns[head] = NOT_PRINTED
+    printed_heads = [head for head, width in columns.items() if width != NOT_PRINTED]
+    text_columns = [index for index, head in enumerate(printed_heads) if head in ("名称", "类别")]
+    return book_list._replace(columns=columns, left_aligned_columns=text_columns)
 
 
 def _minutes_blocks(entries: Sequence[Entry]) -> Iterator[Block]:
@@ -200,9 +227,16 @@ def _plan_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
             yield [f"{month}月", days, title, topic or first.theme.name, first.place_label if first.event else ""]
 
 
-def _kind_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
+def _review_rows(figures: YearFigures) -> Iterator[Sequence[Value]]:
+    """Yield the totals of 民主评议, if there are grades. The book names nobody's grade."""
+    if grades := figures.total.grades:
+        totals_text = "，".join(f"{grade.label} {grades[grade]} 人" for grade in Grade)
+        yield "民主评议", f"评定 {grades.total()} 人：{totals_text}。", f"{figures.year}年度"
+
+
+def _kind_rows(figures: YearFigures, today: date) -> Iterator[Sequence[Value]]:
     """Yield the kinds of meeting with the figures of the year's page, and the periods that lack a record."""
-    for line in kind_lines(YearFigures(book.unit, book.year, book.today), book.today):
+    for line in kind_lines(figures, today):
         periods = grouped_rows((duty.debtor.name, duty.period.label_in_year) for duty in line.late)
         lacking = (
             f"{f'{name}：' if len(line.debtors) > 1 else ''}{'、'.join(labels)}" for name, labels in periods.items()

@@ -33,7 +33,7 @@ from xiqiao.meetings.yearbook.actions import (
     yearbook_name,
 )
 from xiqiao.meetings.yearbook.content import Yearbook, last_day_as_branch
-from xiqiao.meetings.yearbook.figures import MAIN_KINDS, YearFigures, kind_lines, late_start_text
+from xiqiao.meetings.yearbook.figures import MAIN_KINDS, YearFigures, kind_lines, late_start_text, too_few_text
 from xiqiao.meetings.yearbook.filed_lists import ARCHIVE_LIST, archive_rows, filed_page
 from xiqiao.meetings.yearbook.papers import yearbook_papers, yearbook_workbook
 from xiqiao.meetings.yearbook.year_texts import HOW_COUNTED, year_paragraph, year_workbook
@@ -92,6 +92,7 @@ def show(unit_id: int) -> Response:
         main_kinds={key: name for key, name in figures.kind_names.items() if key in MAIN_KINDS},
         grades=Grade,
         kind_lines=list(kind_lines(figures, today())) if is_branch else [],
+        too_few=too_few_text(figures),
         late_start=late_start_text(unit, year) if is_branch else "",
         paragraph=year_paragraph(figures),
         how_counted=HOW_COUNTED,
@@ -121,7 +122,7 @@ def printed(unit_id: int, form: str) -> Response:
     return papers_page(
         form,
         "支部工作手册",
-        yearbook_papers(book, _footer()) if form != "xlsx" else [],  # slow to draw, and not part of the workbook
+        [] if form == "xlsx" else yearbook_papers(book, _footer(), is_compact=not form),  # slow to draw
         file_name=yearbook_name(unit, book.year),
         labels={"docx": "支部工作手册（Word）", "xlsx": "名册、计划和会议清单（Excel）"},
         back=back_to_year(unit, book.year),
