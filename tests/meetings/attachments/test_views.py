@@ -57,6 +57,12 @@ def test_the_transparent_ground_of_a_picture_is_white_in_word(feng, in_db, mode)
     assert in_db(in_word).getpixel((0, 0)) == (255, 255, 255)
 
 
+def test_16_bit_grey_scan_keeps_its_grey_in_word(feng, in_db):
+    Image.new("I;16", (40, 30), 64 * 256).save(scan := io.BytesIO(), "PNG")
+    upload(feng, ("扫描.png", scan.getvalue()))
+    assert in_db(in_word).getpixel((0, 0)) == (64, 64, 64)
+
+
 def test_uploading_the_original_again_mends_a_lost_file(feng, in_db):
     upload(feng, ("第一页.jpg", photograph()))
     (link,) = file_links(feng.open(RECORD))
@@ -146,13 +152,15 @@ def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_ta
     first, second = file_links(feng.open(VERSION))
     assert feng.client.get(first).data == page_called("一.jpg").inspected.content
     assert feng.client.get(second).data == page_called("二.jpg").inspected.content
-    assert re.search(r"一.jpg [^，]*，冯月好 SHA", visitor("liang").open(VERSION).words)
+    assert re.search(r"二.jpg [^，]*，冯月好 SHA", visitor("liang").open(VERSION).words)
     feng.open(first.replace("/versions/1/", "/versions/2/"), status=404)
     later = in_db(lambda: with_pages(loaded(1), "后来的.jpg").files[-1].file_id)
     feng.open(f"{VERSION}/files/{later}", status=404)
-    visitor("liang").open(first)
+    visitor("liang").open(first, status=403)
+    in_db(lambda: loaded(1).note_answers("criticism"))
+    visitor("liang").open(second)
     in_db(lambda: setattr(loaded(1).sitting.items[-1], "is_criticism", True))
-    visitor("liang").open(first, status=403)  # criticism that is marked later counts too
+    visitor("liang").open(second, status=403)  # criticism that is marked later counts too
 
 
 def test_the_check_against_the_paper_says_who_and_when_and_can_be_taken_back(visitor, feng, in_db):

@@ -24,9 +24,9 @@ from xiqiao.meetings.attachments.actions import (
 from xiqiao.meetings.models import CRITICISM, Meeting, refuse_settled
 from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.queries import kept_meeting, visible_meeting
+from xiqiao.meetings.records.earlier_versions import ReadableVersions
 from xiqiao.meetings.records.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.records.phone_uploads import valid_upload
-from xiqiao.meetings.records.redaction import has_restricted_files
 from xiqiao.meetings.records.snapshot import content_in
 from xiqiao.meetings.workflow.views import frozen_version
 
@@ -108,13 +108,14 @@ def read(meeting_id: int, file_id: int) -> Response:
 
 @bp.get("/versions/<int:number>/files/<int:file_id>")
 def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
-    """Send a file of a finalised version, even if it was removed from the record later."""
+    """Send a file of a finalised version, even if it was removed later; then only to the branch and the office."""
     meeting = visible_meeting(meeting_id)
     require("read_meeting_files", meeting)
-    content = content_in(frozen_version(meeting, number))
-    if has_restricted_files(content):
+    version = frozen_version(meeting, number)
+    file = frozen_file(content_in(version), file_id) or abort(404)
+    if all(facts["sha256"] != file.digest for facts in ReadableVersions(meeting).files(version)):
         require("read_criticism", meeting)
-    return send(frozen_file(content, file_id) or abort(404))
+    return send(file)
 
 
 @bp.post("/files/<int:file_id>/move")

@@ -19,7 +19,7 @@ from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.papers.record import record_papers
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.records.redaction import without_criticism
-from xiqiao.meetings.records.snapshot import content_in
+from xiqiao.meetings.records.snapshot import Content, content_in
 from xiqiao.meetings.templates.actions import DocumentKind, Template, templates_in_use
 from xiqiao.meetings.templates.filling import document_from_template
 
@@ -70,16 +70,18 @@ def final_version_using(meeting: Meeting, template: Template | None) -> MeetingV
     return version if template == _template_of_version(version) else None
 
 
-def final_document(version: MeetingVersion, *, reads_criticism: bool) -> bytes:
+def final_document(version: MeetingVersion, *, reads_criticism: bool, shown: Content | None = None) -> bytes:
     """Return the stored file for this reader, or draw it. Raises RuleBroken for a bad template.
 
-    A stored file that is lost is refused too: a new drawing would not be the filed document.
+    A stored file that is lost is refused too: a new drawing would not be the filed document. `shown` is the
+    content for this reader. If a correction has closed more of it than a stored file lacks, the file is drawn.
     """
     content = content_in(version)
     readable_content = content if reads_criticism else without_criticism(content)
     is_whole = readable_content == content
-    if stored_document := db.session.scalar(select(FinalDocument).filter_by(version_id=version.id, is_whole=is_whole)):
+    stored_documents = select(FinalDocument).filter_by(version_id=version.id, is_whole=is_whole)
+    if shown in (None, readable_content) and (stored_document := db.session.scalar(stored_documents)):
         return read_content(stored_document.file.digest)
-    record = Record(readable_content)
+    record = Record(shown or readable_content)
     template = _template_of_version(version)
     return document_from_template(template, record, draft_line="") if template else word_of(record_papers(record))

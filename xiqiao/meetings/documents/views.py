@@ -57,6 +57,7 @@ from xiqiao.meetings.papers.votes import (
 from xiqiao.meetings.policy import event_units_to_record_for
 from xiqiao.meetings.queries import LISTED, recorded_event, visible_meeting
 from xiqiao.meetings.records.display import Record, read_record
+from xiqiao.meetings.records.earlier_versions import ReadableVersions
 from xiqiao.meetings.records.snapshot import NO_EMPTY_SUMMARY, content_in
 from xiqiao.meetings.templates.actions import DocumentKind, Template, choose_template
 from xiqiao.meetings.templates.filling import document_from_template
@@ -170,7 +171,8 @@ def version_file(meeting_id: int, number: int) -> Response:
 
 
 def _frozen_word_file(meeting: Meeting, version: MeetingVersion) -> Response:
-    content = final_document(version, reads_criticism=bool(may("read_criticism", meeting)))
+    shown = ReadableVersions(meeting).content(version)
+    content = final_document(version, reads_criticism=bool(may("read_criticism", meeting)), shown=shown)
     name = Record(content_in(version)).file_name("会议记录")
     return as_download(content, f"{name} 第{version.number}版.docx")
 

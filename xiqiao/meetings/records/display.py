@@ -287,7 +287,14 @@ def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
 
 def _shown_content(meeting: Meeting) -> Content:
     last = meeting.versions[-1] if meeting.versions else None
-    return content_in(last) if last and last.reopened_at is None else content_of(meeting)
+    if last is None or last.reopened_at is not None:
+        return content_of(meeting)
+    content = content_in(last)
+    # While a record is void, the other units of a joint meeting may close the text that they share with it.
+    closed_ids = {item.id for item in meeting.sitting.items if item.is_criticism}
+    for item in content["agenda"]:
+        item["is_criticism"] = item["is_criticism"] or item["id"] in closed_ids
+    return content
 
 
 def _result_text(vote: Content) -> str:

@@ -10,12 +10,13 @@ WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看�
 #: Placeholder on papers that leave the branch. It is used even if their author may read the criticism.
 LEFT_OUT = "（批评与自我批评的内容不写入本件）"
 WITHHELD_FILE = "（只给本支部和党建办查看）"
+#: Keys of the texts of an item that outsiders do not get while it is closed.
+CLOSABLE_TEXTS = ("text", "points", "decision", "subjects", "lecture_title")
 
 
 def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     """Return a copy without criticism and anything that may reveal it. `placeholder` replaces its text."""
-    blanks = {"text": placeholder, "points": "", "decision": "", "subjects": "", "lecture_title": ""}
-    blanked_items = (item | blanks if item["is_criticism"] else item for item in content["agenda"])
+    blanked_items = (without_words(item, placeholder) if item["is_criticism"] else item for item in content["agenda"])
     agenda = [_without_outcomes(item) for item in blanked_items]
     hidden_item_ids: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}
     if _is_for_criticism(content):
@@ -26,12 +27,17 @@ def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     return {**content, "agenda": agenda, "votes": votes, "tasks": tasks, "files": files}
 
 
+def without_words(item: Content, placeholder: str) -> Content:
+    return item | dict.fromkeys(CLOSABLE_TEXTS, "") | {"text": placeholder}
+
+
+def withheld_file(file: Content, number: int) -> Content:
+    """Return a file without its name. Without a caption (`words`), a photograph is not printed either."""
+    return {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None, "is_page": False, "is_scan": False}
+
+
 def _withheld_files(content: Content) -> list[Content]:
-    """Return the files without their names. Without a caption (`words`), a photograph is not printed either."""
-    return [
-        {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None, "is_page": False, "is_scan": False}
-        for number, file in enumerate(content["files"], 1)
-    ]
+    return [withheld_file(file, number) for number, file in enumerate(content["files"], 1)]
 
 
 def has_restricted_files(content: Content) -> bool:

@@ -17,9 +17,9 @@ from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals.former_forms import answer_as_before
 from xiqiao.meetings.queries import can_chair_sign_in, kept_meeting, sibling_records, visible_meeting
 from xiqiao.meetings.records.display import Record, read_record
-from xiqiao.meetings.records.redaction import has_restricted_files, readable_content
+from xiqiao.meetings.records.earlier_versions import ReadableVersions
 from xiqiao.meetings.records.retention import retention_of
-from xiqiao.meetings.records.snapshot import content_in, content_of, digest_now, is_unchanged
+from xiqiao.meetings.records.snapshot import digest_now, is_unchanged
 from xiqiao.meetings.records.version_differences import differences
 from xiqiao.meetings.workflow import actions as transitions
 from xiqiao.meetings.workflow.actions import confirmation_by, confirmation_text
@@ -215,17 +215,19 @@ def restore(meeting_id: int) -> Response:
 def versions(meeting_id: int) -> Response:
     """List the versions, each with its changes from the one before."""
     meeting = visible_meeting(meeting_id)
-    contents = [readable_content(content_in(version), meeting) for version in meeting.versions]
+    readable = ReadableVersions(meeting)
+    contents = [readable.content(version) for version in meeting.versions]
     changes_by_number = {number: differences(old, new) for number, (old, new) in enumerate(pairwise(contents), 2)}
     draft_changes = []
     if meeting.is_open and contents:
-        draft_changes = differences(contents[-1], readable_content(content_of(meeting), meeting))
+        draft_changes = differences(contents[-1], readable.present)
     return render_page(
         "meetings/workflow/versions.html",
         meeting=meeting,
         is_unchanged=is_unchanged,
         changes_by_number=changes_by_number,
         draft_changes=draft_changes,
+        closures_of=readable.closures,
     )
 
 
@@ -233,16 +235,15 @@ def versions(meeting_id: int) -> Response:
 def version(meeting_id: int, number: int) -> Response:
     meeting = visible_meeting(meeting_id)
     frozen = frozen_version(meeting, number)
-    content = content_in(frozen)
-    record = Record(readable_content(content, meeting))
-    shows_files = record.files and (may("read_criticism", meeting) or not has_restricted_files(content))
+    readable = ReadableVersions(meeting)
     return render_page(
         "meetings/workflow/version.html",
         meeting=meeting,
         version=frozen,
-        record=record,
+        record=Record(readable.content(frozen)),
         is_unchanged=is_unchanged(frozen),
-        shows_files=shows_files,
+        files=readable.files(frozen),
+        closures=readable.closures(frozen),
     )
 
 

@@ -1,0 +1,106 @@
+"""Earlier versions of a corrected record, as 纪检 (ji) and the office (zhou) read them."""
+
+from io import BytesIO
+
+import pytest
+from docx import Document
+
+from tests.actions import confirm, reopen, void
+from tests.files.samples import photograph
+from tests.meetings.duties.helpers import kind_id
+from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import loaded
+from tests.meetings.papers.helpers import words_of
+from tests.meetings.ready import finalised, ready
+
+RECORD, VERSIONS, EDITOR = "/meetings/1", "/meetings/1/versions", "/meetings/1/minutes"
+REMARK = "李丽华对何炳坤说：鱼塘发包时照顾亲戚，群众有意见。"
+
+
+def sign(clerk):
+    return clerk.open(EDITOR).press("登记纸质签字").press("登记签字并定稿")
+
+
+def reopened(visitor, text=REMARK, **more):
+    feng = sign(answered(begun(visitor, text, **more)).press("都没有"))
+    feng.visitor.fill_in(f"{RECORD}/reopening", reason="更正")
+    return feng.open(EDITOR)
+
+
+def places_with(words, person):
+    paths = (RECORD, VERSIONS, f"{VERSIONS}/1", f"{RECORD}/documents/print", "/search?words=鱼塘")
+    texts = {path: person.open(path).html for path in paths}
+    texts["Word"] = words_of(person.client.get(f"{VERSIONS}/1/record.docx").data)
+    return [place for place, text in texts.items() if words in text]
+
+
+@pytest.mark.parametrize("correction", ["kind", "answer"])
+@pytest.mark.parametrize("end", ["final", "void"])
+def test_criticism_closed_by_a_correction_is_closed_in_earlier_versions(visitor, in_db, correction, end):
+    feng = reopened(visitor)
+    stored = in_db(lambda: loaded(1).versions[0].content)
+    assert len(places_with("照顾亲戚", visitor("ji"))) == 5
+    if correction == "kind":
+        feng.press("保存", "facts", kinds=str(kind_id(in_db, "life_meeting")))
+    else:
+        feng.press("有 ", "criticism")
+    if end == "final":
+        sign(feng)
+    else:
+        feng.visitor.fill_in(f"{RECORD}/void", reason="重复")
+    assert [places_with("照顾亲戚", visitor(login)) for login in ("ji", "liang")] == [[], []]
+    assert {f"{VERSIONS}/1", "Word"} <= set(places_with("照顾亲戚", visitor("zhou")))
+    for path in (VERSIONS, f"{VERSIONS}/1"):
+        page = visitor("ji").open(path)
+        assert all(words in page for words in ("冯月好在", "这一版的文字只给本支部和党建办查看", "党建办可以查看"))
+    assert in_db(lambda: loaded(1).versions[0].content) == stored
+
+
+def test_remark_stays_closed_after_a_later_version_without_it_is_opened(visitor):
+    feng = sign(reopened(visitor).press("有 ", "criticism"))
+    feng.visitor.fill_in(f"{RECORD}/reopening", reason="删去")
+    sign(feng.open(EDITOR).press("保存", "items", **{"item1-text": "商量修路。"}).press("没有", "criticism"))
+    assert places_with("照顾亲戚", visitor("ji")) == []
+
+
+@pytest.mark.parametrize(("closed_text", "is_shown"), [("一句批评。", True), ("一句批评。先修屋顶。", False)])
+def test_changed_open_item_is_shown_unless_the_closed_text_changed_too(visitor, in_db, closed_text, is_shown):
+    with in_db:
+        meeting = ready("东一", headings=["互评"])
+        closed_item, open_item = meeting.sitting.items
+        closed_item.text, closed_item.is_criticism = "一句批评。", True
+        confirm(meeting)
+        reopen(meeting, "更正")
+        closed_item.text, open_item.points = closed_text, "何炳坤：同意。"
+    page = visitor("ji").open(VERSIONS)
+    assert ("先修屋顶" in page, "党建办可以查看" in page) == (is_shown, not is_shown)
+
+
+def test_ordinary_correction_stays_visible_to_outsiders(visitor):
+    sign(reopened(visitor, "修路用四万元。").press("保存", "items", **{"item1-text": "修路用六万元。"}))
+    page = visitor("ji").open(VERSIONS)
+    assert "修路用四万元。 修路用六万元。" in page.words
+    assert "党建办可以查看" not in page
+
+
+def test_deleted_file_is_closed_and_the_other_stays_open(visitor):
+    pages = [(BytesIO(photograph(colour)), name) for colour, name in (("red", "拍错的.jpg"), ("blue", "对的.jpg"))]
+    feng = reopened(visitor, "", file=pages)
+    feng.visitor.post(f"{RECORD}/files/1/removal", status=303)
+    sign(feng)
+    for login, status, picture_count in (("ji", 403, 1), ("zhou", 200, 2)):
+        person = visitor(login)
+        person.open(f"{VERSIONS}/1/files/1", status)
+        person.open(f"{VERSIONS}/1/files/2")
+        word_file = Document(BytesIO(person.client.get(f"{VERSIONS}/1/record.docx").data))
+        assert len(word_file.inline_shapes) == picture_count
+    assert places_with("拍错的", visitor("ji")) == []
+    assert "这一版的 1 个已删除的附件只给本支部和党建办查看" in visitor("ji").open(VERSIONS)
+
+
+def test_void_record_of_a_joint_meeting_closes_with_the_shared_text(visitor, in_db):
+    with in_db:
+        meeting = finalised("东一", "东二")
+        void(meeting, "重复")
+        meeting.sitting.items[-1].is_criticism = True
+    assert places_with("先修屋顶", visitor("ji")) == []

@@ -1,0 +1,157 @@
+"""Finalised versions as people outside the branch read them. The stored versions never change.
+
+A correction may close words that an earlier version has in the open, or delete a file. Outsiders then get no more of
+that version than the present record shows them. Other corrections stay visible, so that 纪检 can review them.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from functools import cached_property
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from xiqiao.audit.models import Entry
+from xiqiao.core.authority import may
+from xiqiao.core.db import db
+from xiqiao.meetings.models import Meeting, MeetingVersion
+from xiqiao.meetings.records.redaction import (
+    CLOSABLE_TEXTS,
+    WITHHELD,
+    has_restricted_files,
+    readable_content,
+    withheld_file,
+    without_criticism,
+    without_words,
+)
+from xiqiao.meetings.records.snapshot import Content, content_in, content_of
+
+#: Audit log actions by which a correction closes words, and by which it closes a single file.
+_CLOSING_ACTS = ("meeting.criticism_answered", "meeting.facts_changed", "meeting.item_written", "meeting.file_added")
+_REMOVING_ACTS = ("meeting.file_removed",)
+
+
+class Closure(NamedTuple):
+    """Part of a version that a later correction closed, with the people who made that correction."""
+
+    part: str
+    names: str
+    at: datetime
+
+
+class ReadableVersions:
+    """Versions of one record for the current person."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        self._meeting = meeting
+        self._reads_criticism = bool(may("read_criticism", meeting))
+
+    @cached_property
+    def _contents(self) -> list[Content]:
+        """Return the content of each version, and then the present one."""
+        return [*map(content_in, self._meeting.versions), content_of(self._meeting)]
+
+    @cached_property
+    def present(self) -> Content:
+        return readable_content(self._contents[-1], self._meeting)
+
+    def content(self, version: MeetingVersion) -> Content:
+        """Return the content of a version without the parts that are closed to this person."""
+        stored = self._contents[version.number - 1]
+        content = readable_content(stored, self._meeting)
+        if self._reads_criticism:
+            return content
+        if self._closed_after(version):
+            content = _reduced_to(content, self.present)
+        open_digests = {file["sha256"] for file in self.files(version)}
+        files = [
+            file if file["sha256"] in open_digests else withheld_file(file, number)
+            for number, file in enumerate(content["files"], 1)
+        ]
+        return {**content, "files": files}
+
+    def files(self, version: MeetingVersion) -> list[Content]:
+        """Return the files of a version that this person may open."""
+        content = self._contents[version.number - 1]
+        if self._reads_criticism:
+            return list(content["files"])
+        if has_restricted_files(content) or not may("read_meeting_files", self._meeting):
+            return []
+        digests = _digests(self._contents[-1])
+        return [file for file in content["files"] if file["sha256"] in digests]
+
+    def closures(self, version: MeetingVersion) -> list[Closure]:
+        """Return the parts of a version that outsiders could read until a correction closed them."""
+        content = self._contents[version.number - 1]
+        open_content = without_criticism(content)
+        has_open_files = bool(content["files"]) and not has_restricted_files(content)
+        closures = []
+        if reopened := self._closed_after(version):
+            has_closed_words = _reduced_to(open_content, without_criticism(self._contents[-1])) != open_content
+            has_closed_files = has_open_files and has_restricted_files(self._contents[-1])
+            parts = [part for part, is_closed in (("文字", has_closed_words), ("附件", has_closed_files)) if is_closed]
+            if parts:
+                closures.append(self._closure("和".join(parts), reopened, _CLOSING_ACTS))
+            if has_closed_files:
+                return closures
+        deleted = _digests(content) - _digests(self._contents[-1]) if has_open_files else set()
+        if deleted:
+            holders = [
+                other for other in self._meeting.versions if deleted & _digests(self._contents[other.number - 1])
+            ]
+            closures.append(self._closure(f" {len(deleted)} 个已删除的附件", holders[-1], _REMOVING_ACTS))
+        return closures
+
+    def _closed_after(self, version: MeetingVersion) -> MeetingVersion | None:
+        """Return the version whose correction first closed further words; None if no correction since has done so."""
+        closed_words = _closed_words(self._contents[version.number - 1])
+        for other in self._meeting.versions[version.number - 1 :]:
+            if not _closed_words(self._contents[other.number]) <= closed_words:
+                return other
+        return None
+
+    def _closure(self, part: str, reopened: MeetingVersion, acts: Sequence[str]) -> Closure:
+        """Name the people who did such acts between this version and the next, or else the one who reopened it."""
+        # The records of a joint meeting share their text, so it may have been closed in another one.
+        record_ids = select(Meeting.id).where(Meeting.sitting_id == self._meeting.sitting_id)
+        query = select(Entry.actor_name, Entry.at).where(Entry.ref_kind == "meeting", Entry.ref_id.in_(record_ids))
+        query = query.where(Entry.act.in_(acts), Entry.at >= (reopened.reopened_at or reopened.frozen_at))
+        if later_versions := self._meeting.versions[reopened.number :]:
+            query = query.where(Entry.at <= later_versions[0].frozen_at)
+        entries = db.session.execute(query.order_by(Entry.seq)).all()
+        if not entries:
+            name = reopened.reopened_by_name or reopened.confirmed_by_name
+            return Closure(part, name, reopened.reopened_at or reopened.frozen_at)
+        return Closure(part, "、".join(dict.fromkeys(entry.actor_name for entry in entries)), entries[-1].at)
+
+
+def _digests(content: Content) -> set[str]:
+    return {file["sha256"] for file in content["files"]}
+
+
+def _words(item: Content) -> tuple[int | str, ...]:
+    return item["id"], *(item.get(name) or "" for name in CLOSABLE_TEXTS)
+
+
+def _closed_words(content: Content) -> set[tuple[int | str, ...]]:
+    """Return the id and words of each closed item. A meeting for criticism is closed even without items."""
+    items = {_words(item) for item in content["agenda"] if item["is_criticism"]}
+    return items | {()} if has_restricted_files(content) else items
+
+
+def _reduced_to(content: Content, shown: Content) -> Content:
+    """Return the content with only those closable words that `shown` has too.
+
+    Any other words may be the criticism, which the correction reworded or moved to another item.
+    """
+    shown_words = {_words(item) for item in shown["agenda"]}
+    dissents = {vote.get("dissent") for vote in shown["votes"]}
+    problems = {task.get("problem") for task in shown["tasks"]}
+    return {
+        **content,
+        "agenda": [
+            item if _words(item) in shown_words else without_words(item, WITHHELD) for item in content["agenda"]
+        ],
+        "votes": [vote if vote.get("dissent") in dissents else {**vote, "dissent": ""} for vote in content["votes"]],
+        "tasks": [task if task.get("problem") in problems else {**task, "problem": ""} for task in content["tasks"]],
+    }
