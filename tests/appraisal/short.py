@@ -11,6 +11,8 @@ from tests.imports.books import book
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.new_round.actions import Guest, begin_round
+from xiqiao.appraisal.results.progress import progress_of
+from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.rounds.planning import new_round
 from xiqiao.appraisal.rubric_files.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
@@ -113,3 +115,23 @@ def hand_in(*but: str, points: str = "", reason: str = "") -> None:
                 assert save_entries(sheet, entries, is_form=False, by=judge.account, at=now()) == {}
                 submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
     db.session.commit()
+
+
+def hand_in_points(*points_by_station: list) -> None:
+    """Let every judge who owes a sheet in the last round give these points, one list for each station."""
+    round_ = loaded(last_round().id)
+    points = dict(zip(stations_of(round_), points_by_station, strict=True))
+    for judge, key in [(judge, station.id) for judge, owed in progress_of(round_).owed for station in owed]:
+        station = loaded_station(key)
+        sheet = begin_sheet(station, judge, at=now())
+        lines = zip(indicators_to_mark(key), points[key], strict=False)
+        entries = {indicator.id: MarkEntry(str(figure), "现场看到") for indicator, figure in lines}
+        assert save_entries(sheet, entries, is_form=False, by=judge.account, at=now()) == {}
+        submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
+    db.session.commit()
+
+
+def scores() -> list[tuple[str, int]]:
+    """Return score and computed star of each station of the last round, in the order of their entry."""
+    results = sorted(results_of(valid_set(last_round()).id), key=lambda result: result.station_id)
+    return [(f"{result.published:.2f}", result.computed_star) for result in results]

@@ -19,13 +19,15 @@ from xiqiao.appraisal.rubrics.parts import has_one_scale, is_scaled, line_names,
 from xiqiao.core.display.formatting import numeral
 
 
-def rule_sections(rules: RoundRules, vetoes: str, indicators: Sequence[Indicator] = ()) -> dict[str, Sequence[str]]:
+def rule_sections(
+    rules: RoundRules, vetoes: str, indicators: Sequence[Indicator] = (), *, has_rounded_weights: bool = False
+) -> dict[str, Sequence[str]]:
     """Return the rules as headings with their sentences, in the order in which they are applied.
 
     `vetoes` has one reason for a veto (一票否决) in each line. `indicators` are those of the round's table.
     """
     sections: dict[str, Sequence[str]] = {
-        "得分": [*_part_sentences(indicators), *_score_sentences(rules)],
+        "得分": [*_part_sentences(indicators, has_rounded_weights=has_rounded_weights), *_score_sentences(rules)],
         "加分和减分": list(_adjustment_sentences(rules, indicators)),
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
@@ -50,16 +52,22 @@ def _veto_text(indicator: Indicator) -> str:
     return "：".join(filter(None, [indicator.title, indicator.text]))
 
 
-def _part_sentences(indicators: Sequence[Indicator]) -> Iterator[str]:
+def _part_sentences(indicators: Sequence[Indicator], *, has_rounded_weights: bool) -> Iterator[str]:
     """Yield how the 100 points are shared between the office and the judges."""
     parts = [indicator for indicator in indicators if indicator.is_by_office]
     judged = [line for line in indicators if not line.is_by_office and line.kind not in ADJUSTMENT_KINDS]
     if not has_one_scale(judged):
         adding = "各项按考评表里的权重相加"
+    elif is_scaled(judged):
+        adding = f"各项得分的合计 {scaling_text(judged, has_rounded_weights=has_rounded_weights)}"
     else:
-        adding = f"各项得分的合计 {scaling_text(judged)}" if is_scaled(judged) else "各项得分相加"
-    if parts:
-        names = line_names(indicators)
+        adding = "各项得分相加"
+    names = line_names(indicators) if parts else {}
+    if parts and parts[0].scaling and has_one_scale([*judged, *parts]) and not has_rounded_weights:
+        shares = "，".join(f"“{names[part]}”{points_text(part.most)} 分" for part in parts)
+        yield f"{shares}，由党建办录入。"
+        yield f"每名评委按考评表打分，连同党建办录入的，{adding}，是这名评委给的总分，满分 100 分。"
+    elif parts:
         shares = "，".join(f"“{names[part]}”占 {points_text(part.weight)} 分" for part in parts)
         rest = FULL_WEIGHT - sum(part.weight for part in parts)
         yield f"满分 100 分。{shares}，由党建办录入；其余各项占 {points_text(rest)} 分。"

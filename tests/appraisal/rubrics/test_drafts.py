@@ -88,7 +88,10 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
 
 
 def test_a_version_gives_its_lines_back(context):
-    lines = [replace(LINES[1], weight=Decimal(80), subheading="外观", way="看现场", row=1), replace(LINES[0], row=2)]
+    lines = [
+        replace(LINES[1], weight=Decimal(80), subheading="外观", way="看现场", row=1),
+        replace(LINES[0], weight=Decimal(20), row=2),
+    ]
     assert lines_of(rubric_made(*lines)) == RubricDraft(lines=lines).lines == lines
 
 

@@ -91,8 +91,7 @@ def _applicable_marks(line: SheetLine) -> dict[int, Mark]:
 def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark], *, is_weighted: bool) -> str:
     """Format the sum of the marks, or a dash if there are none."""
     points = [
-        Fraction(marks[indicator.id].points)
-        * (Fraction(indicator.weight) / Fraction(indicator.most) if is_weighted else 1)
+        Fraction(marks[indicator.id].points) * (indicator.exact_weight / Fraction(indicator.most) if is_weighted else 1)
         for indicator in indicators
         if indicator.id in marks
     ]

@@ -20,7 +20,7 @@ from xiqiao.appraisal.results.ledger import lines_of_ledger
 from xiqiao.appraisal.results.models import Objection, Result, ResultSet
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.scoring import half_up
-from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.models import Indicator, item_of
 from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
@@ -87,6 +87,13 @@ class IndicatorLine:
     exact_mean: Fraction | None = None
     #: Name under which the line is shown; see `line_names`.
     name: str = ""
+    #: See `Round.has_rounded_weights`.
+    has_rounded_weights: bool = False
+
+    @property
+    def exact_weight(self) -> Fraction:
+        """Return the weight with which the line counts in the score."""
+        return item_of(self.indicator, has_rounded_weights=self.has_rounded_weights).weight
 
     @property
     def is_below_full(self) -> bool:
@@ -152,6 +159,7 @@ def indicator_lines_of(
         line = IndicatorLine(
             indicator=indicator,
             name=name,
+            has_rounded_weights=result.station.round.has_rounded_weights,
             mean=half_up(means[number]) if number in means else None,
             exact_mean=means.get(number),
             reasons=reasons.get(indicator.id, []),

@@ -39,30 +39,36 @@ class ScorePart:
         return half_up(sum((line.exact_mean or Fraction(0) for line in self.lines), Fraction(0)))
 
     @property
+    def exact_weight(self) -> Fraction:
+        return sum((line.exact_weight for line in self.lines), Fraction(0))
+
+    @property
     def weight(self) -> Decimal:
-        return sum((indicator.weight for indicator in self.indicators), Decimal(0))
+        return half_up(self.exact_weight)
+
+    @property
+    def exact_points(self) -> Fraction:
+        """Return what the lines count of the 100 points, before any 不适用 is made up for."""
+        points = ((line.exact_mean or 0) * line.exact_weight / Fraction(line.indicator.most) for line in self.lines)
+        return sum(points, Fraction(0))
 
     @property
     def counted_points(self) -> Decimal:
-        """Return what the lines count of the 100 points, before any 不适用 is made up for."""
-        points = (
-            (line.exact_mean or 0) * Fraction(line.indicator.weight) / Fraction(line.indicator.most)
-            for line in self.lines
-        )
-        return half_up(sum(points, Fraction(0)))
+        return half_up(self.exact_points)
 
     @property
     def sum_label(self) -> str:
         """Return the label of the row with the counted points: 评委打分 91.17 × 70%."""
         if self.has_own_weights:
             return f"{self.name}，按权重合计"
-        return f"{self.name} {points_text(self.own_points)} {scaling_text(self.indicators)}"
+        scaling = scaling_text(self.indicators, has_rounded_weights=self.lines[0].has_rounded_weights)
+        return f"{self.name} {points_text(self.own_points)} {scaling}"
 
     @property
     def has_rounding_gap(self) -> bool:
         """Return whether a reader who works with the rounded figures arrives at other hundredths."""
         most = sum(indicator.most for indicator in self.indicators)
-        product = half_up(Fraction(self.own_points * self.weight) / Fraction(most))
+        product = half_up(Fraction(self.own_points) * self.exact_weight / Fraction(most))
         return sum(line.mean or 0 for line in self.lines) != self.own_points or product != self.counted_points
 
 
@@ -79,9 +85,13 @@ def score_parts(lines: Sequence[IndicatorLine]) -> list[ScorePart]:
 def sum_note(result: Result, parts: Sequence[ScorePart]) -> str:
     """Say why the figures that are shown do not simply add up to the score; "" if they do."""
     note = ""
+    exact_points = sum((part.exact_points for part in parts), Fraction(0))
+    has_gap = sum(part.counted_points for part in parts) != half_up(exact_points)
     if result.derivation["inapplicable"]:
-        weight = sum((part.weight for part in parts), Decimal(0))
-        note = f"不适用的指标不计，其余合计 ÷ {points_text(weight)} × 100。"
-    if any(part.has_rounding_gap for part in parts):
+        weight = sum((part.exact_weight for part in parts), Fraction(0))
+        note = f"不适用的指标不计，其余合计 ÷ {points_text(half_up(weight))} × 100。"
+        has_gap = has_gap or weight != half_up(weight)
+    has_gap = has_gap and not any(line.has_rounded_weights for part in parts for line in part.lines)
+    if has_gap or any(part.has_rounding_gap for part in parts):
         note += "各项四舍五入，合计可能有尾差。"
     return note

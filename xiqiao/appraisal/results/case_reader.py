@@ -58,7 +58,7 @@ def case_of(round_: Round) -> Case:
         case_stations.append(case_station)
     return Case(
         rules=round_.rules,
-        items=[item_of(indicator) for indicator in indicators],
+        items=[item_of(indicator, has_rounded_weights=round_.has_rounded_weights) for indicator in indicators],
         stations=case_stations,
         ballots=[{str(station_id): votes for station_id, votes in ballot.items()} for ballot in ballots_of(round_)],
     )

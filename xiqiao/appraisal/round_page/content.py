@@ -79,7 +79,9 @@ def round_page(
         to_review=to_review,
         totals=self_totals(stations) if round_.switches.screens else {},
         opinion=opinion,
-        rule_sections=rule_sections(round_.rules, round_.vetoes, indicators_of(round_)),
+        rule_sections=rule_sections(
+            round_.rules, round_.vetoes, indicators_of(round_), has_rounded_weights=round_.has_rounded_weights
+        ),
         office_warnings=[*_title_warnings(round_), *stage_warnings(round_)] if may("keep_rounds") else [],
         **details,
     )

@@ -14,10 +14,13 @@ from xiqiao.appraisal.rubrics.indicators import (
     Gathering,
     IndicatorKind,
     Scale,
+    Scaling,
     figures_text,
     points_text,
     scale_as_plain,
     scale_from,
+    scaling_as_plain,
+    scaling_from,
 )
 from xiqiao.appraisal.rubrics.models import RubricVersion
 
@@ -50,6 +53,13 @@ class DraftLine:
     is_optional: bool = False
     #: Row number in the file, or position in a stored version. Forms name the fields of a line by it.
     row: int = 0
+    #: Origin of `weight`, if the line is scaled.
+    scaling: Scaling | None = None
+
+    @property
+    def unscaled(self) -> "DraftLine":
+        """Return the line as it was before it was scaled."""
+        return replace(self, weight=self.scaling.own_weight, scaling=None) if self.scaling else self
 
     @property
     def lacks_points(self) -> bool:
@@ -156,6 +166,7 @@ def line_as_plain(line: DraftLine) -> dict[str, Any]:
         "kind": line.kind and line.kind.value,
         "gathering": line.gathering.value,
         "weight": None if line.weight is None else points_text(line.weight),
+        "scaling": line.scaling and scaling_as_plain(line.scaling),
     }
 
 
@@ -168,12 +179,16 @@ def line_from(data: Mapping[str, Any]) -> DraftLine:
             "kind": IndicatorKind(data["kind"]) if data["kind"] else None,
             "gathering": Gathering(data["gathering"] or "per_judge"),
             "weight": None if data["weight"] is None else Decimal(data["weight"]),
+            "scaling": scaling_from(data["scaling"]) if data.get("scaling") else None,
         }
     )
 
 
 def lines_of(rubric: RubricVersion) -> list[DraftLine]:
     """Return the lines of a version, from which another one can be made."""
+    # In a table with typed weights, those that happen to equal their points were typed too.
+    weighted = [indicator for indicator in rubric.indicators if indicator.kind not in ADJUSTMENT_KINDS]
+    with_own_weight = weighted if any(indicator.own_weight for indicator in weighted) else []
     return [
         DraftLine(
             number=indicator.number,
@@ -182,12 +197,13 @@ def lines_of(rubric: RubricVersion) -> list[DraftLine]:
             kind=indicator.kind,
             scale=indicator.scale,
             gathering=indicator.gathering,
-            weight=None if indicator.weight == indicator.most else indicator.weight,
+            weight=indicator.weight if indicator.weight != indicator.most or indicator in with_own_weight else None,
             subheading=indicator.subheading,
             text=indicator.text,
             way=indicator.way,
             is_optional=indicator.is_optional,
             row=indicator.position,
+            scaling=indicator.scaling,
         )
         for indicator in rubric.indicators
     ]

@@ -15,7 +15,7 @@ from xiqiao.appraisal.rubrics.draft_lines import DraftLine, TableRemark, with_re
 from xiqiao.appraisal.rubrics.indicators import PER_OCCURRENCE_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.appraisal.rubrics.roles import role_labels, role_of, with_role
-from xiqiao.appraisal.rubrics.versions import office_weight_of, scaled_around_office, weight_of, weighted_by_points
+from xiqiao.appraisal.rubrics.versions import office_weight_of, scaled_around_office, scaled_like, weight_of
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
 from xiqiao.organisation.data_sources import source_labels
@@ -153,10 +153,7 @@ def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
     for field in form:
         if field.name.startswith(REMARK_PREFIX) and field.data == "keep":
             new_lines = with_remark(new_lines, int(field.name.removeprefix(REMARK_PREFIX)), field.description)
-    # No flag tells scaled weights from those of the file, but scaled ones stay the same when scaled again.
-    was_scaled = any(line.weight for line in lines) and weighted_by_points(lines) == list(lines)
-    new_lines = weighted_by_points(new_lines) if was_scaled else new_lines
-    return scaled_around_office(new_lines) if form.data.get("is_rest_scaled") else new_lines
+    return scaled_around_office(new_lines) if form.data.get("is_rest_scaled") else scaled_like(new_lines, lines)
 
 
 def _with_chosen_role(form: Form, line: DraftLine) -> DraftLine:

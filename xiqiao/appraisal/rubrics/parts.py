@@ -35,25 +35,25 @@ def line_names(indicators: Sequence[Indicator]) -> dict[Indicator, str]:
 
 
 def has_one_scale(indicators: Sequence[Indicator]) -> bool:
-    """Return whether a point counts the same on all these lines, so that their points can simply be added.
-
-    Scaled weights are rounded to hundredths, and one line takes the rounding errors of all.
-    """
-    most = sum(indicator.most for indicator in indicators)
-    weight = sum(indicator.weight for indicator in indicators)
-    tolerance = _HUNDREDTH * len(indicators) / 2
-    return all(abs(line.weight * most - line.most * weight) <= tolerance * most for line in indicators)
+    """Return whether a point counts the same on all these lines, so that their points can simply be added."""
+    scalings = {indicator.scaling for indicator in indicators}
+    if scalings - {None}:
+        return len(scalings) == 1 and not any(scaling and scaling.own_weight for scaling in scalings)
+    return all(line.weight * indicators[0].most == line.most * indicators[0].weight for line in indicators)
 
 
 def is_scaled(indicators: Sequence[Indicator]) -> bool:
-    return any(indicator.weight != indicator.most for indicator in indicators)
+    return any(indicator.scaling or indicator.weight != indicator.most for indicator in indicators)
 
 
-def scaling_text(indicators: Sequence[Indicator]) -> str:
+def scaling_text(indicators: Sequence[Indicator], *, has_rounded_weights: bool = False) -> str:
     """Return how the sum of lines with one scale counts: "× 70%", or "÷ 90 × 70" if no percentage is exact."""
-    most = sum((indicator.most for indicator in indicators), Decimal(0))
-    weight = sum((indicator.weight for indicator in indicators), Decimal(0))
-    percent = 100 * weight / most
+    total = sum((indicator.most for indicator in indicators), Decimal(0))
+    target = sum((indicator.weight for indicator in indicators), Decimal(0))
+    scaling = indicators[0].scaling
+    if scaling and not has_rounded_weights:  # these lines may be only some of those that were scaled together
+        total, target = scaling.total, scaling.target
+    percent = 100 * target / total
     if percent == percent.quantize(_HUNDREDTH):
         return f"× {points_text(percent)}%"
-    return f"÷ {points_text(most)} × {points_text(weight)}"
+    return f"÷ {points_text(total)} × {points_text(target)}"

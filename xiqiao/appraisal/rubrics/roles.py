@@ -43,7 +43,7 @@ def with_role(line: DraftLine, role: str) -> DraftLine:
         source = role.removeprefix(DATA_PREFIX)
         return replace(plain, kind=IndicatorKind.AUTO, scale=replace(scale, step=step, source=source))
     if role in {kind.value for kind in ADJUSTMENT_KINDS}:
-        return replace(plain, kind=IndicatorKind(role), scale=replace(scale, per=scale.most), weight=None)
+        return replace(plain, kind=IndicatorKind(role), scale=replace(scale, per=scale.most), weight=None, scaling=None)
     gathering = Gathering(role)
     if gathering is Gathering.OFFICE:
         return replace(plain, kind=IndicatorKind.MANUAL, scale=replace(scale, step=step), gathering=gathering)

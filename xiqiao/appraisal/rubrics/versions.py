@@ -10,7 +10,15 @@ from fractions import Fraction
 
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, points_text, scale_as_plain
+from xiqiao.appraisal.rubrics.indicators import (
+    ADJUSTMENT_KINDS,
+    Gathering,
+    IndicatorKind,
+    Scaling,
+    points_text,
+    scale_as_plain,
+    scaling_as_plain,
+)
 from xiqiao.appraisal.rubrics.models import (
     FULL_WEIGHT,
     Category,
@@ -73,6 +81,7 @@ def new_indicator(position: int, line: DraftLine) -> Indicator:
         weight=line.scale.most if line.weight is None else line.weight,
         is_optional=line.is_optional,
         scale_json=json.dumps(scale_as_plain(line.scale), ensure_ascii=False, sort_keys=True),
+        scaling_json=json.dumps(scaling_as_plain(line.scaling), sort_keys=True) if line.scaling else None,
     )
 
 
@@ -127,34 +136,45 @@ def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
 
 def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[DraftLine]:
     """Return the lines ready for storing, with their weights scaled to 100 if `is_scaled`."""
-    return [line.as_stored for line in (scaled_to_full_weight(lines) if is_scaled else lines)]
+    needs_scaling = is_scaled and weight_of(lines) != FULL_WEIGHT
+    return [line.as_stored for line in (scaled_to_full_weight(lines) if needs_scaling else lines)]
 
 
 def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Scale the present weights so that they add up to 100. The points that judges give stay as they are."""
+    """Scale the weights so that they add up to 100. The points that judges give stay as they are."""
     return _scaled_to(lines, FULL_WEIGHT)
 
 
 def scaled_around_office(lines: Sequence[DraftLine]) -> list[DraftLine]:
     """Scale the other lines to what the office's lines leave of 100: 实地 70% beside 日常 30%."""
+    lines = [line.unscaled for line in lines]
     rest = FULL_WEIGHT - office_weight_of(lines)
     if rest <= 0:
-        return list(lines)
+        return lines
     others = iter(_scaled_to([line for line in lines if line.gathering is not Gathering.OFFICE], rest))
     return [line if line.gathering is Gathering.OFFICE else next(others) for line in lines]
 
 
-def _scaled_to(lines: Sequence[DraftLine], total: Decimal) -> list[DraftLine]:
-    weight = weight_of(lines)
-    if not weight or weight == total:
-        return list(lines)
+def _scaled_to(lines: Sequence[DraftLine], target: Decimal) -> list[DraftLine]:
+    """Give each line its `Scaling`, and a rounded weight for display. The rounded weights add up to the target."""
+    lines = [line.unscaled for line in lines]
+    total = weight_of(lines)
+    if not total or total == target:
+        return lines
     old_weights = {index: weight_of([line]) for index, line in enumerate(lines) if line.kind not in ADJUSTMENT_KINDS}
-    weights = {index: half_up(Fraction(part * total) / Fraction(weight)) for index, part in old_weights.items()}
+    has_own_weights = any(weight != lines[index].scale.most for index, weight in old_weights.items())
+    weights = {index: half_up(Fraction(part * target) / Fraction(total)) for index, part in old_weights.items()}
     largest = max(old_weights, key=lambda index: old_weights[index])
-    weights[largest] += total - sum(weights.values())  # the rounding error
-    return [replace(line, weight=weights.get(index, line.weight)) for index, line in enumerate(lines)]
+    weights[largest] += target - sum(weights.values())  # the rounding error
+    for index, weight in weights.items():
+        scaling = Scaling(total, target, own_weight=old_weights[index] if has_own_weights else None)
+        lines[index] = replace(lines[index], weight=weight, scaling=scaling)
+    return lines
 
 
-def weighted_by_points(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Discard the weights, and weigh the lines by their full points, scaled to 100."""
-    return scaled_to_full_weight([replace(line, weight=None) for line in lines])
+def scaled_like(lines: Sequence[DraftLine], old_lines: Sequence[DraftLine]) -> list[DraftLine]:
+    """Scale corrected lines anew, in the way in which they were scaled before: around the office's lines, or to 100."""
+    if not any(line.scaling for line in old_lines):
+        return list(lines)
+    was_around_office = any(line.gathering is Gathering.OFFICE and not line.scaling for line in old_lines)
+    return scaled_around_office(lines) if was_around_office else scaled_to_full_weight(lines)

@@ -61,7 +61,9 @@ class IndicatorCard:
     @property
     def shown_weight(self) -> Decimal:
         """Return what full marks add to the sum that the judge sees."""
-        return self.indicator.most if self.has_own_points else self.indicator.weight
+        if self.has_own_points:
+            return self.indicator.most
+        return Decimal(self.indicator.exact_weight.numerator) / self.indicator.exact_weight.denominator
 
     @property
     def entry(self) -> str:
