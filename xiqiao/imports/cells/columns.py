@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from xiqiao.imports.cells.plan_dates import is_yearless, with_year
-from xiqiao.imports.cells.readers import ChoiceCell, Reader, cached_for_short_texts
+from xiqiao.imports.cells.readers import ChoiceCell, Reader, Value, cached_for_short_texts
 
 #: Endings of unit names. A column for units has this pattern as its `heading_pattern`.
 UNIT = r"(支部|总支|党委|党组|委员会|小组|经济社|社区|公司|学校)$"
@@ -71,6 +71,8 @@ class Column:
     is_membership: bool = False
     #: Whether this is the progress of a project. Lists repeat such a column for each quarter.
     is_progress: bool = False
+    #: Key and reader of a second value in the same cell, such as the level of a post. Only a found value is stored.
+    second_value: tuple[str, Reader] | None = None
 
     @property
     def fixed_values(self) -> tuple[str, ...]:
@@ -88,6 +90,13 @@ class Column:
         """Return how the column is filled in: the values to choose from, and the hint."""
         choices_text = "、".join(word for word in self.choices if word not in self.hint)
         return "；".join(filter(None, (choices_text, self.hint)))
+
+    def second_values(self, cell: Any) -> dict[str, Value]:
+        """Return the `second_value` of a valid cell by its key; empty without one."""
+        if self.second_value is None:
+            return {}
+        key, read = self.second_value
+        return {key: value} if (value := read(cell)) else {}
 
     def can_read(self, cell: Any) -> bool:
         """Return whether the cell is a valid value of this column."""

@@ -182,6 +182,8 @@ class SheetReader:
             try:
                 value = column.read(self._with_month_and_year(column, index, cell, month=month))
                 row.values[column.key] = value
+                if column.second_value:
+                    row.values |= column.second_values(cell)
                 if isinstance(value, Mended):
                     table.note(WARNING, value.remark, index=index, cell=cell, row=row)
             except CellInDoubt as doubt:
@@ -261,6 +263,7 @@ class SheetReader:
             row.missing[column.key] = for_row if for_row in row.asks else for_all_rows
             try:
                 row.values[column.key] = column.read(answer)
+                row.values |= column.second_values(answer)
             except ValueError as error:
                 self.table.note(ERROR, str(error), row=row)
             if not answer:

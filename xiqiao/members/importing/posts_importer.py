@@ -22,11 +22,13 @@ from xiqiao.imports.tables.rows import Row
 from xiqiao.imports.tables.texts import question_for_all
 from xiqiao.members.importing.importer import PHONE_WORDS
 from xiqiao.members.importing.people import PeopleRegister, is_group, is_member_of, known_facts, known_members
+from xiqiao.members.importing.post_levels import HIGHER_LEVEL, is_branch_level_above_branches, unit_at_level
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts.actions import SINGLE, post_kinds_for, why_not_elected
 from xiqiao.members.posts.holders import WHOLE_POSTS
 from xiqiao.organisation.importing.base import ListImporter
 from xiqiao.organisation.models import Term, Unit
+from xiqiao.organisation.town_names import town_wording
 from xiqiao.organisation.unit_names import normalised_name
 
 POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | {
@@ -36,7 +38,7 @@ POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | 
     "小组组长": "group_leader",
     "纪律检查委员": "discipline_officer",
 }
-#: Name of the unit before a post, which is dropped: 党支部组织委员.
+#: Name of the unit before a post, such as 党支部 in 党支部组织委员.
 UNIT_PREFIX = re.compile(r"^(中共|镇|街道|村|社区)?(党总支|总支|党支部|支部|党工?委|支委会|党组织)(委员会)?(?=.)")
 #: Words for people without a post: 无职务 and 无职党员, or 党员 with at most its kind.
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
@@ -52,12 +54,19 @@ AROUND_POST = re.compile(r"^(支部?)?委员?(?=..)|兼任?$")
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
 
+def _read_level(cell: Any) -> str:
+    """Return the words before a post that say whose post it is, such as 社区党委; "" without any."""
+    title = normalised_name(cells.text_of(cell))
+    match = HIGHER_LEVEL.match(title) or UNIT_PREFIX.match(title)
+    return match[0] if match else ""
+
+
 def read_post(cell: Any) -> cells.Value:
     """Return the value of the `PostKind` in a cell, or None for no post. Any other post raises LeftOut."""
     title = normalised_name(cells.text_of(cell))
     if not title or title in cells.NOTHING or NO_POST.fullmatch(title):
         return None
-    bare_title = AROUND_POST.sub("", UNIT_PREFIX.sub("", title))
+    bare_title = AROUND_POST.sub("", title.removeprefix(_read_level(cell)))
     for word in (title, bare_title, f"{bare_title}委员"):
         if word in POST_BY_LABEL:
             return POST_BY_LABEL[word]
@@ -78,14 +87,34 @@ class PostRegister(PeopleRegister):
         self.posts = grouped_rows(((post.unit_id, post.kind), post) for post in posts)
         terms = db.session.scalars(select(Term).where(Term.ended_on.is_(None)).order_by(Term.began_on))
         self.term_starts = {term.unit_id: term.began_on for term in terms}
+        #: Sheet, number and name of the rows with a post at another unit than their own.
+        self._rows_with_higher_post = set[tuple[str, int, str]]()
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         kind = PostKind(str(row.values["post"]))
+        level = str(row.values.get("level") or "")
+        post_unit = unit_at_level(level, unit, self.units)
+        row_key = row.sheet, row.number, row.title
+        if post_unit is not unit:
+            self._rows_with_higher_post.add(row_key)
+        if post_unit is None:
+            advice = town_wording(
+                f"是镇党委的，请写成“镇党委{kind.label}”；其他的，请在“单位”一列写任职的单位并核对它的组织形式。"
+            )
+            return conflict(
+                row, f"不清楚“{level}{kind.label}”是哪个单位的：{unit.short_name}和它的上级都对不上。{advice}"
+            )
+        if not level and kind is not PostKind.GROUP_LEADER and row_key in self._rows_with_higher_post:
+            return conflict(row, f"不清楚“{kind.label}”是哪一级的，请在前面写上“支部”“总支”或“党委”。")
+        return self._outcome_of_kind(row, post_unit, kind, row_unit=unit)
+
+    def _outcome_of_kind(self, row: Row, unit: Unit, kind: PostKind, *, row_unit: Unit) -> RowOutcome:
+        """Return the outcome for a post at `unit`. The row's own unit tells namesakes apart."""
         # A list names the branch of a 党小组组长, so the group is still to be found.
         leads_group = kind is PostKind.GROUP_LEADER and unit.is_branch
         if not leads_group and kind not in post_kinds_for(unit):
             return conflict(row, f"{unit.short_name}没有“{kind.label}”这个职务。")
-        people = self.people_of(row, unit)
+        people = self.people_of(row, row_unit)
         if len(people) != 1:
             sentence = f"有 {len(people)} 个叫这个名字的党员，请补上出生年月。"
             return conflict(row, sentence if people else "名册里没有这个党员，请先导入党员。")
@@ -104,9 +133,14 @@ class PostRegister(PeopleRegister):
 
     def _post_outcome(self, row: Row, unit: Unit, kind: PostKind, member: Member) -> RowOutcome:
         """Return the outcome for a post whose unit, kind and holder are known."""
+        title = f"{unit.short_name}{kind.label}"
+        branch = unit
+        if is_group(unit):  # 东一第一党小组组长
+            branch = self.units.by_id[unit.parent_id or 0]
+            title = f"{branch.short_name}{unit.short_name}{kind.label.removeprefix('党小组')}"
         posts = self.posts[unit.id, kind]
         if any(post.member_id == member.id and post.until is None for post in posts):
-            return RowOutcome(Action.SAME, member.name, row, target_id=member.id)
+            return RowOutcome(Action.SAME, member.name, row, target_id=member.id, changes={"职务": ("", title)})
         question = question_for_all("任职日期")
         date_text = (
             row.values.get("since") or self.term_starts.get(unit.id) or date_cells.first_day(row.answers.get(question))
@@ -124,14 +158,11 @@ class PostRegister(PeopleRegister):
         # A row replaces one holder at most.
         if predecessor and (len(conflicting) > 1 or not _can_replace(predecessor, since)):
             return conflict(row, f"{predecessor.member.name}在这段时间任{kind.label}，请先登记免职，或核对任职日期。")
-        title = f"{unit.short_name}{kind.label}"
-        branch = unit
-        if is_group(unit):  # 东一第一党小组组长
-            branch = self.units.by_id[unit.parent_id or 0]
-            title = f"{branch.short_name}{unit.short_name}{kind.label.removeprefix('党小组')}"
         changes = {"职务": ("", title), "任职日期": ("", day(since))}
         if branch.is_branch and not is_member_of(member, branch):
             changes[DOUBT] = ("", "组织关系不在这个支部，请核对。")
+        elif is_branch_level_above_branches(str(row.values.get("level") or ""), unit):
+            changes[DOUBT] = ("", f"表里写的是支部的职务，{unit.short_name}却是{unit.form.label}，请核对。")
         if predecessor:
             posts.remove(predecessor)
             changes["接替"] = ("", f"{predecessor.member.name}，任职到{day(eve(since))}")
@@ -171,7 +202,7 @@ class PostsImporter(ListImporter):
         Column("phone", "手机", cells.lenient(cells.phone), PHONE_WORDS, is_telling=True,
                hint="和名册里一样的，也分得清同名的人"),
         Column("post", "职务", read_post, also("党内职务 任职"), is_required=True, is_telling=True,
-               hint="几个职务以顿号隔开", example="书记", makes_row=True,
+               hint="几个职务以顿号隔开", example="书记", makes_row=True, second_value=("level", _read_level),
                separator=r"[、，,;；/／+\s]+|兼任?|暨", suggestions=tuple(kind.label for kind in PostKind)),
         Column("since", "任职日期", date_cells.first_day, SINCE_WORDS, is_telling=True, example="2026-3-1",
                is_shared=True, hint="不填的按本届当选的日期"),

@@ -1,0 +1,60 @@
+"""An imported post keeps its level: 社区党委书记 is no 书记 of a branch."""
+
+from tests.batches import confirmed
+from tests.cast import unit
+from tests.imports.books import book
+from tests.imports.staged import staged_rows, taken_in
+from tests.members.people import enrol
+from tests.members.previews import checked_preview
+from tests.organisation.helpers import branch
+from xiqiao.core.clock import today
+from xiqiao.members.posts.holders import posts_held
+from xiqiao.organisation.models import UnitKind
+
+LEVELS = """单位,姓名,职务,任职日期
+网格,陆金,社区党委书记,{today} | 樵园社区书记
+网格,陆银,支部书记,{today} | 网格书记
+网格,陆银,党工委副书记,{today} | 樵园社区副书记
+网格,陆银,樵园社区党委委员,{today} | 樵园社区委员
+网格,陆金,社区党组织宣传委员,{today} | 樵园社区宣传委员
+网格,陆金,党总支委员,{today} | 不清楚“党总支委员”是哪个单位的
+网格,陆金,区党委委员,{today} | 不清楚“区党委委员”是哪个单位的
+网格,陆金,镇党委委员,{today} | 西樵镇委员
+网格,陆银,西樵镇党委副书记,{today} | 西樵镇副书记
+网格,陆银,樵泰社区党委副书记,{today} | 樵泰社区副书记
+西樵镇,陆金,党委组织委员,{today} | 西樵镇组织委员
+东一,冯月好,总支副书记,{today} | 樵东村副书记
+东一,冯月好,党委委员,{today} | 是镇党委的，请写成“镇党委委员”
+东一,温家兴,党支部书记,{today} | 东一书记
+樵西村,区文杰,支部副书记,{today} | 樵西村却是党总支"""
+
+
+def found_grid():
+    branch("网格", "樵园社区", UnitKind.RESIDENTIAL_BRANCH)
+    for name in "陆金", "陆银":
+        enrol(name, short="网格")
+
+
+def holders(short_name):
+    return {(post.member.name, post.kind.label) for post in posts_held(unit(short_name).id, today())}
+
+
+def test_a_post_goes_to_the_unit_of_its_level_or_is_left_out(context):
+    found_grid()
+    confirmed(checked_preview(LEVELS, "posts"))
+    assert holders("网格") == {("陆银", "书记")}
+    assert holders("樵园社区") == {("陆金", "书记"), ("陆银", "副书记"), ("陆银", "委员"), ("陆金", "宣传委员")}
+
+
+def test_a_bare_post_behind_a_higher_one_in_the_same_cell_is_left_out(context):
+    found_grid()
+    rows = f"单位 姓名 职务 任职日期|网格 陆金 党委副书记兼纪检委员、支部书记 {today()}"
+    batch = confirmed(taken_in(book(rows), "名单.xlsx", "posts"))
+    assert "是哪一级的" in str(staged_rows(batch)[1].changed)
+    assert (holders("樵园社区"), holders("网格")) == ({("陆金", "副书记")}, {("陆金", "书记")})
+
+
+def test_a_post_in_a_header_keeps_its_level(context):
+    found_grid()
+    confirmed(taken_in(book(f"单位 党委书记 支部书记 任职日期|网格 陆金 陆银 {today()}"), "名单.xlsx", "posts"))
+    assert (holders("樵园社区"), holders("网格")) == ({("陆金", "书记")}, {("陆银", "书记")})
