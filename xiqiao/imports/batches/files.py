@@ -1,6 +1,7 @@
 """Files of an import on disk: the upload, and the sheets that were read from it."""
 
 import json
+import os
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -27,10 +28,28 @@ def sheets_path(batch_id: int) -> Path:
 
 
 def sweep_sheets() -> None:
-    """Delete the sheets of lists that nobody confirmed in time."""
+    """Delete the sheets of lists that nobody confirmed in time, and the notes below the tables of the others."""
     for path in folder().glob("*.json"):
         if path.stat().st_mtime < time.time() - KEPT_DAYS * 24 * 3600:
             path.unlink(missing_ok=True)
+        elif path.stem.isdecimal() and b'"texts_below": [' in path.read_bytes():  # a scoring table needs its notes
+            _drop_notes(path)
+
+
+def _drop_notes(path: Path) -> None:
+    """Remove the paragraphs below a Word table, which may hold ID numbers. The file keeps its age."""
+    old = path.stat()
+    try:
+        sheets = json.loads(path.read_bytes())
+    except ValueError:  # it was cut off by a crash, so no import can read it
+        path.unlink()
+        return
+    for sheet in sheets:
+        sheet.pop("texts_below", None)
+    new_path = path.with_suffix(".new.json")
+    new_path.write_text(json.dumps(sheets, ensure_ascii=False), "utf-8")
+    os.utime(new_path, ns=(old.st_atime_ns, old.st_mtime_ns))
+    new_path.replace(path)
 
 
 def store_sheets(batch_id: int, sheets: Sequence[RawSheet]) -> None:

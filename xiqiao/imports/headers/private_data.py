@@ -33,6 +33,7 @@ def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
     name further such columns, which are emptied down to the next header.
 
     A sheet of cards (`UnreadLayout.CARDS`) loses everything but its labels, since an address may be in any cell.
+    The paragraphs below a Word table are dropped for the same reason; no list reads them.
     """
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
@@ -56,7 +57,7 @@ def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
             private_indexes = private_in_sheet | private_in_block
         cleaned_cells = [cleaned_cell(cell, is_private=index in private_indexes) for index, cell in enumerate(cells)]
         rows.append((number, is_hidden, cleaned_cells))
-    return replace(sheet, rows=rows)
+    return replace(sheet, rows=rows, texts_below=())
 
 
 def _repeats_header(cells: Sequence[Any], header: Header, headers: HeaderMatcher) -> bool:
