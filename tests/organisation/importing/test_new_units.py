@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 from tests.cast import member, one, unit
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, read, uploaded
+from tests.organisation.growth import bring
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
@@ -283,3 +284,18 @@ def test_a_unit_that_she_declined_stays_declined_until_she_removes_the_tick(lin,
     assert ("已选不设立" in page, "修改上级，或者" in page) == (True, False)
     assert "导入 1 人" in answered_page(lin, path)
     assert "导入 2 人" in answered_page(lin, path, without_0=None)
+
+
+def test_a_roster_asks_before_it_founds_the_twin_of_a_branch_without_members(lin, new_units):
+    bring(lin, book("站点名称 所属单位|恒达物业党群服务站 恒达物业|星汇大厦党群服务站 星汇大厦", "Sheet"), "places")
+    stored = new_units()
+    path = uploaded(lin, roster_of("恒达物业管理有限公司党支部", "中心小学党支部"))
+    assert re.findall("名字相近的：(.*?)。", lin.open(path).words) == ["恒达物业"]
+    answered_page(lin, path, unit_0="恒达物业")
+    confirmed_page(lin, path)
+    assert new_units() == sorted([*stored, "中心小学党支部 机关党支部 党支部 西樵镇"])
+
+
+def test_a_company_with_the_countryside_in_its_name_founds_no_village(lin, new_units):
+    bring(lin, roster_of("美丽乡村旅游有限公司党支部"))
+    assert new_units() == ["美丽乡村旅游有限公司党支部 两新组织党支部 党支部 西樵镇"]

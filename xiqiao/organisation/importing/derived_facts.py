@@ -56,7 +56,7 @@ GENERIC_NAME = re.compile(
 COOPERATIVE_ENDING = re.compile(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$")
 #: Words around the name of a company: 佛山市新湖陶瓷有限公司 is 新湖陶瓷.
 AROUND_COMPANY = re.compile(
-    r"^\w{2,3}(?<![超都])市(?![场政])(?=..)"  # a city; the 市 of 超市, 都市, 市场 and 市政 is none
+    r"^\w{2,3}(?<![超都城])市(?![场政])(?=..)"  # a city; the 市 of 超市, 都市, 城市, 市场 and 市政 is none
     r"|(?<=..)(股份|集团)?(有限)?(责任)?公司$"  # the legal form
 )
 

@@ -22,8 +22,8 @@ HIGHER_COLUMN = Column(
     cells.lenient(cells.text(100)),
     also("村 行政村 社区 村社区 村/社区 村名 党总支 总支 上级党组织 上级 上级组织 上级单位 隶属党组织 党委"),
 )
-#: Village or community at the beginning of a longer name: 岩门村 in 岩门村第一党支部. 农村 and 村民 name none.
-VILLAGE_PREFIX = re.compile(r"(..+?(?:(?<!农)村(?!民)|社区)|[^农]村(?!民))(?=.)")
+#: Village or community at the beginning of a longer name: 岩门村 in 岩门村第一党支部. 农村, 乡村 and 村民 name none.
+VILLAGE_PREFIX = re.compile(r"(..+?(?:(?<![农乡])村(?!民)|社区)|[^农乡]村(?!民))(?=.)")
 #: End of the name of one village or community, unlike 各村.
 ONE_VILLAGE = re.compile(r"[^各农驻](村|社区)$")
 

@@ -5,13 +5,13 @@ A stored village without lower units takes the form that the list names. Nothing
 """
 
 import re
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.cells.names import likely_unit
+from xiqiao.imports.cells.names import is_within, likely_unit
 from xiqiao.imports.tables.rows import NewUnit, Row
 from xiqiao.imports.tables.texts import ANSWER_FOUND, founding_question, kind_question, parent_question
 from xiqiao.organisation.importing.derived_facts import (
@@ -43,7 +43,7 @@ from xiqiao.organisation.models import (
     ids_above,
 )
 from xiqiao.organisation.unit_hooks import has_members
-from xiqiao.organisation.unit_names import FoundUnits, form_meant, is_group_name
+from xiqiao.organisation.unit_names import MOST_PROPOSALS, FoundUnits, form_meant, is_group_name
 
 #: Name of a place without 村 or 社区, as lists abbreviate them: 岩门, 湖滨居委会.
 BARE_PLACE = re.compile(r"\w{2,3}(居委会?)?")
@@ -271,6 +271,8 @@ class NewUnits:
             planner.parents_by_name.setdefault(wanted.name, []).append(wanted.higher_name or wanted.title_name)
         named_ids = {unit.id for row in rows if not row.is_left_out for unit in self.of_row(row).units}
         planner.raise_villages(rows_by_wanted, named_ids=named_ids)
+        if needs_branch:
+            self._offer_empty_branches(rows_by_wanted, named_ids=named_ids)
         proposed_count = 0
         for wanted in sorted(rows_by_wanted, key=lambda wanted: len(units.core(wanted.name))):  # parents first
             its_rows = rows_by_wanted[wanted]
@@ -322,6 +324,27 @@ class NewUnits:
         higher_names = (word for word in title_names if form_meant(word) != BRANCH_FORMS and word != name)
         return _Wanted(match.answer_key, name, title_name=next(higher_names, ""), higher_name=higher_name)
 
+    def _offer_empty_branches(self, rows_by_wanted: Mapping[_Wanted, list[Row]], *, named_ids: Collection[int]) -> None:
+        """Offer each stored branch without members for the new names that contain its name, or are part of it.
+
+        A list of stations founds 恒达物业, which the roster calls 恒达物业管理有限公司党支部.
+        """
+        units = self._units
+        branches = (unit for unit in units.by_id.values() if unit.is_branch and unit.id not in named_ids)
+        names = {unit: units.core(unit.short_name) for unit in branches}
+        empty_names = {unit: name for unit, name in names.items() if _is_telling(name) and not has_members(unit)}
+        for wanted, rows in rows_by_wanted.items():
+            core = units.core(wanted.name)
+            twins = [
+                unit
+                for unit, name in empty_names.items()
+                if is_within(name, core) or (_is_telling(core) and core in units.core(unit.name))
+            ]
+            for row in rows if twins else ():
+                match = self.of_row(row)
+                similar = [*dict.fromkeys([*twins, *match.similar])]
+                self._matches[id(row)] = replace(match, similar=tuple(similar[:MOST_PROPOSALS]))
+
     def _is_branch(self, name: str) -> bool:
         return any(unit.is_branch for unit in self._units.find(name).units)
 
@@ -368,6 +391,11 @@ def why_no_unit(row: Row, match: FoundUnits, noun: str = "单位") -> str:
     if row.new_unit and not match.similar:
         return f"还没有{noun}“{row.new_unit.name}”，请说明是否一起设立。"
     return match.why_not(noun).replace("，或先导入单位", "")
+
+
+def _is_telling(core_name: str) -> bool:
+    """Return whether a name tells a branch from others, unlike 一 or 机关."""
+    return len(core_name) > 1 and not GENERIC_NAME.fullmatch(core_name)
 
 
 def _is_childless_village(unit: Unit, units: ListedUnits) -> bool:
