@@ -14,6 +14,7 @@ from xiqiao.members.importing.people import KnownMember, date_of, parse_date, ye
 from xiqiao.members.importing.rows import facts_planned
 from xiqiao.members.models import Sex
 from xiqiao.members.party_age import joining_warnings, party_age_start, period_of, probation_ends
+from xiqiao.members.register.estimates import estimate_basis, estimate_from, is_estimated, is_in_probation
 from xiqiao.members.settings import OF_AGE
 from xiqiao.organisation.models import Unit
 
@@ -30,6 +31,7 @@ class RowComparison:
 
     `member` is None for a new member, and `on` is the day of the roster. A group with a negative id does not exist yet;
     the import founds it. `since` is the first day of a new member in the branch, if it is not that of the roster.
+    `confirmation_basis` is the basis of the stored 转正, if that may be an estimate.
     """
 
     def __init__(
@@ -41,6 +43,7 @@ class RowComparison:
         member: KnownMember | None,
         on: date,
         since: date | None = None,
+        confirmation_basis: str = "",
     ) -> None:
         self.row = row
         self.branch = branch
@@ -56,6 +59,13 @@ class RowComparison:
         may_estimate = not self.confirmed and (member is None or row.values.get("standing") == "full")
         #: Estimated month of 转正, if neither the row nor the register has a date.
         self.estimate = _estimated_confirmation(row, self.joined, on) if may_estimate else None
+        new_estimate = None if date_of(row, "confirmed") else self._corrected_estimate(confirmation_basis)
+        #: Whether the row corrects the 入党 from which the stored 转正 was estimated. Without a new `estimate`, the
+        #: member is still in the 预备期, and the stored one is withdrawn.
+        self.renews_estimate = new_estimate is not None
+        if new_estimate:
+            is_too_early = is_in_probation(self.joined, on) if self.joined else new_estimate.year >= on.year
+            self.estimate = self.confirmed = None if is_too_early else new_estimate
         if self.estimate:
             self.confirmed = self.estimate
             values["confirmed"] = self.estimate.iso
@@ -65,13 +75,24 @@ class RowComparison:
         since = since or on
         self.plan = self._plan(since=max(since, self.joined.first) if self.joined else since)
 
+    def _corrected_estimate(self, basis: str) -> PartialDate | None:
+        """Return the estimate from the row's 入党, if it differs from a stored one; else None."""
+        if not basis or not is_estimated(self.confirmed, basis, parse_date(self.old["joined"])):
+            return None
+        year = year_alone(self.row.values.get("joined"))
+        joined = self.joined or (PartialDate(year, 1) if year else None)
+        estimate = estimate_from(joined) if joined else None
+        contradicts_row = estimate and year_alone(self.row.values.get("confirmed")) not in (None, estimate.year)
+        return None if contradicts_row or estimate == self.confirmed else estimate
+
     def _plan(self, since: date) -> dict[str, Any]:
         """Return the plan, which the batch stores as JSON and `rows` carries out.
 
         Every plan has the changed values in "new", and in "since" the first day of new stays. That of a known member
         has "version" and "old"; that of a new one has "name", "note" and "branch_id". "founds" is a group to create,
         and "how_counted" the words that are added to the basis of an estimated 转正. "moves_to" is the branch to which
-        a known member is transferred, and `Roster` adds the "units" to found for the branch.
+        a known member is transferred, and `Roster` adds the "units" to found for the branch. "drops_estimate"
+        withdraws the stored 转正.
         """
         plan: dict[str, Any] = {"new": self.new, "since": since.isoformat()}
         values = self.row.values
@@ -89,8 +110,9 @@ class RowComparison:
                 "short_name": group.short_name,
             }
         if self.estimate:
-            year = year_alone(values.get("joined"))
-            plan["how_counted"] = f"，{year}年入党，转正日期是推算的" if year else "，转正日期是推算的"
+            plan["how_counted"] = estimate_basis(year_alone(values.get("joined")))
+        elif self.renews_estimate:
+            plan["drops_estimate"] = True
         return plan
 
     def why_refused(self) -> str:
@@ -119,13 +141,15 @@ class RowComparison:
                 _value_text(key, old, units) if self.member else "",
                 _value_text(key, value, units),
             )
+        if "drops_estimate" in self.plan:
+            changes[DATES["confirmed"]] = (self.old["confirmed"], "未转正")
         if note := self.plan.get("note"):
             changes["备注"] = ("", note)
         if doubts := "".join(self._doubts()):
             changes[DOUBT] = ("", doubts)
         if not self.member:
             return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=self.plan)
-        action = Action.UPDATE if self.new or self.is_move else Action.SAME
+        action = Action.UPDATE if self.new or self.is_move or self.renews_estimate else Action.SAME
         plan = self.plan if action is Action.UPDATE else {}
         return RowOutcome(action, self.member.name, row, target_id=self.member.id, changes=changes, plan=plan)
 
@@ -138,8 +162,9 @@ class RowComparison:
         joined = date_of(row, "joined")
         if birth and joined and joined.first < later(birth.first, years=OF_AGE):  # 党章第一条; usually a typing error
             yield f"入党时不满 {OF_AGE} 岁，请核对出生年月和入党日期。"
-        if not self.member and not year_alone(row.values.get("joined")):  # `list_warnings` reports bare years
-            yield from joining_warnings(joined, self.confirmed)
+        has_new_dates = not self.member or not self.new.keys().isdisjoint(("joined", "confirmed"))
+        if has_new_dates and not year_alone(row.values.get("joined")):  # `list_warnings` reports bare years
+            yield from joining_warnings(self.joined, self.confirmed)
 
 
 def _stored_values(member: KnownMember) -> dict[str, Any]:

@@ -185,7 +185,9 @@ class MembersImporter(ListImporter):
                 outcomes.append(roster.outcome(row))
             else:
                 roster.skip(row)
-        outcomes += roster.absent_outcomes()
+        outcomes = roster.with_all_movers_named(outcomes)
+        if any(outcome.action is not Action.CONFLICT for outcome in outcomes):  # else the list may be no roster at all
+            outcomes += roster.absent_outcomes()
         people = detached_members(outcomes)
         return [checked_outcome(outcome, people) for outcome in outcomes]
 

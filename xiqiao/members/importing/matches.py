@@ -31,6 +31,7 @@ from xiqiao.members.importing.people import (
     may_be_same_month,
 )
 from xiqiao.members.models import PRESENT, Fact, Standing
+from xiqiao.members.register.estimates import estimate_bases
 from xiqiao.organisation.importing.higher_column import find_within
 from xiqiao.organisation.importing.new_units import NewUnits
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, ids_above, path_order
@@ -77,6 +78,8 @@ class Roster(NameRegister[KnownMember]):
         #: Members who came to their branch on the roster's day or later. An older roster cannot move them.
         later_stays = stays.where(Fact.kind == FactKind.AFFILIATION, Fact.since >= day)
         self.later_ids = set(db.session.scalars(later_stays.with_only_columns(Fact.member_id)))
+        #: Bases of the estimated dates of 转正, by member id.
+        self._estimate_bases = estimate_bases()
         for row in rows:
             self._note_namesakes(row)
         present_members = (member for member in self.members if member.standing in PRESENT)
@@ -185,7 +188,8 @@ class Roster(NameRegister[KnownMember]):
         """
         match = self._branch(row)
         branch_ids = {branch.id for branch in match.units}
-        self.branch_ids |= branch_ids
+        if not any(finding.kind == FindingKind.CANDIDATE for finding in row.findings):
+            self.branch_ids |= branch_ids
         if row.is_asked and match.answer_key and not match.unit:  # all open questions of a row are asked at once
             row.asks |= match.asks
         if not any(finding.kind in LEFT_OUT_SENTENCES for finding in row.findings):
@@ -246,7 +250,7 @@ class Roster(NameRegister[KnownMember]):
             return self._conflict_elsewhere(row, namesakes[0])
         birth = date_of(row, "birth")
         place = self.units.by_id[movers[0].branch_id].name
-        is_same_person = len(namesakes) == 1 and birth and movers[0].birth and may_be_same_month(movers[0].birth, birth)
+        is_same_person = _is_certain(row, namesakes)
         if is_same_person and movers[0].id in self.later_ids:
             self.mentioned_ids.add(movers[0].id)
             return conflict(row, f"系统里这个人在{place}，到那里的日期不早于名册日期，没有转接。")
@@ -266,6 +270,24 @@ class Roster(NameRegister[KnownMember]):
         self.mentioned_ids.update(member.id for member in movers)
         asks = {} if answer == NOT_YET_MOVED else {question: [*choices, *others]}
         return conflict(row, f"系统里这个人在{place}，没有转接。", asks)
+
+    def with_all_movers_named(self, outcomes: Sequence[RowOutcome]) -> list[RowOutcome]:
+        """Add the question about transfers, if it is open, to the rows that it will move once their branch is clear."""
+        if not any(WHETHER_MOVED in outcome.asks for outcome in outcomes):
+            return list(outcomes)
+        question = {WHETHER_MOVED: [MOVE, NOT_YET_MOVED]}
+        return [
+            replace(outcome, asks=outcome.asks | question) if outcome.row and self._may_move(outcome.row) else outcome
+            for outcome in outcomes
+        ]
+
+    def _may_move(self, row: Row) -> bool:
+        """Return whether a row waits for its branch, and is that of a member who could be transferred."""
+        namesakes = self.namesakes(row)
+        if self._branch(row).unit or not _is_certain(row, namesakes):
+            return False
+        (member,) = namesakes
+        return member.standing in PRESENT and member.id not in self.staying_ids and member.id not in self.later_ids
 
     def _member_text(self, member: KnownMember) -> str:
         return f"{self.units.by_id[member.branch_id].short_name}的{member.name}（{member.birth or UNKNOWN_DATE}出生）"
@@ -309,10 +331,13 @@ class Roster(NameRegister[KnownMember]):
     def _compare(self, row: Row, branch: Unit, group: Unit | None, *, member: KnownMember | None) -> RowOutcome:
         """Return the outcome for a known or a new member. The user has to agree to an estimated 转正."""
         since = self.day if member else self._first_day(row, branch)
-        comparison = RowComparison(row, branch=branch, group=group, member=member, on=self.day, since=since)
+        basis = self._estimate_bases.get(member.id, "") if member else ""
+        comparison = RowComparison(
+            row, branch=branch, group=group, member=member, on=self.day, since=since, confirmation_basis=basis
+        )
         if reason := comparison.why_refused():
             return conflict(row, reason)
-        if comparison.estimate and row.answers.get(WHEN_CONFIRMED) != A_YEAR_LATER:
+        if comparison.estimate and not comparison.renews_estimate and row.answers.get(WHEN_CONFIRMED) != A_YEAR_LATER:
             asks = {} if WHEN_CONFIRMED in row.answers else {WHEN_CONFIRMED: [A_YEAR_LATER, NOT_YET_IN]}
             return conflict(row, NO_CONFIRMATION, asks)
         return comparison.outcome(self.units.by_id)
@@ -345,6 +370,12 @@ class Roster(NameRegister[KnownMember]):
             if len(parts) > 1 and 2 * len(paths) > len(lower):
                 absent_ids.update(unit.id for unit in lower)
         return absent_ids - self.branch_ids
+
+
+def _is_certain(row: Row, namesakes: Sequence[KnownMember]) -> bool:
+    """Return whether name and month of birth leave no doubt which member a row means."""
+    birth = date_of(row, "birth")
+    return bool(len(namesakes) == 1 and birth and namesakes[0].birth and may_be_same_month(namesakes[0].birth, birth))
 
 
 def _name_and_birth(row: Row) -> tuple[str, str]:

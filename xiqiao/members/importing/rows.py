@@ -66,6 +66,8 @@ def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tup
     """
     values = plan["new"]
     superseded = list[Fact]()
+    if "drops_estimate" in plan and (estimate := _current(facts, FactKind.CONFIRMED)):
+        superseded.append(estimate)
     new_facts = _dated_facts(plan)
     if "group" in values and "moves_to" not in plan:  # a transfer comes first, and then the group
         new_facts += _regrouped(facts, values["group"], date.fromisoformat(plan["since"]))

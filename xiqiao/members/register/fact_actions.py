@@ -19,12 +19,20 @@ from xiqiao.members.facts import (
     contradictions,
     covered_days,
     decided_on,
+    first_day,
     groups_not_covered,
     valid_facts,
     why_worse,
 )
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.derived_columns import update_derived_columns
+from xiqiao.members.register.estimates import (
+    ESTIMATED,
+    estimate_from,
+    is_estimated,
+    is_in_probation,
+    without_estimate_basis,
+)
 from xiqiao.members.register.fact_queries import branches_of_groups, facts_of
 from xiqiao.members.register.probation import is_recently_confirmed
 from xiqiao.organisation.models import Unit, UnitKind
@@ -171,6 +179,8 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
     refuse_fact(fact, today)
     with checked_change(member, by=by, at=at):
         fact.entered_at = at  # `_reopen` finds the facts that ended with this one by this timestamp
+        if fact.kind is FactKind.JOINED:
+            _renew_estimate(member, fact, by=by, at=at)
         db.session.add(fact)
     member.bump_version()
     audit_log(
@@ -184,6 +194,25 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
         basis=fact.basis or "—",
     )
     return fact
+
+
+def _renew_estimate(member: Member, joining: Fact, *, by: Person | None, at: datetime) -> None:
+    """Let an estimated 转正 follow a new date of 入党, or withdraw it if the 预备期 then still runs."""
+    joined = first_day(joining)
+    estimate = estimate_from(joined)
+    if estimate is None:
+        return
+    reason = "随入党日期更正"
+    for fact in valid_facts(facts_of(member.id), FactKind.CONFIRMED):
+        if estimate == first_day(fact) or not is_estimated(first_day(fact), fact.basis, member.joined):
+            continue
+        if is_in_probation(joined, local(at).date()):
+            supersede(fact, reason, at=at)
+        else:
+            copy = copy_of(fact, since=estimate.first, until=None, by=by, at=at)
+            copy.is_rough = estimate.is_rough
+            copy.basis = without_estimate_basis(fact.basis) + ESTIMATED
+            supersede(fact, reason, copy, at=at)
 
 
 def refuse_fact(fact: Fact, today: date) -> None:
@@ -252,6 +281,8 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
     """
     is_affiliation = fact.kind is FactKind.AFFILIATION
     with checked_change(member, by=by, at=at, reason_to_cut_groups=reason if is_affiliation else ""):
+        if correction and fact.kind is FactKind.JOINED:
+            _renew_estimate(member, correction, by=by, at=at)
         supersede(fact, reason, *filter(None, [correction]), at=at)
         removes_departure = is_affiliation and fact.until and correction and correction.until is None
         if correction is None or removes_departure:
