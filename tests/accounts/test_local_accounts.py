@@ -157,9 +157,77 @@ def test_somebody_outside_the_roster_gets_no_second_account(manager, in_db):
     first, second = in_db(lambda: (unit("东一").id, unit("东二").id))
     manager.fill_in("/accounts/new", status=200, name="钟新", unit_id=first)
     assert "已有账号 zhongxin" in manager.fill_in("/accounts/new", status=422, name="钟新", unit_id=first)
-    manager.fill_in("/accounts/new", status=200, name="钟新", unit_id=second)
+    assert "已有账号 zhongxin" in manager.fill_in("/accounts/new", status=422, name="钟新", unit_id=second)
     for status in 200, 422:
         manager.fill_in("/accounts/new", status=status, name="钟新", unit_id=first, birth_month="1990-07")
+
+
+def test_a_clerk_from_another_branch_is_shown_first_and_her_account_closes_when_she_leaves(manager, visitor, in_db):
+    member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
+    question = manager.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
+    assert re.search("郭美玲（.*生），东一", question.words)
+    manager.submit(question, "/accounts/new", status=422)
+    page = manager.submit(question, "/accounts/new", status=200, member_id=member_id)
+    clerk = visitor()
+    activate(clerk, CODE.search(page.html)[0])
+    assert "谭永福" in clerk.open("/members")
+    values = {"to_id": 0, "destination": "乐从镇", "since": today(), "basis": "介绍信"}
+    assert manager.fill_in(f"/members/{member_id}/transfer", **values).location.endswith("/handover")
+    assert clerk.client.get("/members").location.startswith("/sign-in")
+
+
+def test_each_answer_about_the_holder_against_each_kind_of_existing_account(manager, in_db):
+    with in_db:
+        ids = {name: member(name).id for name in ("郭美玲", "潘秀珍", "黄国权", "冯月好", "陈立民", "罗耀祥")}
+        unit_id = unit("东二").id
+        open_account("old", "黄国权", unit=unit("西一"), by=None, at=now())
+        open_account("guest", "罗耀祥", unit=unit("东二"), is_guest=True, by=None, at=now())
+    for name, answer, result in (
+        ("郭美玲", ids["潘秀珍"], "请看看是不是下面的党员"),
+        ("郭美玲", ids["陈立民"], "请看看是不是下面的党员"),
+        ("冯月好", ids["冯月好"], "已有账号 feng"),
+        ("陈立民", ids["陈立民"], "已有账号 chen"),
+        ("黄国权", ids["黄国权"], "已有账号 old"),
+        ("黄国权", 0, "已有账号 old"),
+        ("何系明", None, "已有账号，由管理员办理"),
+        ("钟新", ids["陈立民"], None),
+        ("潘秀珍", 0, None),
+        ("罗耀祥", ids["罗耀祥"], ids["罗耀祥"]),
+    ):
+        page = manager.fill_in("/accounts/new", status=None, name=name, unit_id=unit_id, member_id=answer)
+        if isinstance(result, str):
+            assert (page.status, result in page, CODE.search(page.html)) == (422, True, None), (name, page)
+        else:
+            with in_db:
+                assert one(Account, name=name, is_guest=False).member_id == result, name
+    assert "已有账号 old" in manager.fill_in(f"/accounts/new/{ids['黄国权']}", status=422, members=ids["黄国权"])
+
+
+def test_the_administrator_is_also_shown_the_member_of_another_branch(visitor, in_db):
+    member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
+    administrator = visitor("axi")
+    question = administrator.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
+    administrator.submit(question, "/accounts/new", status=303, member_id=member_id)
+    assert in_db(lambda: one(Account, name="郭美玲").member_id) == member_id
+
+
+def test_a_clerk_prints_no_slip_for_a_member_of_another_branch_who_worked_for_hers(person):
+    subject = new_account(member=member("郭美玲"))
+    assert verdict("issue_slip", person("feng"), subject)
+    subject.member = member("谭永福")
+    assert not verdict("issue_slip", person("feng"), subject)
+
+
+def test_her_list_keeps_a_clerk_who_became_a_judge_without_any_action(manager, impostor, in_db):
+    account_id = in_db(lambda: give("feng", Role.JUDGE, "西樵镇").account.id)
+    page = manager.open("/accounts")
+    reserved = page.words.partition("由管理员办理的账号")[2]
+    assert re.search("请系统管理员打印激活条.*冯月好 东一 等系统管理员的激活条", reserved)
+    assert [name for name in ("顾明德", "林素芬", "何炳坤") if name in reserved] == []
+    assert f'/accounts/{account_id}"' not in page
+    assert f'name="chosen" value="{account_id}"' not in page
+    assert "冯月好" in manager.open("/accounts?words=feng")
+    assert "冯月好" not in manager.open("/accounts?words=hebo")
 
 
 def test_she_prints_slips_for_her_whole_list(manager):

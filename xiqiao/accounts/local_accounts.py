@@ -37,6 +37,11 @@ def is_left_to_office() -> bool:
     return in_force(OFFICE_KEEPS_ACCOUNTS) and not in_force(DENGBAO_MODE)
 
 
+def local_grantor_label() -> str:
+    """Return who gives the roles of villages and branches today."""
+    return "党建办主任或安全管理员" if is_left_to_office() else "安全管理员"
+
+
 def keeps_local_accounts(person: Person) -> bool:
     return person.holds("manager") and is_left_to_office()
 
@@ -76,6 +81,12 @@ def local_account_condition() -> ColumnElement[bool]:
     has_worked_there = exists().where(Grant.account_id == Account.id, _IS_LOCAL_GRANT)
     is_below_town = or_(Account.unit_id.not_in(_TOWN_UNIT_IDS), has_worked_there)
     return and_(is_below_town, ~Account.is_guest, ~_reserved_condition())
+
+
+def reserved_local_account_condition() -> ColumnElement[bool]:
+    """Return the condition that an account has a local role, but is reserved by another role or a seat."""
+    has_local_role = exists().where(Grant.account_id == Account.id, Grant.ended_at.is_(None), _IS_LOCAL_GRANT)
+    return and_(has_local_role, _reserved_condition())
 
 
 def is_local_account(account: Account) -> bool:

@@ -6,6 +6,7 @@ from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.settings import DENGBAO_MODE, OFFICE_KEEPS_ACCOUNTS
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.core.clock import today
+from xiqiao.core.db import db
 from xiqiao.core.roles import ADMINISTRATORS, BRANCH, OFFICE, Role, serves
 from xiqiao.core.storage.undo import RememberedAct
 from xiqiao.members.models import Member
@@ -85,11 +86,19 @@ def may_issue_slip(person: Person, account: Account) -> Verdict:
         return No("账号已停用，请先恢复。")
     if person.holds("system_admin") or looks_after(person, account):
         return True
-    if account.unit is None or not person.holds("recorder", at=account.unit):
+    if account.unit is None or not person.holds("recorder", at=account.unit) or _is_of_other_branch(person, account):
         return No("激活条由系统管理员或本支部文书制发。")
     # The issuer could use the slip, and so get every role of the account, including future ones.
     roles = present_and_future_roles(account.id, today())
     return (roles <= {Role.MEMBER} and not has_seat(account)) or No("该账号另有工作角色，激活条由系统管理员制发。")
+
+
+def _is_of_other_branch(recorder: Person, account: Account) -> bool:
+    """Return whether the holder only works at the account's unit. Its slip would open another branch's records."""
+    if account.member_id is None or (account.unit and account.unit.is_functional):
+        return False
+    branch_id = db.session.get_one(Member, account.member_id).branch_id
+    return branch_id is not None and not recorder.holds("recorder", at=db.session.get_one(Unit, branch_id))
 
 
 @rule

@@ -5,17 +5,23 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition
+from xiqiao.accounts.local_accounts import (
+    keeps_local_accounts,
+    local_account_condition,
+    reserved_local_account_condition,
+)
 from xiqiao.accounts.models import HERE, Account, ActivationSlip, Grant, normal_login
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import moment
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.characters import unspaced
 from xiqiao.core.text.phones import phone_digits
+from xiqiao.imports.cells.names import name_alone
 from xiqiao.members.importing.people import is_member_of
 from xiqiao.members.models import PRESENT, Member
-from xiqiao.members.register.name_conditions import has_name, matches_name
+from xiqiao.members.register.name_conditions import comparable, has_name, matches_name
 from xiqiao.members.register.queries import listed_members
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
@@ -40,6 +46,17 @@ def filtered_accounts(person: Person, *, search_text: str, state: str) -> Select
     accounts = visible_accounts(person)
     if keeps_local_accounts(person):  # no action of the list is allowed on her own account, so 全选 would be refused
         accounts = accounts.where(Account.id != person.id)
+    return _filtered(accounts, search_text=search_text, state=state)
+
+
+def reserved_local_accounts(person: Person, *, search_text: str, state: str) -> Select[Account]:
+    """Select the accounts of village and branch staff that the 党建办主任 cannot look after, filtered like her list."""
+    is_listed = and_(reserved_local_account_condition(), Account.disabled_at.is_(None), Account.id != person.id)
+    accounts = select(Account).where(is_listed).options(joinedload(Account.unit)).order_by(*name_order(), Account.id)
+    return _filtered(accounts, search_text=search_text, state=state)
+
+
+def _filtered(accounts: Select[Account], *, search_text: str, state: str) -> Select[Account]:
     if search_text:
         in_login = Account.login.contains(normal_login(search_text), autoescape=True)
         accounts = accounts.where(or_(in_login, matches_name(search_text, Account)))
@@ -99,6 +116,13 @@ def account_by_public_id(public_id: str) -> Account | None:
 
 def account_of_member(member_id: int) -> Account | None:
     return db.session.scalar(select(Account).where(Account.member_id == member_id))
+
+
+def unlinked_accounts(name: str) -> Select[Account]:
+    """Select the open accounts of this name that are linked to no member. A judge's slip (评委条) is no account."""
+    is_named = comparable(Account.name).in_([unspaced(name), name_alone(name)])
+    is_unlinked = and_(Account.member_id.is_(None), Account.disabled_at.is_(None), ~Account.is_guest)
+    return select(Account).where(is_unlinked, is_named).options(joinedload(Account.unit)).order_by(Account.id)
 
 
 def namesakes(name: str) -> list[Member]:

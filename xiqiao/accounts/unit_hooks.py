@@ -1,18 +1,21 @@
 """Hooks that move accounts, and their grants of the role 党员, when a unit merges or a member transfers.
 
-A unit that still has accounts or grants cannot be dissolved.
+A unit that still has open accounts or their grants cannot be dissolved.
 """
 
 from datetime import date
 
-from sqlalchemy import event, func, inspect, or_, select, update
+from sqlalchemy import ColumnElement, and_, event, exists, inspect, or_, select, update
 from sqlalchemy.orm import Session
 
 from xiqiao.accounts.grants.queries import open_grants
+from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Grant
+from xiqiao.accounts.queries import is_still_here
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import Role
 from xiqiao.imports.importers import split_keys
 from xiqiao.members.models import Member
@@ -23,13 +26,39 @@ from xiqiao.organisation.unit_hooks import UnitHooks
 BRANCHES = select(Unit.id).where(Unit.form.in_(BRANCH_FORMS), ~Unit.is_functional)
 
 
+def _is_open_account() -> ColumnElement[bool]:
+    return and_(Account.disabled_at.is_(None), ~Account.is_guest, is_still_here())
+
+
+def _is_member_elsewhere(unit: Unit) -> ColumnElement[bool]:
+    return exists().where(Member.id == Account.member_id, Member.branch_id != unit.id)
+
+
+def _outlasts(unit: Unit, last_day: date) -> ColumnElement[bool]:
+    return and_(Grant.unit_id == unit.id, or_(Grant.until.is_(None), Grant.until > last_day))
+
+
 class AccountsOnUnits(UnitHooks):
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        account_count = db.session.scalar(select(func.count(Account.id)).where(Account.unit_id == unit.id))
-        grant_count = len(open_grants(Grant.unit_id == unit.id, or_(Grant.until.is_(None), Grant.until > on)))
-        if not account_count and not grant_count:
+        """Refuse while an open account has a role at the unit, or belongs there and to no member of another branch."""
+        is_stranded = and_(Account.unit_id == unit.id, _is_open_account(), ~_is_member_elsewhere(unit))
+        names = db.session.scalars(select(Account.name).where(is_stranded).order_by(Account.id)).all()
+        grants = open_grants(_outlasts(unit, on), _is_open_account())
+        if not names and not grants:
             return None
-        return f"还有 {account_count} 个账号属于这里、{grant_count} 项授权有效，请管理员先调整。"
+        holders = first_five(dict.fromkeys([*names, *(grant.account.name for grant in grants)]))
+        helpers = "党建办主任或管理员" if is_left_to_office() else "管理员"
+        counts = f"还有 {len(names)} 个账号属于这里、{len(grants)} 项授权有效"
+        return f"{counts}（{holders}），请{helpers}先终止授权，或停用账号。"
+
+    def end(self, unit: Unit, on: date, reason: str) -> None:
+        """End the roles of closed accounts, which could be restored, and move accounts to their members' branches."""
+        for grant in open_grants(_outlasts(unit, on)):
+            grant.end(f"{unit.short_name}已撤销", by=None, at=now())
+        accounts = select(Account).where(Account.unit_id == unit.id, _is_member_elsewhere(unit))
+        for account in db.session.scalars(accounts).all():
+            account.unit_id = db.session.get_one(Member, account.member_id).branch_id
+            account.bump_version()
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Move the accounts and the role 党员. Other roles and all loans end: they would reach more people's data."""

@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grants.essential_roles import vacancies
 from xiqiao.accounts.grants.queries import expiring_grants, grants_of
 from xiqiao.accounts.grants.role_differences import heads_needing_account
-from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition
+from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition, local_grantor_label
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
 from xiqiao.audit.queries import head
@@ -149,7 +149,7 @@ def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
     """Explain to a 书记 without a role why the desk is empty."""
     for post in db.session.scalars(_posts_without_role(account, today())):
         title = f"您任{post.unit.short_name}书记，待授权"
-        detail = "安全管理员授权以后，这里会列出要办的事"
+        detail = f"{local_grantor_label()}授权以后，这里会列出要办的事"
         yield administration_todo(title, detail=detail, action="查看权限", url=url_for("me.show"))
 
 

@@ -16,17 +16,18 @@ from xiqiao.accounts.admin.actions import (
     reset_second_factor,
     roster_phone,
 )
+from xiqiao.accounts.admin.holders import NO_MEMBER, holder_of, possible_holders, refuse_second_account
 from xiqiao.accounts.admin.local_actions import open_local_account
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.accounts.grants.role_differences import local_heads_needing_account
-from xiqiao.accounts.local_accounts import LOCAL_ROLES, keeps_local_accounts, local_unit_names
+from xiqiao.accounts.local_accounts import LOCAL_ROLES, is_local_unit, keeps_local_accounts, local_unit_names
 from xiqiao.accounts.models import Account, normal_login
 from xiqiao.accounts.queries import (
     STATES,
     filtered_accounts,
     last_slip_text,
-    member_of_account,
     namesakes,
+    reserved_local_accounts,
     visible_accounts,
 )
 from xiqiao.accounts.sign_in.sessions import sign_out_sessions
@@ -53,10 +54,11 @@ NO_CHOICE = 0
 
 def member_choices(members: Iterable[Member]) -> list[tuple[int, str]]:
     """Return the members as choices, each with the branch."""
-    return [
-        (member.id, f"{member.display_name}，{member.branch.short_name if member.branch else '无支部'}")
-        for member in members
-    ]
+    return [(member.id, _member_text(member)) for member in members]
+
+
+def _member_text(member: Member) -> str:
+    return f"{member.display_name}，{member.branch.short_name if member.branch else '无支部'}"
 
 
 class MonthField(ParsedField):
@@ -110,6 +112,16 @@ class OpenAccountForm(AccountForm):
         description="不填按姓名拼音",
         render_kw={"autocapitalize": "none", "autocomplete": "off"},
     )
+    #: `holder_of` checks the answer, and asks again if it does not fit a name that was changed meanwhile.
+    member_id = RadioField("是名册里的哪一位", [Optional()], coerce=int, validate_choice=False)
+
+    def offer_holders(self) -> None:
+        """Offer the members whom the posted name may mean. Drop the field if there are none."""
+        members = possible_holders(self.name.data, self.birth_month.data) if self.name.data else []
+        if members:
+            self.member_id.choices = choices([*member_choices(members), (NO_MEMBER, "都不是，按非党员开通")])
+        else:
+            self.drop("member_id")
 
 
 class LocalAccountForm(OpenAccountForm):
@@ -152,8 +164,13 @@ def index() -> Response:
     total = count_all(accounts, listed_accounts, form.number.data)
     is_local_list = keeps_local_accounts(current_user)
     heads = local_heads_needing_account() if is_local_list else []
+    reserved = []
+    if is_local_list:
+        reserved_accounts = reserved_local_accounts(current_user, search_text=form.words.data, state=form.state.data)
+        reserved = list(db.session.scalars(reserved_accounts))
     return render_page(
         "accounts/admin/index.html",
+        reserved=reserved,
         accounts=listed_accounts,
         form=form,
         total=total,
@@ -186,15 +203,18 @@ def show(account_id: int) -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 def new() -> Response:
-    """Open an account. It is linked to the member of that name in the chosen unit, if there is one."""
+    """Open an account. It is linked to the member of that name in the chosen unit, or to one whom the user chooses."""
     require("open_account")
     if keeps_local_accounts(current_user):
         return _new_local_account()
     form = OpenAccountForm()
+    form.offer_holders()
 
     def save() -> Account:
         unit = db.session.get(Unit, form.unit_id.data)
-        member = member_of_account(form.name.data, unit, form.birth_month.data)
+        member = holder_of(form.name.data, unit, form.birth_month.data, chosen_id=form.data.get("member_id"))
+        if unit and is_local_unit(unit):
+            refuse_second_account(form.name.data, form.birth_month.data, by=current_user)
         return open_account(
             login=form.login.data,
             name=form.name.data,
@@ -220,6 +240,7 @@ def new() -> Response:
 def _new_local_account() -> Response:
     """Open an account with its role, and show its slip."""
     form = LocalAccountForm()
+    form.offer_holders()
 
     def save() -> Account:
         return open_local_account(
@@ -231,12 +252,13 @@ def _new_local_account() -> Response:
             birth_month=form.birth_month.data,
             by=current_user,
             at=now(),
+            member_id=form.data.get("member_id"),
         )
 
     if not form.validate_and_run(save):
         return render_page("accounts/admin/new_local.html", form.status, form=form)
     account = form.action_result
-    remark = "" if account.member_id else "这个单位的名册里没有此人，按非党员开通。"
+    remark = f"名册里是{_member_text(account.member)}。" if account.member else "不在名册里，按非党员开通。"
     flash_message(f"已开通账号：{account.name}，{form.role.data.label}（{account.unit.short_name}）。{remark}")
     return render_page("accounts/admin/slips.html", slips=[(account, issue_slip(account, by=current_user, at=now()))])
 

@@ -44,7 +44,7 @@ class Throttled(RuleBroken):
     """Too many failures for this login or address."""
 
     def __init__(self) -> None:
-        super().__init__(f"尝试次数太多，请 {GUESS_MINUTES} 分钟后再试；忘记密码请找支部文书或系统管理员。")
+        super().__init__(f"尝试次数太多，请 {GUESS_MINUTES} 分钟后再试；忘记密码请找支部文书、党建办或系统管理员。")
 
 
 def check_password(login: str, password: str, at: datetime) -> Account:

@@ -5,6 +5,7 @@ from flask_login import current_user
 from wtforms import PasswordField
 
 from xiqiao.accounts.grants.queries import future_grants, grants_lent_by
+from xiqiao.accounts.local_accounts import local_grantor_label
 from xiqiao.accounts.queries import last_slip_text
 from xiqiao.accounts.sign_in import authentication
 from xiqiao.accounts.sign_in.sessions import (
@@ -40,6 +41,7 @@ def show() -> Response:
     return render_page(
         "accounts/sign_in/me.html",
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
+        grantor=local_grantor_label(),
         last_slip=last_slip_text(current_user.id),
         future_grants=future_grants(current_user.id),
         lent_grants=grants_lent_by(current_user.id),

@@ -226,7 +226,7 @@ def activate(code: str = "") -> Response:
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"
         intro += "没有激活条的，请系统管理员或本支部文书打印一张。"
         if is_left_to_office():
-            intro += "村和支部的文书、书记，请找党建办主任。"
+            intro += "村和支部的文书、书记，请找党建办主任；兼任评委的，请找系统管理员。"
         return render_page(
             "accounts/sign_in/step.html",
             form.status,

@@ -67,23 +67,28 @@ def colleagues_of(leaver: Leaver, *, proposed_id: int) -> list[Account]:
     """Return the possible successors: the proposed member, then people of the same unit, then others who work there.
 
     `proposed_id` is the id of a member, or 0 if nobody is proposed. Of the others, only those count who have a role
-    at a unit, or belong to a branch, of the leaver's that the signed-in person serves.
+    at a unit, or belong to a branch, of the leaver's that the signed-in person serves. A role for the whole town,
+    such as the office's, may go to anybody.
     """
     own_id = leaver.account.id if leaver.account else 0  # no account has the id 0
-    units = [leaver.unit, *(grant.unit for grant in grants_of(own_id))]
+    grants = grants_of(own_id)
+    units = [leaver.unit, *(grant.unit for grant in grants)]
     served_units = [unit for unit in units if serves(current_user, unit)]
     unit_ids = ids_inside([unit.path for unit in served_units])
     belongs_there = Account.unit_id.in_([leaver.unit.id, *(unit.id for unit in served_units if unit.is_branch)])
     works_there = select(Grant.account_id).where(
         is_open_grant(today()), Grant.role != Role.MEMBER, Grant.unit_id.in_(unit_ids)
     )
+    is_candidate = or_(Account.member_id == proposed_id, belongs_there, Account.id.in_(works_there))
+    if any(grant.is_for_town and grant.unit in served_units for grant in grants):
+        is_candidate = or_(is_candidate, ~Account.is_guest)
     colleagues = select(Account).where(
-        or_(Account.member_id == proposed_id, belongs_there, Account.id.in_(works_there)),
+        is_candidate,
         Account.disabled_at.is_(None),
         is_still_here(),
         Account.id != own_id,
     )
-    accounts = db.session.scalars(colleagues.order_by(*name_order()))
+    accounts = db.session.scalars(colleagues.options(joinedload(Account.unit)).order_by(*name_order()))
     return sorted(accounts, key=lambda account: (account.member_id != proposed_id, account.unit_id != leaver.unit.id))
 
 

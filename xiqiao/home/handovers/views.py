@@ -53,11 +53,18 @@ def _handover_form(leaver: Leaver, parts: list[HandoverPart]) -> HandoverForm:
     holder_ids = (account.id for account in colleagues if post and account.member_id == post.member_id)
     defaults = {"since": max(today(), post.since), "basis": post.basis} if post else {"since": today()}
     form: HandoverForm = form_class(data={**defaults, "heir_id": next(holder_ids, NO_SUCCESSOR)})
-    accounts = ((account.id, account.display_name) for account in colleagues)
+    accounts = ((account.id, _successor_label(account, leaver)) for account in colleagues)
     form.heir_id.choices = choices([(NO_SUCCESSOR, "（没有，只终止）"), *accounts])
     if is_left_to_office():
         form.heir_id.description = "没有账号的要先开通：村和支部的由党建办主任开通，其他的由系统管理员开通"
     return form
+
+
+def _successor_label(account: Account, leaver: Leaver) -> str:
+    """Return the name, with the unit of somebody from elsewhere, since the town has namesakes."""
+    if account.unit is None or account.unit_id == leaver.unit.id:
+        return account.display_name
+    return f"{account.display_name}，{account.unit.short_name}"
 
 
 bp = Blueprint("handover", __name__)
