@@ -16,6 +16,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Sex, Standing
 from xiqiao.members.register.fact_actions import checked_change, new_fact, refuse_fact
+from xiqiao.members.register.hooks import follow_correction
 from xiqiao.members.register.name_conditions import has_name
 from xiqiao.organisation.actions import refuse_ended
 from xiqiao.organisation.models import Unit
@@ -101,9 +102,14 @@ def edit_member(
     drawn_from: int | None,
     by: Person,
     at: datetime,
-) -> None:
-    """Correct the personal data of a member. Raises VersionConflict or RuleBroken."""
+) -> str:
+    """Correct the personal data of a member and their copies. Raises VersionConflict or RuleBroken.
+
+    Returns sentences about the copies, or "".
+    """
     member.check_version(drawn_from)
+    old_name = member.name
+    old_phone = member.phone
     if (name, birth) != (member.name, member.birth):
         _refuse_namesake(name, birth, except_id=member.id, by=by)
     with checked_change(member, by=by, at=at):
@@ -111,3 +117,4 @@ def edit_member(
     if changes:
         member.bump_version()
         audit_log("member.edited", by=by, about=member, changes=changes)
+    return follow_correction(member, old_name=old_name, old_phone=old_phone, by=by)

@@ -1,27 +1,33 @@
-"""Hooks that start or withdraw a handover of work (交接) when a post or a membership changes.
+"""Hooks by which handovers of work (交接), accounts and copies of a name follow changes in the register.
 
-Handovers belong to the package `home`, which this package may not import.
+They are implemented in the package `home`, which this package may not import.
 """
 
 from collections.abc import Callable, Collection
 from typing import TypedDict
 
 from xiqiao.core.authority import Person
-from xiqiao.members.models import Post
+from xiqiao.members.models import Member, Post
 from xiqiao.organisation.models import Unit
 
 #: Hook behind `handover_url`.
 FindHandover = Callable[[Collection[int], Unit | None], str]
 #: Hook behind `withdraw_handovers`.
 WithdrawHandovers = Callable[[Post, Person], str]
+#: Hook behind `follow_correction`.
+_FollowCorrection = Callable[[Member, str, str | None, Person], str]
+#: Hook behind `unlinked_account_warning`.
+_WarnOfAccounts = Callable[[Member], str]
 
 
-class _HandoverHooks(TypedDict, total=False):
+class _Hooks(TypedDict, total=False):
     address: FindHandover
     withdrawal: WithdrawHandovers
+    correction: _FollowCorrection
+    unlinked_accounts: _WarnOfAccounts
 
 
-_hooks: _HandoverHooks = {}
+_hooks: _Hooks = {}
 
 
 def register_handover_hooks(address: FindHandover, withdrawal: WithdrawHandovers) -> None:
@@ -44,3 +50,19 @@ def withdraw_handovers(post: Post, by: Person) -> str:
     If work was handed over already, return the address of the page for handing it back; else "".
     """
     return _hooks["withdrawal"](post, by)
+
+
+def register_person_hooks(correction: _FollowCorrection, unlinked_accounts: _WarnOfAccounts) -> None:
+    """Register the hooks. `create_app` calls this once."""
+    _hooks["correction"] = correction
+    _hooks["unlinked_accounts"] = unlinked_accounts
+
+
+def follow_correction(member: Member, *, old_name: str, old_phone: str | None, by: Person) -> str:
+    """Correct the copies of a member's name and phone, and return sentences about what did and did not follow."""
+    return _hooks["correction"](member, old_name, old_phone, by)
+
+
+def unlinked_account_warning(member: Member) -> str:
+    """Return a warning if the member has left, and an account of that name stays open because it is not linked."""
+    return _hooks["unlinked_accounts"](member)

@@ -17,10 +17,9 @@ from xiqiao.members.forms import DecisionQuery, FormAboutPeople
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.fact_actions import UNIT_CHECKS, add_fact, correct_fact, fact_text, new_fact, withdraw_fact
 from xiqiao.members.register.fact_queries import facts_of
-from xiqiao.members.register.hooks import handover_url
 from xiqiao.members.register.probation import kinds_not_offered, refuse_odd_probation, usual_confirmation
 from xiqiao.members.register.queries import groups_of
-from xiqiao.members.roster.views import back_to_member, departures_url, member_for, roster_batch_id
+from xiqiao.members.roster.views import back_to_member, departures_url, member_for, roster_batch_id, url_after_leaving
 from xiqiao.organisation.unit_choice import offer_units
 
 #: Facts that are entered on a member's page. 组织关系 has a page of its own, 转接.
@@ -89,7 +88,7 @@ def add(member_id: int, kind: str) -> Response:
         (url_for("member_fact.choose", member_id=member.id, batch=roster_batch_id()), "登记变动"),
         form_url=url_for("member_fact.add", member_id=member_id, kind=kind, batch=roster_batch_id()),
         then=lambda _: (
-            departures_url() or (handover_url([member_id]) if fact_kind in LEAVING_KINDS else "") or member_url
+            url_after_leaving(member, member_url) if fact_kind in LEAVING_KINDS else departures_url() or member_url
         ),
         template="members/roster/fact.html",
         heading=fact_kind.label,

@@ -13,9 +13,8 @@ from xiqiao.core.forms import Form, form_view
 from xiqiao.members.forms import MOST_CHOICES, FormAboutPeople
 from xiqiao.members.models import Standing
 from xiqiao.members.register.affiliations import assign_group, transfer_member
-from xiqiao.members.register.hooks import handover_url
 from xiqiao.members.register.queries import groups_of, members_to_assign
-from xiqiao.members.roster.views import back_to_member, departures_url, member_for, roster_batch_id
+from xiqiao.members.roster.views import back_to_member, departures_url, member_for, roster_batch_id, url_after_leaving
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
 from xiqiao.organisation.town_names import town_wording
@@ -70,7 +69,7 @@ def transfer(member_id: int) -> Response:
         (departures_url(), "名册") if roster_batch_id() else back_to_member(member),
         form_url=url_for("member_transfer.transfer", member_id=member_id, batch=roster_batch_id()),
         batch_id=roster_batch_id(),
-        then=lambda _: departures_url() or handover_url([member_id]) or url_for("member.index"),
+        then=lambda _: url_after_leaving(member, url_for("member.index")),
         template="members/roster/transfer.html",
         search=search,
         needs_search=len(all_choices) > MOST_CHOICES,

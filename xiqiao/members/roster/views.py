@@ -21,7 +21,7 @@ from xiqiao.core.filters import page_number
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.pages import render_page
+from xiqiao.core.pages import flash_message, render_page
 from xiqiao.core.paging import paginate
 from xiqiao.core.roles import BRANCH
 from xiqiao.core.text.names import plain_name
@@ -32,6 +32,7 @@ from xiqiao.members.party_age import party_age_start, party_age_text
 from xiqiao.members.posts.holders import posts_of
 from xiqiao.members.register.actions import edit_member, enrol_member
 from xiqiao.members.register.fact_queries import facts_of, standing_text
+from xiqiao.members.register.hooks import handover_url, unlinked_account_warning
 from xiqiao.members.register.probation import date_warnings, needs_confirmation_date
 from xiqiao.members.register.queries import groups_of, visible_members
 from xiqiao.members.rolls import punishment_text
@@ -141,7 +142,7 @@ def show(member_id: int) -> Response:
         posts=posts_of(member.id),
         today=today(),
         party_age=party_age_text(member.party_age_from, today()) if member.is_present else "",
-        warnings=date_warnings(member),
+        warnings=date_warnings(member) if member.is_present else [*filter(None, [unlinked_account_warning(member)])],
         standing=standing_text(member),
         punishment=punishment_text(valid_facts(facts), today()) if member.is_present else "",
     )
@@ -172,7 +173,7 @@ def edit(member_id: int) -> Response:
             by=current_user,
             at=now(),
         ),
-        "已保存。",
+        lambda copies_text: f"已保存。{copies_text}",
         back_to_member(member),
         record=member,
         heading="修改党员资料",
@@ -190,6 +191,15 @@ def departures_url() -> str:
     """Return the way back to the list of departures; "" if the person did not come from one."""
     batch_id = roster_batch_id()
     return url_for("imports.show", batch_id=batch_id) if batch_id else ""
+
+
+def url_after_leaving(member: Member, default_url: str) -> str:
+    """Return the page that follows a transfer or a departure, and have it warn of an account that stays open."""
+    url = departures_url() or handover_url([member.id]) or default_url
+    member_url, _ = back_to_member(member)
+    if url != member_url and (warning := unlinked_account_warning(member)):  # the member's page has it anyway
+        flash_message(warning, "warning")
+    return url
 
 
 def back_to_member(member: Member) -> tuple[str, str]:
