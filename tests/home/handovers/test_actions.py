@@ -1,5 +1,6 @@
 """交接: one page for all work of a person; it is sent, confirmed, done on its day, and taken back as one act."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -314,7 +315,8 @@ def test_the_form_lists_all_work_of_a_person_that_its_reader_may_hand_over(visit
     town = "区文杰 纪正华 何系明 吴建国 岑安然 沈审之 评委a 评委b 评委c 评委d 评委e 陈立民 周小敏 林素芬 顾明德 梁彩霞 温家兴 "
     for login, more, first, last in (("lin", town, role, seat), ("wen", "", "", ""), ("feng", "", "", "")):
         page = visitor(login).open(path).words
-        assert f"（没有，只终止） 何炳坤（1948-03生） {more}从哪天起" in page, login
+        without_units = re.sub(r"，\S+", "", page.partition("（没有，只终止）")[2])
+        assert without_units.startswith(f" 何炳坤（1948-03生） {more}从哪天起"), login
         assert f"在办事项 {first}{work}{last}1 个日历订阅{end} 个人卡{end} 送出交接" in page, login
     first_page, key = lin.open(path), in_db(lambda: account("feng").member_id)
     assert first_page.form(path)["fields"]["card"] == "stays"

@@ -97,7 +97,6 @@ def test_only_the_offices_own_handover_reminds_of_the_administrators(lin, in_db)
 
 def test_the_offices_successor_can_come_from_any_unit_and_waits_for_the_security_administrator(lin, in_db):
     with in_db:
-        set_rule(OFFICE_KEEPS_ACCOUNTS, True)
         own_id, clerk_id, successor_id = (account(login).id for login in ("lin", "jie", "hebo"))
     assert "何炳坤" not in lin.open(f"/accounts/{clerk_id}/handover")
     assert "何炳坤（1948-03生），东一" in lin.open(f"/accounts/{own_id}/handover")

@@ -1,5 +1,7 @@
 """An imported post keeps its level: 社区党委书记 is no 书记 of a branch."""
 
+import pytest
+
 from tests.batches import confirmed
 from tests.cast import unit
 from tests.imports.books import book
@@ -8,6 +10,8 @@ from tests.members.people import enrol
 from tests.members.previews import checked_preview
 from tests.organisation.helpers import branch
 from xiqiao.core.clock import today
+from xiqiao.imports.cells.readers import LeftOut
+from xiqiao.members.importing.posts_importer import read_post
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.organisation.models import UnitKind
 
@@ -52,6 +56,12 @@ def test_a_bare_post_behind_a_higher_one_in_the_same_cell_is_left_out(context):
     batch = confirmed(taken_in(book(rows), "名单.xlsx", "posts"))
     assert "是哪一级的" in str(staged_rows(batch)[1].changed)
     assert (holders("樵园社区"), holders("网格")) == ({("陆金", "副书记")}, {("陆金", "书记")})
+
+
+def test_the_name_of_an_organisation_alone_is_no_post():
+    for cell in "党委", "社区党委", "党总支", "团总支书记", "原党委书记":
+        with pytest.raises(LeftOut):
+            read_post(cell)
 
 
 def test_a_post_in_a_header_keeps_its_level(context):

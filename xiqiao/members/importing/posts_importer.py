@@ -40,6 +40,7 @@ POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | 
 }
 #: Name of the unit before a post, such as 党支部 in 党支部组织委员.
 UNIT_PREFIX = re.compile(r"^(中共|镇|街道|村|社区)?(党总支|总支|党支部|支部|党工?委|支委会|党组织)(委员会)?(?=.)")
+_HIGHER_PREFIX = re.compile(f"{HIGHER_LEVEL.pattern}(?=.)")
 #: Words for people without a post: 无职务 and 无职党员, or 党员 with at most its kind.
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
 #: Titles that are read as plain 委员.
@@ -57,7 +58,7 @@ SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间
 def _read_level(cell: Any) -> str:
     """Return the words before a post that say whose post it is, such as 社区党委; "" without any."""
     title = normalised_name(cells.text_of(cell))
-    match = HIGHER_LEVEL.match(title) or UNIT_PREFIX.match(title)
+    match = _HIGHER_PREFIX.match(title) or UNIT_PREFIX.match(title)
     return match[0] if match else ""
 
 
@@ -98,12 +99,9 @@ class PostRegister(PeopleRegister):
         if post_unit is not unit:
             self._rows_with_higher_post.add(row_key)
         if post_unit is None:
-            advice = town_wording(
-                f"是镇党委的，请写成“镇党委{kind.label}”；其他的，请在“单位”一列写任职的单位并核对它的组织形式。"
-            )
-            return conflict(
-                row, f"不清楚“{level}{kind.label}”是哪个单位的：{unit.short_name}和它的上级都对不上。{advice}"
-            )
+            reason = f"不清楚“{level}{kind.label}”是哪个单位的：{unit.short_name}和它的上级都对不上。"
+            advice = town_wording(f"是镇党委的，请写成“镇党委{kind.label}”；其他的，请核对单位和它的组织形式。")
+            return conflict(row, reason + advice)
         if not level and kind is not PostKind.GROUP_LEADER and row_key in self._rows_with_higher_post:
             return conflict(row, f"不清楚“{kind.label}”是哪一级的，请在前面写上“支部”“总支”或“党委”。")
         return self._outcome_of_kind(row, post_unit, kind, row_unit=unit)
