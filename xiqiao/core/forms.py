@@ -30,7 +30,7 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.core.http.idempotency import missed_hidden_value, set_hidden_value
-from xiqiao.core.pages import draft_saved, flash_message, redirect_to_path, render_page
+from xiqiao.core.pages import draft_saved, flash_message, no_success_on_error, redirect_to_path, render_page
 from xiqiao.core.times.times_of_day import clock_of
 
 #: Replacements for WTForms' number fields, which read numbers as people type them.
@@ -156,7 +156,7 @@ class Form(FlaskForm):
         if not self.validate_on_submit():
             return False
         try:
-            with db.session.begin_nested():
+            with no_success_on_error(), db.session.begin_nested():
                 self.action_result = action()
         except VersionConflict as error:
             self.show_conflict(error, record)

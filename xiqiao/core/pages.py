@@ -6,6 +6,8 @@ used for request headers only: its response helper lacks some swap names, and do
 
 import json
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -105,6 +107,19 @@ def flash_message(sentence: str, kind: str = "done") -> None:
 def offer_undo(label: str, url: str) -> None:
     """Show a link on the next page that undoes the action."""
     flash(f"{label} {url}", "undo")
+
+
+@contextmanager
+def no_success_on_error() -> Iterator[None]:
+    """If the block raises, drop the messages of success that it has flashed: its changes are rolled back."""
+    earlier_count = len(session.get("_flashes", ()))
+    try:
+        yield
+    except Exception:
+        if messages := session.get("_flashes"):
+            problems = [message for message in messages[earlier_count:] if message[0] in ("warning", "error")]
+            session["_flashes"] = messages[:earlier_count] + problems
+        raise
 
 
 def draft_saved(key: str) -> None:

@@ -11,9 +11,12 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import LengthRequired, NotFound
 
+from tests.cast import member
 from xiqiao.core.authority import may, public, verdict
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken, SeveralBroken, VersionConflict
 from xiqiao.core.http.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
+from xiqiao.core.pages import flash_message, offer_undo, redirect_to
 from xiqiao.demo.township import PASSWORD
 
 LONG = "今天下午支部党员大会讨论了下半年的主题党日安排，大家一共提出了三条意见，逐条记录如下，请党建办一并考虑。"
@@ -64,6 +67,24 @@ def test_what_an_action_or_the_database_raises_has_its_status(app, visitor):
         assert "secret" not in answer
         assert bool(re.search("编号：? ?[0-9a-f]{8}", answer.words)) is (status == 500), "a fault of ours has a number"
     app.testing = True
+
+
+@pytest.mark.own_app
+@pytest.mark.both_engines
+def test_a_deletion_that_a_foreign_key_forbids_is_refused_without_a_message_of_success(app, visitor):
+    @app.post("/delete")
+    @public
+    def delete_member():
+        db.session.delete(member("何炳坤"))  # fails at the commit
+        flash_message("已删除。")
+        offer_undo("撤回删除", "/undo")
+        return redirect_to("home.desk")
+
+    feng = visitor("feng")
+    with feng.client.session_transaction() as cookie:
+        cookie["_flashes"] = [("done", "先前的已保存。")]
+    page = feng.post("/delete", status=409)
+    assert [text in page for text in ("不能删除", "先前的已保存", "已删除", "撤回删除")] == [True, True, False, False]
 
 
 def test_a_button_for_a_record_that_is_not_there_says_that_it_is_gone(visitor):

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from flask import Flask, Response, current_app, make_response, render_template, request, url_for
-from sqlalchemy.exc import DBAPIError
+from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import HTTPException
@@ -118,6 +118,8 @@ def init_errors(app: Flask) -> None:
 
     @app.errorhandler(DBAPIError)
     def database(error: DBAPIError) -> Response:
+        if isinstance(error, IntegrityError) and (error.statement or "").startswith("DELETE"):
+            return error_response(409, sentence="还有别的记录用到它，不能删除。", text=NOT_DONE)
         status = database_status(error)
         return error_response(status) if status != 500 else unexpected(error)
 
