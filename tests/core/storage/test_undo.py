@@ -3,10 +3,13 @@
 import pytest
 from sqlalchemy import delete, insert, select
 
+from tests.calendar.answers import excuse
+from tests.calendar.helpers import published
 from tests.cast import account, member, one, unit
 from tests.database import stored_rows
 from tests.organisation.helpers import branch
 from xiqiao.accounts.models import Account
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.core.db import db
@@ -112,6 +115,16 @@ def test_changes_rolled_back_to_a_savepoint_are_no_part_of_the_act(context):
             attempt.rollback()
         with db.session.begin_nested():
             account("wen").name = "三"
+    assert (take_back(act), stored_rows()) == (True, old_rows)
+
+
+@pytest.mark.both_engines
+def test_rows_that_the_database_deleted_by_cascade_come_back(context):
+    event = published(wants_reply=True)
+    excuse(event, "何炳坤")
+    old_rows = stored_rows()
+    with remembered("act", now()) as act:
+        db.session.execute(delete(Event).filter_by(id=event.id))
     assert (take_back(act), stored_rows()) == (True, old_rows)
 
 

@@ -3,9 +3,8 @@
 If one of these rows was changed since, or a later row relies on the act, none is restored.
 The log keeps both the act and its undo.
 
-Changes that the database makes by itself (ON DELETE CASCADE, SET NULL) are not seen. So an act must itself delete or
-change the rows that depend on a row it deletes, or they do not come back. And the undo of an insert takes later rows
-with such a foreign key along, unless the caller refuses it first.
+Rows that the database deletes or changes by itself (ON DELETE CASCADE, SET NULL) come back too. But the undo of an
+insert takes later rows with such a foreign key along, unless the caller refuses it first.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -36,6 +35,7 @@ from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column
 
 from xiqiao.core.db import Base, JsonText, Model, db
+from xiqiao.core.storage.foreign_keys import keys_to, rows_referring
 from xiqiao.core.storage.json_values import to_column_values, to_json_value
 
 #: Time after which acts are deleted. Most can be undone for a shorter time only (`since` of `remembered_act`).
@@ -92,7 +92,7 @@ class RowRecorder:
 
     def __init__(self) -> None:
         self.steps: list[StoredChange] = []
-        self._before: list[Row] = []
+        self._before: list[tuple[Table, Row]] = []
         self._steps_at_savepoints: list[int] = []
 
     @contextmanager
@@ -125,7 +125,9 @@ class RowRecorder:
             condition = true() if statement.whereclause is None else statement.whereclause
             affected = select(table).where(condition)
             results = [connection.execute(affected, values).mappings() for values in multiparams or [params]]
-            self._before = [dict(row) for rows in results for row in rows]
+            rows = [dict(row) for result in results for row in result]
+            self._before = list(_cascade(table, rows)) if isinstance(statement, Delete) else []
+            self._before += [(table, row) for row in rows]
 
     def after_execute(
         self, _connection: Connection, statement: Any, _multiparams: Any, _params: Any, _options: Any, result: Any
@@ -139,7 +141,7 @@ class RowRecorder:
                 key = dict(inserted._mapping)
                 self._note(table, key, old=None, new=_row(table, key))
             return
-        for old in self._before:
+        for table, old in self._before:
             key = {column.name: old[column.name] for column in table.primary_key}
             new = _row(table, key)
             if new is None:
@@ -149,6 +151,16 @@ class RowRecorder:
 
     def _note(self, table: Table, key: Row, old: Row | None, new: Row | None) -> None:
         self.steps.append((table.name, _json_values(key) or {}, _json_values(old), _json_values(new)))
+
+
+def _cascade(table: Table, rows: Sequence[Row]) -> Iterator[tuple[Table, Row]]:
+    """Yield the rows that the database will delete or change if these are deleted, each after its own dependants."""
+    for key in keys_to(table):
+        if key.ondelete and key.parent.table.name not in NOT_RESTORED:
+            dependants = rows_referring(key, rows)
+            if key.ondelete == "CASCADE":
+                yield from _cascade(key.parent.table, dependants)
+            yield from ((key.parent.table, row) for row in dependants)
 
 
 def _noted_table(statement: Any) -> Table | None:
