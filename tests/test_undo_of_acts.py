@@ -5,18 +5,20 @@ import pytest
 from tests.actions import start_record
 from tests.appraisal.rounds.helpers import planned
 from tests.calendar.answers import excuse
-from tests.calendar.helpers import loaded, published
-from tests.cast import account, member, unit
+from tests.calendar.helpers import loaded, published, week_without_holiday
+from tests.cast import account, member, one, unit
 from tests.days import ago
 from tests.meetings.helpers import committed, started, task_given
 from tests.meetings.ready import finalised, made_ready, ready, with_pages
 from tests.members.helpers import BRANCH, GROUP, HEBO
 from tests.members.people import appoint, transfer
 from tests.undo import assert_undo_restores
+from xiqiao.calendar.models import Change
+from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.clock import now, today
-from xiqiao.meetings.models import CRITICISM
+from xiqiao.meetings.models import CRITICISM, Sitting
 from xiqiao.meetings.records.creation import outline_of
 from xiqiao.members.models import PostKind
 
@@ -50,6 +52,24 @@ def test_a_leave_that_removed_an_arrival_is_undone(visitor, in_db):
         feng,
         lambda: feng.fill_in(f"{path}/replies", f"{path}/leave", member_id=HEBO, reason="住院"),
     )
+
+
+def test_a_move_is_undone_with_its_end_and_the_link_to_a_renamed_record_and_is_announced(visitor, in_db):
+    path, _ = in_db(event_with_record)
+    with in_db:
+        sitting = one(Sitting)
+        sitting.title, event_id, day = "改过的名称", sitting.event_id, week_without_holiday(5)
+    feng = visitor("feng")
+    assert_undo_restores(
+        "calendar.planning.views.move",
+        feng,
+        lambda: feng.fill_in(f"{path}/move", day=day, starts="9:00", ends="11:45", reason="停电"),
+        kept=["event_change"],
+    )
+    with in_db:
+        change = changes_of(event_id)[0]
+        assert (change.what, change.old_day) == (Change.RESTORED, day)
+        assert "14:30–16:00" in change.sentence
 
 
 def event_with_reply():

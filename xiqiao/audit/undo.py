@@ -17,6 +17,15 @@ from xiqiao.core.storage.undo import RememberedAct, remembered, take_back
 T = TypeVar("T")
 #: Time in which people can undo an act of their own.
 UNDO_TIME = timedelta(days=1)
+#: Hook around the undo of an act. It gets the act's subject, the function that restores the rows, and the person.
+#: It returns the address of the next page.
+UndoHook = Callable[[Reference, Callable[[], None], Person], str]
+_hooks: dict[str, UndoHook] = {}
+
+
+def register_undo_hook(name: str, hook: UndoHook) -> None:
+    """Let a hook undo the acts of this name, if restoring the rows is not enough: people may have to be told."""
+    _hooks[name] = hook
 
 
 def _key_prefix(by: Person) -> str:
@@ -61,9 +70,20 @@ def description_of(act: RememberedAct) -> str:
     return f"{name_of(act)}（{subject.title}）" if subject else name_of(act)
 
 
-def undo_own_act(act: RememberedAct, *, by: Person) -> None:
-    """Undo the act and log it. Raises RuleBroken if later changes prevent that."""
+def undo_own_act(act: RememberedAct, *, by: Person) -> str:
+    """Undo the act and log it. Raises RuleBroken if later changes prevent that.
+
+    Return the address of the next page if the act's hook names one; else "".
+    """
     description = description_of(act)
-    if not take_back(act):
-        raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")
-    audit_log("act.taken_back", by=by, about=_subject_of(act), what=description)
+    subject = _subject_of(act)
+
+    def restore() -> None:
+        if not take_back(act):
+            raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")
+        audit_log("act.taken_back", by=by, about=subject, what=description)
+
+    if subject and (hook := _hooks.get(name_of(act))):
+        return hook(subject, restore, by)
+    restore()
+    return ""

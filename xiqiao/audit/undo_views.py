@@ -23,6 +23,7 @@ def undo(act_id: int) -> Response:
         lambda: undo_own_act(act, by=person),
         f"已撤回：{name}。",
         (url_for("home.desk"), "工作台"),
+        then=lambda next_url: next_url,
         heading=f"撤回“{name}”？",
         submit="撤回",
         intro=f"撤回：{description_of(act)}。一切和办理以前一样。",

@@ -7,7 +7,7 @@ from tests.calendar.answers import member
 from tests.calendar.helpers import at, drawn_up, pictures_on, published, put_off, qr_code, week_without_holiday
 from tests.days import soon
 from tests.log import logged
-from tests.visitor import links_on
+from tests.meetings.helpers import started
 from xiqiao.calendar.days.texts import long_day_text
 from xiqiao.calendar.models import EventState
 from xiqiao.calendar.replies.arrivals import arrive, arrive_at_door, door_code
@@ -33,15 +33,18 @@ def test_arrivals_are_ticked_from_the_first_day_on_and_scanned_until_the_last(co
         assert refusal_of(partial(act, of, member("罗耀祥"), by=None, at=at(event.day, clock))) == why
 
 
-def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_the_move_is_taken_back(visitor):
+def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_it_is_moved_back(visitor):
     event, feng = published(day=soon(-1)), visitor("feng")
     arrive(event, member("罗耀祥"), by=None, at=now())
     sitting = start_record(outline_of(event, [event.unit]), event=event)[0].sitting
     path = f"/calendar/events/{event.id}/move"
     assert "已登记的 1 人到场不再算数" in feng.open(path)
-    page = feng.open(feng.fill_in(path, day=week_without_holiday(5), starts="9:00", reason="停电").location)
+    other = started("东一", kinds=["party_lecture"], day=soon(-1)).sitting
+    feng.fill_in(path, day=week_without_holiday(5), starts="9:00", reason="停电")
     assert (people_who_came(event), event_answers(event.id), sitting.event_id) == ([], {}, None)
-    feng.fill_in(links_on(page, path)[0], path, is_off="y", is_past="y")
+    sitting.title = "改过的名称"
+    feng.fill_in(path, day=soon(-1), starts="14:30", reason="点错了", is_off="y", is_past="y")
+    assert other.event_id is None
     assert (people_who_came(event), sitting.event_id, event.state) == (
         [member("罗耀祥")],
         event.id,

@@ -7,12 +7,12 @@ only a period so far.
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import delete, select, union_all
+from sqlalchemy import delete, select
 from sqlalchemy.orm import lazyload
 
 from xiqiao.audit.record import actor_name, audit_log
-from xiqiao.calendar.artworks.actions import Artwork
 from xiqiao.calendar.days.texts import event_time_text, short_day
+from xiqiao.calendar.events.dependants import is_deletable, responded_ids
 from xiqiao.calendar.events.digest import queue_urgent_message
 from xiqiao.calendar.events.halls import local_place_text, own_halls
 from xiqiao.calendar.events.plan import (
@@ -31,7 +31,6 @@ from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.events.texts import LABELS, audience_text, texts_of
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
-    Arrival,
     Audience,
     Change,
     Event,
@@ -39,8 +38,6 @@ from xiqiao.calendar.models import (
     EventState,
     Hours,
     JointAnswer,
-    Reply,
-    SignUp,
 )
 from xiqiao.calendar.replies.carrying import carry_answers
 from xiqiao.calendar.replies.participants import expected_people
@@ -371,15 +368,21 @@ def mark_unrecorded(event: Event, *, by: Person | None, at: datetime) -> None:
 
 
 def discard_draft(event: Event, *, by: Person | None) -> None:
-    """Delete a draft."""
+    """Delete a draft. Raises RuleBroken if it has a record or a visit."""
     if event.state is not EventState.DRAFT:
         raise RuleBroken("已经发布过的活动不能删除，只能取消。")
+    if not is_deletable(event):
+        raise RuleBroken("这次活动已经有会议记录或走访记录，不能删除。不办了的，请发布以后取消。")
+    _delete_draft(event, by=by)
+
+
+def _delete_draft(event: Event, *, by: Person | None) -> None:
     audit_log("event.discarded", by=by, about=event)
     db.session.delete(event)
 
 
 def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
-    """Return the ids of the events that were published recently and that nobody has answered in any way."""
+    """Return the ids of the events that were published recently and that have no reply, record or the like."""
     event_ids = {
         event.id
         for event in events
@@ -387,15 +390,13 @@ def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
     }
     if not event_ids:
         return event_ids
-    columns = (Reply.event_id, SignUp.event_id, Arrival.event_id, Artwork.event_id, JointAnswer.joint_event_id)
-    answered = union_all(*(select(column).where(column.in_(event_ids)) for column in columns))
-    return event_ids - set(db.session.scalars(answered))
+    return event_ids - responded_ids(event_ids)
 
 
 def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
     """Turn an event that was just published into a draft again, without telling anybody."""
     if event.id not in revocable_ids([event], at):
-        raise RuleBroken("只有刚发布、还没有人回复的活动可以撤回；请用“取消活动”，写明原因。")
+        raise RuleBroken("只有刚发布、还没有回复和记录的活动可以撤回；请用“取消活动”，写明原因。")
     event.state = EventState.DRAFT
     event.published_at = None
     event.reason = ""
@@ -407,16 +408,16 @@ def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
 
 
 def drop_events(events: Iterable[Event], reason: str, *, by: Person | None, at: datetime) -> None:
-    """Delete drafts and the events among `revocable_ids`; cancel the others."""
+    """Delete drafts and the events among `revocable_ids`; cancel the others. A draft that has a record stays."""
     events = list(events)
     revocable = revocable_ids(events, at)
     for event in events:
         if event.id in revocable:
             take_back_event(event, by=by, at=at)
-        if event.state is EventState.DRAFT:
-            discard_draft(event, by=by)
-        else:
+        if event.state is not EventState.DRAFT:
             cancel_event(event, reason, by=by, at=at)
+        elif is_deletable(event):
+            _delete_draft(event, by=by)
 
 
 def refuse_settled(event: Event) -> None:

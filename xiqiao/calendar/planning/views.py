@@ -8,16 +8,17 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any
 
-from flask import Blueprint, Response, request, url_for
+from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.audit.undo import undoable
 from xiqiao.calendar.days.fields import store_confirmed_day_off
 from xiqiao.calendar.days.holidays import known_days
-from xiqiao.calendar.days.texts import clock_text, near_day_text
+from xiqiao.calendar.days.texts import near_day_text
 from xiqiao.calendar.days.working_days import is_working_day
 from xiqiao.calendar.events import actions
 from xiqiao.calendar.events.bookings import bookings_of, clashes
+from xiqiao.calendar.events.dependants import is_deletable
 from xiqiao.calendar.events.fields import blank_values
 from xiqiao.calendar.events.halls import has_open_place
 from xiqiao.calendar.events.queries import planner_of
@@ -42,6 +43,7 @@ from xiqiao.calendar.planning.forms import (
     refuse_unseen_change,
 )
 from xiqiao.calendar.planning.joint_questions import answer_joint_question, joint_questions
+from xiqiao.calendar.planning.move_undo import MOVE_ACT, url_after_change
 from xiqiao.calendar.planning.steps import steps_of
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
@@ -59,7 +61,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.http.ids import id_of
-from xiqiao.core.pages import flash_message, offer_undo, redirect_to, redirect_to_path, render_page
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
@@ -101,6 +103,7 @@ def event_page(event: Event, form: Form) -> Response:
         changes=changes_of(event.id),
         photographs=photographs_of(event),
         is_revocable=event.id in actions.revocable_ids([event], now()),
+        is_deletable=event.state is EventState.DRAFT and is_deletable(event),
         clashes=clashes(event, viewer_of(require_user())) if may("keep_event", event) else [],
         guide=published_guide(event.nominal_day),
         planner=planner_of(event),
@@ -129,12 +132,6 @@ def _proposed_day() -> date:
     while not is_working_day(day, known_days()):
         day += timedelta(days=1)
     return day
-
-
-def _url_after_change(event: Event) -> str:
-    """Return the notice for the group, unless the event is a draft or over."""
-    is_news = event.state is not EventState.DRAFT and event.ends_at > now()
-    return url_for("announcement.of_event" if is_news else "event.show", event_id=event.id)
 
 
 def _move_warning(event: Event) -> str:
@@ -183,7 +180,7 @@ def edit(event_id: int) -> Response:
     if not is_month_turned() and form.validate_and_run(lambda: _save(form, event), values):
         flash_message("已保存。")
         if (event.hours, event.place_label) != old_time_and_place:
-            return redirect_to_path(_url_after_change(event))
+            return redirect_to_path(url_after_change(event))
         return redirect_to("event.show", event_id=event.id)
     if form.is_submitted():
         event = visible_event(event_id)  # read again, since a refusal undoes all changes
@@ -234,13 +231,16 @@ def move(event_id: int) -> Response:
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
     warning = _move_warning(event)
-    old_start = None if event.is_whole_day else clock_text(event.starts_at)
-    way_back = url_for("event.move", event_id=event.id, to=event.day, starts=old_start, reason="撤回改期")
-    if not is_month_turned() and form.validate_and_run(lambda: _move(form, event)):
-        flash_message(f"已{verb}。")
+
+    def save() -> None:
         if warning:
-            offer_undo("撤回改期", way_back)
-        return redirect_to_path(_url_after_change(event))
+            undoable(MOVE_ACT, lambda: _move(form, event), by=current_user, about=event.reference)
+        else:
+            _move(form, event)
+
+    if not is_month_turned() and form.validate_and_run(save):
+        flash_message(f"已{verb}。")
+        return redirect_to_path(url_after_change(event))
     picker = picker_of(form, event=visible_event(event_id))  # read again, since a refusal undoes all changes
     return render_page(
         "calendar/planning/move.html",
@@ -278,7 +278,7 @@ def cancel(event_id: int) -> Response:
         act,
         "已取消。日历里仍看得到，写着原因。",
         link_to(event),
-        then=_url_after_change(event),
+        then=url_after_change(event),
         intro=f"{event.title}，{near_day_text(event)}。取消后仍留在日历里，写着原因；参加的人会看到。",
         heading="取消活动",
         submit="取消这次活动",

@@ -26,6 +26,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.subqueries import is_among
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.event_links import is_held_jointly, is_record_of
 from xiqiao.meetings.attendance.rolls import invited_circle
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source, sitting_to_kind
@@ -140,7 +141,10 @@ def has_linked_record(event: Event) -> bool:
 
 
 def follow_move(event: Event, old_day: date, by: Person | None, at: datetime) -> None:
-    """Leave the open records of a postponed event with their day, and link them again if the event returns to it."""
+    """Leave the open records of a postponed event with their day, and link them again if the event returns to it.
+
+    A record is linked if it is its unit's only unlinked one with the day and a kind of the event.
+    """
     records = select(Meeting).join(Meeting.sitting).where(Meeting.state.in_(OPEN)).options(*LISTED)
     event_text = f"{short_day(event.day)} {event.title}"
     if event.day > old_day and event.day >= local(at).date():
@@ -148,11 +152,13 @@ def follow_move(event: Event, old_day: date, by: Person | None, at: datetime) ->
             meeting.sitting.event_id = None
             audit_log("meeting.event_unnamed", by=by, about=meeting, event=event_text)
     elif not has_linked_record(event):
-        is_left_behind = Sitting.event_id.is_(None), Sitting.title == event.title, Meeting.day == event.day
+        is_of_kind = Sitting.kinds.any(Kind.id.in_([kind.id for kind in event.kinds]))
+        is_left_behind = Sitting.event_id.is_(None), is_of_kind, Meeting.day == event.day
         meetings = db.session.scalars(records.where(*is_left_behind, Meeting.unit_id.in_(holder_ids(event))))
-        for meeting in {meeting.unit_id: meeting for meeting in meetings}.values():
-            meeting.sitting.event_id = event.id
-            audit_log("meeting.event_named", by=by, about=meeting, event=event_text)
+        for meeting, *others in grouped_rows((meeting.unit_id, meeting) for meeting in meetings).values():
+            if not others:
+                meeting.sitting.event_id = event.id
+                audit_log("meeting.event_named", by=by, about=meeting, event=event_text)
 
 
 def event_of_outline(outline: Outline, at: datetime) -> Event | None:

@@ -1,0 +1,68 @@
+"""An event on which other rows depend is neither taken back nor deleted."""
+
+import pytest
+
+from tests.actions import start_record, usual, void
+from tests.calendar.helpers import loaded, published
+from tests.cast import unit
+from tests.days import ago
+from tests.meetings.helpers import committed
+from xiqiao.calendar.events.actions import drop_events
+from xiqiao.calendar.events.dependants import PLAN_TABLES, PLANNER_TABLES
+from xiqiao.calendar.models import Event, EventState
+from xiqiao.core.db import db
+from xiqiao.core.storage.foreign_keys import keys_to
+from xiqiao.meetings.records.creation import outline_of
+from xiqiao.members.models import Visit
+
+
+def add_record(event):
+    return committed(start_record(outline_of(event, [event.unit]), event=event)[0])
+
+
+def add_void_record(event):
+    void(add_record(event), "记错了")
+
+
+def add_visit(event):
+    db.session.add(
+        Visit(unit=unit("樵东村"), event_id=event.id, purpose="直联", planned_for=ago(1), planned_by_name="林")
+    )
+
+
+def make_draft(event):
+    """Take the publication back unchecked, as stored data may have it."""
+    event.state = EventState.DRAFT
+    event.published_at = None
+
+
+@pytest.mark.parametrize("add", [add_record, add_void_record, add_visit])
+def test_an_event_with_a_record_or_a_visit_is_not_offered_for_deletion(visitor, in_db, add):
+    with in_db:
+        key, unused_key = published(day=ago(1)).id, published(day=ago(2)).id
+        add(loaded(key))
+    feng, path, unused_path = visitor("feng"), f"/calendar/events/{key}", f"/calendar/events/{unused_key}"
+    assert ["撤回发布" in feng.open(page) for page in (path, unused_path)] == [False, True]
+    assert "取消活动" in feng.post(f"{path}/taking-back", status=409)
+    feng.fill_in(unused_path, f"{unused_path}/taking-back")
+    with in_db:
+        make_draft(loaded(key))
+    assert ["删除草稿" in feng.open(page) for page in (path, unused_path)] == [False, True]
+    assert "已经有会议记录或走访记录" in feng.post(f"{path}/removal", status=409)
+
+
+def test_dropped_events_with_a_visit_are_cancelled_or_stay_drafts(context):
+    keys = [published().id for _ in range(3)]
+    events = [loaded(key) for key in keys]
+    for event in events[1:]:
+        add_visit(event)
+    make_draft(events[2])
+    usual(drop_events)(events, "排错了")
+    db.session.commit()
+    states = [event and event.state for event in (db.session.get(Event, key) for key in keys)]
+    assert states == [None, EventState.CANCELLED, EventState.DRAFT]
+
+
+def test_the_tables_that_do_not_count_as_a_response_are_deleted_with_their_event(app):
+    cascading = {key.parent.table.name for key in keys_to(Event.__table__) if key.ondelete == "CASCADE"}
+    assert {*PLAN_TABLES, *PLANNER_TABLES} <= cascading
