@@ -106,7 +106,11 @@ def test_the_answer_to_a_joint_day_is_undone(visitor, in_db, act):
     assert_undo_restores(
         "calendar.planning.views.answer_joint",
         feng,
-        lambda: feng.fill_in(f"/calendar/events/{joint_id}", f"/calendar/events/{own_id}/joint", act=act),
+        lambda: feng.post(f"/calendar/events/{own_id}/joint", status=303, joint=joint_id, act=act),
+    )
+    path, act = f"/calendar/events/{joint_id}", {"replace": "join", "keep": "decline"}[act]
+    assert_undo_restores(
+        "calendar.planning.invitation_views.answer", feng, lambda: feng.fill_in(path, f"{path}/invitation", act=act)
     )
 
 

@@ -4,18 +4,20 @@ import re
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select, text
+from flask_migrate import downgrade, upgrade
+from sqlalchemy import delete, select, text
 
 from tests.actions import cancel_event, confirm, restore_event, start_record
 from tests.calendar.answers import came, excuse, replies
-from tests.calendar.helpers import edit, loaded, published
+from tests.calendar.helpers import edit, loaded, published, put_off
 from tests.cast import account, member, unit
 from tests.days import ago
 from tests.meetings.helpers import committed
 from tests.meetings.ready import made_ready
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda.queries import lines
-from xiqiao.calendar.models import Answer, Event, EventState
+from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.models import Answer, Event, EventChange, EventState, JointAnswer
 from xiqiao.calendar.reminders.queries import moves_and_cancellations
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.viewers import viewer_of_member
@@ -24,6 +26,7 @@ from xiqiao.core.db import db
 from xiqiao.meetings.attendance.models import Presence
 from xiqiao.meetings.editor.event_records import unrecorded_events
 from xiqiao.meetings.records.creation import outline_of
+from xiqiao.operations.schema import MIGRATIONS
 
 #: Later than the party days of the demonstration.
 DAY = date(2031, 12, 5)
@@ -46,8 +49,13 @@ def is_told_as_cancelled(event):
     return event in [notice.event for notice in moves_and_cancellations(viewer_of_member(member("何炳坤").id), now())]
 
 
-def decide(clerk, joint, own, act="replace", status=303):
-    return clerk.fill_in(f"/calendar/events/{joint.id}", f"/calendar/events/{own.id}/joint", act=act, status=status)
+def decide(clerk, joint, act="join", status=303):
+    path = f"/calendar/events/{joint.id}"
+    return clerk.fill_in(path, f"{path}/invitation", act=act, status=status)
+
+
+def send_released_form(clerk, joint, own, act):
+    clerk.post(f"/calendar/events/{own.id}/joint", status=303, joint=joint.id, hours=str(joint.hours), act=act)
 
 
 def is_record_wanted(event):
@@ -62,7 +70,7 @@ def test_only_the_guest_replaces_her_day_and_replies_come_along_until_she_takes_
     assert (on_card(), len(todo("feng", "是否一起办"))) == (["自己", "一月"], 1)
     assert "何炳坤" not in host.open(f"/calendar/events/{joint.id}/replies")
     host.post(f"/calendar/events/{own.id}/joint", status=403, joint=joint.id, act="replace")
-    page = feng.open(decide(feng, joint, own).location)
+    page = feng.open(decide(feng, joint).location)
     assert (on_card(), todo("feng", "是否一起办")) == (["联合", "一月"], [])
     assert replies(joint) == {member("何炳坤").id: (Answer.EXCUSED, "住院")}
     assert not is_told_as_cancelled(own)
@@ -70,17 +78,115 @@ def test_only_the_guest_replaces_her_day_and_replies_come_along_until_she_takes_
     assert (on_card(), replies(joint)) == (["自己", "一月"], {})
 
 
-def test_a_guest_who_keeps_her_day_goes_to_both_unless_they_clash(visitor, todo):
+def test_the_released_form_means_what_its_buttons_said(visitor, todo):
     own, feng = own_day(), visitor("feng")
-    decide(feng, joint_day(), own, "keep")
-    assert on_card() == ["自己"]
+    send_released_form(feng, clashing := joint_day(), own, "keep")
+    assert (on_card(), loaded(clashing.id).co_holders) == (["自己"], [])
     later = joint_day(date(2031, 12, 20))
-    decide(feng, later, own, "keep")
+    send_released_form(feng, later, own, "keep")
     assert (on_card(), todo("feng", "是否一起办")) == (["自己", "联合"], [])
     excuse(loaded(own.id), "何炳坤")
-    decide(feng, later, own)
+    send_released_form(feng, later, own, "replace")
     assert replies(later) == {}, "the leave was for another day"
     assert is_told_as_cancelled(own)
+
+
+@pytest.mark.parametrize("own_date", [DAY, date(2031, 12, 20), None])
+def test_a_guest_who_declines_is_off_the_event_whatever_becomes_of_her_day(visitor, todo, own_date):
+    joint, own, feng, host = joint_day(), own_date and own_day(own_date), visitor("feng"), visitor("jie")
+    path = f"/calendar/events/{joint.id}"
+    assert len(todo("feng", "是否一起办")) == 1
+    host.post(f"{path}/invitation", status=403, guest=unit("东一").id, act="decline")
+    decide(feng, joint, "decline")
+    if own:
+        put_off(loaded(own.id), date(2031, 12, 9))
+        assert on_card() == ["自己"]
+        cancel_event(loaded(own.id), "停电")
+    assert ("联合" in on_card(), todo("feng", "是否一起办")) == (False, [])
+    assert re.findall("参加人员：(.*)|^(西一.*)", event_text(loaded(joint.id)), re.MULTILINE) == [
+        ("西一党员", ""),
+        ("", "西一"),
+    ]
+    assert "何炳坤" not in host.open(f"{path}/replies")
+    assert "东一答复不参加" in host.open(path)
+    host.fill_in(path, f"{path}/invitation/renewal")
+    assert (len(todo("feng", "是否一起办")), loaded(joint.id).co_holders) == (1, [unit("东一")])
+
+
+def test_a_guest_who_joins_stays_called_after_later_plans_and_moves(visitor, todo):
+    joint = joint_day()
+    decide(visitor("feng"), joint)
+    own_day()
+    own_day(date(2032, 1, 5), "一月")
+    assert (sorted(on_card()), todo("feng", "是否一起办")) == (["一月", "联合", "自己"], [])
+    put_off(loaded(joint.id), date(2032, 1, 5))
+    assert (sorted(on_card()), todo("feng", "是否一起办")) == (["一月", "联合", "自己"], [])
+
+
+def test_joining_cancels_no_day_that_the_page_did_not_name(visitor):
+    path, feng = f"/calendar/events/{joint_day().id}", visitor("feng")
+    page, own = feng.open(path), own_day()
+    assert "刚刚变了" in feng.submit(page, f"{path}/invitation", act="join")
+    assert loaded(own.id).state is EventState.PUBLISHED
+
+
+def test_declining_after_joining_restores_the_guests_day_and_can_be_taken_back(visitor):
+    joint, feng = joint_day(), visitor("feng")
+    own_day()
+    decide(feng, joint)
+    page = feng.open(decide(feng, joint, "decline").location)
+    assert on_card() == ["自己"]
+    feng.fill_in(re.search(r"/undo/\d+", page.html)[0])
+    assert on_card() == ["联合"]
+
+
+def test_declining_is_refused_once_the_guest_has_arrivals_or_a_record(visitor):
+    ticked, recorded, feng = joint_day(ago(500), "东二"), joint_day(ago(540), "东二"), visitor("feng")
+    arrive(ticked, member("何炳坤"), by=account("feng"), at=now())
+    start_record(outline_of(recorded, [unit("东一")]), event=recorded)
+    assert "已经有人登记到场" in decide(feng, ticked, "decline", status=None)
+    assert "已经有这次活动的会议记录" in decide(feng, recorded, "decline", status=None)
+    of_host = joint_day(ago(580), "东二")
+    arrive(of_host, member("谭永福"), by=account("wen"), at=now())
+    finalise(of_host, "东二", "谭永福")
+    decide(feng, of_host, "decline")
+
+
+def test_another_hall_is_marked_for_the_guests_members_alone(visitor):
+    joint = joint_day(host="东二")
+    edit(own_day(), place_words="祠堂")
+    db.session.execute(delete(EventChange))
+    decide(visitor("feng"), joint)
+    marks = [
+        [notice.heading for notice in moves_and_cancellations(viewer_of_member(member(name).id), now())]
+        for name in ("何炳坤", "谭永福")
+    ]
+    assert marks == [["地点已改"], []]
+    assert re.match("【联合举行】联合\n变更：东一原定.*地点　祠堂 → 东一党群服务站", event_text(loaded(joint.id)))
+
+
+@pytest.mark.both_engines
+def test_the_upgrade_keeps_what_each_stored_answer_meant(context):
+    days = {}
+    for title, month, own_date, is_replacing in (
+        ("自己办", 1, 5, False),
+        ("两次都办", 2, 20, False),
+        ("代替", 3, 5, True),
+        ("没有答复", 4, 5, None),
+    ):
+        joint, own = joint_day(date(2032, month, 5)), own_day(date(2032, month, own_date))
+        if is_replacing is not None:
+            db.session.add(JointAnswer(own_event_id=own.id, joint_event_id=joint.id, is_replacing=is_replacing))
+        if is_replacing:
+            cancel_event(own, "联合举行")
+        days[title] = joint.id
+    db.session.commit()
+    db.session.remove()
+    downgrade(str(MIGRATIONS), "0106")
+    upgrade(str(MIGRATIONS))
+    called_ids = set(db.session.scalars(select(Event.id).where(viewer_of_member(member("何炳坤").id).is_own())))
+    assert [title for title, key in days.items() if key in called_ids] == ["两次都办", "代替"]
+    assert [title for title, key in days.items() if not loaded(key).co_holders] == ["自己办"]
 
 
 def test_the_guest_is_told_when_the_host_drops_out_and_gets_her_replies_back(visitor, todo):
@@ -90,11 +196,12 @@ def test_the_guest_is_told_when_the_host_drops_out_and_gets_her_replies_back(vis
         ("出差", lambda joint: edit(joint, co_holders=[], audience_units=[unit("西一")])),
     ):
         joint = joint_day()
-        decide(feng, joint, own)
+        decide(feng, joint)
         excuse(loaded(joint.id), "何炳坤", reason)
         assert todo("feng", "不再联合") == []
         drop_out(loaded(joint.id))
         assert [line[2] for line in todo("feng", "不再联合")] == [f"/calendar/events/{own.id}"]
+        assert loaded(own.id).reason.startswith("不再和" if reason == "出差" else "改为和")
         restore_event(loaded(own.id), "自己办")
         assert replies(own) == {member("何炳坤").id: (Answer.EXCUSED, reason)}
 
@@ -110,7 +217,7 @@ def test_each_branch_has_its_own_record_and_steps(visitor):
     own, joint, feng = own_day(ago(500)), joint_day(ago(500), "东二"), visitor("feng")
     arrive(own, member("何炳坤"), by=account("feng"), at=now())
     assert (is_record_wanted(own), is_record_wanted(joint)) == (True, False)
-    decide(feng, joint, own)
+    decide(feng, joint)
     assert came(joint) == {"何炳坤"}
     finalise(joint, "东二", "谭永福")
     assert (is_record_wanted(own), is_record_wanted(joint)) == (False, True)
@@ -123,7 +230,7 @@ def test_each_branch_has_its_own_record_and_steps(visitor):
 def test_a_day_with_a_record_is_not_replaced(visitor):
     joint, own = joint_day(ago(500)), own_day(ago(500))
     start_record(outline_of(own, [own.unit]), event=own)
-    assert "已经有会议记录" in decide(visitor("feng"), joint, own, status=None)
+    assert "已经有会议记录" in decide(visitor("feng"), joint, status=None)
     assert own.state is EventState.PUBLISHED
 
 

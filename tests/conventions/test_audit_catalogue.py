@@ -39,6 +39,7 @@ def test_every_act_of_the_catalogue_is_recorded_somewhere():
         for act in ("added", "removed")
     }
     former = {
+        "event.joint_answered",
         "handover.kept",
         "matter.corrected",
         "meeting.arrivals_taken",

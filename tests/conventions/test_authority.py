@@ -208,6 +208,8 @@ def test_what_strangers_may_open_is_listed_by_name(app):
         "announcement_poster.photograph",
         "feed.read",
         "feed.card_file",
+        "feed.card_subscription",
+        "feed.read_card",
         "attachment_phone.show",
         "attachment_phone.receive",
         "attachment_phone.finish",

@@ -14,7 +14,7 @@ from xiqiao.calendar.bulk.queries import lacking_events
 from xiqiao.calendar.days.holidays import HOLIDAYS, missing_festivals
 from xiqiao.calendar.days.texts import near_day_text, time_text
 from xiqiao.calendar.guides.actions import month_without_guide
-from xiqiao.calendar.joint_days import PAIR, is_replaced, stays_apart, was_given_up
+from xiqiao.calendar.joint_days import awaits_answer_of, is_replaced, stays_apart, was_given_up
 from xiqiao.calendar.models import (
     OPEN_STATES,
     PARTY_DAY,
@@ -93,9 +93,9 @@ def _with_unchosen_artworks(account: Person, on: date) -> Select[Event]:
 
 
 def _unanswered_joint_days(account: Person, on: date) -> Select[Event]:
-    """Select the coming joint party days of which the person's branch has not said whether they replace its own."""
-    joint_ids = select(PAIR.joint_id).where(PAIR.unit_id.in_(account.own_units(*LOCAL)), PAIR.is_open)
-    return select(Event).where(Event.id.in_(joint_ids), Event.last_day >= on).order_by(Event.day, Event.id)
+    """Select the coming joint party days of which the person's branch has not said whether it takes part."""
+    is_unanswered = awaits_answer_of(account.own_units(*LOCAL))
+    return select(Event).where(is_unanswered, Event.last_day >= on).order_by(Event.day, Event.id)
 
 
 def _given_up_in_vain(account: Person, on: date) -> Select[Event]:

@@ -1,7 +1,7 @@
 """Queries for joint party days (联合承办), each paired with a guest branch's own party day of that month.
 
-Only the guest's answer is stored. The rest is computed, so it does not matter which event was planned first, and it
-follows every later change of either.
+The guest's answer is stored, and holds whatever becomes of either day. The pairs are computed, so it does not matter
+which event was planned first.
 """
 
 from functools import cache
@@ -16,6 +16,7 @@ from xiqiao.calendar.models import (
     Event,
     EventState,
     EventUnit,
+    GuestAnswer,
     JointAnswer,
     Kind,
     Part,
@@ -47,10 +48,13 @@ def _pairs() -> Subquery:
     joint = Event.__table__.alias("joint_event")
     own = Event.__table__.alias("own_event")
     guest = EventUnit.__table__.alias("guest")
-    answer = JointAnswer.__table__.alias("guest_answer")
+    replacement = JointAnswer.__table__.alias("replacement")
+    consent = GuestAnswer.__table__.alias("consent")
+    is_unanswered = consent.c.is_joining.is_not(True)
+    is_replacing = replacement.c.is_replacing.is_(True)
     is_same_time = and_(own.c.day == joint.c.day, own.c.starts_at < joint.c.ends_at, joint.c.starts_at < own.c.ends_at)
     is_cancelled = own.c.state == EventState.CANCELLED
-    is_open = and_(own.c.state.in_(PUBLISHED_STATES), answer.c.is_replacing.is_not(False))
+    is_open = and_(own.c.state.in_(PUBLISHED_STATES), is_unanswered)
     return (
         select(
             joint.c.id.label("joint_id"),
@@ -58,17 +62,20 @@ def _pairs() -> Subquery:
             guest.c.unit_id,
             is_same_time.label("is_same_time"),
             is_open.label("is_open"),
-            or_(is_open, and_(is_same_time, ~is_cancelled)).label("is_apart"),
-            and_(is_cancelled, answer.c.is_replacing.is_(True)).label("is_replaced"),
+            or_(is_open, and_(is_unanswered, is_same_time, ~is_cancelled)).label("is_apart"),
+            and_(is_cancelled, is_replacing).label("is_replaced"),
         )
         .join_from(guest, joint, and_(joint.c.id == guest.c.event_id, joint.c.unit_id != guest.c.unit_id))
         .join(own, own.c.unit_id == guest.c.unit_id)
-        .outerjoin(answer, and_(answer.c.own_event_id == own.c.id, answer.c.joint_event_id == joint.c.id))
+        .outerjoin(
+            replacement, and_(replacement.c.own_event_id == own.c.id, replacement.c.joint_event_id == joint.c.id)
+        )
+        .outerjoin(consent, and_(consent.c.event_id == joint.c.id, consent.c.unit_id == guest.c.unit_id))
         .where(
             guest.c.part == Part.HOLDER,
             joint.c.state.in_((*PUBLISHED_STATES, EventState.HELD)),
             own.c.state != EventState.DRAFT,
-            or_(own.c.day == joint.c.day, _month(own) == _month(joint)),
+            or_(own.c.day == joint.c.day, _month(own) == _month(joint), is_replacing),
             _is_party_day(joint),
             _is_party_day(own),
         )
@@ -78,7 +85,7 @@ def _pairs() -> Subquery:
 
 #: Columns of the pairs: `joint_id`, `own_id`, the guest's `unit_id`, and `is_same_time`.
 #: `is_open`: the guest has not answered.
-#: `is_apart`: its members go to their own event alone, since it has not answered or keeps its own at the same time.
+#: `is_apart`: its members go to their own event alone, since it has not answered.
 #: `is_replaced`: its own event was cancelled for the joint one.
 PAIR = _pairs().c
 
@@ -109,6 +116,20 @@ def was_given_up() -> ColumnElement[bool]:
     """SQL: the event was cancelled for a joint party day, whatever became of that."""
     given_up_ids = select(JointAnswer.own_event_id).where(JointAnswer.is_replacing)
     return and_(Event.state == EventState.CANCELLED, Event.id.in_(given_up_ids))
+
+
+def awaits_answer_of(unit_ids: Select[int]) -> ColumnElement[bool]:
+    """SQL: the event is a joint party day, and one of these units is a guest that has not answered."""
+    has_joined = exists().where(
+        GuestAnswer.event_id == EventUnit.event_id, GuestAnswer.unit_id == EventUnit.unit_id, GuestAnswer.is_joining
+    )
+    joint = Event.__table__.alias("joint_event")
+    invitations = select(EventUnit.event_id).join(joint, joint.c.id == EventUnit.event_id)
+    is_guest = and_(
+        EventUnit.part == Part.HOLDER, EventUnit.unit_id.in_(unit_ids), EventUnit.unit_id != joint.c.unit_id
+    )
+    is_held = joint.c.state.in_((*PUBLISHED_STATES, EventState.HELD))
+    return Event.id.in_(invitations.where(is_guest, is_held, _is_party_day(joint), ~has_joined))
 
 
 def events_apart_from(event: Event) -> list[Event]:

@@ -127,7 +127,7 @@ def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypa
     assert "已取消 春季党课 原因：台风" in poster.words
 
 
-def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visitor):
+def test_the_page_of_a_changed_event_has_one_notice_as_it_is_now(visitor):
     event = published(
         day=DAY, title="党课", place=one(Place, name="听音湖广场"), place_words="东侧", co_holders=[unit("东二")]
     )
@@ -136,9 +136,9 @@ def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visito
     key, draft = event.id, plan_event(drawn_up()).id
     feng, day = visitor("feng"), "时间：2026年12月5日（周六）"
     words = feng.open(f"/calendar/events/{key}/text").words
-    assert re.findall(r"【改期】党课 .*?第(\d+)号", words) == ["20", "19", "18", "17", "16"]
+    assert re.findall(r"第(\d+)号", words) == ["20"]
     assert (
-        f"第16号 【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员"
+        f"【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员"
         f" 原定：{short_day(DAY)} 14:30 原因：第20号 东一、东二" in words
     )
     assert (
@@ -159,7 +159,7 @@ def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_
 
     guide = save_guide(2026, 9, {"topic": "走访老党员"}, drawn_from=None, by=account("zhou"))
     event = notice("各支部党群服务站")
-    assert facts(event) == ["东一经济社党群服务站", "党建办"]
+    assert facts(event) == ["东一经济社党群服务站", "东一"]
     publish_guide(guide, by=account("zhou"), at=at(DAY))
     unit("东一").phone = "075786881234"
     assert facts(event) == ["走访老党员", "东一经济社党群服务站", "东一 0757-86881234"]

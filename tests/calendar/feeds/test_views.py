@@ -1,15 +1,18 @@
-"""The calendar file of a personal card, and which calendars ring on the evening before."""
+"""The calendar file and the feed of a personal card, and which calendars ring on the evening before."""
 
+import re
 from datetime import date
 
+import pytest
 import vobject
 
 from tests.actions import cancel_event
-from tests.calendar.helpers import Apart, at, invited, published
+from tests.calendar.answers import activity, excuse
+from tests.calendar.helpers import Apart, at, hush, invited, loaded, published, put_off
 from tests.cast import account, member, unit
 from tests.days import soon
 from tests.visitor import links_on
-from xiqiao.accounts.cards.actions import issue_card
+from xiqiao.accounts.cards.actions import card_of, issue_card, revoke_card
 from xiqiao.calendar.feeds.actions import FeedKind, make_feed
 from xiqiao.core.clock import now
 
@@ -49,3 +52,49 @@ def test_only_the_personal_feed_rings_and_not_for_a_cancelled_event(visitor):
         code = make_feed(kind, unit=owner, theme=None, by=account("hebo"), at=now()).code
         feed = visitor().open(f"/feeds/{code}.ics")
         assert (alarms_of(event, feed), alarms_of(cancelled, feed)) == (alarms, [])
+
+
+def test_the_file_is_offered_only_for_an_event_that_is_still_ahead_of_the_holder(visitor):
+    code = card_code()
+    coming, begun, excused, cancelled = (published(day=soon(days), wants_reply=True) for days in (7, -1, 7, 7))
+    excuse(excused, "罗耀祥")
+    cancel_event(cancelled, "台风")
+    pages = [visitor().open(f"/c/{code}/events/{event.id}") for event in (coming, begun, excused, cancelled)]
+    labels = [re.findall(r'event.ics">(.+?)<', page.html) for page in pages]
+    assert labels == [["添加到日历（不跟着改期）"], [], [], ["在日历里标为取消"]]
+
+
+def feed_path(visitor, code):
+    (link,) = links_on(visitor().open(f"/c/{code}"), f"/c/{code}/calendar")
+    return re.search(r"/feeds/cards/[^<\"]+", visitor().open(link).html)[0]
+
+
+@pytest.mark.both_engines
+def test_the_feed_of_a_card_follows_changes_and_shows_no_more_than_the_card(visitor):
+    hush()
+    code = card_code()
+    path = feed_path(visitor, code)
+    moved, cancelled = published(title="党课"), published(title="走访", day=soon(8))
+    published(title="谈话", content="群众反映", day=soon(10), **invited("罗耀祥"))
+    published("东二", title="别人的")
+    published(title="太远的", day=soon(91))
+    activity(title="没有报名的")
+    put_off(loaded(moved.id), soon(100))
+    cancel_event(loaded(cancelled.id), "台风")
+    text = visitor().open(path).response.text
+    entries = [(entry.summary.value, entry.dtstart.value) for entry in vobject.readOne(text).vevent_list]
+    assert entries == [("【已取消】走访", at(soon(8))), ("受邀参加的活动", at(soon(10))), ("党课", at(soon(100)))]
+    assert [word for word in ("群众反映", "罗耀祥", "http", code) if word in text.replace("\r\n ", "")] == []
+
+
+def test_the_code_of_a_cards_feed_opens_nothing_else_and_ends_with_the_card(visitor):
+    code = card_code()
+    path = feed_path(visitor, code)
+    feed_code = path.removeprefix("/feeds/cards/").removesuffix(".ics")
+    for closed in (f"/c/{feed_code}", f"/feeds/{feed_code}.ics", f"/feeds/cards/{code}.ics"):
+        visitor().open(closed, status=404)
+    new_code = card_code()
+    visitor().open(path, status=404)
+    visitor().open(path := feed_path(visitor, new_code))
+    revoke_card(card_of(new_code), "丢了", by=account("feng"), at=now())
+    visitor().open(path, status=404)

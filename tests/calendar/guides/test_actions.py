@@ -8,6 +8,7 @@ import pytest
 from tests.actions import cancel_event, plan_event
 from tests.calendar.helpers import drawn_up, published
 from tests.cast import account, one
+from tests.days import ago
 from tests.log import logged
 from xiqiao.calendar import desk
 from xiqiao.calendar.bulk.month_copying import copy_month
@@ -17,6 +18,7 @@ from xiqiao.calendar.guides.actions import (
     publish_guide,
     save_guide,
     take_guide,
+    withdraw_guide,
 )
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -131,3 +133,26 @@ def test_a_stale_guide_shows_both_versions(visitor):
     assert re.search("林素芬写的.*周小敏写的", conflict.words)
     lin.submit(conflict, path, status=303)
     assert one(MonthlyGuide, year=2029, changed_by_name="林素芬").topic == "林素芬写的"
+
+
+def test_a_corrected_guide_reaches_the_coming_events_whose_text_is_unedited(guide, person):
+    kept, edited, past = (published(day=day, content="先点名") for day in (None, None, ago(3)))
+    for event in (kept, edited, past):
+        take_guide(event, guide, by=person("feng"), at=now())
+    kept.content += "\n带笔记本"
+    edited.content += "（分组）"
+
+    def correct(topic):
+        save_guide(2029, 5, {"topic": topic}, drawn_from=guide.version, by=account("zhou"))
+
+    def topics():
+        return [re.findall("本月主题：(.+)", event.content) for event in (kept, edited, past)]
+
+    correct("走访")
+    assert topics() == [["走访"], [SAID["topic"]], [SAID["topic"]]]
+    withdraw_guide(guide, by=account("zhou"))
+    correct("草稿")
+    correct("慰问")
+    assert topics()[0] == ["走访"], "a draft gets no readers"
+    publish_guide(guide, by=account("zhou"), at=now())
+    assert re.fullmatch("先点名\n本月主题：慰问\n.*民主议事\n带笔记本", kept.content, re.DOTALL)

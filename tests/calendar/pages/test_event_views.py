@@ -271,7 +271,8 @@ def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, sto
     assert "已经过去" in feng.submit(refusal, path, day="2020-3-12", starts="9:00", reason="台风")
     assert "时间没有变" in feng.fill_in(path, status=422, reason="台风")
     done = feng.fill_in(path, day=SOON + ONE_DAY, reason="台风")
-    assert f"→ {event_time_text(event_at(done))}。原因：台风" in visitor("hebo").open(done.location)
+    event_page = visitor("hebo").open(done.location.removesuffix("/text"))
+    assert f"→ {event_time_text(event_at(done))}。原因：台风" in event_page
 
 
 def test_a_move_keeps_the_length_unless_it_names_the_end(visitor):

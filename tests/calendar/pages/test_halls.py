@@ -1,13 +1,15 @@
 """Lists and feeds name a branch's own station where the town's series says 各支部党群服务站."""
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
-from tests.calendar.helpers import events_of, told_of
+from tests.calendar.helpers import edit, events_of, loaded, told_of
 from tests.calendar.subscriptions.helpers import read, subscribed
 from tests.cast import one
 from tests.days import soon
+from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.bulk.selection import selection_of
+from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import FeedKind
 from xiqiao.calendar.models import Event
@@ -76,3 +78,23 @@ def test_the_message_of_a_bulk_change_names_the_station_if_all_its_events_share_
     events = select(Event).filter_by(series_id=party_day.series_id)
     assert selection_of(events.filter_by(unit_id=party_day.unit_id)).facts["where"] == OWN
     assert selection_of(events).facts["where"] == EACH
+
+
+def test_one_tick_gives_a_typed_room_to_the_later_days_that_have_none_and_corrects_it(repeat, visitor):
+    db.session.execute(update(Place).values(closed_on=soon(-1), closing_reason="停用", opened_on=None))
+    series = repeat("西樵镇", units=["东一", "东二"], since=soon(2), on=today(), until=soon(170), place_words=EACH)
+    _, event, _, elsewhere, *_ = events_of(series, "东一")
+    edit(elsewhere, place_words="小学")
+    path, feng = f"/calendar/events/{event.id}/edit", visitor("feng")
+
+    def places(name):
+        return [local_place_text(day) for day in events_of(series, name)[:5]]
+
+    assert "请填写地点" in feng.fill_in(path, status=422, is_usual_place="y")
+    feng.fill_in(path, place_words="祠唐", is_usual_place="y")
+    assert places("东一") == ["地点待定", "祠唐", "祠唐", "小学", "祠唐"]
+    assert set(places("东二")) == {"地点待定"}
+    assert event_text(loaded(event.id)).startswith("【活动通知】"), "no place was announced before"
+    feng.fill_in(path, place_words="祠堂", is_usual_place="y")
+    feng.fill_in(path, place_words="礼堂")
+    assert places("东一") == ["地点待定", "礼堂", "祠堂", "小学", "祠堂"]

@@ -123,3 +123,11 @@ def test_a_party_day_keeps_its_theme_when_it_moves_into_another_month(repeat):
     theme = notice_facts(event)[0]
     put_off(event, eve(first))
     assert (theme[0], notice_facts(event)[0]) == (f"{first.month}月主题", theme)
+
+
+def test_a_title_that_names_the_kind_follows_another_kind(visitor):
+    old_kind, new_kind = kind_of("talk"), kind_of("members_meeting")
+    for title, new_title in ((old_kind.name, new_kind.name), ("年终会", "年终会")):
+        key = published(day=week_without_holiday(7), title=title, kinds=("talk",)).id
+        visitor("feng").fill_in(f"/calendar/events/{key}/edit", kinds=new_kind.id)
+        assert loaded(key).title == new_title

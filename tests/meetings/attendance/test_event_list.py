@@ -62,9 +62,9 @@ def marks_of(key):
 
 
 def tick(clerk, in_db, key, act, *names):
-    """Press a button on the list of the record's event, and return the page that follows."""
+    """Send a button of the list of the record's event, and return the page that follows."""
     event_id, ids = in_db(lambda: (loaded_record(key).sitting.event_id, [member(name).id for name in names]))
-    return clerk.open(clerk.fill_in(f"/calendar/events/{event_id}/replies", chosen=ids, act=act).location)
+    return clerk.open(clerk.post(f"/calendar/events/{event_id}/replies", status=303, chosen=ids, act=act).location)
 
 
 def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in_db):

@@ -56,11 +56,14 @@ class Card(Model):
 WITH_BRANCH = joinedload(Card.member).joinedload(Member.branch)
 
 
-def card_of(code: str) -> Card | None:
-    """Return the card with this code, if it was not revoked and its holder is a present member."""
+def card_of(code: str, purpose: str = PURPOSE) -> Card | None:
+    """Return the card with this code, if it was not revoked and its holder is a present member.
+
+    `purpose` is that of another code that is derived from the card, such as the code of its calendar feed.
+    """
     card_id = id_in(code)
     card = db.session.get(Card, card_id, options=[WITH_BRANCH]) if card_id else None
-    if card is None or not is_proved(code, PURPOSE, key=card.id, nonce=card.nonce):
+    if card is None or not is_proved(code, purpose, key=card.id, nonce=card.nonce):
         return None
     return card if card.revoked_at is None and card.member.is_present else None
 

@@ -29,6 +29,7 @@ from xiqiao.calendar.models import (
     Event,
     EventState,
     EventUnit,
+    GuestAnswer,
     JointAnswer,
     Kind,
     Layer,
@@ -154,7 +155,7 @@ def _events_by_id() -> Select[Event]:
     return select(Event).where(Event.id.in_(bindparam("ids", expanding=True))).options(*_RELATIONS)
 
 
-@cached(Event, EventUnit, JointAnswer, Series, Unit, Kind, event_to_kind)
+@cached(Event, EventUnit, GuestAnswer, JointAnswer, Series, Unit, Kind, event_to_kind)
 def _cached_groups(criteria: AgendaCriteria) -> Sequence[Row[Any]]:
     """Read the groups that are the same for all viewers. This is the slowest query of a calendar page."""
     return db.session.execute(_groups(criteria)).all()

@@ -13,6 +13,8 @@ from xiqiao.calendar.announcements.card_schedule import (
     is_closed,
     replies_with_queues,
 )
+from xiqiao.calendar.announcements.texts import correction_text
+from xiqiao.calendar.events.announced_changes import last_correction
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.local_facts import local_facts
 from xiqiao.calendar.models import Event, card_signature
@@ -54,6 +56,8 @@ def show(code: str) -> Response:
         today=today(),
         changed_ids={notice.event.id for notice in changes},
         new_place_ids={notice.event.id for notice in changes if notice.has_new_place},
+        restorations={notice.event.id: notice.detail for notice in changes if notice.is_restored},
+        now=now(),
         is_closed=is_closed,
         closed_title=CLOSED_TITLE,
     )
@@ -76,6 +80,8 @@ def outward_event_page(event: Event, card: Card | None = None, form: Form | None
         form=form,
         closed_title=CLOSED_TITLE,
         state=event.state_at(now()),
+        now=now(),
+        correction=correction_text(event, last_correction(event, now())),
         audience=audience_text(event),
         photographs=public_photographs(event),
         own=own_reply(event, card.member, now()) if card else None,

@@ -28,10 +28,12 @@ def notice_picture(event: Event, url: str) -> dict[str, Any]:
     requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if is_chain(event) else ""]
     contact = facts.pop("联系人", "")
     is_open = event.has_open_day
+    heading = notice_heading(event)
+    mark = TITLE_MARKS.get(event.state, f"【{heading}】" if "变更" in facts else "")
     return {
         "owner": holders_text(event),
-        "corner": f"{event.day.year}年 {notice_heading(event)}",
-        "title": TITLE_MARKS.get(event.state, "") + event.title,
+        "corner": f"{event.day.year}年 {heading}",
+        "title": mark + event.title,
         "topic": facts.pop(topic_label(event), ""),
         "day": period_text(event.day, event.last_day) if is_open else month_day(event.day),
         "weekday": "" if is_open else weekday(event.day),

@@ -10,12 +10,13 @@ from typing import NamedTuple
 
 from xiqiao.calendar.agenda.lines import AgendaLine
 from xiqiao.calendar.days.texts import event_time_text, last_day_until, short_day
-from xiqiao.calendar.events.announced_changes import day_before_last_move
+from xiqiao.calendar.events.announced_changes import day_before_last_move, last_correction
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.local_facts import LocalFacts, local_facts_of
-from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
+from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Change, Event, EventChange, EventState, Part
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
 from xiqiao.core.clock import local as local_time
+from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import day, numeral
 from xiqiao.core.http.features import is_on
 from xiqiao.core.papers.blocks import Block, Gap, Paper, Run, Signed, Text, paragraph
@@ -26,7 +27,9 @@ def event_text(event: Event, url: str = "") -> str:
 
     `url` is the address of its public page, if people outside can open that.
     """
-    lines = [f"【{notice_heading(event)}】{event.title}", *(f"{label}：{text}" for label, text in notice_facts(event))]
+    correction = last_correction(event, now())
+    lines = [f"【{_heading(event, correction)}】{event.title}"]
+    lines += [f"{label}：{text}" for label, text in _notice_facts(event, correction)]
     if url:
         lines.append(f"详情：{url}")
     lines.append(holders_text(event))
@@ -36,11 +39,26 @@ def event_text(event: Event, url: str = "") -> str:
 
 
 def notice_heading(event: Event) -> str:
-    return {EventState.CANCELLED: "活动取消", EventState.MOVED: "活动改期"}.get(event.state, "活动通知")
+    return _heading(event, last_correction(event, now()))
+
+
+def _heading(event: Event, correction: EventChange | None) -> str:
+    """Return the heading by the last correction, or by the state if there was none lately."""
+    if event.state is EventState.CANCELLED:
+        return "活动取消"
+    if correction is None:
+        return "活动改期" if event.state is EventState.MOVED else "活动通知"
+    if correction.guest_id:
+        return "联合举行"
+    return {Change.MOVED: "活动改期", Change.RESTORED: "活动恢复"}.get(correction.what, "地点变更")
 
 
 def notice_facts(event: Event) -> list[tuple[str, str]]:
     """Return label and text of the facts in the notice for the group."""
+    return _notice_facts(event, last_correction(event, now()))
+
+
+def _notice_facts(event: Event, correction: EventChange | None) -> list[tuple[str, str]]:
     reason = [("原因", event.reason)] if event.state in (EventState.CANCELLED, EventState.MOVED) else []
     if event.state is EventState.MOVED and event.told_starts_at:
         told = local_time(event.told_starts_at)
@@ -48,7 +66,15 @@ def notice_facts(event: Event) -> list[tuple[str, str]]:
         last_day = day_before_last_move(event)
         between = f"，曾改到{short_day(last_day)}" if last_day and last_day != told.date() else ""
         reason.insert(0, ("原定", short_day(told.date()) + hours + between))
-    return _facts(event, reply=_reply_text(event)) + reason
+    news = correction_text(event, correction).replace("：", "　")  # only the facts of a notice have a label
+    return ([("变更", news)] if news else []) + _facts(event, reply=_reply_text(event)) + reason
+
+
+def correction_text(event: Event, correction: EventChange | None) -> str:
+    """Return the sentence of a correction; "" if the state of the event, 已取消 or 已改期, already says it."""
+    if correction is None or event.state is EventState.CANCELLED:
+        return ""
+    return correction.sentence if correction.what is not Change.MOVED or correction.has_new_place else ""
 
 
 def topic_label(event: Event) -> str:
@@ -93,11 +119,6 @@ def _facts(event: Event, *, reply: str) -> list[tuple[str, str]]:
         ("联系人", local.contact_text),
     )
     return [(label, text) for label, text in facts if text]
-
-
-def change_text(event: Event, change: EventChange, url: str = "") -> str:
-    """Return the text about a change, followed by the current notice of the event."""
-    return f"【{change.what.label}】{event.title}\n{change.sentence}\n\n{event_text(event, url)}"
 
 
 class MonthEntry(NamedTuple):

@@ -10,7 +10,6 @@ from xiqiao.calendar.agenda.lines import Circle
 from xiqiao.calendar.agenda.queries import lines
 from xiqiao.calendar.announcements.pictures import month_picture, notice_picture
 from xiqiao.calendar.announcements.texts import (
-    change_text,
     event_text,
     is_chain,
     month_entries,
@@ -22,7 +21,7 @@ from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.guides.local_facts import local_facts, local_facts_of
 from xiqiao.calendar.links import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
-from xiqiao.calendar.queries import changes_of, read_event
+from xiqiao.calendar.queries import read_event
 from xiqiao.calendar.replies.participants import own_sign_in_sheet
 from xiqiao.calendar.replies.views import event_with_own_lists
 from xiqiao.calendar.viewers import viewer_of
@@ -33,9 +32,6 @@ from xiqiao.core.pages import render_page
 from xiqiao.core.papers.word import word_of
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
-
-#: Most changes of an event that have a text to copy.
-CHANGES_SHOWN = 5
 
 
 def published_event(event_id: int) -> Event:
@@ -63,7 +59,6 @@ bp = Blueprint("announcement", __name__, url_prefix="/calendar")
 def of_event(event_id: int) -> Response:
     event = published_event(event_id)
     url = notice_url(event)
-    changes = [(change, change_text(event, change, url)) for change in changes_of(event.id)[:CHANGES_SHOWN]]
     return render_page(
         "calendar/announcements/text.html",
         heading="活动通知",
@@ -72,7 +67,6 @@ def of_event(event_id: int) -> Response:
         picture=notice_picture(event, url),
         is_chain=is_chain(event),
         event=event,
-        changes=changes,
     )
 
 
@@ -122,5 +116,4 @@ def of_month(year: int, month: int) -> Response:
         text=month_text(year, month, public_lines, owner=owner, facts=facts),
         picture=month_picture(year, month, month_entries(public_lines, facts), owner=owner),
         event=None,
-        changes=(),
     )

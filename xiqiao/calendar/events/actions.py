@@ -14,7 +14,7 @@ from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.dependants import is_deletable, responded_ids
 from xiqiao.calendar.events.digest import queue_urgent_message
-from xiqiao.calendar.events.halls import local_place_text, own_halls
+from xiqiao.calendar.events.halls import OPEN_PLACE, local_place_text, own_halls
 from xiqiao.calendar.events.plan import (
     Plan,
     fill_event,
@@ -36,6 +36,7 @@ from xiqiao.calendar.models import (
     Event,
     EventChange,
     EventState,
+    GuestAnswer,
     Hours,
     JointAnswer,
 )
@@ -129,6 +130,7 @@ def apply_plan(
     was_whole_day = event.is_whole_day
     had_open_day = event.has_open_day
     old_rows = _related_rows(event)
+    old_guest_ids = {unit.id for unit in event.co_holders}
     old_texts = texts_of(event)
     has_new_words = plan.place_words != event.place_words
     if has_new_words and not old_hall:
@@ -162,6 +164,8 @@ def apply_plan(
         refuse_all(errors)
         change = _mark_moved(event, old_hours, reason) if is_moved else Change.EDITED
         _announce_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
+    if "holders" in changes:
+        _update_replaced_days(event, old_guest_ids, by=by, at=at)
     promote(event, at)
     run_move_hooks(event, old_hours.day, by=by, at=at)
     return {LABELS[name]: texts for name, texts in changes.items()}
@@ -192,7 +196,8 @@ def _announce_edit(
         time_text = "" if "time" in changes else f"{event_time_text(event)}，"
         sentence = f"{time_text}{'；'.join(texts)}{_closing_text(reason, _note_on_change(event, change, old_hours))}"
         old_day = None if change is Change.EDITED else old_hours.day
-        has_new_place = not changes.keys().isdisjoint(("place", "place_words", "online"))
+        was_open = "place_words" in changes and changes["place_words"][0] == OPEN_PLACE  # so nobody went astray
+        has_new_place = not was_open and not changes.keys().isdisjoint(("place", "place_words", "online"))
         tell_change(event, change, sentence, by=by, at=at, old_day=old_day, has_new_place=has_new_place)
 
 
@@ -335,18 +340,37 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
     event.reason = ""
     _touch(event, at)
     sentence = f"活动照常举行：{event_time_text(event)}，{local_place_text(event)}。{reason}"
-    tell_change(event, Change.RESTORED, sentence, by=by, at=at)
+    tell_change(event, Change.RESTORED, sentence, by=by, at=at, has_new_place=bool(place_words))
     audit_log("event.restored", by=by, about=event, reason=reason)
     promote(event, at)  # people may have withdrawn while it was cancelled
     _leave_joint_days(event)
 
 
 def _leave_joint_days(event: Event) -> None:
-    """Forget that a joint party day replaced this restored event, and fetch what its members answered there."""
+    """Ask again whether a joint party day replaces this restored event, and fetch what its members answered there."""
     for answer in db.session.scalars(select(JointAnswer).filter_by(own_event_id=event.id, is_replacing=True)).all():
         joint = db.session.get_one(Event, answer.joint_event_id)
         carry_answers(joint, event, [member.id for member in expected_people(event)])
         db.session.delete(answer)
+        db.session.execute(delete(GuestAnswer).filter_by(event_id=joint.id, unit_id=event.unit_id, is_joining=True))
+        db.session.execute(delete(EventChange).filter_by(event_id=joint.id, guest_id=event.unit_id))
+
+
+def replacement_reason(joint: Event) -> str:
+    """Return the reason with which a guest's own party day is cancelled."""
+    return f"改为和{joint.unit.short_name}联合举行"
+
+
+def _update_replaced_days(joint: Event, old_guest_ids: set[int], *, by: Person | None, at: datetime) -> None:
+    """Tell the members of a guest that gave up its own party day when the host drops the guest, or names it again."""
+    replaced_ids = select(JointAnswer.own_event_id).filter_by(joint_event_id=joint.id, is_replacing=True)
+    guest_ids = {unit.id for unit in joint.co_holders}
+    for own in db.session.scalars(select(Event).where(Event.id.in_(replaced_ids))).all():
+        if own.unit_id in guest_ids ^ old_guest_ids:
+            dropped_reason = f"不再和{joint.unit.short_name}联合举行，请等支部通知"
+            own.reason = replacement_reason(joint) if own.unit_id in guest_ids else dropped_reason
+            _touch(own, at)
+            tell_change(own, Change.CANCELLED, f"{event_time_text(own)}的活动取消。原因：{own.reason}", by=by, at=at)
 
 
 def mark_held(event: Event, *, by: Person | None, at: datetime) -> None:
@@ -471,6 +495,7 @@ def tell_change(
     at: datetime,
     old_day: date | None = None,
     has_new_place: bool = False,
+    guest_id: int | None = None,
 ) -> None:
     """Store a change, which reminders, copied texts and channels then announce. Pass `old_day` after a move."""
     if change is not Change.PUBLISHED:
@@ -484,6 +509,7 @@ def tell_change(
         at=at,
         old_day=old_day,
         has_new_place=has_new_place,
+        guest_id=guest_id,
         by_name=actor_name(by),
         by_id=by.id if by else None,
     )

@@ -9,6 +9,7 @@ from sqlalchemy.orm import contains_eager
 
 from xiqiao.calendar.joint_days import is_replaced_at_its_time
 from xiqiao.calendar.models import Change, Event, EventChange, NoticeKind
+from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -39,7 +40,9 @@ def _changes(viewer: Viewer) -> Select[EventChange]:
     in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
     is_own = is_among(EventChange.event_id, select(Event.id).where(viewer.participant_condition))
     is_relevant = and_(is_own, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed()))
-    changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant, ~is_replaced_at_its_time())
+    is_for_unit = or_(EventChange.guest_id.is_(None), EventChange.guest_id.in_(viewer.unit_ids))
+    changes = select(EventChange).join(EventChange.event)
+    changes = changes.where(in_time, is_relevant, is_for_unit, ~is_replaced_at_its_time())
     event = contains_eager(EventChange.event)
     loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))
     return loaded.order_by(EventChange.id.desc()).limit(MOST_CHANGES)
@@ -97,3 +100,21 @@ def day_before_last_move(event: Event) -> date | None:
     """Return the last other day for which the event was announced, if there was one."""
     days = select(EventChange.old_day).where(EventChange.event_id == event.id, EventChange.old_day != event.day)
     return db.session.scalar(days.order_by(EventChange.id.desc()).limit(1))
+
+
+def last_correction(event: Event, at: datetime) -> EventChange | None:
+    """Return the last change of time, place or state, or the last guest's joining, for as long as a card shows it."""
+    if not event.sequence:
+        return None
+    for change in db.session.scalars(_changes_since(), {"event": event.id, "since": at - CHANGE_SHOWN_ON_CARD}).all():
+        if change.guest_id is None and change.changes_the_way:
+            return change
+        if change.guest_id is not None and any(unit.id == change.guest_id for unit in event.co_holders):
+            return change
+    return None
+
+
+@built_once
+def _changes_since() -> Select[EventChange]:
+    is_recent = and_(EventChange.event_id == bindparam("event"), EventChange.at > bindparam("since"))
+    return select(EventChange).where(is_recent).order_by(EventChange.id.desc())

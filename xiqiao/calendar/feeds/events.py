@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from xiqiao.calendar.announcements.card_schedule import CLOSED_TITLE, is_closed
 from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus
-from xiqiao.calendar.guides.local_facts import local_facts_of
+from xiqiao.calendar.guides.local_facts import LocalFacts, local_facts_of
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.settings import ALARM_MINUTE
 from xiqiao.core.clock import at_minute
@@ -43,11 +43,11 @@ def as_feed_event(
     )
 
 
-def as_card_event(event: Event) -> FeedEvent:
+def as_card_event(event: Event, local: LocalFacts | None = None) -> FeedEvent:
     """Convert an event for the holder of a 个人卡, with nothing that the card does not show and without any address."""
     if is_closed(event):
         return replace(as_feed_event(event, has_alarm=True), title=CLOSED_TITLE, description="", categories=())
-    local = local_facts_of(event)
+    local = local or local_facts_of(event)
     description = "\n".join(filter(None, (local.topic, event.content)))
     return replace(as_feed_event(event, hall=local.hall, has_alarm=True), description=description, contact="")
 

@@ -8,9 +8,10 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.audit.changes import apply_changes
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.events.actions import refuse_settled
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.settings import GUIDE_AHEAD
 from xiqiao.core.authority import Person
+from xiqiao.core.clock import now
 from xiqiao.core.dates import eve
 from xiqiao.core.db import Model, Reference, Versioned, db
 from xiqiao.core.descriptions import labelled_column
@@ -37,6 +38,8 @@ class MonthlyGuide(Model, Versioned):
     source: Mapped[str] = labelled_column("依据", String(200), hint="文件名和文号", default="")
     published_at: Mapped[datetime | None]
     changed_by_name: Mapped[str] = mapped_column(String(64))
+    #: Text that events still have while a withdrawn guide is being rewritten; else "".
+    taken_text: Mapped[str] = mapped_column(Text, default="")
 
     @property
     def reference(self) -> Reference:
@@ -88,13 +91,15 @@ def published_guide(day: date) -> MonthlyGuide | None:
 def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int | None, by: Person) -> MonthlyGuide:
     """Create or change the guide of a month. `texts` maps column names to their new values.
 
-    Events that copied the guide keep the text that they copied.
+    The events that took the guide follow, as `update_taken_texts` says.
     """
     guide = guide_of(year, month)
     if guide is None:
         guide = MonthlyGuide(year=year, month=month, version=0)
+        old_text = ""
     else:
         guide.check_version(drawn_from)
+        old_text = guide_text(guide)
     changes = apply_changes(guide, texts)
     if not changes:
         return guide
@@ -103,7 +108,27 @@ def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int 
     guide.bump_version()
     db.session.flush()
     audit_log("guide.saved", by=by, about=guide.reference, changes=changes)
+    update_taken_texts(guide, old_text, now())
     return guide
+
+
+def update_taken_texts(guide: MonthlyGuide, old_text: str, at: datetime) -> None:
+    """Replace the guide's old text in the coming events that took it, unless somebody has edited it there.
+
+    The text of a guide that is not published reaches them only with its publication.
+    """
+    old_text = guide.taken_text or old_text
+    guide.taken_text = old_text if guide.published_at is None else ""
+    new_text = guide_text(guide)
+    if guide.published_at is None or old_text in ("", new_text):
+        return
+    coming = select(Event).where(Event.guide_id == guide.id, Event.ends_at > at, Event.state != EventState.HELD)
+    for event in db.session.scalars(coming).all():
+        before, taken, after = f"\n{event.content}\n".partition(f"\n{old_text}\n")
+        if taken:
+            event.content = f"{before}\n{new_text}\n{after}"[1:-1]
+            event.changed_at = at
+            event.bump_version()
 
 
 def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
@@ -112,6 +137,7 @@ def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
     guide.published_at = at
     guide.bump_version()
     audit_log("guide.published", by=by, about=guide.reference)
+    update_taken_texts(guide, guide_text(guide), at)
 
 
 def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:

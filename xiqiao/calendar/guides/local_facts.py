@@ -83,7 +83,8 @@ def _facts_of(event: Event, row: Row[Any], hall: str) -> LocalFacts:
     """Return the facts of an event. The row has the values of its series only if another unit planned that."""
     contact = event.contact
     phone = event.contact_phone
-    if row.phone and (contact, phone) == (row.contact, row.contact_phone):
+    is_of_planner = (contact, phone) == (row.contact, row.contact_phone)
+    if is_of_planner and (row.phone or (contact and not phone)):  # the planner stays only for the sake of its phone
         contact = row.short_name
         phone = row.phone
     elif row.phone and not phone:

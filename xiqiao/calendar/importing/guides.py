@@ -12,11 +12,11 @@ from sqlalchemy import or_, select
 
 from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.events.series import Series
-from xiqiao.calendar.guides.actions import MonthlyGuide, guide_of
+from xiqiao.calendar.guides.actions import MonthlyGuide, guide_of, guide_text, update_taken_texts
 from xiqiao.calendar.importing.cells import MEETING, NUMBERING
 from xiqiao.calendar.importing.rows import TIME, PlanRegister, drop_findings
 from xiqiao.calendar.models import PARTY_DAY, Event, EventState, Kind
-from xiqiao.core.clock import local
+from xiqiao.core.clock import local, now
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
@@ -132,7 +132,9 @@ def write_guide(outcome: RowOutcome, confirmed: Confirmed) -> dict[str, Any]:
     """Store and publish a guide. Return its trace, whose id differs from that of any event."""
     year, month = outcome.plan[GUIDE]
     trace: dict[str, Any] = {"id": f"{year}-{month}", GUIDE: [year, month], "title": f"{year}年{month}月指引"}
+    old_text = ""
     if guide := guide_of(year, month):
+        old_text = guide_text(guide)
         was_published = guide.published_at is not None
         trace["old"] = {
             "topic": guide.topic,
@@ -148,6 +150,8 @@ def write_guide(outcome: RowOutcome, confirmed: Confirmed) -> dict[str, Any]:
     guide.published_at = guide.published_at or confirmed.at
     guide.bump_version()
     db.session.add(guide)
+    if old_text:
+        update_taken_texts(guide, old_text, confirmed.at)
     return trace | {"version": guide.version}
 
 
@@ -159,10 +163,12 @@ def changed_guides(traces: Sequence[dict[str, Any]]) -> list[str]:
 def undo_guide(trace: dict[str, Any]) -> None:
     guide = guide_of(*trace[GUIDE])
     if guide and (old := trace.get("old")):
+        imported_text = guide_text(guide)
         guide.topic = old["topic"]
         guide.acts = old["acts"]
         guide.changed_by_name = old["by"]
         guide.published_at = guide.published_at if old["published"] else None
         guide.bump_version()
+        update_taken_texts(guide, imported_text, now())
     elif guide:
         db.session.delete(guide)

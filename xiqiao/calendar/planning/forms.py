@@ -1,7 +1,7 @@
 """Forms that edit, move, cancel and restore one event, and their conversion to a `Plan` and back."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -10,7 +10,7 @@ from wtforms import BooleanField, HiddenField
 from wtforms.validators import Optional
 
 from xiqiao.calendar.days.fields import PickedDayField
-from xiqiao.calendar.days.texts import last_day_until, last_evening, near_day_text
+from xiqiao.calendar.days.texts import last_day_until, last_evening, month_day, near_day_text
 from xiqiao.calendar.days.time_spans import adjusted_end, span_of
 from xiqiao.calendar.events.fields import (
     DayForm,
@@ -27,6 +27,7 @@ from xiqiao.calendar.models import Audience, Event, EventState, Part
 from xiqiao.core.clock import at_minute, local, minute_of, start_of_day
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import (
     ClockField,
@@ -59,6 +60,7 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
     co_named = text_field("和别处的支部一起办", 200, hint="写支部的名称，几个的用、隔开，例如：机关一支部")
     reply_until = DayField("回复截止", [Optional()], is_planned=True, description="到这一天为止；不填到活动开始")
     artworks_until = DeadlineField("收作品到哪天", [Optional()], description="征集诗联、书法、摄影等作品的才填")
+    is_usual_place = BooleanField("以后也在这里")
     reason = text_field("变更原因", 200, hint="已发布的活动改了时间要写")
 
     #: Event that is edited; None for a new one.
@@ -79,6 +81,11 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
         times = (self.last_day, self.starts, self.ends)
         if not any(field.errors for field in times) and (self.starts.data is not None or self.is_whole_day.data):
             yield from refusals(lambda: span_from(self))
+
+    def offer_later_days(self, days: Sequence[Event]) -> None:
+        """Name the days that the checkbox `is_usual_place` changes."""
+        self.is_usual_place.label.text = f"以后的 {len(days)} 次也在这里"
+        self.is_usual_place.description = first_five(month_day(day.day) for day in days)
 
     def fix_open_day(self, event: Event) -> None:
         """Clear 全天 and 最后一天 in the form of an event without a fixed day, where the entries replace them.

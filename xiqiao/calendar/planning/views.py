@@ -42,10 +42,12 @@ from xiqiao.calendar.planning.forms import (
     plan_from,
     refuse_unseen_change,
 )
-from xiqiao.calendar.planning.joint_questions import answer_joint_question, joint_questions
+from xiqiao.calendar.planning.invitations import answer_joint_question, invitations_of
+from xiqiao.calendar.planning.joint_questions import joint_questions
 from xiqiao.calendar.planning.move_undo import MOVE_ACT, url_after_change
 from xiqiao.calendar.planning.steps import steps_of
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
+from xiqiao.calendar.planning.usual_places import copy_place, later_days_to_place
 from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
 from xiqiao.calendar.replies.actions import excuse_of_lecturer
 from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, refuse_answer_to_old_time, store_answer
@@ -53,7 +55,7 @@ from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.calendar.replies.views import own_member
 from xiqiao.calendar.settings import BEGUN_AHEAD
-from xiqiao.calendar.themes.queries import kinds
+from xiqiao.calendar.themes.queries import default_title, kinds
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require, require_user
 from xiqiao.core.clock import now, today
@@ -110,7 +112,7 @@ def event_page(event: Event, form: Form) -> Response:
         now=now(),
         excused=excuse_of_lecturer(event),
         own=own_reply(event, member, now()),
-        joint_questions=joint_questions(event) if may("keep_replies", event) else [],
+        invitations=invitations_of(event) if may("keep_replies", event) else [],
         own_steps=steps_of(event, now()),
     )
 
@@ -176,9 +178,12 @@ def edit(event_id: int) -> Response:
         form.fix_open_day(event)
     elif event.day_part and form.starts.data is not None:
         form.is_whole_day.data = False
+    later_days = later_days_to_place(event, now())
+    form.offer_later_days(later_days)
     old_time_and_place = (event.hours, event.place_label)
-    if not is_month_turned() and form.validate_and_run(lambda: _save(form, event), values):
-        flash_message("已保存。")
+    if not is_month_turned() and form.validate_and_run(lambda: _save(form, event, later_days), values):
+        is_copied = form.is_usual_place.data and later_days
+        flash_message(f"已保存。以后的 {len(later_days)} 次也在这里。" if is_copied else "已保存。")
         if (event.hours, event.place_label) != old_time_and_place:
             return redirect_to_path(url_after_change(event))
         return redirect_to("event.show", event_id=event.id)
@@ -192,14 +197,22 @@ def edit(event_id: int) -> Response:
         event=event,
         picker=picker,
         warning=_move_warning(event),
+        later_days=later_days,
     )
 
 
-def _save(form: EventForm, event: Event) -> None:
+def _save(form: EventForm, event: Event, later_days: list[Event]) -> None:
     plan = plan_from(form, event.unit)
+    if plan.title == event.title == default_title(event.kinds) and set(plan.kinds) != set(event.kinds):
+        plan = replace(plan, title=default_title(plan.kinds))
+    if form.is_usual_place.data and not (plan.place or plan.place_words):
+        raise RuleBroken("请填写地点，或者去掉这个勾。", "is_usual_place")
     if has_open_place(event) and not (plan.place or plan.place_words or plan.online or plan.route):
         plan = replace(plan, place_words=event.place_words)  # the series' words keep the place open
-    actions.edit_event(event, plan, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=now())
+    at = now()  # changes of one moment make one reminder
+    actions.edit_event(event, plan, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=at)
+    if form.is_usual_place.data:
+        copy_place(event, later_days, by=current_user, at=at)
     store_confirmed_day_off(event, form)
 
 
@@ -297,7 +310,8 @@ def restore(event_id: int) -> Response:
         actions.restore_event(event, form.reason.data, place_words=form.place_words.data, by=current_user, at=now())
 
     intro = f"{event.title}，{near_day_text(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
-    return form_view(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
+    then = url_after_change(event)
+    return form_view(form, act, "已恢复。", link_to(event), then=then, intro=intro, heading="恢复活动", submit="恢复")
 
 
 @bp.post("/<int:event_id>/joint")

@@ -37,7 +37,7 @@ from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
 
 #: Headings that differ from the label of the change.
-HEADINGS = {Change.PUBLISHED: "新活动", Change.CANCELLED: "已取消", Change.MOVED: "已改期"}
+HEADINGS = {Change.PUBLISHED: "新活动", Change.CANCELLED: "已取消", Change.MOVED: "已改期", Change.RESTORED: "已恢复"}
 
 
 @dataclass(frozen=True)
@@ -56,6 +56,8 @@ class Notice:
     day: date = date.max
     count: int = 1
     has_new_place: bool = False
+    #: Whether a cancellation or a move was taken back.
+    is_restored: bool = False
 
 
 def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
@@ -72,11 +74,9 @@ def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
 
 
 def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
-    """Return cancellations, moves and new places of the last two weeks for the personal card, the soonest first."""
+    """Return the last two weeks' changes of time, place or state for the personal card, the soonest first."""
     changes = merged_changes(changes_for(viewer, since=at - CHANGE_SHOWN_ON_CARD, until=at), at)
-    return last_of_each_event(
-        _change_notice(change, count, at) for change, count in changes if _changes_the_way(change)
-    )
+    return last_of_each_event(_change_notice(change, count, at) for change, count in changes if change.changes_the_way)
 
 
 def relocated_ids(events: Iterable[Event], at: datetime) -> set[int]:
@@ -85,12 +85,7 @@ def relocated_ids(events: Iterable[Event], at: datetime) -> set[int]:
     if not changed_ids:
         return set()
     changes = select(EventChange.event_id).where(EventChange.has_new_place, EventChange.at > at - CHANGE_SHOWN_ON_CARD)
-    return set(db.session.scalars(changes.where(EventChange.event_id.in_(changed_ids))))
-
-
-def _changes_the_way(change: EventChange) -> bool:
-    """Return whether somebody who misses this change would come in vain."""
-    return change.what in (Change.CANCELLED, Change.MOVED) or change.has_new_place
+    return set(db.session.scalars(changes.where(EventChange.event_id.in_(changed_ids), EventChange.guest_id.is_(None))))
 
 
 def last_of_each_event(notices: Iterable[Notice]) -> list[Notice]:
@@ -139,10 +134,11 @@ def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
         event=first.event,
         detail=change_sentence(first, count),
         at=first.at,
-        is_pressing=_changes_the_way(first) and at - first.at < PRESSING_FOR,
+        is_pressing=first.changes_the_way and at - first.at < PRESSING_FOR,
         day=min((day for day in days if day >= today), default=today),
         count=count,
         has_new_place=first.has_new_place,
+        is_restored=first.what is Change.RESTORED,
     )
 
 

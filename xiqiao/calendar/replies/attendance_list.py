@@ -1,9 +1,14 @@
-"""The list of an event: one row for each member, with the reply and then the arrival."""
+"""The list of an event: one row for each member, with the reply and then the arrival, or with the record's mark."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
-from xiqiao.calendar.models import Event
+from sqlalchemy import select
+
+from xiqiao.calendar.models import Arrival, Event
 from xiqiao.calendar.replies.actions import ReplySummary, summary_of
+from xiqiao.calendar.replies.arrivals import arrivals_at
 from xiqiao.calendar.replies.participants import (
     guest_branches,
     listed_people,
@@ -11,6 +16,9 @@ from xiqiao.calendar.replies.participants import (
     people_on_own_lists,
     people_who_came,
 )
+from xiqiao.calendar.replies.recorded import EventRecord, RecordedMark, records_of
+from xiqiao.core.authority import require_user
+from xiqiao.core.db import db
 from xiqiao.members.models import Member
 
 
@@ -22,20 +30,65 @@ class AttendanceList:
     people: list[Member]
     expected_count: int
     replies: ReplySummary
+    #: People who are there. A mark in a record counts before an arrival.
     arrived_ids: set[int]
     is_asked: bool
     #: Name of the branch, by member id, for guests at a joint event. Their own clerk ticks them.
     guests: dict[int, str] = field(default_factory=dict)
+    #: Records that have some of these people on their roll.
+    records: Sequence[EventRecord] = ()
+    #: People who scanned the code at the door, although a record has them as absent.
+    scanned_ids: frozenset[int] = frozenset()
+
+    @cached_property
+    def marks(self) -> dict[int, RecordedMark]:
+        """Return the marks that the person may read, by member id."""
+        return {key: mark for record in self.records if record.is_readable for key, mark in record.marks.items()}
+
+    @cached_property
+    def recorded_ids(self) -> set[int]:
+        """Return the ids of those whose attendance is changed in a record, and no longer on the list."""
+        return {key for record in self.records if record.is_complete for key in (*record.expected_ids, *record.marks)}
+
+    @property
+    def is_recorded(self) -> bool:
+        """Return whether the records leave nobody to tick."""
+        return bool(self.recorded_ids) and all(member.id in self.recorded_ids for member in self.people)
+
+    @property
+    def extra_count(self) -> int:
+        """Count those who came without being expected. A record leaves them out of 实到."""
+        if not self.records:
+            return 0
+        expected_ids = {member.id for member in self.people[: self.expected_count]}
+        for record in self.records:
+            expected_ids = (expected_ids - record.marks.keys()) | record.expected_ids
+        return len(self.arrived_ids - expected_ids)
+
+    @property
+    def arrived_count(self) -> int:
+        """Return 已到, which equals the 实到 of a complete record."""
+        return len(self.arrived_ids) - self.extra_count
 
     @property
     def on_leave_ids(self) -> set[int]:
         """Return the ids of those who asked for leave and did not come after all."""
-        return {row.member_id for row in self.replies.excused} - self.arrived_ids
+        return {row.member_id for row in self.replies.excused} - self.arrived_ids - self.recorded_ids
+
+    @cached_property
+    def absent_ids(self) -> set[int]:
+        """Return the ids of those whom a record has as absent, unless it only repeats a leave of the list."""
+        leaves = {row.member_id: row.reason for row in self.replies.excused}
+        return {
+            key
+            for key, mark in self.marks.items()
+            if not mark.was_there and (key in self.recorded_ids or mark.has_details or mark.note != leaves.get(key))
+        }
 
     @property
     def by_name_ids(self) -> set[int]:
         """Return the ids of those whom 全选 leaves out."""
-        return self.on_leave_ids | set(self.guests)
+        return self.on_leave_ids | self.absent_ids | set(self.guests)
 
     def rows(self, *, is_brief: bool) -> list[tuple[int, str, str]]:
         """Return id, name and state of each person. A brief row does not say who entered the reply."""
@@ -43,10 +96,17 @@ class AttendanceList:
         texts = self._reply_texts(is_brief=is_brief) if self.is_asked else {}
         rows = []
         for member in self.people:
-            arrival = "已到" if member.id in self.arrived_ids else ""
-            parts = (self.guests.get(member.id), notes.get(member.id), texts.get(member.id), arrival)
+            states = self._states(member.id, texts.get(member.id, ""))
+            parts = (self.guests.get(member.id), notes.get(member.id), *states)
             rows.append((member.id, member.name, "，".join(filter(None, parts))))
         return rows
+
+    def _states(self, member_id: int, reply_text: str) -> list[str]:
+        """Return the record's mark where it decides, else the reply and the arrival."""
+        mark = self.marks.get(member_id)
+        if mark and (member_id in self.recorded_ids or member_id in self.absent_ids):
+            return [mark.text, "扫过码" if member_id in self.scanned_ids else ""]
+        return [reply_text, "已到" if member_id in self.arrived_ids else ""]
 
     def _reply_texts(self, *, is_brief: bool) -> dict[int, str]:
         texts = {member.id: "未回复" for member in self.replies.silent}
@@ -59,16 +119,53 @@ class AttendanceList:
 
 
 def own_attendance_list(event: Event) -> AttendanceList:
-    expected = people_on_own_lists(listed_people(event), event)
+    listed = listed_people(event)
+    expected = people_on_own_lists(listed, event)
     arrived = people_on_own_lists(people_who_came(event), event)
     branches = guest_branches(event)
     expected.sort(key=lambda member: branches.get(member.id, ""))
     people = list(dict.fromkeys([*expected, *arrived]))
+    own_ids = {member.id for member in people}
+    records = [
+        record for record in records_of(event, require_user()) if own_ids & {*record.expected_ids, *record.marks}
+    ]
+    people += _only_in_records(records, {member.id for member in (*listed, *people)})
+    arrival_ids = {member.id for member in arrived}
+    present_ids = _present_ids(arrival_ids, records) & {member.id for member in people}
     return AttendanceList(
         people=people,
         expected_count=len(expected),
         replies=summary_of(event, expected),
-        arrived_ids={member.id for member in arrived},
+        arrived_ids=present_ids,
         is_asked=event.asks_for_reply,
         guests={member.id: branches[member.id] for member in people if member.id in branches},
+        records=records,
+        scanned_ids=_scanned_ids(event, arrival_ids - present_ids),
     )
+
+
+def _only_in_records(records: Sequence[EventRecord], known_ids: set[int]) -> Sequence[Member]:
+    """Return the other people whom a readable record has marked, such as a member who was transferred since."""
+    member_ids = {key for record in records if record.is_readable for key in record.marks} - known_ids
+    if not member_ids:
+        return []
+    return db.session.scalars(select(Member).where(Member.id.in_(member_ids)).order_by(Member.id)).all()
+
+
+def _present_ids(arrival_ids: set[int], records: Sequence[EventRecord]) -> set[int]:
+    """Correct the arrivals by the records. Nobody counts whose attendance belongs to a hidden draft."""
+    present_ids = set(arrival_ids)
+    for record in records:
+        if record.is_complete or not record.is_hidden:
+            present_ids -= record.marks.keys()
+        if not record.is_hidden:
+            present_ids |= {key for key, mark in record.marks.items() if mark.was_there}
+    return present_ids
+
+
+def _scanned_ids(event: Event, member_ids: set[int]) -> frozenset[int]:
+    """Return those of these members who entered their arrival themselves."""
+    if not member_ids:
+        return frozenset()
+    scans = arrivals_at(event).join(Member).where(Member.id.in_(member_ids), Arrival.by_name == Member.name)
+    return frozenset(db.session.scalars(scans.with_only_columns(Arrival.member_id)))

@@ -13,6 +13,7 @@ from xiqiao.calendar.replies.chain import ChainLine, read_chain
 from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.replies.forms import ChainForm, refuse_answer_to_old_time
 from xiqiao.calendar.replies.participants import own_expected_people
+from xiqiao.calendar.replies.recorded import refuse_contradicting_leaves
 from xiqiao.calendar.replies.views import event_with_own_lists
 from xiqiao.core.clock import minute_of, now
 from xiqiao.core.display.formatting import shortened
@@ -114,6 +115,10 @@ def _enter(event: Event, rows: Sequence[ChainRow], present: Mapping[int, Reply])
     for answer in Answer:
         members = [member for member, (chosen_answer, _) in chosen.items() if chosen_answer is answer]
         refuse_unseen_replies(summary_of(event, members), answer, drawn_at=request.form["seen"], by=current_user)
+    leaves = [member for member, (answer, _) in chosen.items() if answer is Answer.EXCUSED]
+    excused_ids = {key for key, stored in present.items() if stored.answer is Answer.EXCUSED}
+    new_leaves = [member for member in leaves if member.id not in excused_ids]
+    refuse_contradicting_leaves(event, new_leaves, by=current_user, ends_arrival=False)
     for member, (answer, reason) in chosen.items():
         stored = present.get(member.id)
         if stored is None or stored.answer is not answer or (reason and stored.entered_by and not stored.reason):

@@ -21,7 +21,7 @@ from xiqiao.calendar.replies.arrivals import (
     run_arrival_hooks,
     undo_arrival,
 )
-from xiqiao.calendar.replies.attendance_list import own_attendance_list
+from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
 from xiqiao.calendar.replies.forms import (
     AnswerForm,
     ChainForm,
@@ -31,10 +31,10 @@ from xiqiao.calendar.replies.forms import (
 )
 from xiqiao.calendar.replies.participants import (
     own_expected_people,
-    own_listed_people,
     people_on_own_lists,
     people_who_came,
 )
+from xiqiao.calendar.replies.recorded import refuse_contradicting_leaves
 from xiqiao.calendar.settings import BEGUN_AHEAD
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
@@ -89,12 +89,14 @@ def list_page(event: Event, form: Form, phones: dict[int, str] | None = None, do
 
     Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`.
     """
-    takes_replies = event.asks_for_reply and replies.takes_copied_replies(event) and not door_url
     attendance = own_attendance_list(event)
+    is_open = not (door_url or attendance.is_recorded)
+    takes_replies = is_open and event.asks_for_reply and replies.takes_copied_replies(event)
     is_arriving = bool(door_url) or event.day <= today()
     leave_form = form if isinstance(form, EventLeaveForm) else EventLeaveForm(formdata=None)
     if takes_replies and is_arriving:
-        leave_form.offer(attendance.people[: attendance.expected_count])
+        expected = attendance.people[: attendance.expected_count]
+        leave_form.offer([member for member in expected if member.id not in attendance.recorded_ids])
     return render_page(
         "calendar/replies/replies.html",
         form.status,
@@ -203,6 +205,8 @@ def answer_for(event_id: int) -> Response:
         replies.refuse_unseen_replies(
             replies.summary_of(event, people), form.act.data, drawn_at=drawn_at, by=current_user
         )
+        if form.act.data is Answer.EXCUSED:
+            refuse_contradicting_leaves(event, people, by=current_user, ends_arrival=False)
         for member in people:
             replies.reply(
                 event, member, form.act.data, reason=form.reason.data, by=current_user, at=now(), is_on_behalf=True
@@ -226,6 +230,7 @@ def enter_leave(event_id: int) -> Response:
     def enter() -> str:
         refuse_answer_to_old_time(event)
         member = db.session.get_one(Member, form.member_id.data)
+        refuse_contradicting_leaves(event, [member], by=current_user, ends_arrival=True)
         replies.reply(
             event,
             member,
@@ -236,11 +241,10 @@ def enter_leave(event_id: int) -> Response:
             is_on_behalf=True,
             is_copied=True,
         )
-        if member not in people_who_came(event):
-            return f"已登记{member.name}请假。"
+        arrival_text = "，撤销了到场" if member in people_who_came(event) else ""
         undo_arrival(event, member, by=current_user)
         consequences = run_arrival_hooks(event, [member.id], by=current_user, at=now())
-        return f"已登记{member.name}请假，撤销了到场。{''.join(consequences)}"
+        return f"已登记{member.name}请假{arrival_text}。{''.join(consequences)}"
 
     if form.validate_and_run(lambda: undoable("请假登记", enter, by=current_user, about=event.reference)):
         flash_message(form.action_result)
@@ -277,32 +281,57 @@ def _on_unseen_leave(event: Event, members: Sequence[Member]) -> list[Member]:
     ]
 
 
+def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], arrived: set[Member]) -> list[Member]:
+    """Return the ticked members whose absence in a record stays. Only a press for one person changes it.
+
+    A complete record does not even follow that, if the list had the arrival before.
+    """
+    return [
+        member
+        for member in members
+        if member.id in attendance.absent_ids
+        and (len(members) > 1 or (member.id in attendance.recorded_ids and member in arrived))
+    ]
+
+
+def _enter_arrivals(event: Event) -> str:
+    """Store the arrivals of the ticked members. Return how many were added, and what follows for the record."""
+    attendance = own_attendance_list(event)
+    arrived = set(people_who_came(event))
+    ticked = ticked_members(attendance.people)
+    absent = _recorded_as_absent(attendance, ticked, arrived)
+    on_leave = [member for member in _on_unseen_leave(event, ticked) if member not in absent]
+    members = [member for member in ticked if member not in (*absent, *on_leave)]
+    for member in members:
+        arrive(event, member, by=current_user, at=now())
+    count = sum(member not in arrived or member.id not in attendance.arrived_ids for member in members)
+    message = f"已登记 {count} 人到场。"
+    if on_leave:
+        message += f"{first_five(member.name for member in on_leave)}刚请了假，不在其内；来了的请点名字。"
+    if absent:
+        message += f"{first_five(member.name for member in absent)}在会议记录里是缺席，不在其内；来了的请在记录里改。"
+    # A tick also confirms a scan at the door, which by itself changes no mark of a record.
+    return message + "".join(run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now()))
+
+
+def _remove_arrivals(event: Event) -> str:
+    """Undo the arrivals of the ticked members. Return how many were removed, and what follows for the record."""
+    attendance = own_attendance_list(event)
+    arrived_ids = {member.id for member in people_who_came(event)} | (attendance.arrived_ids - attendance.recorded_ids)
+    members = [member for member in ticked_members(attendance.people) if member.id in arrived_ids]
+    for member in members:
+        undo_arrival(event, member, by=current_user)
+    consequences = run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now())
+    return f"已撤销 {len(members)} 人的到场。{''.join(consequences)}"
+
+
 @bp.post("/arrivals")
 def tick_arrivals(event_id: int) -> Response:
     """Enter or undo the arrivals of the ticked members, as the pressed button says."""
     event = event_with_own_lists(event_id)
     form = Form()
     is_undo = request.form.get("act") == "undo"
-
-    def tick_all() -> str:
-        """Return the message: how many arrivals were added or removed, and what follows for the record."""
-        came_before = set(people_who_came(event))
-        members = ticked_members(own_listed_people(event))
-        left_out = [] if is_undo else _on_unseen_leave(event, members)
-        members = [member for member in members if member not in left_out]
-        for member in members:
-            if is_undo:
-                undo_arrival(event, member, by=current_user)
-            else:
-                arrive(event, member, by=current_user, at=now())
-        changed_ids = [member.id for member in came_before ^ set(people_who_came(event))]
-        message = f"已撤销 {len(changed_ids)} 人的到场。" if is_undo else f"已登记 {len(changed_ids)} 人到场。"
-        if left_out:
-            message += f"{first_five(member.name for member in left_out)}刚请了假，不在其内；来了的请点名字。"
-        # A tick also confirms a scan at the door, which by itself changes no mark of a record.
-        member_ids = changed_ids if is_undo else [member.id for member in members]
-        return message + "".join(run_arrival_hooks(event, member_ids, by=current_user, at=now()))
-
+    tick_all = partial(_remove_arrivals if is_undo else _enter_arrivals, event)
     act_name = "到场的撤销" if is_undo else "到场登记"
     if form.validate_and_run(lambda: undoable(act_name, tick_all, by=current_user, about=event.reference)):
         flash_message(form.action_result)

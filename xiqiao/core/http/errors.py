@@ -133,7 +133,9 @@ def init_errors(app: Flask) -> None:
         if current_app.testing:
             raise error
         number = secrets.token_hex(4)
-        current_app.logger.exception("fault %s in %s %s", number, request.method, request.path)
+        # The code in the address of a card, a feed or a slip is a secret, so only the pattern of the address is logged.
+        address = request.url_rule if "code" in (request.view_args or {}) else request.path
+        current_app.logger.exception("fault %s in %s %s", number, request.method, address)
         return error_response(500, reference=number)
 
 

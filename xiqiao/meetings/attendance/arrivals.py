@@ -1,21 +1,67 @@
-"""Hooks that keep records, once they are begun, in step with the list of their event."""
+"""Hooks that keep a record and the list of its event in step: the record follows ticks, and the list shows marks."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import datetime
 from functools import cache
 
+from flask import url_for
 from sqlalchemy import exists, func, select
 
 from xiqiao.calendar.models import Arrival, Event
+from xiqiao.calendar.replies.recorded import EventRecord, RecordedMark
 from xiqiao.core.authority import Person, verdict
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows
-from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
-from xiqiao.meetings.attendance.event_links import is_record_of, listed_events
-from xiqiao.meetings.attendance.models import Attendance, Presence, counts
+from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance, mark_of
+from xiqiao.meetings.attendance.event_links import is_record_of, listed_events, records_with_roll
+from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence, counts, unmarked
 from xiqiao.meetings.attendance.rolls import answers_at
 from xiqiao.meetings.models import OPEN, Meeting, Sitting
 from xiqiao.meetings.queries import load_meeting, without_void
+
+
+def event_records(event: Event, reader: Person) -> list[EventRecord]:
+    """Return the records whose marks the list of the event shows."""
+    return [
+        EventRecord(
+            unit=meeting.unit,
+            url=url_for(_endpoint_for(meeting, reader), meeting_id=meeting.id),
+            is_readable=bool(verdict("read_meeting", reader, meeting)),
+            is_settled=meeting.is_settled,
+            is_complete=_is_complete(meeting),
+            expected_ids=frozenset(row.member_id for row in meeting.roll if row.is_expected),
+            marks={row.member_id: _recorded_mark(row) for row in meeting.attendance if row.presence},
+        )
+        for meeting in records_with_roll(event)
+    ]
+
+
+def _endpoint_for(meeting: Meeting, reader: Person) -> str:
+    return "minutes.edit" if meeting.is_open and verdict("keep_meeting", reader, meeting) else "meeting.show"
+
+
+def _is_complete(meeting: Meeting) -> bool:
+    """Return whether the record owns the attendance. One that is kept elsewhere has no marks, and never does."""
+    if not any(row.presence for row in meeting.attendance):
+        return False
+    return meeting.is_settled or (meeting.sitting.starts_at <= now() and not unmarked(meeting.attendance))
+
+
+def _recorded_mark(row: Attendance) -> RecordedMark:
+    return RecordedMark(
+        was_there=row.was_there,
+        text=mark_of(row).summary_text,
+        note=row.note,
+        is_unexcused=row.absence is AbsenceReason.UNEXCUSED,
+        has_details=row.absence is not None or _is_beyond_list(row),
+    )
+
+
+def _is_beyond_list(row: Attendance) -> bool:
+    """Return whether the person has marks that a tick cannot restore."""
+    return bool(row.presence is Presence.ONLINE or row.arrived_minute or row.left_minute or row.made_up_on)
 
 
 def follow_arrivals(event: Event, member_ids: Collection[int], by: Person, at: datetime) -> list[str]:
@@ -46,9 +92,14 @@ def _mark_by_list(meeting: Meeting, member_ids: Collection[int], *, by: Person, 
     for row in meeting.attendance:
         is_missed = row.is_expected and not meeting.sitting.is_for_some
         presence, note = answers.get(row.member_id, (Presence.ABSENT if is_missed else None, ""))
-        if row.member_id not in member_ids or row.presence is presence:
+        if row.member_id not in member_ids:
             continue
-        if row.presence is Presence.ONLINE or row.arrived_minute or row.left_minute or row.made_up_on:
+        if row.presence is Presence.ABSENT and presence is not Presence.PRESENT:
+            if note and not row.note:  # the absence stays as it was entered, and gains the reason of a leave
+                marks.append(replace(mark_of(row), note=note))
+        elif row.presence is presence:
+            continue
+        elif _is_beyond_list(row):
             kept_names.append(row.name)
         else:
             marks.append(AttendanceMark(row.member_id, presence, note=note))

@@ -5,8 +5,8 @@ A meeting of several units (联合召开) is linked to one event at most, though
 
 from functools import cache
 
-from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, or_, select
-from sqlalchemy.orm import aliased
+from sqlalchemy import BindParameter, ColumnElement, Select, and_, bindparam, exists, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.calendar.joint_days import PAIR
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventUnit, event_to_kind
@@ -47,9 +47,26 @@ def is_held_jointly() -> ColumnElement[bool]:
 
 def is_record_of(event: Event) -> ColumnElement[bool]:
     """SQL: the record is linked to the event, or is that of the joint meeting within which it was held."""
+    return _is_record_of(event.id)
+
+
+def _is_record_of(event_id: int | BindParameter[int]) -> ColumnElement[bool]:
     records = select(Meeting.id).join(Meeting.sitting).correlate(None)
-    linked = records.where(Sitting.event_id == event.id)
-    return Meeting.id.in_(linked.union(records.join(Event, is_held_jointly()).where(Event.id == event.id)))
+    linked = records.where(Sitting.event_id == event_id)
+    return Meeting.id.in_(linked.union(records.join(Event, is_held_jointly()).where(Event.id == event_id)))
+
+
+def records_with_roll(event: Event) -> list[Meeting]:
+    """Return the records for which the list of this event counts, with unit, sitting and attendance."""
+    meetings = db.session.scalars(_records_of_event(), {"event": event.id}).unique().all()
+    return [meeting for meeting in meetings if meeting.sitting.event_id == event.id or event in listed_events(meeting)]
+
+
+@built_once
+def _records_of_event() -> Select[Meeting]:
+    records = select(Meeting).where(_is_record_of(bindparam("event")), Meeting.state != MeetingState.VOID)
+    relations = joinedload(Meeting.unit), joinedload(Meeting.sitting).joinedload(Sitting.kinds)
+    return records.options(*relations, joinedload(Meeting.attendance)).order_by(Meeting.id)
 
 
 def listed_events(meeting: Meeting) -> list[Event]:

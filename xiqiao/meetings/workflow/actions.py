@@ -298,11 +298,16 @@ def _refuse_signature(meeting: Meeting, signed_on: date | None, at: datetime) ->
         raise RuleBroken("签字日期不能晚于今天。", "signed_on")
 
 
+def _event_with_unit(event_id: int) -> Event:
+    """Return the event with its host. `Session.get` would skip the host of an event that is loaded already."""
+    return db.session.scalars(select(Event).where(Event.id == event_id).options(joinedload(Event.unit))).one()
+
+
 def mark_event_held(meeting: Meeting, by: Person | None, at: datetime) -> None:
     """Mark the event of the record as held, unless there is none or it is a draft or cancelled."""
     if meeting.sitting.event_id is None:
         return
-    event = db.session.get_one(Event, meeting.sitting.event_id, options=[joinedload(Event.unit)])
+    event = _event_with_unit(meeting.sitting.event_id)
     if event.state not in (EventState.DRAFT, EventState.CANCELLED):
         mark_held(event, by=by, at=at)
 
@@ -313,4 +318,4 @@ def mark_event_unrecorded(event_id: int | None, by: Person | None, at: datetime)
         return
     final_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED))
     if db.session.scalar(final_records.where(Sitting.event_id == event_id).limit(1)) is None:
-        mark_unrecorded(db.session.get_one(Event, event_id, options=[joinedload(Event.unit)]), by=by, at=at)
+        mark_unrecorded(_event_with_unit(event_id), by=by, at=at)

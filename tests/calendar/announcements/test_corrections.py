@@ -1,0 +1,85 @@
+"""A correction is announced on the card and in the notice, as the mistake was."""
+
+import re
+
+import pytest
+
+from tests.actions import cancel_event, restore_event
+from tests.calendar.helpers import edit, hush, invited, loaded, published, put_off
+from tests.cast import account, member
+from tests.days import soon
+from xiqiao.accounts.cards.actions import issue_card
+from xiqiao.calendar.announcements.pictures import notice_picture
+from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.events.announced_changes import last_correction
+from xiqiao.calendar.replies.chain_times import other_time_line
+from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+
+
+@pytest.fixture
+def card(context):
+    hush()
+    return "/c/" + issue_card(member("罗耀祥"), by=account("lin"), at=now()).code
+
+
+def move_and_return(event):
+    put_off(event, soon(9))
+    put_off(event, soon(7))
+
+
+def cancel_and_restore(event):
+    cancel_event(event, "停电")
+    restore_event(event, "台风")
+
+
+@pytest.mark.parametrize("correct", [move_and_return, cancel_and_restore])
+def test_card_notice_and_picture_say_that_a_change_was_taken_back(card, visitor, correct):
+    event = published(day=soon(7))
+    correct(event)
+    assert re.search("已恢复.*台风", visitor().open(card).words)
+    assert "台风" in visitor().open(f"{card}/events/{event.id}").words
+    event = loaded(event.id)
+    assert re.match("【活动恢复】十二月主题党日\n变更：.*台风", event_text(event))
+    assert notice_picture(event, "")["title"] == "【活动恢复】十二月主题党日"
+    assert not other_time_line(event_text(event), soon(7), (870, 960)), "its 接龙 is not taken for an old one"
+    assert last_correction(event, now() + CHANGE_SHOWN_ON_CARD) is None
+
+
+def test_the_card_hides_why_a_closed_event_was_restored(card, visitor):
+    cancel_and_restore(event := published(**invited("罗耀祥")))
+    pages = [visitor().open(path).words for path in (card, f"{card}/events/{event.id}")]
+    assert ("已恢复" in pages[0], "台风" in "".join(pages)) == (True, False)
+
+
+def test_the_heading_follows_the_last_change_of_time_place_or_state(context):
+    event, headings = published(), []
+    for change in (
+        lambda: edit(event, title="党课"),
+        lambda: edit(event, place_words="祠堂"),
+        lambda: edit(event, title="学习"),
+        lambda: put_off(event, soon(9)),
+        lambda: cancel_event(event, "停电"),
+    ):
+        change()
+        headings += re.findall("^【(.+?)】", event_text(event))
+    assert headings == ["活动通知", "地点变更", "地点变更", "活动改期", "活动取消"]
+
+
+def test_restoring_leads_to_the_notice(visitor):
+    cancel_event(event := published(), "停电")
+    path = f"/calendar/events/{event.id}"
+    assert visitor("feng").fill_in(f"{path}/restoration", reason="来电了").location == f"{path}/text"
+
+
+def test_a_correction_costs_the_card_no_statement(card, visitor, statements):
+    event, counts = published(), []
+    for _ in range(2):
+        db.session.commit()
+        visitor().open(card)  # fills the caches
+        with statements() as seen:
+            visitor().open(card)
+        counts.append(len(seen))
+        cancel_and_restore(loaded(event.id))
+    assert counts[0] == counts[1]

@@ -1,0 +1,60 @@
+"""Buttons with which a guest branch answers a joint party day, and with which the host invites it again."""
+
+from flask import Blueprint, Response, request
+from flask_login import current_user
+
+from xiqiao.audit.undo import undoable
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.planning.invitations import Invitation, decline, invitations_of, invite_again, join
+from xiqiao.calendar.queries import editable_event, read_event
+from xiqiao.calendar.replies.forms import refuse_answer_to_old_time
+from xiqiao.core.authority import require
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.http.ids import id_of
+from xiqiao.core.pages import flash_message, redirect_to
+
+bp = Blueprint("invitation", __name__, url_prefix="/calendar/events")
+_CHANGED_MEANWHILE = "活动的安排刚刚变了，请重新打开再看。"
+
+
+@bp.post("/<int:event_id>/invitation")
+def answer(event_id: int) -> Response:
+    """Store 一起办 or 不参加 for the guest in the field `guest`. Only those who plan for that unit decide it.
+
+    The field `own` has the guest's party day that the page named, so that 一起办 cancels no other.
+    """
+    require("plan_events")
+    invitation = _chosen_invitation(read_event(event_id), is_declined=False)
+    require("plan_event_at", invitation.guest)
+    joint, own = invitation.joint, invitation.own
+    refuse_answer_to_old_time(joint)
+    is_joining = request.form.get("act") == "join"
+    shown_id = id_of(request.form.get("own", ""))
+    if not (request.form.get("act") == "decline" or (is_joining and shown_id == (own.id if own else None))):
+        raise RuleBroken(_CHANGED_MEANWHILE)
+    were_members_called = invitation.has_joined or own is None
+    action = join if is_joining else decline
+    undoable("答复", lambda: action(invitation, by=current_user, at=now()), by=current_user, about=joint.reference)
+    if is_joining:
+        flash_message("已答复一起办，请把通知发到群里。")
+        return redirect_to("event.show", event_id=joint.id)
+    flash_message("已答复不参加。" + ("党员可能已经看到这次活动，请在群里告诉大家。" if were_members_called else ""))
+    return redirect_to("event.show", event_id=own.id) if own else redirect_to("calendar.index")
+
+
+@bp.post("/<int:event_id>/invitation/renewal")
+def renew(event_id: int) -> Response:
+    """Invite the guest in the field `guest` again."""
+    invitation = _chosen_invitation(editable_event(event_id), is_declined=True)
+    invite_again(invitation, by=current_user, at=now())
+    flash_message(f"已再次邀请{invitation.guest.short_name}，等对方答复。")
+    return redirect_to("event.show", event_id=event_id)
+
+
+def _chosen_invitation(joint: Event, *, is_declined: bool) -> Invitation:
+    guest_id = id_of(request.form.get("guest", ""))
+    for invitation in invitations_of(joint):
+        if (invitation.joint, invitation.guest.id, invitation.is_declined) == (joint, guest_id, is_declined):
+            return invitation
+    raise RuleBroken(_CHANGED_MEANWHILE)

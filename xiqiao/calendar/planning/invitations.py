@@ -1,0 +1,177 @@
+"""Invitations to a joint party day, and the guest branch's two answers: 一起办 and 不参加."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from sqlalchemy import select
+
+from xiqiao.audit.record import audit_log
+from xiqiao.calendar.days.texts import event_time_text
+from xiqiao.calendar.events.actions import cancel_event, edit_event, replacement_reason, restore_event, tell_change
+from xiqiao.calendar.events.halls import local_place_text
+from xiqiao.calendar.events.plan import layer_of, plan_of
+from xiqiao.calendar.events.record_hooks import has_record
+from xiqiao.calendar.events.texts import audience_text
+from xiqiao.calendar.guides.local_facts import local_place_label
+from xiqiao.calendar.models import (
+    PARTY_DAY,
+    PUBLISHED_STATES,
+    Audience,
+    Change,
+    Event,
+    EventState,
+    GuestAnswer,
+    JointAnswer,
+    Part,
+)
+from xiqiao.calendar.planning.joint_questions import JointQuestion, joint_questions
+from xiqiao.calendar.replies.carrying import carry_answers
+from xiqiao.calendar.replies.participants import expected_people, people_who_came
+from xiqiao.calendar.replies.recorded import records_of
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.register.roll_queries import roll
+from xiqiao.organisation.models import Unit
+
+
+@dataclass(frozen=True)
+class Invitation:
+    """Invitation of one guest to a joint party day."""
+
+    joint: Event
+    guest: Unit
+    #: The guest's own party day of that month, if it has one.
+    own: Event | None
+    has_joined: bool
+
+    @property
+    def is_declined(self) -> bool:
+        return self.guest not in self.joint.co_holders
+
+    @property
+    def is_replaced(self) -> bool:
+        """Return whether the guest's own party day was cancelled for the joint one."""
+        return self.own is not None and self.own.state is EventState.CANCELLED
+
+    @property
+    def is_same_time(self) -> bool:
+        return self.own is not None and self.joint.is_answered_by(self.own.hours)
+
+    @property
+    def joint_text(self) -> str:
+        return "，".join(filter(None, (event_time_text(self.joint), local_place_label(self.joint))))
+
+    @property
+    def day_to_replace(self) -> Event | None:
+        """Return the party day that 一起办 cancels. One that was held at another time stays."""
+        if self.own is None or self.is_replaced:
+            return None
+        was_held = not self.is_same_time and (has_record(self.own) or people_who_came(self.own))
+        return None if was_held else self.own
+
+
+def invitations_of(event: Event) -> list[Invitation]:
+    """Return the invitations in which the event is the joint one or the guest's own, answered or not."""
+    questions = joint_questions(event)
+    invitations = [_invitation_of(question) for question in questions if question.own is event]
+    if not _may_have_guests(event):
+        return invitations
+    own_days = {question.own.unit_id: question.own for question in questions if question.joint is event}
+    units = select(Unit, GuestAnswer.is_joining).join(GuestAnswer).where(GuestAnswer.event_id == event.id)
+    answers = db.session.execute(units.order_by(Unit.id)).all()
+    joined = {unit for unit, is_joining in answers if is_joining}
+    guests = dict.fromkeys([*event.co_holders, *(unit for unit, is_joining in answers if not is_joining)])
+    return invitations + [
+        Invitation(event, guest, own_days.get(guest.id), has_joined=guest in joined) for guest in guests
+    ]
+
+
+def _invitation_of(question: JointQuestion) -> Invitation:
+    answer = db.session.get(GuestAnswer, (question.joint.id, question.own.unit_id))
+    return Invitation(question.joint, question.own.unit, question.own, has_joined=bool(answer and answer.is_joining))
+
+
+def _may_have_guests(event: Event) -> bool:
+    """Return whether this is a party day that takes place, and has guests or a change that may be one's 不参加."""
+    is_party_day = event.audience is Audience.UNITS and any(kind.key == PARTY_DAY for kind in event.kinds)
+    takes_place = event.state in (*PUBLISHED_STATES, EventState.HELD)
+    return is_party_day and takes_place and bool(event.co_holders or event.sequence)
+
+
+def join(invitation: Invitation, *, by: Person, at: datetime) -> None:
+    """Store 一起办, and cancel the party day that the joint one replaces. The guest's others of the month stay."""
+    own = invitation.day_to_replace
+    if own is not None:
+        _replace(own, invitation, by=by, at=at)
+    _store_answer(invitation, is_joining=True, by=by)
+
+
+def _replace(own: Event, invitation: Invitation, *, by: Person, at: datetime) -> None:
+    if has_record(own):
+        raise RuleBroken("本支部的这次主题党日已经有会议记录，不能代替。")
+    joint = invitation.joint
+    db.session.merge(JointAnswer(own_event_id=own.id, joint_event_id=joint.id, is_replacing=True))
+    carry_answers(own, joint, [member.id for member in expected_people(own)])
+    cancel_event(own, replacement_reason(joint), by=by, at=at)
+    old_place = local_place_label(own)
+    has_new_place = old_place not in ("", local_place_label(joint))
+    place_text = f"地点：{old_place} → {local_place_text(joint)}。" if has_new_place else ""
+    sentence = f"{own.unit.short_name}原定{event_time_text(own)}的主题党日{own.reason}。{place_text}"
+    tell_change(joint, Change.EDITED, sentence, by=by, at=at, has_new_place=has_new_place, guest_id=own.unit_id)
+
+
+def decline(invitation: Invitation, *, by: Person, at: datetime) -> None:
+    """Store 不参加: take the guest off the event, and restore the party day that it gave up."""
+    joint, guest = invitation.joint, invitation.guest
+    _refuse_declining(joint, guest, by)
+    if invitation.own is not None and invitation.is_replaced:
+        restore_event(invitation.own, f"不再和{joint.unit.short_name}联合举行。", by=by, at=at)
+    joint.parts = [row for row in joint.parts if row.unit_id != guest.id]
+    joint.layer = layer_of(plan_of(joint))
+    joint.changed_at = at
+    joint.bump_version()
+    tell_change(joint, Change.EDITED, f"{guest.short_name}不参加。参加范围：{audience_text(joint)}。", by=by, at=at)
+    _store_answer(invitation, is_joining=False, by=by)
+
+
+def _refuse_declining(joint: Event, guest: Unit, by: Person) -> None:
+    if any(guest.contains(record.unit) for record in records_of(joint, by)):
+        raise RuleBroken(f"{guest.short_name}已经有这次活动的会议记录，不能改为不参加。记错了的，请先作废记录。")
+    member_ids = {line.member_id for line in roll(guest, joint.day, at_meeting=True) if line.is_expected}
+    if any(member.id in member_ids for member in people_who_came(joint)):
+        raise RuleBroken(f"{guest.short_name}已经有人登记到场，不能改为不参加。登记错了的，请先撤销到场。")
+    for unit in joint.units_as(Part.AUDIENCE):
+        if unit is not guest and unit.contains(guest):
+            raise RuleBroken(f"这次活动通知了整个{unit.short_name}，请让{joint.unit.short_name}先修改参加范围。")
+
+
+def _store_answer(invitation: Invitation, *, is_joining: bool, by: Person) -> None:
+    joint = invitation.joint
+    db.session.merge(GuestAnswer(event_id=joint.id, unit_id=invitation.guest.id, is_joining=is_joining))
+    answer = "一起办" if is_joining else "不参加"
+    audit_log("event.invitation_answered", by=by, about=joint, guest=invitation.guest.short_name, answer=answer)
+
+
+def invite_again(invitation: Invitation, *, by: Person, at: datetime) -> None:
+    """Make a guest that declined a holder again, so that it is asked anew."""
+    joint, guest = invitation.joint, invitation.guest
+    plan = plan_of(joint)
+    plan = replace(plan, co_holders=[*plan.co_holders, guest], audience_units=[*plan.audience_units, guest])
+    edit_event(joint, plan, reason="", drawn_from=joint.version, by=by, at=at)
+
+
+def answer_joint_question(question: JointQuestion, *, is_replacing: bool, by: Person, at: datetime) -> None:
+    """Store whether the joint party day replaces the guest's own.
+
+    If it does not, the guest declines a joint party day at the time of its own, and holds both otherwise.
+    """
+    invitation = _invitation_of(question)
+    if question.is_replaced:
+        raise RuleBroken("已经改为联合举行。要自己办的，请打开联合的那一次，点“不参加”。")
+    if is_replacing:
+        _replace(question.own, invitation, by=by, at=at)
+    if is_replacing or not question.is_same_time:
+        _store_answer(invitation, is_joining=True, by=by)
+    else:
+        decline(invitation, by=by, at=at)
