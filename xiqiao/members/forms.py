@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from wtforms import IntegerField, SelectField, StringField
+from wtforms import HiddenField, IntegerField, SelectField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.core.db import LARGEST_ID
@@ -10,6 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, enum_field
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import Form
+from xiqiao.core.pages import local_path
 from xiqiao.core.text.phones import has_id_number
 from xiqiao.members.models import PostKind
 
@@ -25,6 +26,18 @@ class DecisionQuery(QueryForm):
     kind = enum_field("", PostKind, SelectField)
     on = DayField("", [Optional()])
     basis = StringField("", [Length(max=200)], default="")
+    #: Address of the record, to which the form leads back.
+    next = StringField("", [Length(max=200)], default="")
+
+
+class FormFromRecord(Form):
+    """Base of forms that lead back to the minutes if a link from there opened them."""
+
+    next = HiddenField()
+
+    @property
+    def way_back(self) -> str:
+        return local_path(self.next.data) or ""
 
 
 class NameSearch(QueryForm):

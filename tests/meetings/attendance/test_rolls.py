@@ -27,11 +27,10 @@ from xiqiao.meetings.attendance.rolls import (
     call_roll,
     expected_by_roll,
     groups_that_meet,
-    pending_roll_changes,
-    refresh_roll,
 )
 from xiqiao.meetings.models import Sitting
 from xiqiao.meetings.records.creation import outline_of
+from xiqiao.meetings.records.roll_refresh import pending_roll_changes, refresh_roll
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.rolls import RollStanding

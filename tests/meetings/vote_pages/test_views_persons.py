@@ -68,8 +68,9 @@ def test_a_new_committee_is_registered_on_one_page(feng, in_db):
     in_db(finalise)
     form = follow(feng, feng.open("/meetings/1"), "登记换届")
     action = f"/units/{in_db(lambda: loaded(1).unit_id)}/term"
-    assert form.form(action)["fields"]["committee_member"] == "黄国权、郭美玲"
-    feng.submit(form, action, status=303)
+    fields = form.form(action)["fields"]
+    assert (fields["secretary"], fields["committee_member"]) == ("", "温家兴、黄国权、郭美玲")
+    assert feng.submit(form, action, status=303).location == "/meetings/1"
     assert "支部委员会换届的先登记" not in feng.open("/meetings/1")
 
 

@@ -10,9 +10,9 @@ from tests.meetings.ready import a_vote, ready
 from tests.meetings.votes.helpers import line_of, mark
 from xiqiao.core.display.formatting import moment
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
-from xiqiao.meetings.attendance.rolls import pending_roll_changes
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.meetings.proposals.actions import Proposals
+from xiqiao.meetings.records.roll_refresh import pending_roll_changes
 from xiqiao.meetings.workflow.readiness import finalising_errors, hints, is_late, late_entry_text
 
 

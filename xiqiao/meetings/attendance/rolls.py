@@ -1,7 +1,7 @@
 """The roll of a record: the circle that its kinds invite, and those people by the register on the day of the meeting.
 
 A line is a `RollLine` of the register; a row is its stored copy, an `Attendance`. Rows are prefilled from 签到 and 请假
-at the event. Refreshing the roll keeps the recorder's marks.
+at the event.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -10,16 +10,14 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import audit_log
 from xiqiao.calendar.models import Answer, Event, Kind, Reply, Whose
 from xiqiao.calendar.replies.arrivals import arrivals_at
-from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.event_links import listed_events
 from xiqiao.meetings.attendance.models import Attendance, Presence
-from xiqiao.meetings.models import Meeting, refuse_settled
+from xiqiao.meetings.models import Meeting
 from xiqiao.members.models import Member, Post
 from xiqiao.members.posts.holders import committee_of
 from xiqiao.members.register.queries import groups_of
@@ -50,12 +48,12 @@ def groups_that_meet(units: Sequence[Unit], kinds: Collection[Kind]) -> list[Uni
     return [group for unit in units if unit.is_branch for group in groups_of(unit.id)]
 
 
-def call_roll(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]:
+def call_roll(unit: Unit, kinds: Collection[Kind], on: date, *, left_out_ids: Collection[int] = ()) -> list[RollLine]:
     """Return the roll of that day, ordered by name, or for a committee with the secretary first.
 
-    Raises RuleBroken if the roll is empty or too long.
+    `left_out_ids` are as in `Meeting`. Raises RuleBroken if the roll is empty or too long.
     """
-    lines = [line for line in _roll_lines(unit, kinds, on) if line.standing is not RollStanding.GONE]
+    lines = [line for line in _roll_lines(unit, kinds, on, left_out_ids) if line.standing is not RollStanding.GONE]
     if not lines:
         raise RuleBroken(f"{unit.short_name}{day(on)}没有在册的人员，请先登记党员（支委会先登记职务）。")
     if len(lines) > LONGEST_ROLL:
@@ -68,10 +66,10 @@ def expected_by_roll(unit: Unit, kinds: Collection[Kind], on: date) -> int:
     return sum(line.is_expected for line in _roll_lines(unit, kinds, on))
 
 
-def _roll_lines(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]:
+def _roll_lines(unit: Unit, kinds: Collection[Kind], on: date, left_out_ids: Collection[int] = ()) -> list[RollLine]:
     """Return the roll. A committee member with several posts gets one line (《支部工作条例》第十二条)."""
     if invited_circle(kinds) is not Whose.COMMITTEE:
-        return roll(unit, on, at_meeting=True)
+        return roll(unit, on, at_meeting=True, left_out_ids=left_out_ids)
     post_by_member: dict[int, Post] = {}
     for post in committee_of(unit, on):
         post_by_member.setdefault(post.member_id, post)
@@ -117,39 +115,6 @@ def roll_changes(meeting: Meeting, new_roll: Sequence[RollLine]) -> RollChanges:
 def _rights(line: RollLine | Attendance) -> tuple[bool, ...]:
     """Return whether the person is expected and may vote, to compare two rolls."""
     return line.is_expected, line.is_entitled, line.is_entitled_to_elect, line.is_left_out_of_admissions
-
-
-def pending_roll_changes(meeting: Meeting) -> list[str]:
-    """Return a phrase for each kind of change that 重新核对名册 would make to the roll.
-
-    Records that are kept elsewhere, and meetings for a few invited people, are not checked.
-    """
-    if not meeting.is_kept_here or meeting.sitting.is_for_some:
-        return []
-    try:
-        return roll_changes(meeting, call_roll(meeting.unit, meeting.sitting.kinds, meeting.day)).phrases
-    except RuleBroken:  # the roll would be empty or too long, so 重新核对名册 would change nothing
-        return []
-
-
-def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
-    """Read the roll again after the register or the date was corrected, and describe the changes.
-
-    People keep their marks, even if they leave the roll and return later. New 签到 and 请假 are filled in.
-    """
-    refuse_settled(meeting)
-    new_roll = call_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
-    changes = roll_changes(meeting, new_roll)
-    marks = dict(meeting.marks_before or ()) | {row.member_id: row.marks for row in meeting.attendance if row.marks}
-    meeting.attendance = attendance_lines(new_roll, {row.member_id: row for row in meeting.attendance})
-    for row in meeting.attendance:
-        row.restore_marks(marks.pop(row.member_id, {}))
-    meeting.marks_before = list(marks.items()) or None  # the marks of those who are not on the new roll
-    meeting.bump_version()
-    audit_log(
-        "meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无"
-    )
-    return changes.phrases + mark_from_event(meeting)
 
 
 def attendance_lines(new_roll: Sequence[RollLine], old_rows: Mapping[int, Attendance]) -> list[Attendance]:

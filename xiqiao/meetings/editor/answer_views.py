@@ -9,13 +9,16 @@ from xiqiao.core.dates import parse_day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
+from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to, wants_part
 from xiqiao.core.times.times_of_day import parse_minutes
 from xiqiao.meetings.editor.minutes_views import minutes_page
 from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, Meeting
 from xiqiao.meetings.proposals import answers
+from xiqiao.meetings.proposals.differences import TASK
 from xiqiao.meetings.proposals.subjects import LONGEST_ANSWERS
 from xiqiao.meetings.queries import kept_meeting, load_meeting
+from xiqiao.meetings.workflow.left_out import state_left_out
 
 #: Name in `Outline` and greatest length of the answers that are plain texts.
 FACTS = {
@@ -31,14 +34,17 @@ AS_LAST_TIME = "as_last_time"
 ACCEPTED = "accepted"
 #: Empties the subject whose key is the value.
 NO_SUBJECT = "no_subject"
-ONE_PRESS = (NEITHER, LISTED, AS_LAST_TIME, ACCEPTED, NO_SUBJECT)
+#: The member whose id is the value is left out of the election, or counted again.
+LEFT_OUT = "left_out"
+COUNTED = "counted"
+ONE_PRESS = (NEITHER, LISTED, AS_LAST_TIME, ACCEPTED, NO_SUBJECT, LEFT_OUT, COUNTED)
 LONGEST_NAME = 40
 
 
 class RecordAnswerForm(Form):
     question = RadioField(
         choices=choices(
-            (key, key) for key in (*FACTS, *LONGEST_ANSWERS, *ONE_PRESS, "day", LECTURER, YEAR, VOTES, CRITICISM)
+            (key, key) for key in (*FACTS, *LONGEST_ANSWERS, *ONE_PRESS, "day", TASK, LECTURER, YEAR, VOTES, CRITICISM)
         )
     )
     value = text_field("回答", 2000, "请先填写，再按“确定”。", rows=3)
@@ -85,6 +91,10 @@ def _store(meeting: Meeting, question: str, value: str, *, stamp: str) -> None:
         answers.mark_listed_present(meeting, by=current_user, at=now())
     elif question == AS_LAST_TIME:
         answers.mark_as_last_time(meeting, value.split(), by=current_user, at=now())
+    elif question in (LEFT_OUT, COUNTED):
+        state_left_out(meeting, id_of(value) or 0, is_left_out=question == LEFT_OUT, by=current_user)
+    elif question == TASK:
+        answers.answer_task(meeting, value, by=current_user)
     elif question == ACCEPTED:
         answers.accept_difference(meeting, value, by=current_user)
     if question in (CRITICISM, NEITHER):

@@ -14,11 +14,11 @@ from xiqiao.meetings.attendance.forms import (
     sheet_for,
 )
 from xiqiao.meetings.attendance.models import counts, unmarked
-from xiqiao.meetings.attendance.rolls import refresh_roll
 from xiqiao.meetings.autosave import FormAnswer, is_autosave_request, save_response
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.proposals.former_forms import answer_as_before
 from xiqiao.meetings.queries import kept_meeting
+from xiqiao.meetings.records.roll_refresh import refresh_roll
 
 #: HTML id of the form of the 点名册.
 FORM_ID = "sheet"

@@ -6,6 +6,7 @@ The recorder accepts or refuses each one, and a `ProposalAnswer` remembers that.
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from difflib import get_close_matches
 from functools import cached_property
 from itertools import pairwise
 from operator import attrgetter
@@ -33,7 +34,7 @@ from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.reading.pasted_headings import subject_offers
 from xiqiao.meetings.reading.tasks import LONGEST_TASK, TaskReading
 from xiqiao.meetings.reading.votes import VoteReading
-from xiqiao.meetings.tasks.actions import give_task, names_in
+from xiqiao.meetings.tasks.actions import correct_task, give_task, names_in
 from xiqiao.meetings.votes.actions import take_vote
 from xiqiao.meetings.votes.enums import Method
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT
@@ -150,6 +151,44 @@ class Proposals:
                 if vote and vote.method is not reading.method:
                     yield reading.words, reading.method, vote
 
+    def passages_of_tasks(self) -> Iterator[tuple[Task, Mention | None]]:
+        """Yield each task that was entered from the text, with its passage; None if that is no longer read."""
+        keys = {answer.task_id: key for key, answer in self._answers.items() if answer.task_id}
+        keys |= {
+            answer.task_id: key for key, answer in self._answers.items() if answer.task_id and key in self.mentions
+        }
+        yield from ((task, self.mentions.get(keys[task.id])) for task in self.meeting.tasks if task.id in keys)
+
+    def reworded_passage(self, task: Task) -> Mention | None:
+        """Return the passage that is most like a task whose own has gone, among those that nobody has entered."""
+        mentions = {
+            mention.fact.words: mention
+            for key, mention in self.mentions.items()
+            if isinstance(mention.fact, TaskReading) and not (key in self._answers and self._answers[key].task_id)
+        }
+        return next((mentions[words] for words in get_close_matches(task.text, mentions, n=1)), None)
+
+    def follow_passage(self, task: Task, key: str, *, by: Person) -> None:
+        """Correct a task from the passage with this key, and link the two. Raises RuleBroken."""
+        mention = self.mentions.get(key)
+        if mention is None or not isinstance(mention.fact, TaskReading):
+            raise RuleBroken("这句话刚刚改过，任务没有改。请刷新页面再看。")
+        entered_task = _unsaved_task(mention.fact)
+        entered_task.due_on = entered_task.due_on or task.due_on
+        entered_task.problem = task.problem
+        if key in self._answers and self._answers[key].task_id == task.id:  # only the deadline is read differently
+            entered_task.text = task.text
+            entered_task.owner_name = task.owner_name
+        correct_task(task, entered_task, drawn_from=task.version, by=by)
+        for old_key in [old_key for old_key, answer in self._answers.items() if answer.task_id == task.id]:
+            db.session.delete(self._answers.pop(old_key))
+        db.session.flush()  # keys are unique
+        self._ensure_answer(key).task_id = task.id
+
+    def passages_of_votes(self) -> dict[Vote, str]:
+        """Map the stored votes that were found in the text to the words of their figures."""
+        return {vote: self.mentions[key].fact.words for key, vote in self._entered_votes.items()}
+
     def _proposal_for(self, mention: Mention) -> Proposal | None:
         """Return the proposal for a passage; None if it was entered already, or this meeting cannot take its vote."""
         match mention.fact:
@@ -248,10 +287,7 @@ class Proposals:
                     vote.subject = proposal.subject or UNNAMED_SUBJECT if subject is None else _checked_subject(subject)
                 self.link(key, take_vote(self.meeting, vote, by=by))
             case TaskReading() as reading:
-                owners = "、".join(reading.owners)
-                if len(owners) > LONGEST_OWNERS:
-                    raise RuleBroken("责任人太多，请分成几项任务登记。")
-                task = Task(text=shortened(reading.words, LONGEST_TASK), owner_name=owners, due_on=reading.due_on)
+                task = _unsaved_task(reading)
                 self._ensure_answer(key).task_id = give_task(self.meeting, mention.item, task, by=by, at=at).id
         db.session.flush()
 
@@ -296,6 +332,13 @@ class Proposals:
             self._answers[key] = ProposalAnswer(meeting_id=self.meeting.id, key=key)
             db.session.add(self._answers[key])
         return self._answers[key]
+
+
+def _unsaved_task(reading: TaskReading) -> Task:
+    owners = "、".join(reading.owners)
+    if len(owners) > LONGEST_OWNERS:
+        raise RuleBroken("责任人太多，请分成几项任务登记。")
+    return Task(text=shortened(reading.words, LONGEST_TASK), owner_name=owners, due_on=reading.due_on)
 
 
 def _only_subject(item: AgendaItem) -> str:

@@ -16,7 +16,7 @@ from xiqiao.meetings.attendance.usual_absences import absent_as_last_time
 from xiqiao.meetings.models import ALL_ANSWERED, CRITICISM, VOTES, AgendaItem, Meeting, refuse_settled
 from xiqiao.meetings.policy import has_criticism, is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.actions import Proposals
-from xiqiao.meetings.proposals.differences import Comparison
+from xiqiao.meetings.proposals.differences import TASK, Comparison
 from xiqiao.meetings.proposals.questions import Questions, criticism_stamp, lecture_item
 from xiqiao.meetings.queries import planned_place, sibling_records, usual_place
 from xiqiao.meetings.records.corrections import change_facts
@@ -72,6 +72,20 @@ def _write_answer(
     if item.is_criticism and not verdict("read_criticism", by, meeting):
         raise RuleBroken("原文只给本支部和党建办查看，这一项请他们回答。")
     write_item(meeting, item, values, drawn_from=item.version, by=by, at=at)
+
+
+def answer_task(meeting: Meeting, value: str, *, by: Person) -> None:
+    """Take the correction that 提交前核对 offers for a task. One that is no longer offered is refused."""
+    refuse_settled(meeting)
+    if has_criticism(meeting) and not verdict("read_criticism", by, meeting):
+        raise RuleBroken("原文只给本支部和党建办查看，请他们核对。")
+    proposals = Proposals(meeting)
+    for difference in Comparison(meeting, proposals).open:
+        if difference.question == TASK and difference.correction and difference.correction[1] == value:
+            task = next(task for task in meeting.tasks if task.id == difference.row_id)
+            proposals.follow_passage(task, value.split()[-1], by=by)
+            return
+    raise RuleBroken("原文或任务刚刚改过，请刷新页面再看。")
 
 
 def mark_listed_present(meeting: Meeting, *, by: Person, at: datetime) -> None:

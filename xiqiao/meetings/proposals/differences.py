@@ -6,24 +6,43 @@ from datetime import timedelta
 
 from xiqiao.calendar.days.texts import long_day_text
 from xiqiao.core.clock import today
+from xiqiao.core.display.formatting import day
+from xiqiao.core.text.characters import unspaced
 from xiqiao.core.times.times_of_day import clock_of
 from xiqiao.meetings.attendance.models import counts
-from xiqiao.meetings.models import VOTES, YEAR, Meeting
+from xiqiao.meetings.models import VOTES, YEAR, Meeting, Task
 from xiqiao.meetings.policy import years_to_choose
 from xiqiao.meetings.proposals.actions import Proposal, Proposals
 from xiqiao.meetings.proposals.questions import QUESTIONS, RecordText, lecturer_of
+from xiqiao.meetings.proposals.results import contradicted_results
+from xiqiao.meetings.proposals.subjects import LECTURE_TITLE, SUBJECTS
 from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.proposals.votes import figures_text
 from xiqiao.meetings.reading import marks
+from xiqiao.meetings.reading.pasted_headings import headings_in
+from xiqiao.meetings.reading.tasks import TaskReading
 from xiqiao.meetings.reading.votes import VoteReading
 from xiqiao.meetings.records.forms import form_values
+from xiqiao.meetings.records.quotes import has_left_text
+from xiqiao.meetings.tasks.actions import names_in
 
-LABELS = QUESTIONS | {"kinds": "类别", "day": "时间"}
+#: Keys of the differences that concern one task or one stored vote.
+TASK = "task"
+VOTE = "vote"
+LABELS = QUESTIONS | {
+    "kinds": "类别",
+    "day": "时间",
+    SUBJECTS: "议题",
+    LECTURE_TITLE: "题目",
+    TASK: "任务",
+    VOTE: "表决",
+}
 #: A day without a year is looked for until this long after the meeting.
 HALF_YEAR = timedelta(days=183)
 #: 7:30 in the text agrees with 19:30 in the record.
 HALF_DAY = 12 * 60
 GUESSED = "，是从这一句推测的"
+_GONE = "（已经没有这几个字）"
 
 
 @dataclass(frozen=True)
@@ -37,6 +56,8 @@ class Difference:
     correction: tuple[str, str] | None = None
     #: The card of a vote that the text has and the record lacks.
     proposal: Proposal | None = None
+    #: Id of the task or vote whose form corrects the record.
+    row_id: int | None = None
 
     @property
     def label(self) -> str:
@@ -65,6 +86,12 @@ def _differences(meeting: Meeting, proposals: Proposals) -> Iterator[Difference]
     yield from _of_place_and_people(meeting, text)
     yield from _of_attendance(meeting, text)
     yield from _of_votes(meeting, text, proposals)
+    if meeting.votes:
+        for passage, vote in contradicted_results(meeting.votes, text.sentences, proposals.passages_of_votes()):
+            yield Difference(VOTE, passage, f"{vote.subject}：{vote.sentence.rstrip('。')}", row_id=vote.id)
+    yield from _of_subjects(meeting)
+    if meeting.tasks:
+        yield from _of_tasks(meeting, proposals)
 
 
 def guess_key(*values: object) -> str:
@@ -173,3 +200,49 @@ def _of_votes(meeting: Meeting, text: RecordText, proposals: Proposals) -> Itera
         figures = marks.in_favour_in(sentence)
         if not figures <= stored and not any(words in sentence or sentence in words for words in read):
             yield Difference(VOTES, sentence, "没有这次表决")
+
+
+def _of_subjects(meeting: Meeting) -> Iterator[Difference]:
+    """Object to 议题, 题目 and subjects of votes that have left the text."""
+    for item in meeting.sitting.items:
+        subjects = (item.subjects or "").splitlines()
+        if lost := [subject for subject in subjects if has_left_text(meeting, subject, item)]:
+            yield _of_lost_headings(item.text, subjects, lost)
+        if any(has_left_text(meeting, title, item) for title in item.lecture_title.splitlines()):
+            yield Difference(LECTURE_TITLE, _GONE, item.lecture_title)
+        for vote in meeting.votes:
+            if vote.item_id == item.id and has_left_text(meeting, vote.subject, item):
+                yield Difference(VOTE, _GONE, f"表决事项：{vote.subject}", row_id=vote.id)
+
+
+def _of_lost_headings(text: str, subjects: list[str], lost: list[str]) -> Difference:
+    """Offer the unused headings in place of the lost subjects, if they are as many."""
+    headings = [heading for heading in headings_in(marks.with_plain_labels(text)) if heading not in subjects]
+    if len(headings) != len(lost):
+        return Difference(SUBJECTS, _GONE, "；".join(lost))
+    successors = dict(zip(lost, headings, strict=True))
+    corrected = [successors.get(subject, subject) for subject in subjects]
+    return Difference(SUBJECTS, "；".join(headings), "；".join(lost), ("；".join(corrected), "\n".join(corrected)))
+
+
+def _of_tasks(meeting: Meeting, proposals: Proposals) -> Iterator[Difference]:
+    """Object to a task whose passage has left the text, or names another deadline since the day was corrected."""
+    for task, mention in proposals.passages_of_tasks():
+        recorded = task.text_with_owner(task.first_owner) + (f"（期限：{day(task.due_on)}）" if task.due_on else "")
+        is_gone = mention is None and not _is_in_text(task, meeting)
+        passage = mention or proposals.reworded_passage(task)
+        if passage is None or not isinstance(passage.fact, TaskReading):
+            if is_gone:
+                yield Difference(TASK, _GONE, recorded, row_id=task.id)
+            continue
+        due_on = passage.fact.due_on
+        if is_gone or (due_on and due_on != task.due_on and (mention or task.text in passage.fact.words)):
+            label = f"{day(due_on)}前" if due_on and not is_gone else "原文的写法"
+            yield Difference(TASK, passage.fact.words, recorded, (label, f"{task.id} {passage.key}"), row_id=task.id)
+
+
+def _is_in_text(task: Task, meeting: Meeting) -> bool:
+    """Return whether one line of the text, open or closed, has the words and the owners of the task."""
+    parts = [unspaced(part) for part in (task.text, *names_in(task.first_owner))]
+    text = marks.plain_text("\n".join(f"{item.text}\n{item.decision}" for item in meeting.sitting.items))
+    return any(all(part in line for part in parts) for line in map(unspaced, text.splitlines()))

@@ -10,7 +10,6 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.roll_names import member_id_on_roll
-from xiqiao.meetings.attendance.rolls import refresh_roll
 from xiqiao.meetings.models import Meeting, Sitting, refuse_settled
 from xiqiao.meetings.policy import has_criticism, is_for_criticism, units_to_record_for, years_to_choose
 from xiqiao.meetings.queries import sibling_records, with_relations
@@ -22,6 +21,7 @@ from xiqiao.meetings.records.creation import (
     write_shared_facts,
 )
 from xiqiao.meetings.records.items import refuse_settled_sitting
+from xiqiao.meetings.records.roll_refresh import refresh_roll
 from xiqiao.meetings.records.snapshot import content_of
 from xiqiao.meetings.records.version_differences import differences
 from xiqiao.organisation.models import Unit
@@ -58,8 +58,8 @@ def change_facts(
         sitting.year = None
     write_facts(meeting, outline, by=by)
     roll_changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
-    meeting.chair_id = meeting.chair_id or member_id_on_roll(meeting, outline.chair_name)
-    meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, outline.recorder_name)
+    meeting.chair_id = meeting.chair_id or member_id_on_roll(meeting, meeting.chair_name)
+    meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, meeting.recorder_name)
     if by is not None and meeting.recorder_id is None and outline.recorder_name == by.name:
         meeting.recorder_id = by.member_id  # a village's clerk is not on the roll of the branch
     return roll_changes
@@ -148,8 +148,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
         task.unit_id = unit.id
     renew_follow_up(sitting, [unit, *(sibling.unit for sibling in siblings)], by=by, at=at)
     roll_changes = refresh_roll(meeting, by=by)
-    if all(line.member_id != meeting.chair_id for line in meeting.attendance):
-        meeting.chair_id = None
+    if meeting.chair_id is None:
         meeting.chair_name = ""
     meeting.recorder_id = member_id_on_roll(meeting, meeting.recorder_name)
     audit_log("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)

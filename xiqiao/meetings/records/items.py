@@ -17,6 +17,7 @@ from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.records.agenda import new_item
 from xiqiao.meetings.records.paper_check import clear_check
+from xiqiao.meetings.records.quotes import note_lost_quotes
 from xiqiao.meetings.settings import SAVE_LOG_INTERVAL
 from xiqiao.meetings.votes.models import Vote
 
@@ -99,8 +100,11 @@ def write_item(
     is_new_session = item.changed_by_name != by_name or at - item.changed_at > SAVE_LOG_INTERVAL or item.version == 1
     old_sentences = criticism_in(item)
     old_words = _closable_words(item)
+    old_text = item.text
     for name, value in values.items():
         setattr(item, name, value)
+    if old_text and old_text != item.text:
+        note_lost_quotes(meeting, item, old_text)
     if old_words != _closable_words(item):
         item.writer_id = by.id if by and (item.writer_id == by.id or not any(old_words)) else None
     if set(criticism_in(item)).difference(old_sentences) and (item.is_minutes or not old_sentences):

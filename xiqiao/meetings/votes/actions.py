@@ -8,8 +8,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.policy import forget_other_writers
-from xiqiao.meetings.votes.models import Vote
-from xiqiao.meetings.votes.results import fill_in_result
+from xiqiao.meetings.votes.models import Candidate, Vote
+from xiqiao.meetings.votes.results import candidate_results, fill_in_result
 from xiqiao.meetings.votes.rules import early_text
 
 
@@ -64,6 +64,13 @@ def correct_vote(
     vote.bump_version()
     db.session.flush()
     audit_log("vote.corrected", by=by, about=meeting, subject=vote.subject, sentence=vote.sentence, old=old_sentence)
+
+
+def recount_vote(meeting: Meeting, vote: Vote, *, by: Person | None) -> None:
+    """Compute the result of a vote again from its figures and the present roll. Raises RuleBroken."""
+    values = {column.name: getattr(vote, column.name) for column in Vote.__table__.columns if column.name != "id"}
+    entered_vote = Vote(**values, candidates=[Candidate(**vars(result)) for result in candidate_results(vote)])
+    correct_vote(meeting, vote, entered_vote, is_early=True, recounts=True, drawn_from=vote.version, by=by)
 
 
 def withdraw_vote(meeting: Meeting, vote: Vote, *, drawn_from: int | None, by: Person | None) -> None:

@@ -14,6 +14,7 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.votes.assessments import (
     count_raters,
+    counted_assessments,
     excellent_warning,
     fingerprint,
     is_review,
@@ -21,6 +22,7 @@ from xiqiao.meetings.votes.assessments import (
     probationary_members,
     save_assessment,
     tallies_by_member,
+    uncounted_assessments_text,
 )
 from xiqiao.meetings.votes.fields import figure
 from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS, Assessment, Grade
@@ -73,7 +75,7 @@ class AssessmentForm(Form):
 
 
 bp = Blueprint("vote_assessment", __name__, url_prefix="/meetings/<int:meeting_id>/assessments")
-for _filter in (is_review, excellent_warning, probationary_members):
+for _filter in (is_review, excellent_warning, probationary_members, counted_assessments, uncounted_assessments_text):
     bp.add_app_template_filter(_filter)
 
 

@@ -40,6 +40,21 @@ def tallies_by_member(meeting: Meeting) -> list[tuple[Attendance, Assessment]]:
     return [(line, rows.get(line.member_id) or Assessment()) for line in members_to_grade(meeting.attendance)]
 
 
+def counted_assessments(meeting: Meeting) -> list[Assessment]:
+    """Return the assessments of the full members on the roll. The others stay stored, in case their people return."""
+    if not meeting.assessments:
+        return []
+    member_ids = {line.member_id for line in members_to_grade(meeting.attendance)}
+    return [row for row in meeting.assessments if row.member_id in member_ids]
+
+
+def uncounted_assessments_text(meeting: Meeting) -> str:
+    """Name the people who were assessed and are no longer full members on the roll; "" if there are none."""
+    counted_rows = counted_assessments(meeting)
+    names = "、".join(row.name for row in meeting.assessments if row not in counted_rows)
+    return f"{names}不是这次会议名册上的正式党员，登记过的测评不计入；回到名册上的，照旧计入。" if names else ""
+
+
 def count_raters(lines: Iterable[Attendance]) -> int:
     """Count the members present, including 预备党员. Each of them fills in one sheet."""
     return sum(line.was_there for line in lines if line.standing in MEMBERS)
@@ -62,7 +77,7 @@ def is_review(meeting: Meeting) -> bool:
 
 def excellent_warning(meeting: Meeting) -> str:
     """Warn if more are 优秀 than the share allows; else "". The rule says 一般 (usually), so this is no error."""
-    excellent = sum(row.grade is Grade.EXCELLENT for row in meeting.assessments)
+    excellent = sum(row.grade is Grade.EXCELLENT for row in counted_assessments(meeting))
     share = Fraction(in_force(EXCELLENT_SHARE, meeting.day))
     full_members = len(members_to_grade(meeting.attendance))
     allowed = int(share * full_members)
@@ -75,7 +90,7 @@ def excellent_warning(meeting: Meeting) -> str:
 def tally_contradiction(meeting: Meeting) -> str:
     """Return why the tallies contradict the attendance; "" if they do not."""
     rater_count = count_raters(meeting.attendance)
-    impossible_rows = [row for row in meeting.assessments if sum(row.counts) > rater_count]
+    impossible_rows = [row for row in counted_assessments(meeting) if sum(row.counts) > rater_count]
     if not impossible_rows:
         return ""
     largest_total = max(sum(row.counts) for row in impossible_rows)
@@ -87,7 +102,7 @@ def review_doubts(meeting: Meeting) -> Iterator[str]:
     """Yield warnings about missing grades and about too many 优秀."""
     if not is_review(meeting):
         return
-    if not meeting.assessments:
+    if not counted_assessments(meeting):
         yield "民主评议还没有登记测评票数和评定等次。"
         return
     if ungraded_names := [line.name for line, row in tallies_by_member(meeting) if row.grade is None]:
@@ -103,7 +118,7 @@ def fingerprint(rows: Iterable[Assessment]) -> str:
 
 
 def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, seen: str, by: Person | None) -> None:
-    """Replace all tallies and grades of the meeting. Empty rows are not stored.
+    """Replace the tallies and grades of the people on the roll. Empty rows are not stored.
 
     Raises VersionConflict if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for the first
     impossible row.
@@ -120,8 +135,8 @@ def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, see
         row.position = line_by_member[row.member_id].position
         row.name = line_by_member[row.member_id].name
         refuse_tally(row, rater_count)
-    meeting.assessments.clear()
+    meeting.assessments = [row for row in meeting.assessments if row.member_id not in line_by_member]
     db.session.flush()  # delete the old rows first, because each member may have only one
-    meeting.assessments = rows
+    meeting.assessments += rows
     db.session.flush()
     audit_log("assessment.saved", by=by, about=meeting, count=len(rows))

@@ -5,10 +5,13 @@ correction uses the current rule and attendance only if the recorder asks for th
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
+from xiqiao.calendar.models import Whose
 from xiqiao.core.clock import minute_of
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.times.times_of_day import clock_of
+from xiqiao.meetings.attendance.rolls import invited_circle
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
@@ -33,6 +36,8 @@ from xiqiao.meetings.votes.voting import (
     refuse_method,
     refuse_tally_sheet,
 )
+
+_LEFT_OUT_HINT = "到会人数不够。长期卧床、外出半年以上等党员，经批准可以“不计入应到会人数”"
 
 
 def fill_in_result(
@@ -148,8 +153,9 @@ def _verdict_on(meeting: Meeting, vote: Vote, candidates: Sequence[CandidateResu
     """Return the verdict on the figures of a vote by the rule that it carries."""
     rule = DecisionRule.from_json(vote.rule).rule
     figures = _figures_of_vote(vote)
+    verdict: Verdict
     if rule.is_election:
-        return elect(
+        verdict = elect(
             rule,
             figures,
             seats=vote.seats or 0,
@@ -157,7 +163,19 @@ def _verdict_on(meeting: Meeting, vote: Vote, candidates: Sequence[CandidateResu
             is_deferred=vote.is_deferred,
             teller=vote.teller,
         )
-    return decide(rule, figures, is_deferred=vote.is_deferred, close=close_share(meeting.day))
+    else:
+        verdict = decide(rule, figures, is_deferred=vote.is_deferred, close=close_share(meeting.day))
+    if verdict.quorum or not meeting.is_open or not _may_leave_out(meeting, rule):
+        return verdict
+    when = (
+        "本次大会在选举前通过的也算，在表决下面登记" if rule.is_election else "开会以前已经通过的，请先在党员页面登记"
+    )
+    return replace(verdict, remarks=(f"{_LEFT_OUT_HINT}；{when}。", *verdict.remarks))
+
+
+def _may_leave_out(meeting: Meeting, rule: VotingRule) -> bool:
+    """Return whether the quorum of such a vote counts the members of a 党员大会, of whom some may be left out."""
+    return rule.body not in (Body.COMMITTEE, Body.OTHERS) and invited_circle(meeting.sitting.kinds) is Whose.MEMBERS
 
 
 def remarks_on(vote: Vote, meeting: Meeting) -> tuple[str, ...]:

@@ -20,7 +20,6 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.meetings.attendance.models import counts
-from xiqiao.meetings.attendance.rolls import refresh_roll
 from xiqiao.meetings.models import (
     ALL_ANSWERED,
     SETTLED,
@@ -36,6 +35,7 @@ from xiqiao.meetings.models import (
 from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.records.creation import refuse_second_record
 from xiqiao.meetings.records.phone_uploads import close_uploads
+from xiqiao.meetings.records.roll_refresh import refresh_roll
 from xiqiao.meetings.records.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks.actions import close_task_unchecked, reopen_task
 from xiqiao.meetings.workflow.readiness import finalising_errors

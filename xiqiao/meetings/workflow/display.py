@@ -4,12 +4,14 @@ from functools import cached_property
 
 from xiqiao.core.authority import may, require_user
 from xiqiao.meetings.attendance.models import unmarked
-from xiqiao.meetings.attendance.rolls import pending_roll_changes
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.proposals.actions import Proposals
 from xiqiao.meetings.proposals.differences import Comparison
 from xiqiao.meetings.proposals.questions import QUESTIONS, Questions, open_questions
+from xiqiao.meetings.records.roll_refresh import pending_roll_changes
+from xiqiao.meetings.workflow.left_out import LeftOutQuestion, left_out_question
+from xiqiao.meetings.workflow.new_committee import TermNotice, term_notice
 from xiqiao.meetings.workflow.next_steps import next_steps
 from xiqiao.meetings.workflow.readiness import CHECK, finalising_errors, hints, late_entry_text
 
@@ -50,6 +52,14 @@ class Workflow:
     @cached_property
     def questions(self) -> Questions:
         return Questions(self._meeting)
+
+    @cached_property
+    def left_out_question(self) -> LeftOutQuestion | None:
+        return left_out_question(self._meeting)
+
+    @cached_property
+    def term_notice(self) -> TermNotice | None:
+        return term_notice(self._meeting)
 
     @property
     def gaps(self) -> list[tuple[str, str]]:

@@ -22,6 +22,7 @@ from xiqiao.meetings.records.items import criticism_in
 from xiqiao.meetings.settings import FINAL_WITHIN
 from xiqiao.meetings.votes.assessments import review_doubts, tally_contradiction
 from xiqiao.meetings.votes.results import has_attendance_changed, vote_doubts
+from xiqiao.meetings.workflow.new_committee import officers_off_roll
 from xiqiao.organisation.models import BRANCH_FORMS, UnitForm
 from xiqiao.rulebook.queries import in_force
 
@@ -57,6 +58,11 @@ def finalising_errors(
     is_election = any(kind.key == "committee_election" for kind in sitting.kinds)
     if is_election and meeting.answers is not None and not any(vote.candidates for vote in meeting.votes):
         yield "换届选举还没有登记选举结果。", "voting"
+    if names := "、".join(officers_off_roll(meeting)):
+        yield (
+            f"当选的{names}不在这次支委会的名册上。请先登记换届或任职，再重新核对名册；名字写错的，更正表决。",
+            "finish",
+        )
     for vote in meeting.votes:
         if has_attendance_changed(vote, meeting):
             yield f"表决“{vote.subject}”以后到会情况改过，人数对不上。请更正这次表决，重新计算。", f"vote-{vote.id}"
@@ -99,12 +105,22 @@ def hints(meeting: Meeting) -> Iterator[str]:
         yield f"党小组会由党小组开，记在{meeting.unit.short_name}名下不计入应开会议。{MOVE_HINT}"
     elif invited_circle(meeting.sitting.kinds) is Whose.MEMBERS and not is_branch_or_group:
         yield f"记在{meeting.unit.short_name}名下，不计入支部的应开会议。{MOVE_HINT}"
+    yield from _election_hints(meeting)
     for vote in meeting.votes:
         yield from (f"表决“{vote.subject}”：{doubt}" for doubt in vote_doubts(vote, meeting))
     yield from review_doubts(meeting)
     open_titles = [item.title for item in meeting.sitting.items if item.is_written and not item.is_criticism]
     if open_titles and is_for_criticism(meeting.sitting.kinds):
         yield f"这些议题没有勾选“含批评意见”，村（社区）、镇领导和纪检也能看到内容：{'、'.join(open_titles)}。"
+
+
+def _election_hints(meeting: Meeting) -> Iterator[str]:
+    kind_keys = {kind.key for kind in meeting.sitting.kinds}
+    if "committee_election" in kind_keys and "members_meeting" not in kind_keys and meeting.unit.is_branch:
+        yield "换届选举在党员大会上进行：类别里再勾上“支部党员大会”，才计入本季度应开的党员大会。"
+    left_out = (line for line in meeting.attendance if line.member_id in (meeting.left_out_ids or ()))
+    if names := "、".join(line.name for line in left_out if not line.is_entitled_to_elect):
+        yield f"记录写明：本次大会在选举前通过了{names}不计入应到会人数。"
 
 
 def late_entry_text(meeting: Meeting) -> str:

@@ -15,6 +15,7 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.duties.counted_records import kinds_with_too_few
 from xiqiao.meetings.duties.kind_table import kind_names
 from xiqiao.meetings.duties.queries import PARTY_DAY, THREE_AND_ONE, board_of, in_use_since, year_of
@@ -24,6 +25,7 @@ from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.queries import is_in_year
 from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.yearbook.member_figures import member_figures
+from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitKind, UnitState, path_order
 from xiqiao.organisation.queries import ids_inside, is_inside, states_on
 
@@ -164,6 +166,9 @@ def _meetings(is_counted: ColumnElement[bool], year: int) -> Sequence[Any]:
 def _grades(is_counted: ColumnElement[bool], year: int) -> dict[tuple[int, int], Grade]:
     """Return the last grade that each unit gave each member, by unit id and member id."""
     query = select(Meeting.unit_id, Assessment.member_id, Assessment.grade).join(Meeting.assessments)
+    is_graded = and_(Attendance.member_id == Assessment.member_id, Attendance.standing == RollStanding.FULL)
+    # A record also keeps the grades of people who have left its roll.
+    query = query.where(Meeting.attendance.any(is_graded) | ~Meeting.attendance.any())
     query = query.join(Meeting.sitting).where(func.coalesce(Sitting.year, extract("year", Meeting.day)) == year)
     rows = db.session.execute(query.where(is_counted).order_by(Meeting.day, Meeting.id))
     return {(unit_id, member_id): grade for unit_id, member_id, grade in rows if grade}

@@ -122,19 +122,22 @@ def has_committee(posts: Iterable[Post]) -> bool:
     return len({post.member_id for post in posts if post.kind in COMMITTEE}) >= COMMITTEE_LEAST
 
 
-def proposed_committee(unit: Unit, elected: str) -> dict[str, str]:
+def proposed_committee(unit: Unit, elected: str, elected_on: date | None = None) -> dict[str, str]:
     """Return the default names for the form of 换届, by kind of post.
 
     `elected` has the names from the minutes, joined by 、. Those who hold a post today keep it, and the others become
-    委员. If `elected` is empty, today's committee is proposed.
+    委员. So do the outgoing 书记 and 副书记, whose posts began before `elected_on`: the new committee elects its own.
+    If `elected` is empty, today's committee is proposed.
     """
     posts = in_office(unit, today())
     # Minutes write a namesake with the month of birth, so a holder is known by both forms of the name.
     holders = {name: post.member for post in posts for name in (post.member.name, post.member.display_name)}
     elected_names = elected.split("、") if elected else []
     if elected_names:
+        officers = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
+        posts = [post for post in posts if post.kind not in officers or post.since >= (elected_on or date.max)]
         posts = [post for post in posts if post.member in map(holders.get, elected_names)]
     names = {kind: names_of(post.member for post in posts if post.kind is kind) for kind in COMMITTEE}
-    new_names = [name for name in elected_names if name not in holders]
+    new_names = [name for name in elected_names if holders.get(name) not in [post.member for post in posts]]
     names[PostKind.COMMITTEE_MEMBER] = "\n".join(filter(None, [names[PostKind.COMMITTEE_MEMBER], *new_names]))
     return {kind.value: people.replace("\n", "、") for kind, people in names.items()}

@@ -16,7 +16,7 @@ from xiqiao.core.fields import ChosenField, DayField, choices, enum_field, not_b
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
-from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, NameSearch
+from xiqiao.members.forms import MOST_CHOICES, DecisionQuery, FormFromRecord, NameSearch
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import (
     enter_term,
@@ -36,7 +36,7 @@ from xiqiao.organisation.unit_choice import back_to, unit_or_404
 HAND_BACK = "，已经移交的工作请在这里交还"
 
 
-class PostForm(Form):
+class PostForm(FormFromRecord):
     kind = enum_field("职务", PostKind, ChosenField)
     member_id = ChosenField("党员", coerce=int)
     since = DayField("任职日期", [not_blank("请填写任职日期。")])
@@ -63,6 +63,7 @@ def take(unit_id: int) -> Response:
             "since": decision.on.data,
             "basis": decision.basis.data,
             "kind": decision.kind.data,
+            "next": decision.next.data,
         }
     )
     form.kind.choices = of_enum(post_kinds_for(unit))
@@ -80,7 +81,7 @@ def take(unit_id: int) -> Response:
         ),
         lambda post: f"已登记任职，{day(post.since)}起。",
         back_to(unit),
-        then=lambda post: handover_url([], unit) if post.kind is PostKind.SECRETARY else "",
+        then=lambda post: (handover_url([], unit) if post.kind is PostKind.SECRETARY else "") or form.way_back,
         template="members/posts/take_post.html",
         search=search,
         needs_search=needs_search,
@@ -129,11 +130,13 @@ def withdraw(post_id: int) -> Response:
 terms = Blueprint("term", __name__, url_prefix="/units/<int:unit_id>/term")
 
 
-class TermForm(Form):
+class TermForm(FormFromRecord):
     """Form with a text field for each post of a committee, for one or more names."""
 
-    began_on = DayField("当选日期", [not_blank("请填写当选日期。")])
-    basis = text_field("依据", 200, "请写明依据。", hint="选举结果的批复")
+    began_on = DayField(
+        "当选日期", [not_blank("请填写当选日期。")], description="党员大会选出委员的那天，不是批复的日期"
+    )
+    basis = text_field("依据", 200, "请写明依据。", hint="选举的会议，或者批复")
     due_on = DayField("任期届满", [Optional()], is_planned=True, description="不填按规则计算")
 
 
@@ -153,8 +156,10 @@ def begin(unit_id: int) -> Response:
     unit = unit_or_404(unit_id)
     require("keep_posts", unit)
     decision = DecisionQuery.read()
-    committee = proposed_committee(unit, decision.name.data)
-    form = TermForm(data={"began_on": decision.on.data, "basis": decision.basis.data, **committee})
+    committee = proposed_committee(unit, decision.name.data, elected_on=decision.on.data)
+    form = TermForm(
+        data={"began_on": decision.on.data, "basis": decision.basis.data, **committee}, next=decision.next.data
+    )
     return form_view(
         form,
         lambda: enter_term(
@@ -167,7 +172,7 @@ def begin(unit_id: int) -> Response:
         ),
         lambda _: f"已登记{day(form.began_on.data)}起的新一届。",
         back_to(unit),
-        then=lambda _: handover_url([], unit),
+        then=lambda _: handover_url([], unit) or form.way_back,
         template="members/posts/term.html",
         posts=[kind.value for kind in post_kinds_for(unit)],
         unit=unit,

@@ -13,7 +13,7 @@ from xiqiao.core.forms import ReasonForm, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.members.facts import DECIDED, ENDED, ONCE, FactKind, LeftOutClass, LeftOutScope, first_day
-from xiqiao.members.forms import DecisionQuery, FormAboutPeople
+from xiqiao.members.forms import DecisionQuery, FormAboutPeople, FormFromRecord
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.fact_actions import UNIT_CHECKS, add_fact, correct_fact, fact_text, new_fact, withdraw_fact
 from xiqiao.members.register.fact_queries import facts_of
@@ -29,13 +29,14 @@ FREQUENT_KINDS = (FactKind.JOINED, FactKind.CONFIRMED, FactKind.DIED, FactKind.G
 #: Hints of fields, by kind of change.
 HINTS = {
     FactKind.CONFIRMED: {"since": "预备期满的那天，党龄从这天起算", "consent_on": "以后的会议才有表决权"},
+    FactKind.LEFT_OUT: {"consent_on": "没有这个日期的，仍计入应到"},
     FactKind.PROBATION_EXTENDED: {"until": "延长一次，半年到一年"},
 }
 #: Facts after which somebody else takes over the work of the member.
 LEAVING_KINDS = (*ENDED, FactKind.DISCIPLINARY_PROBATION)
 
 
-class FactForm(FormAboutPeople):
+class FactForm(FormAboutPeople, FormFromRecord):
     """Form for a dated fact; `_prepare_fields` drops the fields that its kind does not have."""
 
     since = PartialDateField("日期", [not_blank("请填写日期。")], is_past=True, description="从这天起算")
@@ -45,7 +46,10 @@ class FactForm(FormAboutPeople):
     left_out_scope = enum_field("适用", LeftOutScope, RadioField, validators=[not_blank("请选择。")])
     consent_on = DayField("上级党组织哪天批准", [Optional()], is_past=True, description="以后的会议才按它算")
     approval_on = DayField(
-        "党员大会哪天通过", [Optional()], is_past=True, description="从第二天起不计入应到；还没有通过的先不填"
+        "党员大会哪天通过",
+        [Optional()],
+        is_past=True,
+        description="从第二天起不计入应到；当天就选举的，再到那次会的记录里说明。还没有通过的先不填",
     )
     basis = text_field("依据", 200, "请写明依据。")
     is_sure = BooleanField("档案上确实是这样")
@@ -77,7 +81,10 @@ def add(member_id: int, kind: str) -> Response:
     # A 转正 usually counts from the end of 预备期, and is entered on the day of its approval.
     confirmed_on = usual_confirmation(member, today()) if fact_kind is FactKind.CONFIRMED else None
     defaults = {"since": PartialDate.of(confirmed_on), "consent_on": today()} if confirmed_on else {}
-    form = FactForm(data={**defaults, "basis": DecisionQuery.read().basis.data})
+    decision = DecisionQuery.read()
+    if fact_kind is FactKind.LEFT_OUT and decision.on.data:
+        defaults = {"since": PartialDate.of(decision.on.data)}
+    form = FactForm(data={**defaults, "basis": decision.basis.data, "next": decision.next.data})
     _prepare_fields(form, fact_kind, member)
     member_url, name = back_to_member(member)
     branch_name = member.branch.short_name if member.branch else "无支部"
@@ -88,14 +95,16 @@ def add(member_id: int, kind: str) -> Response:
         (url_for("member_fact.choose", member_id=member.id, batch=roster_batch_id()), "登记变动"),
         form_url=url_for("member_fact.add", member_id=member_id, kind=kind, batch=roster_batch_id()),
         then=lambda _: (
-            url_after_leaving(member, member_url) if fact_kind in LEAVING_KINDS else departures_url() or member_url
+            url_after_leaving(member, member_url)
+            if fact_kind in LEAVING_KINDS
+            else departures_url() or form.way_back or member_url
         ),
         template="members/roster/fact.html",
         heading=fact_kind.label,
         intro=f"{name}（{member.standing.label}，{branch_name}）",
         kind=fact_kind,
         submit="登记",
-        cancel_url=departures_url() or member_url,
+        cancel_url=departures_url() or form.way_back or member_url,
     )
 
 
@@ -104,7 +113,7 @@ def correct(member_id: int, fact_id: int) -> Response:
     """Correct a date, an end or a basis: a new fact replaces the old one."""
     member = member_for("keep_member", member_id)
     fact = find_or_404(facts_of(member.id), fact_id)
-    form = FactCorrectionForm(obj=fact)
+    form = FactCorrectionForm(obj=fact, next=DecisionQuery.read().next.data)
     if not form.since.raw_data:
         form.since.data = first_day(fact)
     _prepare_fields(form, fact.kind, member)
@@ -123,6 +132,7 @@ def correct(member_id: int, fact_id: int) -> Response:
         ),
         "已更正，原来的记录仍可在下面查到。",
         back_to_member(member),
+        then=form.way_back,
         template="members/roster/fact.html",
         heading="更正或结束",
         intro=f"{member.name}：{fact.kind.label}。原来的记录会保留；已经定稿的会议仍按当时的名册。",

@@ -1,0 +1,63 @@
+"""Sentences of the text that state another result than the count of a stored vote has. Pure."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+
+from xiqiao.core.text.names import bare_name
+from xiqiao.meetings.proposals.votes import NOT_PASSED
+from xiqiao.meetings.reading.marks import in_favour_in, names_in
+from xiqiao.meetings.votes.enums import Outcome
+from xiqiao.meetings.votes.models import Vote, names_elected
+
+_NOT_ELECTED = re.compile("[未没不无].{0,4}当选")
+
+
+def contradicted_results(
+    votes: Sequence[Vote], sentences: Sequence[str], passages: Mapping[Vote, str]
+) -> Iterator[tuple[str, Vote]]:
+    """Yield each contradicted vote after the sentence that does so. `passages` has the figures that were read."""
+    for vote in votes:
+        if vote.candidates:
+            sentence = _sentence_on_election(vote, votes, sentences)
+        elif vote.outcome is Outcome.PASSED:
+            sentence = passages[vote] if NOT_PASSED.search(passages.get(vote, "")) else ""
+        else:
+            sentence = _sentence_on_decision(vote, votes, sentences, passages.get(vote, ""))
+        if sentence:
+            yield sentence, vote
+
+
+def _sentence_on_election(vote: Vote, votes: Sequence[Vote], sentences: Sequence[str]) -> str:
+    """Return a sentence that calls a loser of all ballots 当选. If nobody was elected, any 当选 will do."""
+    elected = names_elected(other for other in votes if other.decision_key == vote.decision_key)
+    names = [bare_name(candidate.name) for candidate in vote.candidates]
+    losers = {*names} - {*elected}
+    unnamed_claims = []
+    for sentence in sentences if losers else ():
+        for previous, clause in pairwise(["", *re.split("[，,]", sentence)]):
+            if "当选" in clause and not _NOT_ELECTED.search(clause):
+                named = names_in(clause, names) or names_in(previous, names)  # 郭美玲得3票，当选为书记
+                if losers.intersection(named) and (names_in(clause, names) or clause.startswith("当选为")):
+                    return sentence
+                unnamed_claims.append(sentence)
+    return unnamed_claims[-1] if unnamed_claims and not names_elected(votes) else ""
+
+
+def _sentence_on_decision(vote: Vote, votes: Sequence[Vote], sentences: Sequence[str], passage: str) -> str:
+    """Return a sentence that says 通过 of a vote that did not pass, unless the text also says that it did not."""
+    own_sentences = [
+        own_sentence
+        for sentence, following in pairwise([*sentences, ""])
+        if _has_figures(sentence, vote, passage)
+        for own_sentence in (sentence, "" if in_favour_in(following) else following)
+    ]
+    own_sentences += (sentence for sentence in sentences if vote.subject in sentence)
+    if all(other.outcome is not Outcome.PASSED for other in votes):
+        own_sentences += reversed(sentences)
+    result = next((sentence for sentence in own_sentences if "通过" in sentence), "")
+    return "" if NOT_PASSED.search(result) else result
+
+
+def _has_figures(sentence: str, vote: Vote, passage: str) -> bool:
+    return (passage in sentence or sentence in passage) if passage else vote.in_favour in in_favour_in(sentence)

@@ -1,0 +1,81 @@
+"""重新核对名册: bring an open record up to date with the register, and announce what that would change."""
+
+from xiqiao.audit.record import audit_log
+from xiqiao.core.authority import Person
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.names import is_among
+from xiqiao.meetings.attendance.roll_names import member_id_on_roll
+from xiqiao.meetings.attendance.rolls import attendance_lines, call_roll, mark_from_event, roll_changes
+from xiqiao.meetings.models import Meeting, TaskOwner, refuse_settled
+from xiqiao.meetings.queries import load_relations
+from xiqiao.meetings.records.member_names import NameCorrections
+from xiqiao.members.rolls import RollLine
+
+
+def pending_roll_changes(meeting: Meeting) -> list[str]:
+    """Return a phrase for each kind of change that 重新核对名册 would make.
+
+    Records that are kept elsewhere are not checked. At a meeting for a few invited people, only their names are.
+    """
+    if not meeting.is_kept_here:
+        return []
+    try:
+        new_roll = _present_roll(meeting)
+    except RuleBroken:  # the roll would be empty or too long, so 重新核对名册 would change nothing
+        return []
+    phrases = [] if meeting.sitting.is_for_some else roll_changes(meeting, new_roll).phrases
+    return phrases + _name_phrases(NameCorrections(meeting, {line.member_id: line.name for line in new_roll}))
+
+
+def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
+    """Read the roll again after the register or the date was corrected, and describe the changes.
+
+    People keep their marks and grades, even if they leave the roll and return later. New 签到 and 请假 are filled in.
+    """
+    refuse_settled(meeting)
+    load_relations(meeting)
+    new_roll = _present_roll(meeting)
+    changes = roll_changes(meeting, new_roll)
+    corrections = NameCorrections(meeting, {line.member_id: line.name for line in new_roll})
+    corrections.apply()
+    marks = dict(meeting.marks_before or ()) | {row.member_id: row.marks for row in meeting.attendance if row.marks}
+    meeting.attendance = attendance_lines(new_roll, {row.member_id: row for row in meeting.attendance})
+    for row in meeting.attendance:
+        row.restore_marks(marks.pop(row.member_id, {}))
+    meeting.marks_before = list(marks.items()) or None  # the marks of those who are not on the new roll
+    _link_people(meeting)
+    meeting.bump_version()
+    audit_log(
+        "meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无"
+    )
+    if corrections.new_names:
+        audit_log("meeting.names_corrected", by=by, about=meeting, names=corrections.text)
+    return changes.phrases + _name_phrases(corrections) + mark_from_event(meeting)
+
+
+def _present_roll(meeting: Meeting) -> list[RollLine]:
+    return call_roll(meeting.unit, meeting.sitting.kinds, meeting.day, left_out_ids=meeting.left_out_ids or ())
+
+
+def _name_phrases(corrections: NameCorrections) -> list[str]:
+    return [f"{corrections.text}（原文不会跟着改）"] if corrections.new_names else []
+
+
+def _link_people(meeting: Meeting) -> None:
+    """Link chair, recorder, grades and the owners of tasks to the new roll."""
+    rows = {row.member_id: row for row in meeting.attendance}
+    if meeting.chair_id not in rows:
+        meeting.chair_id = member_id_on_roll(meeting, meeting.chair_name)
+    # A village's clerk records for a branch without being on its roll, so the recorder keeps her link.
+    meeting.recorder_id = meeting.recorder_id or member_id_on_roll(meeting, meeting.recorder_name)
+    for assessment in meeting.assessments:
+        if row := rows.get(assessment.member_id):
+            assessment.name = row.name
+            assessment.position = row.position
+    for task in meeting.tasks:
+        if not task.owners_before:
+            # A namesake has a note in brackets, and gets no task that was given to the bare name.
+            owners = (
+                row for row in rows.values() if row.name in task.owner_name and is_among(row.name, task.owner_name)
+            )
+            task.owners += [TaskOwner(member_id=row.member_id) for row in owners if not task.is_owned_by(row.member_id)]
