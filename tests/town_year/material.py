@@ -9,6 +9,7 @@ from tests.imports.books import book
 FIRST, SECOND, THIRD = "河湾社区第一党支部", "河湾社区第二党支部", "柳塘社区党支部"
 SECRETARY, CLERK, CARD_HOLDER, ON_LEAVE, ABSENT = "孙建平", "许秋萍", "曹德旺", "范小雨", "蒋文博"
 MOVER, NEWCOMER, ILL = "韩立新", "唐婉清", "姚桂英"
+NEW_SECRETARY = "石永康"
 #: Name, sex, birth, admission and post of each member, by branch.
 MEMBERS = {
     FIRST: (
@@ -58,6 +59,17 @@ LECTURE_MINUTES = f"""党课记录
 {HEAD}
 授课人：邹海涛
 邹海涛讲了怎样做好楼栋里的群众工作。"""
+ELECTED = (NEW_SECRETARY, CLERK, SECRETARY)
+ELECTION_MINUTES = f"""换届选举记录
+时间：2026年12月30日9:00
+{HEAD}
+经街道党工委同意、本次大会通过，{ILL}、{ABSENT}不计入应到。
+以无记名投票选举委员，应选3名。发出选票7张，收回7张。
+{NEW_SECRETARY}7票，{CLERK}6票，{SECRETARY}5票，邹海涛3票。{"、".join(ELECTED)}当选。"""
+FIRST_COMMITTEE_MINUTES = f"""新一届支委会第一次会议记录
+时间：2026年12月30日11:00
+{HEAD}
+以无记名投票选举支部书记，应选1名。发出选票3张，收回3张。{NEW_SECRETARY}得3票，当选为支部书记。"""
 
 #: Marks of each guest judge for 阵地建设 and 服务群众, in the order of the stations.
 MARKS = {

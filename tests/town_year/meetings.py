@@ -1,4 +1,4 @@
-"""The steps of `docs/meetings.zh-CN.md`: three records, the year's page and the 工作手册."""
+"""The steps of `docs/meetings.zh-CN.md`: three records, the year's page, the 工作手册 and a 换届."""
 
 from typing import NamedTuple
 
@@ -28,12 +28,12 @@ def take_offers(clerk):
         clerk.click_name(line)
 
 
-def begin_record(town, meeting, minutes, day):
+def begin_record(town, meeting, minutes, day, other_kinds=()):
     clerk = town.signed_in(CLERK)
     clerk.click("会议", "记录会议")
     clerk.fill("原文", minutes)
     clerk.click("读取原文")
-    clerk.choose(meeting.kind)
+    clerk.choose(meeting.kind, *other_kinds)
     clerk.click("开始记录")
     assert f"已开始记录2026年{day}" in clerk.text
     take_offers(clerk)
@@ -118,3 +118,53 @@ def void_assembly_by_mistake(town):
     office.fill("原因", "记重了")
     office.click("作废", "会议", "工作手册")
     assert "三会一课 1 次" in office.text
+
+
+def elect_committee(town):
+    """Record an election that 7 of 10 attended, and that is valid because the meeting left two of them out."""
+    clerk = begin_record(town, ASSEMBLY, material.ELECTION_MINUTES, "12月30日", other_kinds=["换届选举"])
+    for name, reason in ((ILL, "因病"), (ABSENT, "外出务工"), (ON_LEAVE, "因事")):
+        clerk.choose(name)
+        clerk.choose(reason, near=f"{name}：")
+    clerk.click_name("3 人")
+    clerk.click("填写表决", "保存表决", "此外都没有")
+    assert "选举的到会人数不够" in clerk.text
+    for name, ground in ((ILL, "年老体弱卧床不起"), (ABSENT, "工作调动")):
+        clerk.click("登记不计入应到", near=f"登记不计入应到 ：{name}")
+        clerk.choose(ground, "只在选举时")
+        clerk.fill("上级党组织哪天批准", "12月28日")
+        clerk.click("登记", "本次大会在选举前已通过")
+    clerk.click("提交主持人确认")
+
+    chair = town.signed_in(SECRETARY)
+    chair.click("请确认会议记录", "确认定稿", "下载 Word")
+    paper = material.word_text(chair.download)
+    assert "应到有选举权 8 人，实到 7 人" in paper
+    assert f"当选 3 人（{'、'.join(material.ELECTED)}）" in paper
+
+
+def elect_secretary(town):
+    clerk = town.signed_in(CLERK)
+    clerk.click("会议")
+    clerk.click_name(f"{ASSEMBLY.kind}、换届选举")
+    clerk.click("登记换届", "登记", "记录支委会")
+    clerk.fill("原文", material.FIRST_COMMITTEE_MINUTES)
+    clerk.click("读取原文", "开始记录")
+    take_offers(clerk)
+    clerk.click_name("0 人")
+    clerk.click("记入表决", "此外都没有", "提交主持人确认")
+
+    chair = town.signed_in(SECRETARY)
+    chair.click("请确认会议记录", "确认定稿", "下载 Word")
+    paper = material.word_text(chair.download)
+    assert {name for name in ASSEMBLY.roll if name in paper} == {*material.ELECTED}
+
+
+def register_secretary(town):
+    clerk = town.signed_in(CLERK)
+    clerk.click("会议")
+    clerk.click_name("支委会")
+    clerk.click("登记任职", "登记", "组织")
+    clerk.click_name("第一党支部")
+    assert "书记" in clerk.row(material.NEW_SECRETARY)
+    assert "书记" not in clerk.row(SECRETARY)

@@ -64,5 +64,10 @@ def test_a_town_works_through_its_first_year_by_the_manuals(town):
         calendar.read_card(town, cards)
     with town.part("a forgotten password", month=12, day=30):
         setup.reset_forgotten_password(town)
+    with town.part("a 换届 with both meetings on one day", month=12, day=30, hour=15):
+        meetings.elect_committee(town)
+        meetings.elect_secretary(town)
+    with town.part("the new 书记 after the 批复", month=12, day=31, hour=8):
+        meetings.register_secretary(town)
     with town.part("a new clerk", month=12, day=31):
         setup.replace_clerk(town)
