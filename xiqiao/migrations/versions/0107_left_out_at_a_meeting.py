@@ -17,7 +17,7 @@ REASONS = ('illness', 'duty', 'work_away', 'age', 'other', 'unexcused')
 
 def upgrade():
     op.add_column('meeting', sa.Column('left_out_ids', sa.Text(), nullable=True))
-    _allow_reasons(('illness', 'personal', *REASONS[1:]))
+    _allow_reasons((*REASONS[:4], 'personal', *REASONS[4:]))
 
 
 def _allow_reasons(reasons):
