@@ -9,9 +9,11 @@ from sqlalchemy import update
 
 from tests.accounts.access import CODE, FRESH, activate, disable, sign_in
 from tests.cast import account, member, one
+from tests.database import count_of
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.accounts.models import Account, ActivationSlip
 from xiqiao.accounts.queries import ids_with_valid_slip
+from xiqiao.core.authority import No, _rules
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import PASSWORD
@@ -29,6 +31,13 @@ def test_an_account_for_a_member_is_opened_with_its_slip_by_one_press(visitor, i
     axi, path = visitor("axi"), f"/accounts/new/{in_db(lambda: member('罗耀祥').id)}"
     assert 'class="slip"' in axi.fill_in(path, status=200).html
     axi.open(path, status=303)  # to the account that there is now
+
+
+def test_no_account_is_opened_by_somebody_who_may_not_issue_its_slip(visitor, in_db, monkeypatch):
+    monkeypatch.setitem(_rules, "issue_slip", lambda person, account: No("不能给这个账号制发激活条。"))
+    member_id = in_db(lambda: member("罗耀祥").id)
+    assert not CODE.search(visitor("axi").fill_in(f"/accounts/new/{member_id}", status=403).html)
+    assert in_db(lambda: count_of(Account, Account.member_id == member_id)) == 0
 
 
 def test_a_slip_is_good_for_one_password(in_db, visitor, slip):

@@ -6,14 +6,15 @@ from datetime import date
 import pytest
 import vobject
 
-from tests.actions import cancel_event
+from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import activity, excuse
-from tests.calendar.helpers import Apart, at, hush, invited, loaded, published, put_off
+from tests.calendar.helpers import Apart, at, drawn_up, hush, invited, lecturer_named, loaded, published, put_off
 from tests.cast import account, member, unit
 from tests.days import soon
 from tests.visitor import links_on
 from xiqiao.accounts.cards.actions import card_of, issue_card, revoke_card
 from xiqiao.calendar.feeds.actions import FeedKind, make_feed
+from xiqiao.calendar.queries import event_of_member
 from xiqiao.core.clock import now
 
 
@@ -35,6 +36,14 @@ def test_a_card_gives_its_event_with_an_alarm_and_tells_wechat_how_to_go_on(visi
     assert "添加到日历" in visitor().open(f"/c/{code}")
     visitor().open(f"/c/{code}/events/{published('东二').id}/event.ics", status=404)
     visitor().open(link.replace(code, f"{code}0"), status=404)
+
+
+def test_the_card_of_an_asked_lecturer_gives_no_file_of_the_draft(visitor):
+    code = issue_card(member("何炳坤"), by=account("feng"), at=now()).code
+    draft = plan_event(drawn_up(lecturer=lecturer_named("何炳坤")))
+    draft.asked_at = now()
+    assert event_of_member(member("何炳坤").id, draft.id) is draft
+    visitor().open(f"/c/{code}/events/{draft.id}/event.ics", status=404)
 
 
 def test_the_file_has_neither_the_code_nor_what_the_card_hides(visitor):

@@ -16,8 +16,10 @@ from tests.visitor import Visitor
 from xiqiao.calendar.bulk.actions import begin_act, undo_act
 from xiqiao.calendar.bulk.models import Act, ActKind
 from xiqiao.calendar.events.actions import cancel_event, move_event
+from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.guides.local_facts import local_place_label
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.series.holders import update_holders
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home.town.main_jobs import next_party_day
@@ -94,6 +96,28 @@ def test_a_founded_branch_joins_and_can_be_dissolved_and_brought_back(office, in
     assert in_db(lambda: party_days("东九")) == []
     office.post(f"{path}/end/withdrawal", status=303)
     assert in_db(lambda: has_the_coming_days("东九"))
+
+
+def test_a_former_holder_keeps_its_past_events_and_those_with_replies_are_cancelled(office, in_db):
+    with in_db:
+        past_ids = [event.id for event in party_days("东一") if event.starts_at <= now()]
+        *unused, replied = coming("东一")
+        assert past_ids
+        assert unused
+        excuse(replied, "何炳坤", "住院", is_on_behalf=True)
+        update_holders(by=None, at=now(), without=[unit("东一")])
+        states = {event.id: event.state for event in party_days("东一")}
+        assert states == dict.fromkeys(past_ids, EventState.PUBLISHED) | {replied.id: EventState.CANCELLED}
+
+
+def test_a_new_branch_gets_no_date_after_the_end_of_the_series(office, in_db):
+    with in_db:
+        first, *_, last = coming("东一")
+        db.session.get_one(Series, first.series_id).until = first.nominal
+        first_day = first.day
+        assert last.nominal > first.nominal
+    bring(office, roster("龙启明 柳塘新村党支部"))
+    assert in_db(lambda: [event.day for event in party_days("柳塘新村")]) == [first_day]
 
 
 def test_a_village_of_one_branch_splits_and_is_one_branch_again_after_the_roll_back(office, in_db):

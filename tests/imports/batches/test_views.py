@@ -59,7 +59,8 @@ def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptie
         path = f"/imports/{kind}/new"
         assert lin.open(path).form(path)["fields"].get("day") == day
     assert "名册日期" in lin.open("/imports/members/new").document.text("label")
-    assert "名册是哪一天的" not in lin.open("/imports/star_history/new")
+    star_labels = lin.open("/imports/star_history/new").document.text("label")
+    assert ("哪一年的结果" in star_labels, "名册日期" in star_labels) == (True, False)
     assert '.docx,.ics"' in lin.open("/imports/events/new")
     assert "请填写日期。" in post_file(lin, "members", roster(HE), day="").text
     lin.post("/imports/members/new", status=303, file=(io.BytesIO(roster(HE)), "名册.xlsx"))  # without the field

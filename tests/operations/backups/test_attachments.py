@@ -6,15 +6,21 @@ import pytest
 from flask_migrate import downgrade
 from PIL import Image
 
+from tests.actions import confirm, reopen
+from tests.cast import account
 from tests.files.samples import pdf, photograph
-from tests.meetings.helpers import started
+from tests.meetings.helpers import committed, started
+from tests.meetings.ready import made_ready, with_pages
 from tests.operations.backups.helpers import damage, mounted_disk, stored_file
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.disk import is_intact, path_of
 from xiqiao.files.store import LOST, LOST_PICTURE, store_content
+from xiqiao.meetings.attachments.actions import remove_file
 from xiqiao.meetings.papers.record import as_jpeg
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.attachments import RECORDS
+from xiqiao.operations.backups.mending import mend_attachments
 from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.models import Unit
 
@@ -91,6 +97,26 @@ def test_a_record_says_which_of_its_attachments_are_lost(in_db, visitor, setting
     assert LOST in feng.open(f"/meetings/{meeting_id}/files/1", 409)
     picture = feng.client.get(f"/meetings/{meeting_id}/files/2?small=y")
     assert (picture.status_code, picture.data) == (410, LOST_PICTURE.read_bytes())
+
+
+def test_a_removed_file_is_put_back_only_if_an_earlier_final_version_lists_it(
+    app, in_db, settings, tmp_path, monkeypatch
+):
+    with in_db:
+        meeting = with_pages(started("东一"), "定稿里的.jpg")
+        confirm(made_ready(meeting))
+        reopen(committed(meeting), "传错了")
+        meeting = with_pages(committed(meeting), "后来的.jpg")
+        digests = [record_file.file.digest for record_file in meeting.files]
+        for record_file in list(meeting.files):
+            remove_file(meeting, record_file, by=account("feng"), at=now())
+    mounted_disk(app, tmp_path / "disk", monkeypatch).has_links = False
+    in_db(create_backup)
+    for digest in digests:
+        damage(settings.files_folder, digest)
+    with in_db:
+        assert mend_attachments(now()) == set()
+        assert [is_intact(path_of(digest)) for digest in digests] == [True, False]
 
 
 def test_a_word_file_gets_a_stand_in_for_a_lost_picture(context):
