@@ -24,6 +24,7 @@ from xiqiao.calendar.series.holders import (
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.imports.obstacles import Obstacle
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
@@ -40,11 +41,13 @@ class EventsOnUnits(UnitHooks):
         return f"新的党支部一起排上{''.join(titles)}以后的活动。" if titles else ""
 
     def why_not_release(self, units: Sequence[Unit]) -> list[str]:
-        events = select(Unit.short_name, Event.day, Event.title).join_from(Event, Unit, Event.unit_id == Unit.id)
+        events = select(Unit.short_name, Event.id, Event.day, Event.title).join_from(
+            Event, Unit, Event.unit_id == Unit.id
+        )
         used = events.where(is_held_as_branch([unit.id for unit in units]), is_in_use()).order_by(Event.day, Event.id)
         return [
-            f"{name}：{short_day(day)}的“{title}”已经有回复、签到、记录或附件。"
-            for name, day, title in db.session.execute(used)
+            Obstacle(f"{name}：{short_day(day)}的“{title}”已经有回复、签到、记录或附件。", "event", event_id)
+            for name, event_id, day, title in db.session.execute(used)
         ]
 
     def release(self, units: Sequence[Unit], by: Person) -> None:

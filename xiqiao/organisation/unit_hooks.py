@@ -28,6 +28,10 @@ class UnitHooks:
         """Return whether anybody's 组织关系 is or was at the unit."""
         return False
 
+    def has_records(self, unit: Unit) -> bool:
+        """Return whether the unit, or one below it, has the record of a meeting."""
+        return False
+
     def follow_tree(self, by: Person | None) -> None:
         """Adapt the feature's rows after units were founded, changed, moved or ended."""
 
@@ -63,6 +67,10 @@ def new_branches_text(parents: Collection[Unit]) -> str:
 
 def has_members(unit: Unit) -> bool:
     return any(hooks.has_members(unit) for hooks in HOOKS.values())
+
+
+def has_records(unit: Unit) -> bool:
+    return any(hooks.has_records(unit) for hooks in HOOKS.values())
 
 
 def why_not_release(units: Sequence[Unit]) -> list[str]:

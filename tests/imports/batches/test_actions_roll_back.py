@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from tests.accounts.access import disable
 from tests.batches import confirmed, rolled_back
 from tests.cast import account, member, unit
 from tests.imports.books import HE, LU, book, roster
@@ -71,10 +72,14 @@ def test_a_batch_stays_if_one_of_its_members_has_an_account_or_a_post(take_in):
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
     take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
     db.session.commit()
-    for batch, name in ((with_account, "卢阿银"), (with_post, "陆阿金")):
-        with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
+    for batch, name, why in ((with_account, "卢阿银", "已经开通账号"), (with_post, "陆阿金", "现任副书记")):
+        with pytest.raises(RuleBroken, match="1 处"):
             rolled_back(batch)
-        assert member(name)
+        assert roll_back_obstacles(batch, traces_of(batch))[0].startswith(f"{name}：{why}")
+        assert member(name).is_present
+    disable("lu")
+    rolled_back(with_account)
+    assert not member("卢阿银").is_present
 
 
 def test_a_batch_of_any_size_can_be_taken_back(context, statements):

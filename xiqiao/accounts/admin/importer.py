@@ -16,15 +16,18 @@ from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.batches.next_steps import NextStep, steps_after
+from xiqiao.imports.batches.roll_backs import obstacles_for
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.model_columns import column_of
 from xiqiao.imports.cells.names import may_be_same_person
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records, new_record_ids, split_keys
 from xiqiao.imports.models import Batch
+from xiqiao.imports.obstacles import Obstacle
 from xiqiao.imports.tables.rows import Row
 from xiqiao.members.importing.people import PeopleRegister, is_member_of, known_members
+from xiqiao.members.models import Member
 from xiqiao.organisation.importing.base import ModelImporter
 from xiqiao.organisation.models import Unit
 
@@ -166,9 +169,22 @@ class AccountsImporter(ModelImporter):
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         accounts = load_records(traces, select(Account)).values()
-        in_use = [f"{account.name}：已经激活。" for account in accounts if account.is_activated]
+        in_use = [
+            Obstacle(f"{account.name}：已经激活。", "account", account.id)
+            for account in accounts
+            if account.is_activated
+        ]
         return [*super().why_not_undo(traces), *in_use]
 
     def remove(self, account: Account) -> None:
         db.session.execute(delete(ActivationSlip).where(ActivationSlip.account_id == account.id))
         db.session.delete(account)
+
+
+@obstacles_for("members")
+def _accounts_of_new_members(traces: Sequence[dict[str, Any]]) -> Iterator[str]:
+    """Keep a roster while one of its new members has an account that is not disabled."""
+    accounts = select(Member.name, Account.id).join(Account.member).where(Account.disabled_at.is_(None))
+    for member_ids in split_keys(new_record_ids(traces)):
+        for name, account_id in db.session.execute(accounts.where(Member.id.in_(member_ids)).order_by(Account.id)):
+            yield Obstacle(f"{name}：已经开通账号，请开通的人先停用。", "account", account_id)

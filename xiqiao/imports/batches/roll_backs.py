@@ -1,6 +1,6 @@
 """Roll-back of a confirmed batch, by the trace that each written row has left."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -15,6 +15,21 @@ from xiqiao.imports.batches.actions import refuse_unless
 from xiqiao.imports.batches.files import delete_files
 from xiqiao.imports.importers import Confirmed, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
+from xiqiao.imports.obstacles import RecordsInUse, refusing_rows_in_use
+
+#: Function of a later package that finds obstacles to a roll-back, by the traces of the batch.
+FindObstacles = Callable[[Sequence[dict[str, Any]]], Iterable[str]]
+_finders: list[tuple[str, FindObstacles]] = []
+
+
+def obstacles_for(kind: str) -> Callable[[FindObstacles], FindObstacles]:
+    """Register a function that finds further obstacles for batches of this kind."""
+
+    def register(find: FindObstacles) -> FindObstacles:
+        _finders.append((kind, find))
+        return find
+
+    return register
 
 
 def roll_back_obstacles(batch: Batch, traces: Sequence[dict[str, Any]]) -> list[str]:
@@ -24,7 +39,8 @@ def roll_back_obstacles(batch: Batch, traces: Sequence[dict[str, Any]]) -> list[
     """
     if batch.state is not BatchState.CONFIRMED:
         return ["这份名单没有导入，或者已经撤回。"]
-    return importers()[batch.kind].why_not_undo(traces)
+    further = [sentence for kind, find in _finders if kind == batch.kind for sentence in find(traces)]
+    return importers()[batch.kind].why_not_undo(traces) + further
 
 
 def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
@@ -32,13 +48,14 @@ def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
     refuse_unless(batch, BatchState.CONFIRMED, sentence="只有已导入的批次可以撤回。")
     importer = importers()[batch.kind]
     traces = traces_of(batch)
-    if obstacles := importer.why_not_undo(traces):
+    if obstacles := roll_back_obstacles(batch, traces):
         raise RuleBroken(f"导入之后又有改动，不能整批撤回（{len(obstacles)} 处）。")
     try:
-        with db.session.begin_nested():
+        with db.session.begin_nested(), refusing_rows_in_use():
             importer.undo(traces, Confirmed(batch.id, by=by, at=at, basis=f"撤回导入（第 {batch.id} 批）"))
+            db.session.flush()
     except IntegrityError as error:
-        raise RuleBroken("别的记录用到了这一批的内容，不能整批撤回，请逐条办理。") from error
+        raise RecordsInUse([]) from error
     batch.state = BatchState.ROLLED_BACK
     batch.rolled_back_at = at
     delete_files(batch.id)

@@ -55,6 +55,7 @@ from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.formats.workbook import SUFFIXES
 from xiqiao.imports.importers import Importer, importers, offered_importers
 from xiqiao.imports.models import Batch, BatchState
+from xiqiao.imports.obstacles import RecordsInUse, obstacle_link
 from xiqiao.imports.settings import KEPT_DAYS, LARGEST_MEGABYTES, LARGEST_TEXT_MEGABYTES
 from xiqiao.imports.tables.texts import FindingKind
 
@@ -340,19 +341,28 @@ def discard_batch(batch_id: int) -> Response:
 def roll_back_batch(batch_id: int) -> Response:
     batch = batch_or_404(batch_id)
     form = Form()
-    if form.validate_and_run(lambda: roll_back(batch, by=current_user, at=now())):
+    uses = list[str]()
+
+    def attempt() -> None:
+        try:
+            roll_back(batch, by=current_user, at=now())
+        except RecordsInUse as refusal:
+            uses.extend(refusal.obstacles)
+            raise
+
+    if form.validate_and_run(attempt):
         return redirect_to("imports.show", batch_id=batch.id)
     batch = batch_or_404(batch_id)  # a refusal expires the loaded batch
     importer = importers()[batch.kind]
     traces = traces_of(batch)
-    obstacles = roll_back_obstacles(batch, traces)
+    obstacles = uses or roll_back_obstacles(batch, traces)
     return render_page(
         "imports/batches/roll_back.html",
         form.status,
         form=form,
         batch=batch,
         importer=importer,
-        obstacles=obstacles[:OBSTACLES_SHOWN],
+        obstacles=[(obstacle, obstacle_link(obstacle)) for obstacle in obstacles[:OBSTACLES_SHOWN]],
         more_obstacles=len(obstacles) - OBSTACLES_SHOWN,
         count=len(traces),
     )

@@ -31,6 +31,7 @@ from xiqiao.meetings.models import (
 from xiqiao.meetings.policy import forget_other_writers, is_criticism_at, is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import ids_inside
 from xiqiao.organisation.unit_hooks import UnitHooks
 
 #: Placeholders in the log for the texts of a task that came from criticism.
@@ -271,7 +272,11 @@ def _refuse_closed(task: Task) -> None:
 
 
 class TasksOnUnits(UnitHooks):
-    """Merger hook: the open tasks of a unit go to its successor."""
+    """Hooks of the meetings on units. In a merger, the open tasks of a unit go to its successor."""
+
+    def has_records(self, unit: Unit) -> bool:
+        records = select(Meeting.id).where(Meeting.unit_id.in_(ids_inside([unit.path])))
+        return db.session.scalar(records.limit(1)) is not None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         statement = update(Task).where(Task.unit_id == unit.id, Task.closed_on.is_(None))

@@ -12,7 +12,7 @@ from xiqiao.imports.tables.rows import Row
 from xiqiao.members.facts import contradictions
 from xiqiao.members.importing.people import KnownMember, date_of, parse_date, year_alone
 from xiqiao.members.importing.rows import facts_planned
-from xiqiao.members.models import Sex
+from xiqiao.members.models import PRESENT, Sex
 from xiqiao.members.party_age import joining_warnings, party_age_start, period_of, probation_ends
 from xiqiao.members.register.estimates import estimate_basis, estimate_from, is_estimated, is_in_probation
 from xiqiao.members.settings import OF_AGE
@@ -49,7 +49,7 @@ class RowComparison:
         self.branch = branch
         self.group = group
         self.member = member
-        self.is_move = member is not None and member.branch_id != branch.id
+        self.is_move = member is not None and (member.branch_id != branch.id or member.standing not in PRESENT)
         #: Stored values by the keys of `COMPARED`; all None for a new member.
         self.old = _stored_values(member) if member else dict.fromkeys(COMPARED)
         values = {**row.values, **_new_dates(row, self.old), "group": group.id if group else None}
@@ -134,7 +134,8 @@ class RowComparison:
         if not self.member:
             changes = {"支部": ("", self.branch.short_name), "类别": ("", "正式党员" if self.is_full else "预备党员")}
         elif self.is_move:
-            changes = {"支部": (units[self.member.branch_id].short_name, self.branch.short_name)}
+            old_name = units[self.member.branch_id].short_name if self.member.standing in PRESENT else "不在名册"
+            changes = {"支部": (old_name, self.branch.short_name)}
         for key, value in self.new.items():
             old = masked_phone(self.old[key]) if key == "phone" and self.old[key] else self.old[key]
             changes[COMPARED[key]] = (

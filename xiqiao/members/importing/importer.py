@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import Select, delete, exists, select
+from sqlalchemy import Select, exists, select
 
 from xiqiao.core.authority import may
 from xiqiao.core.clock import local
@@ -30,7 +30,7 @@ from xiqiao.imports.importers import (
     RowOutcome,
     find_changes,
     load_records,
-    split_keys,
+    new_record_ids,
 )
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import Row
@@ -40,12 +40,18 @@ from xiqiao.members.importing.departures import departures_of
 from xiqiao.members.importing.matches import Roster
 from xiqiao.members.importing.people import known_facts, known_members, parse_date, year_alone
 from xiqiao.members.importing.rows import RosterWriting, checked_outcome, detached_members, restore_facts
-from xiqiao.members.models import Fact, Member
+from xiqiao.members.importing.withdrawals import post_obstacles, remove_members
+from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.hooks import handover_url
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import ListImporter
-from xiqiao.organisation.importing.founding import founded_units, founding_sentences, restore_villages, why_not_unfound
+from xiqiao.organisation.importing.founding import (
+    founding_sentences,
+    removable_units,
+    restore_villages,
+    why_not_unfound,
+)
 from xiqiao.organisation.importing.higher_column import HIGHER_COLUMN
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
@@ -143,7 +149,9 @@ class MembersImporter(ListImporter):
 
     def proposed_day(self, today: date) -> date:
         """Propose 1 January for the first roster, so that this year's meetings can be recorded; else today."""
-        return today if db.session.scalar(select(exists(Member.id))) else date(today.year, 1, 1)
+        return (
+            today if db.session.scalar(select(exists().where(Member.standing.in_(PRESENT)))) else date(today.year, 1, 1)
+        )
 
     def answers_with_proposed_day(self, day: date) -> dict[str, str]:
         first_day = date(day.year, 1, 1)
@@ -202,17 +210,12 @@ class MembersImporter(ListImporter):
         return RosterWriting(outcomes, confirmed).write
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
-        return find_changes(traces, load_records(traces, select(Member))) + why_not_unfound(traces)
+        changes = find_changes(traces, load_records(traces, select(Member)))
+        return changes + post_obstacles(new_record_ids(traces)) + why_not_unfound(traces)
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-        """Delete the new members, restore the updated ones, and remove the units that came with the roster.
-
-        Only the trace of an update has the key "old".
-        """
-        new_ids = [trace["id"] for trace in traces if "old" not in trace]
-        for member_ids in split_keys(new_ids):
-            db.session.execute(delete(Fact).where(Fact.member_id.in_(member_ids)))
-            db.session.execute(delete(Member).where(Member.id.in_(member_ids)))
+        """Remove the new members, restore the updated ones, and remove the units that came with the roster."""
+        remove_members(new_record_ids(traces), confirmed)
         updates = [trace for trace in traces if "old" in trace]
         members = load_records(updates, select(Member))
         facts = facts_by_member([trace["id"] for trace in updates])
@@ -221,10 +224,11 @@ class MembersImporter(ListImporter):
             copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace=trace, confirmed=confirmed)
         db.session.flush()  # save the superseded facts first: the database allows one open group for each member
         db.session.add_all(copies)
-        release_units(founded_units(traces), confirmed.by)
+        units = removable_units(traces)
+        release_units(units, confirmed.by)
         ended_units = list[Unit]()
-        for unit in founded_units(traces):
-            # Superseded facts of older members may still refer to the unit. Then it is ended, not deleted.
+        for unit in units:
+            # Superseded facts of the remaining members may still refer to the unit. Then it is ended, not deleted.
             is_in_facts = db.session.scalar(select(Fact.id).where(Fact.unit_id == unit.id).limit(1))
             if is_in_facts or any(map(unit.contains, ended_units)):
                 if unit.ended_on is None:

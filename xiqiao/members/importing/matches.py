@@ -30,6 +30,7 @@ from xiqiao.members.importing.people import (
     known_members,
     may_be_same_month,
 )
+from xiqiao.members.importing.withdrawals import withdrawn_member_ids
 from xiqiao.members.models import PRESENT, Fact, Standing
 from xiqiao.members.register.estimates import estimate_bases
 from xiqiao.organisation.importing.higher_column import find_within
@@ -78,6 +79,8 @@ class Roster(NameRegister[KnownMember]):
         #: Members who came to their branch on the roster's day or later. An older roster cannot move them.
         later_stays = stays.where(Fact.kind == FactKind.AFFILIATION, Fact.since >= day)
         self.later_ids = set(db.session.scalars(later_stays.with_only_columns(Fact.member_id)))
+        #: Members whose entry was withdrawn, as by the roll-back of a roster. A row brings them back unasked.
+        self._withdrawn_ids = withdrawn_member_ids()
         #: Bases of the estimated dates of 转正, by member id.
         self._estimate_bases = estimate_bases()
         for row in rows:
@@ -222,8 +225,11 @@ class Roster(NameRegister[KnownMember]):
             return conflict(row, "系统里有几个同名的人，分不清是哪一个，请核对出生年月。")
         if in_branch:
             return self._match_once(row, branch, group, member=in_branch[0])
-        if namesakes:
-            return self._match_elsewhere(row, branch, group, namesakes)
+        if others := [member for member in namesakes if member.id not in self._withdrawn_ids]:
+            return self._match_elsewhere(row, branch, group, others)
+        if withdrawn := [member for member in namesakes if member.id not in self.taken_ids]:
+            same_branch = (member for member in withdrawn if member.branch_id == branch.id)
+            return self._match_once(row, branch, group, member=next(same_branch, withdrawn[0]))
         likely_member = self._find_likely_member(row, branch)
         if likely_member is None and (movers := self._likely_movers(row)):
             return self._match_elsewhere(row, branch, group, movers)
@@ -330,7 +336,7 @@ class Roster(NameRegister[KnownMember]):
 
     def _compare(self, row: Row, branch: Unit, group: Unit | None, *, member: KnownMember | None) -> RowOutcome:
         """Return the outcome for a known or a new member. The user has to agree to an estimated 转正."""
-        since = self.day if member else self._first_day(row, branch)
+        since = self.day if member and member.id not in self._withdrawn_ids else self._first_day(row, branch)
         basis = self._estimate_bases.get(member.id, "") if member else ""
         comparison = RowComparison(
             row, branch=branch, group=group, member=member, on=self.day, since=since, confirmation_basis=basis

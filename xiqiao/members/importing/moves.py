@@ -4,6 +4,9 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
+from sqlalchemy import select
+from sqlalchemy.orm import joinedload
+
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
@@ -27,7 +30,7 @@ def move_member(
     trace: dict[str, Any], *, branch_id: int, group_id: int | None, since: date, confirmed: Confirmed
 ) -> None:
     """Transfer the member of a trace as the page 转接 does, and add to the trace what `restore_facts` needs."""
-    member = db.session.get_one(Member, trace["id"])
+    member = db.session.scalars(select(Member).filter_by(id=trace["id"]).options(joinedload(Member.branch))).one()
     old_facts = valid_facts(facts_of(member.id))
     old_ids = {fact.id for fact in facts_of(member.id)}
     try:

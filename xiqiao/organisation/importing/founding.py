@@ -15,7 +15,7 @@ from xiqiao.imports.importers import Confirmed, RowOutcome
 from xiqiao.organisation.actions import create_unit, edit_unit
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import children
-from xiqiao.organisation.unit_hooks import follow_tree, has_members, new_branches_text, why_not_release
+from xiqiao.organisation.unit_hooks import follow_tree, has_members, has_records, new_branches_text, why_not_release
 
 
 def first_enabled_day(parent: Unit, form: UnitForm) -> date | None:
@@ -97,6 +97,11 @@ def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
     return [db.session.get_one(Unit, unit_id) for unit_id in sorted(unit_ids, reverse=True)]
 
 
+def removable_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
+    """Return the `founded_units` that a roll-back removes. A unit that has the record of a meeting stays."""
+    return [unit for unit in founded_units(traces) if not has_records(unit)]
+
+
 def _reformed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, Any]]]:
     changes = (change for trace in traces for change in trace.get("reformed", ()))
     return [(db.session.get_one(Unit, change["id"]), change) for change in changes]
@@ -104,14 +109,14 @@ def _reformed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, An
 
 def why_not_unfound(traces: Sequence[dict[str, Any]]) -> list[str]:
     """Return why the units of an import cannot be taken back."""
-    new_branches = [village for village, _ in _reformed(traces) if village.is_branch]
-    return why_not_release([*founded_units(traces), *new_branches])
+    new_branches = [village for village, _ in _reformed(traces) if village.is_branch and not has_records(village)]
+    return why_not_release([*removable_units(traces), *new_branches])
 
 
 def restore_villages(traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
     """Give villages their former form back, unless they were changed since, or later entries rely on the new one."""
     for village, change in _reformed(traces):
-        is_needed = children(village) or (village.is_branch and has_members(village))
+        is_needed = children(village) or (village.is_branch and (has_members(village) or has_records(village)))
         if not (is_needed or village.ended_on) and values_of(village, change["new"]) == change["new"]:
             old = attributes_of(Unit, change["old"])
             edit_unit(village, since=None, basis=confirmed.basis, drawn_from=village.version, by=confirmed.by, **old)

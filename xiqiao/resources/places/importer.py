@@ -17,8 +17,8 @@ from xiqiao.imports.tables.texts import owner_question
 from xiqiao.organisation.actions import unmake_unit
 from xiqiao.organisation.importing.base import Register
 from xiqiao.organisation.importing.founding import (
-    founded_units,
     founding_sentences,
+    removable_units,
     restore_villages,
     why_not_unfound,
     write_units,
@@ -229,8 +229,8 @@ class PlacesImporter(ResourcesImporter):
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         super().undo(traces, confirmed)
-        release_units(founded_units(traces), confirmed.by)
-        for unit in founded_units(traces):
+        release_units(removable_units(traces), confirmed.by)
+        for unit in removable_units(traces):
             unmake_unit(unit)
         restore_villages(traces, confirmed)
 

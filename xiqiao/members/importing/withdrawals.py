@@ -1,0 +1,52 @@
+"""Removal of the members whom a roster added, when it is rolled back."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import delete, select
+
+from xiqiao.core.clock import local
+from xiqiao.core.db import db
+from xiqiao.core.storage.foreign_keys import keys_to
+from xiqiao.imports.importers import Confirmed, split_keys
+from xiqiao.imports.obstacles import Obstacle
+from xiqiao.members.facts import ON_ROLL, FactKind, valid_facts
+from xiqiao.members.models import Fact, Member, Post, Standing
+from xiqiao.members.register.derived_columns import update_derived_columns
+from xiqiao.members.register.fact_actions import supersede
+from xiqiao.members.register.fact_queries import facts_by_member
+
+
+def post_obstacles(member_ids: Sequence[int]) -> list[str]:
+    """Return an obstacle for each post that one of these members still holds."""
+    posts = select(Member.name, Post.kind, Post.unit_id).join(Post.member).where(Post.until.is_(None)).order_by(Post.id)
+    return [
+        Obstacle(f"{name}：现任{kind.label}，请先撤销任职，或者撤回导入的职务。", "unit", unit_id)
+        for ids in split_keys(member_ids)
+        for name, kind, unit_id in db.session.execute(posts.where(Member.id.in_(ids)))
+    ]
+
+
+def remove_members(member_ids: Sequence[int], confirmed: Confirmed) -> None:
+    """Delete these members. Of those whom a record, a reply or the like names, withdraw the 组织关系 instead."""
+    columns = [key.parent for key in keys_to(Member.__table__) if key.parent.table is not Fact.__table__]
+    for ids in split_keys(member_ids):
+        named_ids = {key for column in columns for key in db.session.scalars(select(column).where(column.in_(ids)))}
+        unnamed_ids = [member_id for member_id in ids if member_id not in named_ids]
+        db.session.execute(delete(Fact).where(Fact.member_id.in_(unnamed_ids)))
+        db.session.execute(delete(Member).where(Member.id.in_(unnamed_ids)))
+        _withdraw(sorted(named_ids), confirmed)
+
+
+def _withdraw(member_ids: Sequence[int], confirmed: Confirmed) -> None:
+    facts = facts_by_member(member_ids)
+    for member in db.session.scalars(select(Member).where(Member.id.in_(member_ids))).all():
+        for fact in valid_facts(facts[member.id], FactKind.AFFILIATION, FactKind.GROUP):
+            supersede(fact, confirmed.basis, at=confirmed.at)
+        member.bump_version()
+        update_derived_columns(member, facts[member.id], local(confirmed.at).date())
+
+
+def withdrawn_member_ids() -> set[int]:
+    """Return the ids of members who were never on a roll, since their 组织关系 was withdrawn as a mistake."""
+    stays = select(Fact.id).where(Fact.member_id == Member.id, Fact.kind.in_(ON_ROLL), Fact.superseded_at.is_(None))
+    return set(db.session.scalars(select(Member.id).where(Member.standing == Standing.MOVED_OUT, ~stays.exists())))
