@@ -4,6 +4,7 @@ Revision ID: 0110
 Revises: 0109
 """
 
+import json
 from collections import defaultdict
 
 import sqlalchemy as sa
@@ -17,7 +18,7 @@ depends_on = None
 #: The guests that have answered, each with all party days of its own.
 OWN_DAYS = sa.text("""
     SELECT joint.id AS joint_id, guest.unit_id, joint.day AS joint_day, coalesce(joint.nominal, joint.day) AS joint_month,
-        own.day, coalesce(own.nominal, own.day) AS own_month, own.state, joint_answer.is_replacing,
+        own.id, own.day, coalesce(own.nominal, own.day) AS own_month, own.state, joint_answer.is_replacing,
         own.day = joint.day AND own.starts_at < joint.ends_at AND joint.starts_at < own.ends_at AS is_same_time
     FROM event_unit AS guest
     JOIN event AS joint ON joint.id = guest.event_id AND joint.unit_id <> guest.unit_id
@@ -38,8 +39,13 @@ TOOK_PART = sa.text("""
     SELECT 1 FROM event_arrival JOIN member ON member.id = event_arrival.member_id
     WHERE event_arrival.event_id = :event_id AND member.branch_id = :unit_id
 """)
+PARTS = sa.text('SELECT event_id, unit_id, part FROM event_unit WHERE event_id = :event_id AND unit_id = :unit_id')
 TAKE_OFF = sa.text('DELETE FROM event_unit WHERE event_id = :event_id AND unit_id = :unit_id')
 COUNT_CHANGE = sa.text('UPDATE event SET version = version + 1, sequence = sequence + 1 WHERE id = :event_id')
+#: The acts that stored an answer and were not undone, the latest first.
+ANSWER_ACTS = sa.text('SELECT id, steps FROM remembered_act WHERE about LIKE :about ORDER BY id DESC').bindparams(
+    about='own:%:答复'
+)
 
 
 def upgrade():
@@ -66,9 +72,24 @@ def upgrade():
         if is_joining is None or (not is_joining and connection.execute(TOOK_PART, key).first()):
             continue
         connection.execute(answers.insert().values(**key, is_joining=is_joining))
+        steps = [['guest_answer', key, None, {**key, 'is_joining': is_joining}]]
         if not is_joining:
+            steps += [['event_unit', dict(row), dict(row), None] for row in connection.execute(PARTS, key).mappings()]
+            steps.append(['event', {'id': event_id}, {'sequence': 0}, {'sequence': 1}])  # an undo only raises counters
             connection.execute(TAKE_OFF, key)
             connection.execute(COUNT_CHANGE, key)
+        add_to_last_answer(connection, event_id, own_days, steps)
+
+
+def add_to_last_answer(connection, joint_id, own_days, new_steps):
+    """Add these changes to the act that stored the guest's last answer, so that its undo takes them back too."""
+    answer_keys = [{'own_event_id': own.id, 'joint_event_id': joint_id} for own in own_days]
+    for act in connection.execute(ANSWER_ACTS).all():
+        steps = json.loads(act.steps)
+        if any(table == 'joint_answer' and key in answer_keys for table, key, *_ in steps):
+            values = {'id': act.id, 'steps': json.dumps(steps + new_steps, ensure_ascii=False)}
+            connection.execute(sa.text('UPDATE remembered_act SET steps = :steps WHERE id = :id'), values)
+            return
 
 
 def meaning(own_days):
