@@ -159,12 +159,10 @@ def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(lin, in_db, 
 def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(lin, in_db, visitor):
     old_page = lin.open(TABLE)
     in_db(lambda: hand_in("judge-b", "judge-c"))
-    assert "只能改错字" in lin.submit(old_page, TABLE, status=422, figure_1="1")
+    assert "分值错了的，要先“终止评定”" in lin.submit(old_page, TABLE, status=422, figure_1="1")
     page = lin.open(TABLE)
     assert "most_1" not in page.form(TABLE)["fields"]
     lin.submit(page, TABLE, status=303)  # changes nothing, nor the version
-    for words in ("不规范的每处扣3分", "不规范的每处扣半分"):
-        assert "数字不能再改" in lin.submit(page, TABLE, status=422, text_1=words)
     lin.submit(page, TABLE, status=303, title_1="门牌标识", text_2="缺一项扣1分，最多扣4分", most_1="20")
     for reader, address in (("judge-b", "/sheets/day"), ("judge-a", "/sheets/1"), ("lin", TABLE)):
         assert "门牌标识" in visitor(reader).open(address), address

@@ -11,11 +11,9 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.planning import free_title, new_round
 from xiqiao.appraisal.rounds.stages import BEFORE_SCORING
-from xiqiao.appraisal.rounds.table_corrections import last_reworded_round
-from xiqiao.appraisal.rubrics.draft_lines import lines_of
+from xiqiao.appraisal.rounds.table_corrections import lines_for_new_round
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
-from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.db import db
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places as places_in_use
@@ -102,7 +100,5 @@ def places_not_offered(category: Category) -> dict[PlaceKind, int]:
 
 def draft_from(rubric: RubricVersion) -> RubricDraft:
     """Return a stored table as an unsaved draft, with the latest corrections of its wording."""
-    if reworded_round := last_reworded_round(rubric.id):
-        apply_wording(reworded_round, rubric.indicators)
-    lines = lines_of(rubric)
+    lines = lines_for_new_round(rubric)
     return RubricDraft(category=rubric.category, name=rubric.name, source=rubric.source, lines=lines, notes="")

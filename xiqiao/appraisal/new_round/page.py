@@ -89,7 +89,7 @@ class BeginPage:
         - `rules`, which the page's script sends after each change, is answered with the 评定办法 alone.
         """
         if act == "rules":
-            preview = rules_preview(self.form, self.kept_lines)
+            preview = rules_preview(self.form, self.kept_lines, self.lines)
             return make_response(render_template("appraisal/new_round/_rules_preview.html", preview=preview))
         if act == "all_judges":
             self.form.judges.data = [*self.accounts]
@@ -154,7 +154,7 @@ class BeginPage:
             table_limits=table_limits(self.kept_lines),
             proposed_limits=self.proposed_limits,
             last_round=self.last_round,
-            preview=rules_preview(self.form, self.kept_lines),
+            preview=rules_preview(self.form, self.kept_lines, self.lines),
             places=self.places,
             other_places=places_not_offered(self.category),
             categories={category.place_kind: category for category in Category},

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from xiqiao.appraisal.new_round.forms import BeginRoundForm
 from xiqiao.appraisal.rounds.forms import RulesForm
 from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rubrics.contradictions import contradictions
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
@@ -19,8 +20,10 @@ class RulesPreview(NamedTuple):
     warnings: Sequence[str]
 
 
-def rules_preview(form: BeginRoundForm, lines: Sequence[DraftLine]) -> RulesPreview:
-    """Describe the rules that the form would store with these lines of the table."""
+def rules_preview(
+    form: BeginRoundForm, lines: Sequence[DraftLine], old_lines: Sequence[DraftLine] = ()
+) -> RulesPreview:
+    """Describe the rules that the form would store with these lines, which were `old_lines` at first."""
     if errors := _field_errors():
         return RulesPreview({}, errors)
     lines = lines_to_store(sorted(lines, key=lambda line: line.row), is_scaled=form["is_scaled"].data)
@@ -34,6 +37,7 @@ def rules_preview(form: BeginRoundForm, lines: Sequence[DraftLine]) -> RulesPrev
         for star in rules.stars
         if station_count and star.percent and not star.quota
     ]
+    warnings += contradictions(lines, rules, old_lines)
     indicators = [new_indicator(line.row, line) for line in lines]
     return RulesPreview(rule_sections(rules, "\n".join(form.vetoes.data or ()), indicators), warnings)
 

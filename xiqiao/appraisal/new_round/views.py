@@ -9,6 +9,7 @@ from xiqiao.appraisal.new_round.page import BeginPage
 from xiqiao.appraisal.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubric_files.uploads import read_upload
+from xiqiao.appraisal.rubrics.contradictions import contradictions
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, guessed_category, newest_drafts, store_draft
 from xiqiao.appraisal.rubrics.models import Category, whole_rubrics
 from xiqiao.core.authority import require
@@ -102,5 +103,7 @@ def _begin(table: RubricDraft, url: str, rubric_id: int | None = None) -> Respon
     if form.validate_and_run(begin_page.save_round):
         teams_hint = "评委已分组，打分以前可以在“评委分组”里调整。" if form.action_result.judges_each else ""
         flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint)
+        if warnings := contradictions(begin_page.kept_lines, form.action_result.rules, begin_page.lines):
+            flash_message("".join(warnings), "warning")
         return redirect_to("round.show", round_id=form.action_result.id)
     return begin_page.response(form.status)

@@ -1,20 +1,23 @@
 """Corrections of a round's table (考评表), and their passing on to later rounds.
 
-Corrected words are stored with the round, and a later round that chooses the table inherits them. Figures can change
-until the first mark; the round then gets a new version of its table.
+Corrected words are stored with the round, and a later round that chooses the table inherits them, with the
+buttons that they propose. Points and buttons can change until the first mark; the round then gets a new version of
+its table.
 """
 
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from decimal import Decimal
 
 from sqlalchemy import exists, or_, select
 
 from xiqiao.appraisal.models import Inapplicable, Round, SelfMark, Station
 from xiqiao.appraisal.practice.models import Sample
 from xiqiao.appraisal.results.models import Adjustment
-from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of, reworded
+from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
 from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet, SharedMark
@@ -22,11 +25,12 @@ from xiqiao.appraisal.sheets.queries import apply_wording, is_marked
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.exceptions import refuse
 
 #: Figures in a criterion, as far as a pattern can tell them. The first alternative is a number in digits (2, 0.5). The
 #: second is a Chinese numeral before 分 (扣半分, 扣两分); it also matches 十分满意, and misses 缺两项.
 FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
+WAY_OUT = "分值错了的，要先“终止评定”，再“发起评定”，点“使用此表”，改好以后重新评分。"
 
 
 def why_not_change_figures(round_: Round) -> str | None:
@@ -42,7 +46,7 @@ def why_not_change_figures(round_: Round) -> str | None:
     uses.append(exists().where(Sample.round_id == round_.id))
     uses.append(exists().where(Photograph.sheet_id == ScoreSheet.id, ScoreSheet.station_id.in_(stations)))
     if is_marked(round_) or db.session.scalar(select(or_(*uses))):
-        return "这份表已经用来评分或者提取系统数据，只能改错字。"
+        return f"这份表已经用来评分或者提取系统数据，只能改错字和评分标准里的数字。{WAY_OUT}"
     return None
 
 
@@ -64,13 +68,21 @@ def choose_rubric(round_: Round, rubric: RubricVersion | None) -> None:
     round_.wording = reworded_round.wording if reworded_round else {}
 
 
+def lines_for_new_round(rubric: RubricVersion) -> list[DraftLine]:
+    """Return the lines of a table with the latest corrections of its words, and the buttons that these propose."""
+    reworded_round = last_reworded_round(rubric.id)
+    wording = reworded_round.wording if reworded_round else {}
+    return [
+        reworded(line.with_known_limits, *wording.get(indicator.id, (line.title, line.text)))
+        for indicator, line in zip(rubric.indicators, lines_of(rubric), strict=True)
+    ]
+
+
 def without_guessed_limits(rubric: RubricVersion, *, by: Person, at: datetime) -> RubricVersion:
-    """Return the table for a round that newly takes it; one of an earlier release is stored anew, as read today."""
-    if all(indicator.scale.limits is not None for indicator in rubric.indicators):
+    """Return the table for a round that newly takes it. It is stored anew if its limits or buttons differ today."""
+    lines = [line.as_stored for line in lines_for_new_round(rubric)]
+    if [(line.kind, line.scale) for line in lines] == [(item.kind, item.scale) for item in rubric.indicators]:
         return rubric
-    if reworded_round := last_reworded_round(rubric.id):
-        apply_wording(reworded_round, rubric.indicators)
-    lines = [line.with_known_limits.as_stored for line in lines_of(rubric)]
     return make_rubric(rubric.category, rubric.name, lines, source=rubric.source, by=by, at=at)
 
 
@@ -82,15 +94,13 @@ def reworded_rubric(round_: Round) -> RubricVersion:
 
 
 def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, drawn_from: int | None, by: Person) -> None:
-    """Store corrected titles and criteria, given by indicator id, for this round only. Figures must not change."""
+    """Store corrected titles and criteria, given by indicator id, for this round only. Its buttons and marks stay."""
     round_.check_version(drawn_from)
     refuse(why_not_reword(round_))
     changes = []
     for indicator in reworded_rubric(round_).indicators:
         title, text = wording[indicator.id]
-        for field, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
-            if FIGURES.findall(old_text) != FIGURES.findall(new_text):
-                raise RuleBroken("这份表已经在用，这里的数字不能再改。", f"{field}_{indicator.position}")
+        for old_text, new_text in ((indicator.title, title), (indicator.text, text)):
             if old_text != new_text:
                 changes.append(f"“{old_text}”改为“{new_text}”")
     if changes:
@@ -116,6 +126,24 @@ def correct_table(
         round_.bump_version()
         names = "、".join(f"{line.number} {line.title}" for line, old_line in pairs if line != old_line)
         audit_log("round.table_mended", by=by, about=round_.reference, what=names)
+
+
+def with_proposed_buttons(line: DraftLine, old_line: DraftLine) -> DraftLine:
+    """Return a corrected line with the buttons that its new words propose, unless they were changed too."""
+    if (line.kind, replace(line.scale, most=old_line.scale.most)) != (old_line.kind, old_line.scale):
+        return line
+    return reworded(replace(line, title=old_line.title, text=old_line.text), line.title, line.text)
+
+
+def correct_caps(round_: Round, *, bonus_cap: Decimal, malus_cap: Decimal, by: Person) -> None:
+    """Correct the caps of 加分 and 减分, as long as the points of the table can be corrected."""
+    refuse(why_not_change_figures(round_))
+    rules = round_.rules
+    caps = (("加分上限", rules.bonus_cap, bonus_cap), ("减分上限", rules.malus_cap, malus_cap))
+    if changes := [f"{label} {points_text(old)} 改为 {points_text(new)}" for label, old, new in caps if old != new]:
+        round_.rules = replace(rules, bonus_cap=bonus_cap, malus_cap=malus_cap)
+        round_.bump_version()
+        audit_log("round.table_mended", by=by, about=round_.reference, what="、".join(changes))
 
 
 def _figures_of(line: DraftLine) -> DraftLine:

@@ -1,21 +1,29 @@
 """Page to correct the table of an open round."""
 
+from collections.abc import Sequence
 from types import SimpleNamespace
-from typing import cast
+from typing import Any, cast
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
+from xiqiao.appraisal.forms import points_field
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.queries import round_for
 from xiqiao.appraisal.rounds.table_corrections import (
+    WAY_OUT,
+    correct_caps,
     correct_table,
     correct_words,
     reworded_rubric,
     why_not_change_figures,
     why_not_reword,
+    with_proposed_buttons,
 )
-from xiqiao.appraisal.rubrics.draft_lines import lines_of
-from xiqiao.appraisal.rubrics.forms import changed_lines, table_form
+from xiqiao.appraisal.rubrics.contradictions import contradictions
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
+from xiqiao.appraisal.rubrics.forms import changed_lines, table_context, table_form
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import RubricVersion
 from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.core.clock import now
@@ -25,6 +33,13 @@ from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 #: Prefixes of the fields that remain editable after the first mark.
 WORDING_FIELDS = ("title_", "text_", "version")
+_KINDS_BY_CAP = {"bonus_cap": IndicatorKind.BONUS, "malus_cap": IndicatorKind.MALUS}
+
+
+class _CapsForm(EditForm):
+    bonus_cap = points_field("加分上限", if_empty="请填写加分上限。")
+    malus_cap = points_field("减分上限", if_empty="请填写减分上限。")
+
 
 bp = Blueprint("table", __name__)
 
@@ -38,38 +53,66 @@ def edit(round_id: int) -> Response:
     rubric = reworded_rubric(round_)
     lines = lines_of(rubric)
     figures_refusal = why_not_change_figures(round_)
-    form = cast(
-        EditForm, table_form(EditForm, lines, may_remove=False, obj=None if request.method == "POST" else round_)
-    )
+    form = _correction_form(round_, lines, obj=None if request.method == "POST" else round_)
     if figures_refusal:
         form.drop(*[field.name for field in form if not field.name.startswith(WORDING_FIELDS)])
 
-    def save_table() -> None:
+    def save_table() -> str:
         # A page from before the first mark still sends figures. Refuse it, so that they are not dropped silently.
         has_sent_figures = any(name.startswith(("kind_", "role_")) for name in request.form)
         if has_sent_figures:
             refuse(figures_refusal)
-        if figures_refusal:
-            correct_words(round_, _typed_wording(form, rubric), drawn_from=form.version.data, by=current_user)
-        else:
-            new_lines = lines_to_store(changed_lines(form, lines), is_scaled=form["is_scaled"].data)
-            correct_table(round_, new_lines, drawn_from=form.version.data, by=current_user, at=now())
+        if not figures_refusal:
+            return _save_figures(round_, form, lines)
+        correct_words(round_, _typed_wording(form, rubric), drawn_from=form.version.data, by=current_user)
+        return ""
 
     # If a colleague has saved meanwhile, the page shows these values beside the typed ones.
-    stored_values = {field.name: field.data for field in table_form(EditForm, lines, may_remove=False, formdata=None)}
+    stored_values = {field.name: field.data for field in _correction_form(round_, lines, formdata=None)}
     stored_values["version"] = round_.version
     if form.validate_and_run(save_table, SimpleNamespace(**stored_values)):
         flash_message("考评表已改好。")
+        if form.action_result:
+            flash_message(form.action_result, "warning")
         return redirect_to("round.show", round_id=round_id)
+    round_ = round_for(round_id)  # reloaded, since a refused action is rolled back
     return render_page(
         "appraisal/rounds/correct_table.html",
         form.status,
         form=form,
-        round_=round_for(round_id),  # reloaded, since a refused action is rolled back
+        round_=round_,
         lines=lines,
         why_not=why_not_reword(round_),
         are_figures_fixed=bool(figures_refusal),
+        way_out=WAY_OUT,
+        table=None if figures_refusal else table_context(form, lines),
+        warnings=[] if figures_refusal else contradictions(lines, round_.rules),
     )
+
+
+def _correction_form(round_: Round, lines: Sequence[DraftLine], **options: Any) -> EditForm:
+    """Build the form, with a field for the cap of 加分 or 减分 only if the table has such lines."""
+    caps = {"bonus_cap": round_.rules.bonus_cap, "malus_cap": round_.rules.malus_cap}
+    form = table_form(_CapsForm, lines, may_remove=False, data=caps, **options)
+    kinds = {line.kind for line in lines}
+    form.drop(*[name for name, kind in _KINDS_BY_CAP.items() if kind not in kinds])
+    return cast(EditForm, form)
+
+
+def _save_figures(round_: Round, form: EditForm, old_lines: Sequence[DraftLine]) -> str:
+    """Correct the table and the caps, and return what the office should check now."""
+    typed_lines = lines_to_store(changed_lines(form, old_lines), is_scaled=form["is_scaled"].data)
+    lines = list(map(with_proposed_buttons, typed_lines, old_lines))
+    correct_table(round_, lines, drawn_from=form.version.data, by=current_user, at=now())
+    correct_caps(
+        round_,
+        bonus_cap=form.data.get("bonus_cap", round_.rules.bonus_cap),
+        malus_cap=form.data.get("malus_cap", round_.rules.malus_cap),
+        by=current_user,
+    )
+    buttons = [f"“{line.title}”的按钮跟着改为：{line.marking_text}。" for line in lines if line not in typed_lines]
+    warnings = contradictions(lines, round_.rules, old_lines)
+    return "".join([*buttons, *warnings, "要改的，请再点“更正考评表文字”。" if warnings else ""])
 
 
 def _typed_wording(form: EditForm, rubric: RubricVersion) -> dict[int, tuple[str, str]]:

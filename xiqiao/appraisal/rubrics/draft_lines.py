@@ -142,6 +142,27 @@ class DraftLine:
         return replace(self, scale=scale, gathering=Gathering.PER_JUDGE if has_no_gathering else self.gathering)
 
 
+def reworded(line: DraftLine, title: str, text: str) -> DraftLine:
+    """Return the line with corrected words, and with the buttons that these words propose.
+
+    The office's own limits and its own choice of a kind stay. Words that are unclear propose free scoring.
+    """
+    new_line = replace(line, title=title, text=text)
+    limits = line.scale.limits
+    if new_line == line or limits is None or not line.is_marked:
+        return new_line
+    old_reading = replace(line, kind=None).reading
+    if replace(new_line, kind=None).reading == old_reading:
+        return new_line
+    is_kind_chosen = bool(limits) or not (old_reading.question or old_reading.kind is line.kind)
+    scale = Scale(line.scale.most, limits=limits, **{name: getattr(line.scale, name) for name in limits})
+    read_line = replace(new_line, kind=line.kind if is_kind_chosen else None, scale=scale).as_worded
+    if read_line.is_marked and not read_line.is_unclear:
+        return read_line.as_stored
+    free_scale = replace(scale, step=min(PROPOSED_STEP, scale.most))
+    return new_line if is_kind_chosen else replace(new_line, kind=IndicatorKind.MANUAL, scale=free_scale)
+
+
 class TableRemark(NamedTuple):
     """Row of the office's file with words that belong to no line."""
 

@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.indicators import PER_OCCURRENCE_KINDS, IndicatorK
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.appraisal.rubrics.roles import role_labels, role_of, with_role
 from xiqiao.appraisal.rubrics.versions import office_weight_of, scaled_around_office, scaled_like, weight_of
-from xiqiao.core.fields import choices, text_field
+from xiqiao.core.fields import choices, clean_text, text_field
 from xiqiao.core.forms import Form
 from xiqiao.organisation.data_sources import source_labels
 
@@ -89,6 +89,9 @@ def table_form(
             choices=choices(REMARK_ANSWERS.items()),
             default="keep" if remark.is_kept else "drop",
         )
+    for heading, row in _heading_rows(lines).items():
+        fields[f"heading_{row}"] = text_field("一级指标", max(60, len(heading)), autocomplete="off")
+        defaults[f"heading_{row}"] = heading
     for line in lines:
         row = line.row
         if may_remove:
@@ -126,6 +129,17 @@ def table_form(
     return form
 
 
+def _heading_rows(lines: Sequence[DraftLine]) -> dict[str, int]:
+    """Return the row of the first line under each heading, where the heading can be corrected."""
+    return {line.heading: line.row for line in reversed(lines) if line.heading}
+
+
+def _with_typed_headings(form: Form, lines: Sequence[DraftLine], old_lines: Sequence[DraftLine]) -> list[DraftLine]:
+    typed = {heading: form[f"heading_{row}"].data for heading, row in _heading_rows(old_lines).items()}
+    changed = {old: new for old, new in typed.items() if new and new != clean_text(old)}
+    return [replace(line, heading=changed[line.heading]) if line.heading in changed else line for line in lines]
+
+
 def _field_values(line: DraftLine) -> dict[str, str]:
     """Return the values of a line's fields. `figure` holds the points per occurrence, or else the step."""
     scale = line.scale
@@ -150,6 +164,7 @@ def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
     # A line that lacked its points has only the field for them, which `with_points` has read.
     new_lines = [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in kept_lines]
     new_lines = [_with_chosen_role(form, line) for line in new_lines]
+    new_lines = _with_typed_headings(form, new_lines, lines)
     for field in form:
         if field.name.startswith(REMARK_PREFIX) and field.data == "keep":
             new_lines = with_remark(new_lines, int(field.name.removeprefix(REMARK_PREFIX)), field.description)

@@ -1,0 +1,45 @@
+"""Warnings about headings and caps that contradict the points of a table's lines. They forbid nothing."""
+
+import re
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+
+from xiqiao.appraisal.rounds.rules import RoundRules
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, points_text
+from xiqiao.appraisal.rubrics.roles import most_of_kind
+from xiqiao.appraisal.rubrics.versions import weight_of
+from xiqiao.core.text.lists import grouped_rows
+
+#: Points after a name: 服务业绩（20分）.
+_STATED_POINTS = re.compile(r"[(（]\s*(\d{1,4}(?:\.\d{1,2})?)\s*分\s*[)）]$", re.ASCII)
+
+
+def contradictions(lines: Sequence[DraftLine], rules: RoundRules, old_lines: Sequence[DraftLine] = ()) -> list[str]:
+    """Return the warnings for a table, whose lines were `old_lines` before the office corrected them."""
+    warnings = [*_name_warnings(lines), *_cap_warnings(lines, rules, old_lines or lines)]
+    return list(dict.fromkeys(warnings))
+
+
+def _name_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
+    headings = grouped_rows((line.heading, line) for line in lines)
+    for name, group in [*headings.items(), *((line.title, [line]) for line in lines)]:
+        match = _STATED_POINTS.search(name)
+        total = sum((line.scale.most for line in group), Decimal(0))
+        if match is None or not total:
+            continue
+        stated = Decimal(match[1])
+        # The heading of a scaled part may state what the part counts, and that of 加分 or 减分 their common cap.
+        is_cap = stated < total and all(line.kind in ADJUSTMENT_KINDS and line.scale.most <= stated for line in group)
+        if stated not in (total, weight_of(group)) and not is_cap:
+            yield f"“{name}”的分值现在是 {points_text(total)} 分，和标题里写的不一样。"
+
+
+def _cap_warnings(lines: Sequence[DraftLine], rules: RoundRules, old_lines: Sequence[DraftLine]) -> Iterator[str]:
+    """Warn of a cap that a single line exceeds, or that the corrected lines no longer add up to."""
+    for kind, cap in ((IndicatorKind.BONUS, rules.bonus_cap), (IndicatorKind.MALUS, rules.malus_cap)):
+        total = most_of_kind(lines, kind)
+        is_exceeded = any(line.kind is kind and line.scale.most > cap for line in lines)
+        if is_exceeded or total not in (0, cap, most_of_kind(old_lines, kind)):
+            label = kind.label
+            yield f"考评表的{label}项现在合计 {points_text(total)} 分，“{label}上限”是 {points_text(cap)} 分。"
