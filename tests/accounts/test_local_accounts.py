@@ -5,7 +5,8 @@ import re
 import pytest
 
 from tests.accounts.access import CODE, FRESH, activate, end_role, give, grant_of, lend, sign_in
-from tests.appraisal.rounds.helpers import appointed, dismissed, loaded, planned, set_stage
+from tests.appraisal.results.helpers import closed, sheet_of
+from tests.appraisal.rounds.helpers import JUDGES, appointed, dismissed, loaded, office, planned, set_stage
 from tests.cast import account, member, one, unit
 from tests.days import ago, soon
 from tests.home.handing_over import roles_of
@@ -14,10 +15,12 @@ from tests.rulebook.rules import set_rule
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.accounts.grants.role_differences import heads_needing_account
+from xiqiao.accounts.local_accounts import has_seat
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import visible_accounts
 from xiqiao.accounts.settings import DENGBAO_MODE, OFFICE_KEEPS_ACCOUNTS
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -134,6 +137,13 @@ def test_each_role_and_seat_against_each_act(person, rule, dengbao):
     check(manager, subject, False, "a dismissed judge")
     round_.stage, round_.signed_on, round_.signed_by_name = Stage.DELIBERATING, today(), "陈立民"
     check(manager, subject, is_on, "a signed list")
+
+
+def test_a_returned_sheet_reserves_its_judges_account_after_the_list_is_signed(context):
+    round_, (station, *_) = closed()
+    round_.signed_on, round_.signed_by_name = today(), "陈立民"
+    reopen_sheet(sheet_of(station, "judge-b"), "异议成立", **office())
+    assert [login for login in JUDGES if has_seat(account(login))] == ["judge-b"]
 
 
 @pytest.mark.both_engines

@@ -52,7 +52,7 @@ def undecided_recusals() -> Rows:
         .join(Judge, Judge.round_id == Round.id)
         .join(Recusal, Recusal.judge_id == Judge.id)
         .join(Recusal.station)
-        .where(Round.stage.in_(UNTIL_CLOSE), is_undecided_recusal())
+        .where(Round.stage.in_((*UNTIL_CLOSE, Stage.DELIBERATING)), is_undecided_recusal())
         .order_by(Round.id, Recusal.id)
         .options(selectinload(Round.judges))
     )

@@ -106,6 +106,12 @@ def is_undecided_recusal() -> ColumnElement[bool]:
     return and_(Recusal.state == RecusalState.PROPOSED, Station.state == StationState.QUALIFIED, can_sheet_count)
 
 
+def count_undecided_recusals(round_: Round, *conditions: ColumnElement[bool]) -> int:
+    """Count the recusals that need a decision. Further conditions may refer to Judge and Station."""
+    query = select(func.count()).select_from(Recusal).join(Recusal.judge).join(Recusal.station)
+    return db.session.scalar(query.where(Judge.round_id == round_.id, is_undecided_recusal(), *conditions)) or 0
+
+
 def absences_of(round_: Round) -> Sequence[Row[Absence, Judge, Station]]:
     """Return each 未到站 at a station that takes part, with its judge and station."""
     query = (

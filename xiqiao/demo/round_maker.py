@@ -153,7 +153,7 @@ class RoundMaker:
     def move_on(self, round_: Round, to: Stage, days_ago: int) -> None:
         """Advance the round stage by stage until it reaches `to`."""
         while ORDER.index(round_.stage) < ORDER.index(to):
-            advance(round_, drawn_from=round_.version, **self.by_office(days_ago))
+            advance(round_, drawn_from=round_.version, keeps_figures=True, **self.by_office(days_ago))
 
     # -- marks
 

@@ -15,6 +15,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.search.keys import search_key
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, Route, Stop
+from xiqiao.resources.place_hooks import run_place_hooks
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
 from xiqiao.resources.uses import plans_with
@@ -47,7 +48,8 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
     resource.check_version(drawn_from)
     name = values.get("name", resource.name)
     unit = values.get("unit", _unit_of(resource))
-    if name != resource.name or unit != _unit_of(resource):
+    is_renamed_or_moved = name != resource.name or unit != _unit_of(resource)
+    if is_renamed_or_moved:
         _check_name_and_unit(resource, name=name, unit=unit)
     if values.get("opened_on") and resource.closed_on and values["opened_on"] > resource.closed_on:
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
@@ -63,6 +65,8 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
             about=resource,
             changes=changes,
         )
+    if is_renamed_or_moved and isinstance(resource, Place):
+        run_place_hooks(resource, by)
 
 
 def renew_key(resource: Resource) -> None:

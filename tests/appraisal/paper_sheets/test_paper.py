@@ -3,19 +3,32 @@
 import pytest
 
 from tests.appraisal.papers import copied
-from tests.appraisal.rounds.helpers import filled, indicator, judge_of, office, recused, refused, scoring, submitted
+from tests.appraisal.rounds.helpers import (
+    JUDGES,
+    filled,
+    indicator,
+    judge_of,
+    moved_to,
+    office,
+    recused,
+    refused,
+    scoring,
+    submitted,
+)
 from tests.cast import person, unit
 from tests.log import log_entries
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.panel.actions import appoint_judge, dismiss_judge, reinstate_judge
-from xiqiao.appraisal.panel.models import RecusalState
-from xiqiao.appraisal.panel.recusals import note_absence, take_back_absence
+from xiqiao.appraisal.panel.models import RecusalKind, RecusalState
+from xiqiao.appraisal.panel.recusals import note_absence, settle_recusal, take_back_absence
 from xiqiao.appraisal.paper_sheets.actions import code_of, disputed_marks, read_code, sheets_under_way
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.shared_marks.actions import collect_mark
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import PaperEntry
-from xiqiao.appraisal.sheets.queries import current_marks, is_marked
+from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, is_marked, submitted_sheets
 from xiqiao.appraisal.sheets.seats import has_typed
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.core.clock import now, today
@@ -114,30 +127,58 @@ class TestTheNumber:
 
 
 class TestWhoTypedAPaper:
-    def test_takes_no_sheet_of_that_judge_out_or_back_in(self, context):
+    def test_takes_no_sheet_that_she_typed_out_or_back_in_during_scoring(self, context):
         round_, (first, second, _) = scoring()
         copied(first, B, "lin")
         sheet = copied(first, B, "zhou").sheet
+        copied(second, B, "lin")
         judge = judge_of(round_, B)
         for action in (
             lambda: reopen_sheet(sheet, "看不清", **office()),
             lambda: note_absence(judge, second, "没有到", **office()),
             lambda: recused(round_, first, B),
-            lambda: recused(round_, first, B, RecusalState.DISMISSED),
-            lambda: dismiss_judge(judge, "调离", **office("zhou")),
+            lambda: dismiss_judge(judge, "调离", **office()),
         ):
             with refused("您录入过评委b的纸质评分表，这件事要由另一个人办理"):
                 action()
-        note_absence(judge, second, "没有到", **office(A))
+        note_absence(judge, second, "没有到", **office("zhou"))
         with refused("另一个人"):
             take_back_absence(judge, second, by=person("lin"))
         again = reopen_sheet(sheet, "看不清", **office(A))
-        assert sheets_under_way(round_) == [], "its copies belong to the former sheet"
+        assert first not in [paper.station for paper in sheets_under_way(round_)], "the copies are of the former sheet"
         with refused("另一个人"):
             withdraw_reopening(again, "评委住院", **office())
-        dismiss_judge(judge, "调离", **office(A))
+        settle_recusal(judge, first, RecusalKind.RELATIVE, "近亲属", state=RecusalState.UPHELD, **office(A))
         with refused("另一个人"):
-            reinstate_judge(judge, "点错了人", **office())
+            recused(round_, first, B, RecusalState.DISMISSED)
+
+    def test_does_whatever_leaves_her_sheets_as_they_are(self, context):
+        round_, (first, second, third) = scoring()
+        copied(first, B, "lin")
+        copied(first, B, "zhou")
+        judge = judge_of(round_, B)
+        note_absence(judge, second, "没有到", **office())
+        take_back_absence(judge, second, by=person("lin"))
+        reopen_sheet(submitted(round_, second, B), "看错了", **office())
+        recused(round_, third, B)
+        dismiss_judge(judge, "调离", **office())
+        reinstate_judge(judge, "点错了人", **office("zhou"))
+        assert [sheet.judge for sheet in submitted_sheets(first.id)] == [judge]
+
+    def test_decides_a_recusal_and_returns_her_sheet_once_scoring_has_closed(self, context):
+        round_, (station,) = scoring("东一")
+        judge_of(round_, A).is_chair = False
+        for login in JUDGES:
+            copied(station, login, "lin")
+            copied(station, login, "zhou")
+        collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
+        recused(round_, station, B, RecusalState.PROPOSED)
+        moved_to(round_, Stage.DELIBERATING)
+        assert "还有 1 项回避没有认定。" in blockers(round_)
+        assert recused(round_, station, B, is_pinned=True, minute="纪要1号").state is RecusalState.UPHELD
+        assert reopen_sheet(effective_sheet(station, judge_of(round_, A)), "异议成立", **office()).is_draft
+        assert not copied(station, A, "lin").is_submitted
+        assert copied(station, A, "zhou").is_submitted
 
     def test_becomes_no_judge_of_that_round(self, station):
         copied(station, B, "zhou")

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -11,6 +12,7 @@ from tests.appraisal.rounds.helpers import (
     all_submitted,
     at_hand,
     indicator,
+    loaded,
     office,
     planned,
     rubric_made,
@@ -29,7 +31,7 @@ from xiqiao.appraisal.rounds.rules import Basis, Star, Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.shared_marks.actions import collect_mark
 from xiqiao.appraisal.stars.queries import star_records
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
 NEW = "/rounds/new?category=station"
@@ -240,3 +242,10 @@ class TestMovingOn:
         assert "/rounds/1/stop" not in page
         lin.submit(page, "/rounds/1/resumption", status=303)
         assert "15 张评分表未提交" in lin.open("/rounds/1")
+
+
+def test_the_reminder_names_no_deadline_that_has_passed(lin, in_db):
+    in_db(lambda: setattr(scoring()[0], "days", {Stage.SCORING: 3}))
+    assert re.search("还差 15 张评分表，请在.*前提交", lin.open("/rounds/1").words)
+    in_db(lambda: setattr(loaded(1), "stage_since", now() - timedelta(days=30)))
+    assert "还差 15 张评分表，已过期限，请尽快提交" in lin.open("/rounds/1")

@@ -59,7 +59,7 @@ class TestAFigure:
         lin, judge, path = visitor("lin"), visitor("judge-b"), "/rounds/1/collecting"
         assert "重新提取" not in lin.open(path)
         FIGURES["东一"] = (9, 12, ("三月党员大会", "四月党课", "十一月支委会"))
-        assert "由党建办重新提取" in judge.open(path)
+        assert "系统数据提取以后又有变动：东一服务站。由党建办重新提取" in judge.open(path)
         assert judge.post(f"{path}/figures").status == 403
         page = lin.open(path)
         for _ in range(2):
@@ -82,7 +82,8 @@ class TestAFigure:
         in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
         FIGURES["东一"] = (9, 12, ())
         lin = visitor("lin")
-        assert "今天的数据" not in lin.open("/stations/1/collecting")
+        assert "系统数据提取以后又有变动" not in lin.open("/rounds/1/collecting")
+        assert "完成率 6/12" in lin.open("/stations/1/collecting")
         assert lin.post("/rounds/1/collecting/figures").status == 409
 
     def test_that_another_corrected_meanwhile_shows_both(self, figure, visitor):

@@ -9,6 +9,7 @@ from textwrap import wrap
 
 from sqlalchemy import select, update
 
+from xiqiao.accounts.edit_hooks import run_account_hooks
 from xiqiao.accounts.grants.essential_roles import keeping_essential_roles
 from xiqiao.accounts.grants.office_access import may_be_office
 from xiqiao.accounts.grants.queries import grants_lent_by
@@ -158,6 +159,7 @@ def edit_account(
     if changes := apply_changes(account, {"login": login, **values}, {"login": "账号名"}):
         account.bump_version()
         audit_log("account.edited", by=by, about=account.reference, changes=changes)
+        run_account_hooks(account)
 
 
 def disable_account(account: Account, reason: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:

@@ -162,7 +162,7 @@ def indicator_lines_of(
             has_rounded_weights=result.station.round.has_rounded_weights,
             mean=half_up(means[number]) if number in means else None,
             exact_mean=means.get(number),
-            reasons=reasons.get(indicator.id, []),
+            reasons=[] if number in marks.shared else reasons.get(indicator.id, []),
             marks={letter: sheet[number] for letter, sheet in sheets.items() if number in sheet},
             objections=objections_by_indicator.get(indicator.id, []),
         )

@@ -9,7 +9,7 @@ from sqlalchemy import Select, select
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.models import Objection, ResultSet
 from xiqiao.appraisal.sheets.models import ScoreSheet, SecondLook
-from xiqiao.appraisal.sheets.queries import is_for_judges, shared_marks, whole_sheets
+from xiqiao.appraisal.sheets.queries import is_counted, is_for_judges, shared_marks, whole_sheets
 from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.core.authority import Person
@@ -48,6 +48,18 @@ def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
     return db.session.scalars(query.order_by(ScoreSheet.judge_id)).all()
 
 
+def former_judges_text(objection: Objection) -> str:
+    """Name the judges whose marks count but who cannot review them, because they left; "" if there are none."""
+    if all(judge.is_active for judge in objection.round.judges) or not is_for_second_look(objection):
+        return ""
+    query = select(Judge.name).join(ScoreSheet).where(ScoreSheet.station_id == objection.station_id, is_counted())
+    names = "、".join(db.session.scalars(query.where(Judge.left_at.is_not(None)).order_by(Judge.id)))
+    return (
+        names
+        and f"{names}已退出评审组，不能重看，原来的分照常计入。评审会决定不计这张表的，请在“评审组和回避”里登记回避。"
+    )
+
+
 def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
     """Return all sheets that were returned for the disputed mark since this objection was upheld, even if replaced.
 
@@ -70,7 +82,7 @@ def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
 def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
     """Send the sheets back to their judges, skipping any that `reopen_sheet` refuses.
 
-    It refuses sheets that this person filled in or typed, and sheets that are already open. Those stay in
+    It refuses sheets that this person filled in, and sheets that are already open. Those stay in
     `sheets_to_return`, and the page of the objection offers to return them later.
     """
     if objection.indicator is None:

@@ -19,7 +19,12 @@ from xiqiao.appraisal.objections.actions import (
     receive_objection,
 )
 from xiqiao.appraisal.objections.queries import objections_of, upheld_objections_of
-from xiqiao.appraisal.objections.second_looks import is_for_second_look, return_sheets, sheets_to_return
+from xiqiao.appraisal.objections.second_looks import (
+    former_judges_text,
+    is_for_second_look,
+    return_sheets,
+    sheets_to_return,
+)
 from xiqiao.appraisal.objections.star_views import star_page
 from xiqiao.appraisal.objections.station_star import objection_address
 from xiqiao.appraisal.queries import judged_stations, round_for, station_for
@@ -98,6 +103,7 @@ class ObjectionAnswerForm(EditForm):
 
 bp = Blueprint("objection", __name__, url_prefix="/rounds/<int:round_id>")
 bp.add_app_template_global(is_open_to_objections)
+bp.add_app_template_global(former_judges_text)
 
 
 def editable_objection(round_id: int, objection_id: int) -> Objection:

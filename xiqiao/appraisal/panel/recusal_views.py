@@ -20,8 +20,10 @@ from xiqiao.appraisal.panel.recusals import (
 )
 from xiqiao.appraisal.panel.views import back_to_panel
 from xiqiao.appraisal.queries import judged_stations, own_judge, recusals_of, round_for
+from xiqiao.appraisal.sheets.queries import is_counted, sheets_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
+from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, TicksField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import EditForm, Form, form_view
 from xiqiao.core.lookups import find_or_404
@@ -74,12 +76,22 @@ def enter_absences(round_id: int) -> Response:
 def _ask_for_judge(round_: Round, *, recusal_kinds: Iterable[RecusalKind], default_kind: str | None = None) -> Response:
     """Ask for a judge and the stations that they do not score. The query argument `judge` preselects one."""
     form = NotScoringForm(data={"judge_id": request.args.get("judge", type=int), "kind": default_kind})
+    if default_kind == ABSENT and request.method != "POST" and (left_id := request.args.get("replaced", type=int)):
+        _propose_substitute(form, find_or_404(round_.judges, left_id), round_)
     # After scoring, a recusal concerns a submitted sheet, which a judge who has left may have too.
     offer_choices(form, judge_id=round_.judges if round_.switches.corrects else round_.active_judges)
     form.kind.choices = of_enum(recusal_kinds)
     if round_.switches.scores and may("tend_panel", round_):
         form.kind.choices += choices([(ABSENT, "未到站")])
     return _ask_for_stations(round_, form)
+
+
+def _propose_substitute(form: NotScoringForm, former_judge: Judge, round_: Round) -> None:
+    """Fill in the form so that the newest judge skips the stations that a judge had scored before leaving."""
+    counted = db.session.scalars(sheets_of(round_).where(Judge.id == former_judge.id, is_counted()))
+    form.judge_id.data = max((judge.id for judge in round_.active_judges), default=None)
+    form.stations.data = [sheet.station_id for sheet in counted]
+    form.reason.data = f"接替{former_judge.name}，这一站已经评过"
 
 
 @bp.route("/own", methods=["GET", "POST"], endpoint="own")
@@ -137,7 +149,9 @@ def settle(round_id: int, recusal_id: int) -> Response:
     """Uphold or dismiss a recusal."""
     round_ = round_for(round_id, "read_panel", "lead_panel")
     recusal = find_or_404(recusals_of(round_), recusal_id)
-    form = SettleForm(data={"state": RecusalState.UPHELD, "reason": recusal.reason, "version": recusal.version})
+    has_lost_ground = recusal.state is RecusalState.PROPOSED and recusal.has_ground is False
+    proposed_state = RecusalState.DISMISSED if has_lost_ground else RecusalState.UPHELD
+    form = SettleForm(data={"state": proposed_state, "reason": recusal.reason, "version": recusal.version})
     if not round_.switches.corrects:
         form.drop("minute")
 

@@ -42,7 +42,7 @@ def propose_recusals(round_: Round, *, by: Person | None, at: datetime) -> int:
         if relation is None or (judge.id, station.id) in registered_pairs:
             continue
         has_begun = effective_sheet(station, judge) is not None
-        settle_recusal(
+        recusal = settle_recusal(
             judge,
             station,
             kind=relation.kind,
@@ -52,6 +52,7 @@ def propose_recusals(round_: Round, *, by: Person | None, at: datetime) -> int:
             by=by if has_begun else None,
             at=at,
         )
+        recusal.has_ground = True
         count += 1
     return count
 
@@ -82,26 +83,34 @@ def settle_recusal(
         if state is recusal.state:
             return recusal
         raise RuleBroken("组长已经认定，本人不能再改。")
-    station.recount_since = at  # results computed before now are outdated
-    db.session.add(recusal)
+    sets_sheet_aside = state is RecusalState.UPHELD
+    if by and sets_sheet_aside != (recusal.state is RecusalState.UPHELD):
+        refuse_typist(judge, by, station)
     recusal.kind = kind
     recusal.reason = reason
     recusal.state = state
     recusal.is_pinned = is_pinned
     recusal.minute = minute
+    store_recusal(recusal, judge, station, by=by, at=at)
+    return recusal
+
+
+def store_recusal(recusal: Recusal, judge: Judge, station: Station, *, by: Person | None, at: datetime) -> None:
+    """Store and log a new or changed recusal. The caller has checked that it is allowed."""
+    station.recount_since = at  # results computed before now are outdated
     recusal.by_name = actor_name(by)
     recusal.at = at
+    db.session.add(recusal)
     audit_log(
         "recusal.settled",
         by=by,
         about=judge.reference,
         unit_path=station.unit_path,
         station=station.name,
-        kind=kind.label,
-        state=state.label,
-        reason=with_minute(reason, minute),
+        kind=recusal.kind.label,
+        state=recusal.state.label,
+        reason=with_minute(recusal.reason, recusal.minute),
     )
-    return recusal
 
 
 def decide_recusal(
@@ -137,8 +146,6 @@ def _refuse_settling(
     is_own = judge.account_id == by.id
     if is_own and is_pinned and state is not RecusalState.UPHELD:
         raise RuleBroken("自己要不要回避不能自己认定，请另一位负责人办理。")
-    if state is not RecusalState.PROPOSED:  # a decision must not be made by somebody who knows the marks
-        refuse_typist(judge, by)
 
 
 def _refuse_after_close(judge: Judge, station: Station, *, state: RecusalState, is_pinned: bool) -> None:
@@ -170,7 +177,7 @@ def note_absence(judge: Judge, station: Station, reason: str, *, by: Person, at:
     was_submitted = sheet is not None and not sheet.is_returned and (sheet.is_replacement or not sheet.is_draft)
     if was_submitted:
         raise RuleBroken(f"{judge.name}提交过{station.name}的评分表。交错了站点的，请组长退回以后，再登记未到站。")
-    refuse_typist(judge, by)
+    refuse_typist(judge, by, station)
     db.session.add(Absence(judge_id=judge.id, station_id=station.id, reason=reason, by_name=by.name, at=at))
     audit_log(
         "judge.absent", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name, reason=reason
@@ -184,6 +191,6 @@ def take_back_absence(judge: Judge, station: Station, *, by: Person) -> None:
     absence = db.session.get(Absence, (judge.id, station.id))
     if absence is None:
         raise RuleBroken(f"{judge.name}在{station.name}没有登记未到站。")
-    refuse_typist(judge, by)
+    refuse_typist(judge, by, station)
     db.session.delete(absence)
     audit_log("judge.present", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name)

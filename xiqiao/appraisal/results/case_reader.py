@@ -44,13 +44,18 @@ def case_of(round_: Round) -> Case:
     case_stations = []
     for station in stations:
         reasons = reasons_aside[station.id]
+        shared = shared_marks.get(station.id, {})
         case_station = CaseStation(
             key=str(station.id),
             name=station.name,
             unit=station.unit_name,
             # A sheet does not count if its judge was recused after handing it in.
-            sheets={letter: marks for letter, marks in sheets[station.id].items() if letter not in reasons},
-            shared=shared_marks.get(station.id, {}),
+            sheets={
+                letter: _without_shared(marks, shared)
+                for letter, marks in sheets[station.id].items()
+                if letter not in reasons
+            },
+            shared=shared,
             inapplicable=frozenset(numbers_by_id[indicator_id] for indicator_id in station.inapplicable),
             aside=reasons,
             extras=tuple(extras[station.id]),
@@ -62,6 +67,11 @@ def case_of(round_: Round) -> Case:
         stations=case_stations,
         ballots=[{str(station_id): votes for station_id, votes in ballot.items()} for ballot in ballots_of(round_)],
     )
+
+
+def _without_shared(marks: Mapping[str, Decimal], shared: Mapping[str, Shared]) -> dict[str, Decimal]:
+    """Drop the marks that a judge gave while the station had no 系统数据, once it has them."""
+    return {number: points for number, points in marks.items() if number not in shared}
 
 
 def _marks_on_sheets(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Marks]:

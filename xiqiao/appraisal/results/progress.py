@@ -101,6 +101,8 @@ class ScoreGrid:
     rows: Sequence[GridRow]
     #: In the order of `judges`.
     owed_counts: Sequence[int]
+    #: Judges who left, and whose sheets count at stations that somebody, perhaps a substitute, still has to score.
+    replaced: Sequence[Judge] = ()
 
 
 def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
@@ -109,9 +111,12 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
     papers = {(paper.judge.id, paper.station.id) for paper in sheets_under_way(round_)}
     reasons = exclusion_reasons(round_)
     teams = teams_of(round_)
-    judges = round_.active_judges
+    sheets_left = _sheets_of_former_judges(round_)
+    judges = [judge for judge in round_.judges if judge.is_active or judge.id in sheets_left]
 
     def cell(judge: Judge, station: Station) -> GridCell:
+        if not judge.is_active:
+            return GridCell(is_handed_in=True) if station.id in sheets_left[judge.id] else GridCell("已退出")
         if (judge.id, station.id) in owed:
             # 待复录: the sheet is on paper, and waits for a second copy that agrees.
             return GridCell("待复录" if (judge.id, station.id) in papers else "未提交", is_owed=True)
@@ -126,4 +131,19 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
     ]
     rows.sort(key=lambda row: not row.uncollected and not any(cell.is_owed for cell in row.cells))
     owed_by_judge = Counter(judge_id for judge_id, _ in owed)
-    return ScoreGrid(judges, rows, owed_counts=[owed_by_judge[judge.id] for judge in judges])
+    owed_station_ids = {station_id for _, station_id in owed}
+    return ScoreGrid(
+        judges,
+        rows,
+        owed_counts=[owed_by_judge[judge.id] for judge in judges],
+        replaced=[judge for judge in judges if owed_station_ids.intersection(sheets_left.get(judge.id, ()))],
+    )
+
+
+def _sheets_of_former_judges(round_: Round) -> Mapping[int, Sequence[int]]:
+    """Return the ids of the stations at which the sheets of judges who left still count, by judge id."""
+    judge_ids = [judge.id for judge in round_.judges if not judge.is_active]
+    if not judge_ids:
+        return {}
+    sheets = select(ScoreSheet.judge_id, ScoreSheet.station_id).where(ScoreSheet.judge_id.in_(judge_ids), is_counted())
+    return grouped_rows(db.session.execute(sheets))

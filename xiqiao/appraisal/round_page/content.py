@@ -6,6 +6,7 @@ from typing import Any
 
 from flask import Response
 
+from xiqiao.appraisal.corrections.differences import RoundDifferences
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.objections.station_star import shown_stars
 from xiqiao.appraisal.policy import PUBLISHED
@@ -83,6 +84,7 @@ def round_page(
             round_.rules, round_.vetoes, indicators_of(round_), has_rounded_weights=round_.has_rounded_weights
         ),
         office_warnings=[*_title_warnings(round_), *stage_warnings(round_)] if may("keep_rounds") else [],
+        differences=RoundDifferences(round_) if may("keep_rounds") else None,
         **details,
     )
 

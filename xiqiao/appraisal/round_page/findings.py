@@ -16,7 +16,7 @@ from xiqiao.appraisal.objections.indicator_lines import marks_by_station
 from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import Result, ResultSet
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.rubrics.parts import line_names
+from xiqiao.appraisal.rubrics.parts import bare_heading, line_names
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import is_counted, judged_indicators
 from xiqiao.appraisal.stars.queries import stars_before
@@ -156,7 +156,7 @@ def _recurring_reasons(round_: Round, lines: Sequence[ResultLine]) -> dict[int, 
 
 def _heading_rates(losses: Sequence[IndicatorLoss]) -> dict[str, int]:
     rates = {}
-    for heading, parts in grouped_rows((loss.indicator.heading, loss) for loss in losses).items():
+    for heading, parts in grouped_rows((bare_heading(loss.indicator), loss) for loss in losses).items():
         full_points = sum(part.indicator.weight * len(part.losses) for part in parts)
         if heading and full_points:
             rates[heading] = round(100 - 100 * sum(part.weighted_loss for part in parts) / full_points)

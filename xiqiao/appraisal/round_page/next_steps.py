@@ -7,7 +7,13 @@ from flask import url_for
 
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.panel.slips import slips_of
-from xiqiao.appraisal.queries import count_open_objections, judged_stations, own_judge, round_for
+from xiqiao.appraisal.queries import (
+    count_open_objections,
+    count_undecided_recusals,
+    judged_stations,
+    own_judge,
+    round_for,
+)
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.progress import progress_of
@@ -16,11 +22,17 @@ from xiqiao.appraisal.round_page.buttons import RoundAct, act_on
 from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
+from xiqiao.appraisal.shared_marks.system_figures import (
+    SystemFigure,
+    changes_text,
+    figures_fingerprint,
+    outdated_figures,
+)
 from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.core.authority import may, require_user
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.labels import TownText
 from xiqiao.organisation.town_names import town_wording
@@ -75,6 +87,8 @@ def _ready_step(round_: Round) -> DueStep:
     """Return the step that begins the next stage once nothing blocks it, with any button to mend the panel first."""
     text, label = READY[round_.next_stage]
     advance_button = act_on(round_, label, endpoint="round.move_on", version=round_.version)
+    if figures := outdated_figures(round_, now()):
+        return _figures_step(round_, figures)
     if round_.switches.scores and stage_warnings(round_):  # some stations would get no score
         override_button = act_on(
             round_, "仍然结束评分", endpoint="round.move_on", version=round_.version, is_confirmed="y"
@@ -84,6 +98,18 @@ def _ready_step(round_: Round) -> DueStep:
     if has_many_stations and round_.judges_each is None:
         return DueStep(text, [advance_button, act_on(round_, "先给评委分组", endpoint="team.show")])
     return DueStep(text, [advance_button])
+
+
+def _figures_step(round_: Round, figures: Sequence[SystemFigure]) -> DueStep:
+    """Return the step that closes scoring with the new 系统数据 or with the old ones."""
+    values = {"version": round_.version, "seen": figures_fingerprint(figures)}
+    acts = []
+    if stage_warnings(round_):
+        values["is_confirmed"] = "y"
+        acts.append(act_on(round_, "添加评委", endpoint="panel.appoint"))
+    for choice, label in (("new", "按新的数据结束评分"), ("old", "按原来的数据结束评分")):
+        acts.append(act_on(round_, label, endpoint="round.move_on", figures=choice, **values))
+    return DueStep(f"评分表已全部提交。系统数据提取以后又有变动：{changes_text(figures)}", acts)
 
 
 def _count_judges_without_slip(round_: Round) -> int:
@@ -112,6 +138,8 @@ def _reviewing_step(round_: Round) -> DueStep:
     if not may("read_results", round_):
         text = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
         return DueStep(text, list(_general_acts(round_)))
+    if round_.stage is Stage.DELIBERATING and not round_.is_signed and (count := count_undecided_recusals(round_)):
+        return DueStep(f"还有 {count} 项回避没有认定", [act_on(round_, "查看评审组", endpoint="panel.show")])
     results = valid_set(round_)
     stage_to_sign = step_to_sign(round_)
     if results and (reason := why_outdated(results)):

@@ -3,6 +3,8 @@
 from flask import Blueprint, Response, request
 from flask_login import current_user
 
+from xiqiao.appraisal.corrections.grounds import review_grounds
+from xiqiao.appraisal.corrections.names import follow_names
 from xiqiao.appraisal.queries import round_for
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.papers import signed_list
@@ -59,6 +61,8 @@ def sign(round_id: int) -> Response:
 def withdraw_signing(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     take_back_signing(round_, drawn_from=request.form.get("version", type=int), by=current_user)
+    follow_names(round_, by=current_user, at=now())
+    review_grounds(round_, at=now())
     flash_message("已撤回，星级不再记入“现有星级”。")
     return redirect_to("round.show", round_id=round_id)
 

@@ -6,6 +6,9 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
+from xiqiao.appraisal.corrections.closing import FiguresChoice, close_scoring
+from xiqiao.appraisal.corrections.differences import take_over
+from xiqiao.appraisal.corrections.names import follow_names
 from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.appraisal.queries import newest_rounds, round_for, rubrics_of
 from xiqiao.appraisal.round_page.content import OpinionForm, round_page
@@ -107,7 +110,26 @@ def move_on(round_id: int) -> Response:
     if request.method == "POST":
         is_confirmed = "is_confirmed" in request.form
         version = request.form.get("version", type=int)
-        advance(round_, drawn_from=version, is_confirmed=is_confirmed, by=current_user, at=now())
+        if not round_.switches.scores:
+            advance(round_, drawn_from=version, is_confirmed=is_confirmed, by=current_user, at=now())
+        elif message := close_scoring(
+            round_, _figures_choice(), drawn_from=version, is_confirmed=is_confirmed, by=current_user, at=now()
+        ):
+            flash_message(message, "warning")
+    return redirect_to("round.show", round_id=round_id)
+
+
+def _figures_choice() -> FiguresChoice | None:
+    choice = request.form.get("figures")
+    return FiguresChoice(choice == "new", request.form.get("seen", "")) if choice in ("new", "old") else None
+
+
+@bp.post("/<int:round_id>/corrections")
+def correct(round_id: int) -> Response:
+    """Take over the changed units and names that the page of the round showed."""
+    round_ = round_for(round_id, "keep_rounds")
+    count = take_over(round_, fingerprint=request.form.get("seen", ""), by=current_user, at=now())
+    flash_message(f"已采用更正，{count} 项回避要认定。" if count else "已采用更正。")
     return redirect_to("round.show", round_id=round_id)
 
 
@@ -178,5 +200,6 @@ def stop(round_id: int) -> Response:
 def resume(round_id: int) -> Response:
     round_ = round_for(round_id, "stop_round")
     stage = resume_round(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
+    follow_names(round_, by=current_user, at=now())
     flash_message(f"已恢复，接着在“{stage.label}”阶段办。")
     return redirect_to("round.show", round_id=round_id)

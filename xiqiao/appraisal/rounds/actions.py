@@ -16,7 +16,7 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.planning import free_title, refuse_used_title
 from xiqiao.appraisal.rounds.stages import FINISHED, Stage
-from xiqiao.appraisal.shared_marks.system_figures import draw_figures
+from xiqiao.appraisal.shared_marks.system_figures import changes_text, draw_figures, outdated_figures
 from xiqiao.audit.record import audit_log
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
@@ -24,10 +24,19 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 
 
-def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False, by: Person, at: datetime) -> Stage:
+def advance(
+    round_: Round,
+    *,
+    drawn_from: int | None,
+    is_confirmed: bool = False,
+    by: Person,
+    at: datetime,
+    keeps_figures: bool = False,
+) -> Stage:
     """Begin the next stage, with the work that belongs to its start.
 
-    Warnings also prevent the close of scoring, unless `is_confirmed` overrides them.
+    Warnings also prevent the close of scoring, unless `is_confirmed` overrides them. So do 系统数据 that changed
+    after they were drawn, unless the office `keeps_figures`.
 
     Raises VersionConflict, or RuleBroken with all blockers.
     """
@@ -38,6 +47,10 @@ def advance(round_: Round, *, drawn_from: int | None, is_confirmed: bool = False
     refuse("".join(blockers(round_, clock.local(at).date())))
     if round_.stage is Stage.SCORING and not is_confirmed:
         refuse("".join(stage_warnings(round_)))
+    if figures := outdated_figures(round_, at):
+        if not keeps_figures:
+            raise RuleBroken(f"系统数据提取以后又有变动：{changes_text(figures)}。请选按新的还是按原来的数据结束评分。")
+        audit_log("round.figures_kept", by=by, about=round_.reference, what=changes_text(figures))
     old_stage = round_.stage
     round_.stage = next_stage
     round_.stage_since = at

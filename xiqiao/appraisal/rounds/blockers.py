@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import and_, exists, func, select
 
-from xiqiao.appraisal.models import Judge, Round, Station, StationState
+from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.appraisal.office_figures.queries import missing_figures
-from xiqiao.appraisal.panel.models import Recusal
 from xiqiao.appraisal.panel.seats import understaffed_stations
-from xiqiao.appraisal.queries import is_undecided_recusal
+from xiqiao.appraisal.queries import count_undecided_recusals
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.parts import line_names
-from xiqiao.appraisal.sheets.queries import indicators_of
+from xiqiao.appraisal.sheets.queries import indicators_of, is_handed_in
+from xiqiao.appraisal.sheets.seats import is_typed
 from xiqiao.appraisal.sign_offs.actions import signing_blockers, step_blockers, step_to_sign
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.core import clock
@@ -81,8 +81,13 @@ def _blockers_before_scoring(round_: Round) -> Iterator[Blocker]:
 
 
 def _open_recusals(round_: Round) -> Iterator[Blocker]:
-    query = select(func.count()).select_from(Recusal).join(Recusal.judge).join(Recusal.station)
-    if count := db.session.scalar(query.where(Judge.round_id == round_.id, is_undecided_recusal())):
+    """Block while a recusal is undecided.
+
+    Without a chair, one that concerns a typed paper sheet only blocks the signing: its typists may decide it once
+    scoring has closed, and there may be nobody else.
+    """
+    conditions = [] if round_.has_chair else [~and_(is_typed(), is_handed_in())]
+    if count := count_undecided_recusals(round_, *conditions):
         yield Blocker(f"还有 {count} 项回避没有认定。", part="panel")
 
 

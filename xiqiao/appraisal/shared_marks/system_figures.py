@@ -1,7 +1,8 @@
 """系统数据: to draw (提取) a figure is to compute it and store it as a shared mark."""
 
+import hashlib
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from fractions import Fraction
@@ -21,6 +22,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.organisation.data_sources import registered_sources
 
 
@@ -35,15 +37,16 @@ class SystemFigure:
 
     @property
     def has_changed(self) -> bool:
-        """Return whether the data changed after they were drawn.
-
-        Corrected marks never count as changed. Nor do changes to or from 无数据, which would alter what judges mark.
-        """
+        """Return whether the data changed after they were drawn. Corrected marks never count as changed."""
         old = self.stored_mark
         new = self.new_mark
-        if old is None or old.origin is not SharedOrigin.DATA or None in (old.points, new.points):
+        if old is None or old.origin is not SharedOrigin.DATA:
             return False
-        return (old.entry, old.points, old.counted_from) != (new.entry, new.points, new.counted_from)
+        return (_rate_text(old), old.points, old.counted_from) != (_rate_text(new), new.points, new.counted_from)
+
+
+def _rate_text(mark: SharedMark | None) -> str:
+    return mark.entry if mark and mark.points is not None else "无数据"
 
 
 def draw_figures(round_: Round, *, by: Person, at: datetime) -> None:
@@ -88,10 +91,29 @@ def changed_figures(round_: Round, at: datetime) -> list[SystemFigure]:
     return [figure for figure in _compute_figures(round_, at) if figure.has_changed] if round_.switches.scores else []
 
 
-def draw_anew(round_: Round, *, by: Person, at: datetime) -> int:
-    """Draw changed system data again, and return how many changed."""
+def outdated_figures(round_: Round, at: datetime) -> list[SystemFigure]:
+    """Return the changed figures, without those of which only the list of records differs."""
+    figures = changed_figures(round_, at)
+    return [figure for figure in figures if _rate_text(figure.stored_mark) != _rate_text(figure.new_mark)]
+
+
+def changes_text(figures: Sequence[SystemFigure]) -> str:
+    """Name every station with its old and new figures: 东一服务站（0/1 变为 1/1）."""
+    changes = grouped_rows(
+        (figure.station, f"{_rate_text(figure.stored_mark)} 变为 {_rate_text(figure.new_mark)}") for figure in figures
+    )
+    return "、".join(f"{station.name}（{'，'.join(texts)}）" for station, texts in changes.items())
+
+
+def figures_fingerprint(figures: Sequence[SystemFigure]) -> str:
+    """Return a digest by which a button shows that the office saw just these changes."""
+    return hashlib.sha256(changes_text(figures).encode()).hexdigest()[:16]
+
+
+def draw_anew(round_: Round, *, by: Person, at: datetime, only: Collection[Station] | None = None) -> int:
+    """Draw changed system data again, at all stations or `only` at these, and return how many changed."""
     if not round_.switches.scores:
         raise RuleBroken("评分已经结束，系统数据不再重新提取。")
-    figures = changed_figures(round_, at)
+    figures = [figure for figure in changed_figures(round_, at) if only is None or figure.station in only]
     _store_figures(round_, figures, by)
     return len(figures)

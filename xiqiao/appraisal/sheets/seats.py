@@ -10,7 +10,8 @@ from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.panel.models import Absence, Assignment, Recusal, RecusalState
-from xiqiao.appraisal.sheets.models import PaperEntry
+from xiqiao.appraisal.rounds.stages import MARKS_SECRET
+from xiqiao.appraisal.sheets.models import HANDED_IN, PaperEntry, ScoreSheet
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -101,7 +102,22 @@ def has_typed(account_id: int, judges: Iterable[Judge]) -> bool:
     return db.session.scalars(entries.limit(1)).first() is not None
 
 
-def refuse_typist(judge: Judge, by: Person) -> None:
-    """Refuse a person who typed a paper sheet of this judge, and so knows the marks."""
-    if has_typed(by.id, [judge]):
-        raise RuleBroken(f"您录入过{judge.name}的纸质评分表，这件事要由另一个人办理。")
+def is_typed(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Build the SQL condition that a paper sheet of a Judge for a Station was typed."""
+    entry = exists().where(PaperEntry.judge_id == Judge.id, PaperEntry.station_id == Station.id, *conditions)
+    return entry.correlate(Judge, Station)
+
+
+def refuse_typist(judge: Judge, by: Person, station: Station | None = None) -> None:
+    """Keep a typist from deciding whether a sheet that she typed counts, while she alone knows its marks.
+
+    With a station, the act concerns the judge's sheet there. Without one, the judge leaves or rejoins the panel,
+    which concerns only the sheets that are not handed in.
+    """
+    is_handed_in = exists().where(ScoreSheet.judge_id == Judge.id, ScoreSheet.station_id == Station.id, HANDED_IN)
+    is_concerned = Station.id == station.id if station else and_(is_to_score(), ~is_handed_in)
+    seats = select(Station.name).join(Station.round).join(Judge, Judge.round_id == Round.id)
+    seats = seats.where(Judge.id == judge.id, Round.stage.in_(MARKS_SECRET), is_concerned)
+    if name := db.session.scalar(seats.where(is_typed(PaperEntry.by_id == by.id)).order_by(Station.id).limit(1)):
+        way_out = "或者等评分结束以后再办" if station else f"或者先把{name}的这一张录完"
+        raise RuleBroken(f"您录入过{judge.name}的纸质评分表，这件事要由另一个人办理，{way_out}。")

@@ -146,10 +146,11 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
 
 
 def _refuse_involved_person(sheet: ScoreSheet, by: Person) -> None:
-    """Refuse the judge of the sheet, and people who typed a paper sheet of this judge."""
+    """Refuse the judge of the sheet, and its typists, unless the sheet lacks a mark and so cannot count anyway."""
     if sheet.judge.account_id == by.id:
         raise RuleBroken("自己的评分表不能自己退回或恢复，请另一位负责人办理。")
-    refuse_typist(sheet.judge, by)
+    if sheet.is_draft or not missing_on(sheet).unmarked:
+        refuse_typist(sheet.judge, by, sheet.station)
 
 
 def _latest_sheet_query(sheet: ScoreSheet) -> Select[ScoreSheet]:

@@ -6,10 +6,12 @@ from datetime import date
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.queries import last_objection_day, published_notice, unpublished_stars
 from xiqiao.appraisal.objections.queries import is_to_correct, objections_of
+from xiqiao.appraisal.queries import count_undecided_recusals
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.review import decisions_of
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import next_working_day
 from xiqiao.core.db import db
@@ -48,7 +50,9 @@ def notice_blockers(round_: Round) -> Iterator[Blocker]:
 
 
 def star_blockers(round_: Round, results: ResultSet) -> Iterator[Blocker]:
-    """Yield blockers if some stars are undecided, or if more were awarded than the cap allows."""
+    """Yield blockers if recusals or stars are undecided, or if more stars were awarded than the cap allows."""
+    if round_.stage is Stage.DELIBERATING and (count := count_undecided_recusals(round_)):
+        yield Blocker(f"还有 {count} 项回避没有认定。", "panel")
     undecided = [line for line in lines_of(results) if line.decision is None]
     if tied := [line.name for line in undecided if line.result.is_undecided]:
         sentence = f"{first_five(tied)}在名额边缘并列，要由评审会表决，或者逐个确定星级并写明理由。"

@@ -15,6 +15,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import VALID_YEARS
 from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.appraisal.stars.record import StarRecord, StarReminder
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
@@ -50,8 +51,9 @@ def present_stars(day: date) -> list[PresentStar]:
     """Return each place's latest star that the signed-in person may read, if it is still valid."""
     villages = village_names()
     records, past_stars = _held_stars(day, _may_read)
+    names = distinct_names(record.station.place for record in records)
     stars = [
-        *(_from_round(record, villages, day) for record in records),
+        *(_from_round(record, villages, day, name=names[record.station.place_id]) for record in records),
         *(_from_import(past_star, villages) for past_star in past_stars),
     ]
     return sorted(stars, key=lambda star: (path_order(star.unit_path), star.name))
@@ -113,18 +115,20 @@ def _may_read(station: Station) -> bool:
     return station.round.stage is Stage.DECIDED or bool(may("read_star_history", station))
 
 
-def _from_round(record: StarRecord, villages: Mapping[str, str], day: date) -> PresentStar:
+def _from_round(record: StarRecord, villages: Mapping[str, str], day: date, *, name: str) -> PresentStar:
+    """Return the star with the name and village that its place has now, which may differ from the round's papers."""
     station = record.station
+    unit_path = station.place.unit.path
     may_read_history = may("read_star_history", station)
     station_url = url_for("station_star.show", station_id=station.id)
     notice_url = url_for("publication.show", round_id=station.round_id)
     is_public = station.round.stage is Stage.DECIDED
     return PresentStar(
-        unit_path=station.unit_path,
-        village=villages.get(first_level_of(station.unit_path), "其他"),
+        unit_path=unit_path,
+        village=villages.get(first_level_of(unit_path), "其他"),
         kind=station.round.category.place_kind,
         place_id=station.place_id,
-        name=station.name,
+        name=name,
         star=record.star,
         url=station_url if may_read_history else notice_url,
         source=short_title(station.round.title) + ("" if is_public else "，内部评定，没有公示"),

@@ -27,7 +27,9 @@ def star_records(place_id: int | None = None) -> list[StarRecord]:
     query = select(Station).join(Station.round).where(has_stars)
     if place_id is not None:
         query = query.where(Station.place_id == place_id)
-    query = query.options(joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place))
+    query = query.options(
+        joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place).joinedload(Place.unit)
+    )
     stations = list(db.session.scalars(query))
     order = _order_of({station.round for station in stations})
     stations.sort(key=lambda station: order[station.round_id], reverse=True)

@@ -1,0 +1,68 @@
+"""Scoring does not close on outdated 系统数据 unseen, and the figures follow a corrected unit while judges score."""
+
+import pytest
+
+from tests.appraisal.corrections.helpers import ADVANCE, ROUND, TAKE_OVER, edit_place
+from tests.appraisal.rounds.helpers import FIGURES, all_submitted, indicator, loaded, loaded_station, office, scoring
+from tests.appraisal.short import scores
+from tests.log import logged
+from xiqiao.appraisal.shared_marks.actions import correct_mark
+from xiqiao.appraisal.sheets.queries import shared_marks
+
+
+@pytest.fixture(autouse=True)
+def all_sheets_in(in_db):
+    """东一 and 东二 have 10 of the 20 points of 系统数据. 西一 has no data, and judges gave it 20."""
+    FIGURES.update({"东一": (6, 12, ()), "东二": (6, 12, ())})
+    in_db(lambda: all_submitted(*scoring()))
+
+
+def points():
+    return [score for score, _ in scores()]
+
+
+@pytest.mark.parametrize(
+    ("choice", "expected"), [("new", ["93.50", "85.50", "78.50"]), ("old", ["83.50", "85.50", "93.50"])]
+)
+def test_the_office_takes_or_keeps_changed_figures_with_one_press(lin, in_db, choice, expected):
+    with in_db:
+        correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", drawn_from=1, **office())
+    old_page = lin.open(ROUND)
+    FIGURES.update({"东一": (12, 12, ()), "东二": (0, 12, ()), "西一": (3, 12, ())})
+    changes = "东一服务站（6/12 变为 12/12）、西一服务站（无数据 变为 3/12）"
+    assert changes in lin.submit(old_page, ADVANCE, status=409)
+    page = lin.open(ROUND)
+    assert changes in page
+    lin.submit(page, ADVANCE, status=303, figures=choice)
+    assert in_db(points) == expected
+    assert len(in_db(lambda: logged("round.figures_kept"))) == (choice == "old")
+
+
+def test_figures_that_changed_again_are_shown_again(lin):
+    FIGURES["东一"] = (7, 12, ())
+    page = lin.open(ROUND)
+    FIGURES["东二"] = (7, 12, ())
+    assert "又有变动，请看过再办" in lin.submit(page, ADVANCE, status=409)
+
+
+def test_a_changed_list_of_records_alone_asks_nothing(lin):
+    FIGURES["东一"] = (6, 12, ("三月党员大会",))
+    assert "figures" not in lin.open(ROUND).form(ADVANCE)["fields"]
+
+
+def test_scoring_stays_open_if_judges_have_to_mark_what_lost_its_data(lin, in_db):
+    del FIGURES["东一"]
+    page = lin.open(lin.fill_in(ROUND, ADVANCE, figures="new").location)
+    assert "在东一服务站的评分表没有评“三会一课”" in page
+    assert in_db(lambda: loaded(1).switches.scores)
+
+
+@pytest.mark.parametrize(("is_closed", "expected"), [(False, "9/12"), (True, "6/12")])
+def test_figures_follow_a_unit_that_is_taken_over_only_during_scoring(lin, in_db, is_closed, expected):
+    if is_closed:
+        lin.fill_in(ROUND, ADVANCE)
+    FIGURES["东二"] = (9, 12, ())
+    edit_place(lin, in_db, in_db(lambda: loaded_station(1).place_id), "东二")
+    assert in_db(lambda: shared_marks(1)[5].entry) == "6/12"
+    lin.fill_in(ROUND, TAKE_OVER)
+    assert in_db(lambda: [shared_marks(key)[5].entry for key in (1, 2)]) == [expected, "6/12"]

@@ -1,0 +1,51 @@
+"""A judge who left, and whose sheets still count."""
+
+import re
+
+from tests.appraisal.results.helpers import upheld
+from tests.appraisal.rounds.helpers import (
+    all_submitted,
+    appointed,
+    dismissed,
+    loaded,
+    moved_to,
+    office,
+    scoring,
+    submitted,
+)
+from xiqiao.appraisal.results.progress import grid_of, progress_of
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sign_offs.actions import confirm_sign_off, last_sign_off
+from xiqiao.appraisal.sign_offs.signed_lists import sign_list
+from xiqiao.core.clock import today
+
+
+def test_the_grid_keeps_the_judge_and_the_substitute_skips_the_scored_stations(lin, in_db):
+    with in_db:
+        round_, stations = scoring()
+        submitted(round_, stations[0], "judge-b")
+        dismissed(round_, "judge-b")
+        dismissed(round_, "judge-c")
+        appointed(round_, "judge-f")
+        grid = grid_of(round_, progress_of(round_))
+        assert [judge.name[-1] for judge in grid.judges] == list("abdef")
+        assert [row.cells[1].is_handed_in for row in grid.rows] == [True, False, False]
+    (link,) = re.findall(r'href="([^"]*replaced=\d+)"', lin.open("/rounds/1").html)
+    lin.fill_in(link, "/rounds/1/panel/absences/new")
+    with in_db:
+        owed = {judge.name: [station.id for station in owed] for judge, owed in progress_of(loaded(1)).owed}
+        assert (owed["评委f"], owed["评委a"]) == ([2, 3], [1, 2, 3])
+
+
+def test_an_upheld_objection_names_the_judge_who_cannot_review(lin, visitor, in_db):
+    with in_db:
+        round_, stations = scoring()
+        all_submitted(round_, stations, {"东二": ["20"] * 5, "西一": ["10"] * 5})
+        dismissed(round_, "judge-b")
+        moved_to(round_, Stage.DELIBERATING)
+        sign_list(round_, today(), "纪要1号", **office())
+        confirm_sign_off(round_, last_sign_off(round_, Stage.NOTICE).id, **office("wu"))
+        moved_to(round_, Stage.NOTICE)
+        upheld(1)
+    assert "评委b已退出评审组，不能重看，原来的分照常计入" in lin.open("/stations/1/star")
+    assert "评委b" not in visitor("feng").open("/stations/1/star")

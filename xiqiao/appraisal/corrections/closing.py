@@ -1,0 +1,40 @@
+"""结束评分, with a last look at what changed in the register and the records while the judges scored."""
+
+from datetime import datetime
+from typing import NamedTuple
+
+from xiqiao.appraisal.corrections.grounds import review_grounds
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.actions import advance
+from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.shared_marks.system_figures import draw_anew, figures_fingerprint, outdated_figures
+from xiqiao.core.authority import Person
+from xiqiao.core.exceptions import RuleBroken
+
+
+class FiguresChoice(NamedTuple):
+    """Answer of the office to changed 系统数据, with the fingerprint of the changes that its page showed."""
+
+    takes_new: bool
+    fingerprint: str
+
+
+def close_scoring(
+    round_: Round, choice: FiguresChoice | None, *, drawn_from: int | None, is_confirmed: bool, by: Person, at: datetime
+) -> str:
+    """Close scoring and return "", or store work that has to be done first and return a message about it.
+
+    Raises VersionConflict, or RuleBroken as `advance` does, or if the figures changed again.
+    """
+    round_.check_version(drawn_from)
+    if count := review_grounds(round_, at=at):
+        return f"评分还没有结束：评委的单位、组织关系或者职务有变动，{count} 项回避要认定。"
+    if choice and (figures := outdated_figures(round_, at)):
+        if choice.fingerprint != figures_fingerprint(figures):
+            raise RuleBroken("打开这一页以后，系统数据又有变动，请看过再办。")
+        if choice.takes_new:
+            draw_anew(round_, by=by, at=at)
+            if blockers(round_):  # judges have to mark an indicator for which there are no longer any data
+                return "已采用新的系统数据，评分还没有结束。"
+    advance(round_, drawn_from=drawn_from, is_confirmed=is_confirmed, by=by, at=at, keeps_figures=choice is not None)
+    return ""
