@@ -150,7 +150,7 @@ def line(person, text):
 def hands_in(person):
     """Submit the sheet that the page of the day shows."""
     person.press("提交")
-    expect(person.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
+    expect(person.page.locator("[data-outcome]:visible")).to_contain_text(re.compile("✓ 已提交|✓ 今日评分已完成"))
 
 
 #: 扣分, 分档, 是否 and a typed figure; each comes to a mark by one tap or a digit.

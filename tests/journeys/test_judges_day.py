@@ -11,13 +11,17 @@ from tests.appraisal.results.helpers import announced, upheld
 from tests.appraisal.rounds.helpers import JUDGES
 from tests.appraisal.short import short_round
 from tests.browser import chromium
+from tests.cast import account
 from tests.clock import BROWSER_SCRIPT
 from tests.journeys.browser_user import PHONE, let_in, sign_in_again
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.judging import SHORT, calm, hands_in, line, marks_of, prepare, rate, tap
 from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.sheets.cards import cards_of, points_so_far
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.queries import own_effective_sheet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -59,7 +63,7 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         expect(page).to_have_title(re.compile("^东一服务站 - "))
         rate(page)
         page.get_by_role("button", name="提交").click()
-        expect(page.locator("[data-outcome]")).to_contain_text("✓ 已提交 ")
+        expect(page.locator("[data-outcome]")).to_contain_text("✓ 已提交")
         page.get_by_role("link", name="站点").click()
         expect(page.get_by_role("heading", name="待评服务站（1）")).to_be_focused()
         page.get_by_role("link", name="东一服务站").click()
@@ -78,9 +82,11 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
         )
         expect(page.locator("fieldset.score-card:visible img")).to_have_count(1)
         page.get_by_role("button", name="提交").click()
-        expect(page.get_by_text("✓ 交了。没有网络，先存在手机里，有网络自己发出去。")).to_be_visible()
+        expect(page.locator("[data-outcome]")).to_contain_text(re.compile(r"△ 待联网上传[\d.]+ 分"))
+        expect(page.get_by_text("2 个站点已评完，1 个待上传。")).to_be_visible()
         page.get_by_role("link", name="站点").click()
-        expect(page.get_by_text("△ 待联网上传")).to_be_visible()
+        expect(page.get_by_role("heading", name="评分待上传（1）")).to_be_visible()
+        expect(page.locator("[data-list]").get_by_text("△ 待联网上传")).to_be_visible()
         page.context.set_offline(False)
         sign_in_again(page)  # a judge's sign-in ends with the browser
         expect(page.get_by_text("✓ 已提交")).to_have_count(2)
@@ -89,6 +95,36 @@ def test_on_plain_http(browser, house, by_name, tmp_path):
     marked = select(Station.name).join(ScoreSheet, ScoreSheet.station_id == Station.id).join(Mark).order_by(Station.id)
     assert house.ask(marked) == ["东一服务站"] * 4 + ["西一服务站"] * 4, "each once"
     assert len(house.ask(select(Photograph.id))) == 1, "before the sheet was handed in"
+
+
+def test_the_judge_sees_each_total_the_next_station_and_the_end_of_the_day(walker, house):
+    prepare(house.app, *SHORT)
+    gu = walker("gu", size=PHONE).open("/sheets/day#s2")
+    rate(gu.page)
+    gu.page.locator("label:visible", has_text="B 19.8 分").click()
+    hands_in(gu)
+    west_total = stored_total(house, station_id=2)
+    expect(gu.page.locator("[data-outcome] b")).to_have_text(west_total)
+    gu.sees("下一站（还剩 1 个）")
+    gu.look("submitted")
+    gu.page.get_by_role("link", name="开始评分").click()
+    rate(gu.page)
+    gu.press("提交")
+    expect(gu.page.locator("[data-outcome]")).to_contain_text("✓ 今日评分已完成2 个站点")
+    east_total = stored_total(house, station_id=1)
+    assert east_total != west_total
+    expect(gu.page.locator("[data-totals] li")).to_have_text(
+        [f"东一服务站{east_total} 分", f"西一服务站{west_total} 分"]
+    )
+    gu.look("day-done")
+    gu.press("修改本站评分")
+    expect(gu.page.locator("[data-done]:visible")).to_have_text("4")
+
+
+def stored_total(house, station_id):
+    with house.app.app_context():
+        sheet = own_effective_sheet(account("gu").id, station_id)
+        return points_text(points_so_far(cards_of(sheet)))
 
 
 def test_a_sheet_returned_after_an_objection_says_why(walker, house):
@@ -130,7 +166,7 @@ def test_a_redraw_begun_before_the_submission_does_not_reopen_the_sheet(walker, 
     gu.press("提交")
     expect(gu.page.locator("[data-handed-in]")).to_be_visible()
     gu.page.evaluate("window.isFree = true")
-    expect(gu.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
+    expect(gu.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交")
 
 
 def test_an_interrupted_renewal_keeps_the_older_copy(walker, house, by_name):
@@ -216,7 +252,7 @@ def test_two_phones_of_one_judge(walker, house):
     with second.without_network():
         rate(second.page)
         second.press("提交")
-        second.sees("✓ 交了。没有网络")
+        expect(second.page.locator("[data-outcome]")).to_contain_text("△ 待联网上传")
         tap(first, "场所面积与安全", "−10")
         tap(first, "无障碍与适老", "B")
         line(first, "已保存")
@@ -224,7 +260,7 @@ def test_two_phones_of_one_judge(walker, house):
     second.step("differ")
     second.press("这台：不扣")
     second.press("另一台：B 19.8 分")
-    expect(second.page.locator("[data-outcome]")).to_contain_text("✓ 已提交 ")
+    expect(second.page.locator("[data-outcome]")).to_contain_text("✓ 已提交")
     calm(second)
     marks = marks_of(house.app)
     assert (marks["场所面积与安全"], marks["无障碍与适老"]) == ("0", "B")
@@ -281,7 +317,7 @@ def test_a_sheet_is_handed_in_after_a_figure_of_the_table_changed(walker, house,
     judge.press("提交")
     expect(judge.page.locator("[data-settle-here]")).to_contain_text("考评表刚改过")
     judge.press("知道了")
-    expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
+    expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交")
     calm(judge)
 
 

@@ -136,7 +136,7 @@ def test_a_sheet_waits_while_the_rule_is_off_and_a_stopped_round_is_named(phone,
     expect(outcome).to_contain_text("还没有交上。党建办关闭了")
     switch(house, True)
     phone.page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")  # sooner than the next retry
-    expect(outcome).to_contain_text("✓ 已提交 ")
+    expect(outcome).to_contain_text("✓ 已提交")
     expect(phone.page.locator("[data-missing-photographs]")).to_be_hidden()
     assert len(marks_of(house.app)) == 4
 

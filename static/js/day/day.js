@@ -4,7 +4,6 @@
   'use strict';
 
   var xiqiao = window.xiqiao;
-  var make = xiqiao.make;
   var dayPage = xiqiao.dayPage;
   var all = xiqiao.scoreCard.all;
   var PAUSE = 30000;
@@ -77,44 +76,52 @@
 
     /* --- After submission --- */
 
+    function marksOf(link, marks) { return marks.filter(function (each) { return isHere(each, link); }); }
+    function totalOf(link, marks) { return xiqiao.dayResult.totalOf(day, link, marksOf(link, marks)); }
+
     function outcome(link, record, marks) {
-      var told = toldOf(link);
-      var refused = marks.filter(function (each) { return isHere(each, link) && each.state === 'refused'; }).length;
-      if (refused && record && record.state === 'waiting') return ['wait', '△ 还没有交上，先看下面'];
-      if (!record) return ['', '✓ 已提交 ' + told.submitted];
-      if (record.state === 'refused') return ['wait', '△ 未提交。' + record.refusal];
-      if (record.state === 'saved') return ['', '✓ 已提交 ' + record.sentence];
-      if (xiqiao.queue.trouble()) return ['wait', '△ 还没有交上。' + xiqiao.queue.trouble()];
-      return ['wait', xiqiao.queue.isCutOff() ? '✓ 交了。没有网络，先存在手机里，有网络自己发出去。' : '正在提交…'];
+      var refused = marksOf(link, marks).some(function (each) { return each.state === 'refused'; });
+      var total = totalOf(link, marks);
+      function withTotal(heading, isWaiting) { return { isWaiting: isWaiting, heading: heading, figure: total, unit: '分', note: total && '我的评分合计' }; }
+      if (refused && record && record.state === 'waiting') return { isWaiting: true, heading: '△ 还没有交上，先看下面' };
+      if (!record || record.state === 'saved') return withTotal('✓ 已提交', false);
+      if (record.state === 'refused') return { isWaiting: true, heading: '△ 未提交。', note: record.refusal };
+      if (xiqiao.queue.trouble()) return { isWaiting: true, heading: '△ 还没有交上。', note: xiqiao.queue.trouble() };
+      return withTotal(xiqiao.queue.isCutOff() ? '△ 待联网上传' : '正在提交…', true);
     }
 
     function canTakeBack(link, record) { return Boolean(record ? record.state !== 'saved' || record.mends : toldOf(link).mends); }
 
     /* Name the photographs that were given up. They do not hold up the submission. */
-    function showMissing(photographs, canMend) {
+    function showMissing(photographs, mendLabel) {
       var line = handedIn.querySelector('[data-missing-photographs]');
       var titles = photographs.filter(function (each) { return each.state === 'refused'; }).map(function (each) { return each.title; });
       line.hidden = !titles.length;
       line.textContent = line.hidden ? '' : '△ 有 ' + titles.length + ' 张照片没有传上去：' + Array.from(new Set(titles)).join('、') +
-        '。照片还在这台手机上' + (canMend ? '，要补传请点“修改评分”。' : '。');
+        '。照片还在这台手机上' + (mendLabel ? '，要补传请点“' + mendLabel + '”。' : '。');
     }
 
     function showHandedIn(link, records, marks, photographs) {
       var record = records.filter(function (each) { return isHere(each, link); })[0];
-      var said = outcome(link, record, marks);
+      var openCount = links().filter(function (each) { return !isOver(each, records); }).length;
+      var unsentCount = countUnsent(records);
+      var isDayDone = !openCount && !unsentCount;
       function isOfStation(each) { return String(each.station) === link.getAttribute('data-station'); }
       var following = handedIn.querySelector('[data-following]');
       var next = nextAfter(link, records);
       var takeBack = handedIn.querySelector('[data-take-back]');
       if (!record && !toldOf(link).submitted) return window.location.replace('#s' + link.getAttribute('data-station')); /* The sheet is open again. */
-      handedIn.querySelector('[data-outcome]').textContent = said[1];
-      handedIn.querySelector('[data-outcome]').className = 'ready ' + said[0];
-      showMissing(photographs.filter(isOfStation), canTakeBack(link, record));
+      xiqiao.dayResult.showOutcome(handedIn.querySelector('[data-outcome]'), isDayDone ?
+        { heading: '✓ 今日评分已完成', figure: String(links().length), unit: '个站点', note: '已全部提交，辛苦了' } : outcome(link, record, marks));
+      takeBack.textContent = isDayDone ? '修改本站评分' : '修改评分';
+      showMissing(photographs.filter(isOfStation), canTakeBack(link, record) ? takeBack.textContent : '');
       following.textContent = '';
-      if (next) following.appendChild(make('li', {}, [copyOf(next)]));
+      if (next) following.appendChild(xiqiao.dayResult.nextStation(next, openCount));
+      showUnsent(unsentCount, openCount);
+      showTotals(isDayDone ? links() : [], marks);
       takeBack.hidden = !canTakeBack(link, record);
       handedIn.querySelector('[data-look]').href = xiqiao.root + '/sheets/' + link.getAttribute('data-station');
-      handedIn.querySelector('[data-look]').hidden = record ? record.state !== 'saved' : !toldOf(link).submitted;
+      handedIn.querySelector('[data-look]').hidden = isDayDone || (record ? record.state !== 'saved' : !toldOf(link).submitted);
       takeBack.onclick = function () { takeBackSheet(link, record); };
       if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) takeBack.hidden = true; /* The button is then shown beside the rejected marks. */
       settle(handedIn.querySelector('[data-settle-here]'), marks.filter(isOfStation), [], photographs.filter(isOfStation));
@@ -130,12 +137,19 @@
         .sort(function (one, other) { return distance(one) - distance(other); })[0];
     }
 
-    function copyOf(link) {
-      var copy = link.cloneNode(true);
-      copy.removeAttribute('id');
-      copy.removeAttribute('data-station');
-      copy.insertBefore(make('small', {}, ['下一站']), copy.firstChild);
-      return copy;
+    function showUnsent(unsentCount, openCount) {
+      var panel = handedIn.querySelector('[data-waiting]');
+      panel.hidden = !unsentCount || !xiqiao.queue.isCutOff();
+      panel.querySelector('b').textContent = (links().length - openCount) + ' 个站点已评完，' + unsentCount + ' 个待上传。';
+    }
+
+    /* List the totals in the order of the route, so that they are no ranking. */
+    function showTotals(stationLinks, marks) {
+      var rows = handedIn.querySelector('[data-totals] ul');
+      rows.parentNode.hidden = !stationLinks.length;
+      rows.textContent = '';
+      stationLinks.sort(function (one, other) { return one.getAttribute('data-turn') - other.getAttribute('data-turn'); })
+        .forEach(function (each) { rows.appendChild(xiqiao.dayResult.totalRow(each, totalOf(each, marks))); });
     }
 
     /* Withdraw a submission. One that is still queued is deleted; otherwise the server reopens the sheet with all its
@@ -160,8 +174,7 @@
       }).catch(function (error) {
         var why = error.refusal || '已提交的要有网络才能改。';
         if (handedIn.hidden) return xiqiao.announce('warn', link.getAttribute('data-place'), why);
-        handedIn.querySelector('[data-outcome]').textContent = '△ ' + why;
-        handedIn.querySelector('[data-outcome]').className = 'ready wait';
+        xiqiao.dayResult.showOutcome(handedIn.querySelector('[data-outcome]'), { isWaiting: true, heading: '△ 不能修改', note: why });
       });
     }
 
@@ -169,6 +182,13 @@
 
     function isOver(link, records) {
       return records.some(function (each) { return isHere(each, link) && each.state !== 'refused'; }) || Boolean(toldOf(link).submitted);
+    }
+
+    /* Count the sheets that were submitted on this device but have not reached the server. */
+    function countUnsent(records) {
+      return links().filter(function (link) {
+        return !toldOf(link).submitted && records.some(function (each) { return isHere(each, link) && each.state === 'waiting'; });
+      }).length;
     }
 
     function drawLine(link, marks, records) {
@@ -195,7 +215,9 @@
       var heading = list.querySelector('h1');
       var those = all(list.querySelector('.stations') || list, '[data-station]');
       var left = those.filter(function (each) { return !isOver(each, records); }).length;
-      if (those.length) heading.textContent = left ? heading.getAttribute('data-word') + '（' + left + '）' : '今日评分已完成';
+      var unsentCount = countUnsent(records);
+      if (!those.length) return;
+      heading.textContent = left ? heading.getAttribute('data-word') + '（' + left + '）' : unsentCount ? '评分待上传（' + unsentCount + '）' : '今日评分已完成';
     }
 
     function settle(place, marks, records, photographs) {

@@ -19,6 +19,7 @@ from xiqiao.appraisal.judging.own_sheets import (
     own_sheet,
     refusal_response,
 )
+from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.panel.slips import is_scored_outside, why_expired
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.settings import REASON_PHRASES
@@ -109,11 +110,13 @@ def sheet_page(
     }
     if refusal_of(refuse_locked, sheet):
         why_not = why_not_score(sheet.station, sheet.judge) if sheet.is_draft else None
+        may_take_back = not why_not_take_back(sheet, now())
         return render_page(
             "appraisal/judging/locked_sheet.html",
             200,
             why_not=why_not,
-            may_take_back=not why_not_take_back(sheet, now()),
+            may_take_back=may_take_back,
+            open_stations=_open_stations_after(sheet) if may_take_back else None,
             **context,
             **tally(cards),
         )
@@ -134,6 +137,13 @@ def sheet_page(
         **context,
         **open_tally,
     )
+
+
+def _open_stations_after(sheet: ScoreSheet) -> list[Station]:
+    """Return the judge's stations without a submitted sheet, from this one on. Skipped stations come last."""
+    lines = sheet_lines(sheet.judge)
+    position = next((number for number, line in enumerate(lines) if line.station.id == sheet.station_id), 0)
+    return [line.station for line in (*lines[position:], *lines[:position]) if not line.is_submitted]
 
 
 @own_sheets.post("/<int:station_id>/beginning")
