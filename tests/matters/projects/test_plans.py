@@ -144,7 +144,7 @@ def test_a_project_is_listed_from_the_year_of_its_start_and_past_bulletins_stay(
     lin = visitor("lin")
     enter(lin, keys["水渠"], goal="建成", ends_on="12月31日")
     lin.fill_in(f"/matters/{keys['凉亭']}/plan", starts_on=f"{year + 1}-2-1", ends_on=f"{year + 1}-6-1", reason="顺延")
-    assert titles_on(year, f"{year}/12", year + 1) == ["凉亭", "凉亭 水渠", "凉亭 球场 水渠"]
+    assert titles_on(year, f"{year}/12", year + 1) == ["", "凉亭 水渠", "凉亭 球场 水渠"]
 
 
 def planned_by_a_release():

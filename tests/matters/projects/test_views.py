@@ -10,15 +10,16 @@ import pytest
 from docx import Document
 from openpyxl import load_workbook
 
-from tests.days import ago, soon
+from tests.cast import person
+from tests.days import ago, soon, stop_clock
 from tests.log import logged_facts
-from tests.matters.telling import begun, chosen, done, dropped, enter, load, planned, reported, step_url
-from xiqiao.core.clock import today
+from tests.matters.telling import begun, chosen, done, dropped, enter, load, planned, reported, step_url, unfolded
+from xiqiao.core.clock import at_hour, today
 from xiqiao.core.dates import eve
 from xiqiao.core.display.formatting import day
 from xiqiao.matters.models import Track
 from xiqiao.matters.projects.papers import COLUMNS
-from xiqiao.matters.projects.rules import sheet_now
+from xiqiao.matters.projects.rules import projects_of_year, projects_on, sheet_now
 from xiqiao.matters.steps import next_step
 
 NAME, PHONE = "佘赛花", "13988887777"
@@ -100,6 +101,36 @@ def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
         "樵西村",
         6,
     )
+
+
+def test_the_plan_shows_its_start_and_proposes_the_content_of_the_project(visitor):
+    lin = visitor("lin")
+    lin.fill_in("/matters/new/project", unit_id=3, title="西村公园", text="铺步道，装路灯。")
+    enter(lin, 1)
+    page = unfolded(lin.open("/matters/1"))
+    assert 'name="starts_on"' in page
+    assert re.search(r'name="measures"[^>]*>\s*铺步道，装路灯。', page)
+
+
+@pytest.mark.parametrize(("typed_year", "right_year"), [(2026, 2027), (2027, 2026)])
+def test_a_start_corrected_after_the_end_of_the_year_changes_its_list_but_no_bulletin(
+    visitor, monkeypatch, typed_year, right_year
+):
+    stop_clock(monkeypatch, at_hour(date(2026, 12, 28), 10))
+    lin = visitor("lin")
+    lin.fill_in("/matters/new/project", unit_id=3, title="西村公园", text="铺步道。")
+    enter(lin, 1)
+    starts = {2026: "2026年12月28日", 2027: "2027年1月4日"}
+    enter(lin, 1, goal="建成", starts_on=starts[typed_year], ends_on="2027-11-30")
+    stop_clock(monkeypatch, at_hour(date(2027, 1, 4), 10))
+    lin = visitor("lin")
+    with lin.app.app_context():
+        bulletin_before = len(projects_on(person("lin"), date(2026, 12, 31))[0])
+    lin.fill_in("/matters/1/plan", starts_on=starts[right_year], reason="年份填错")
+    with lin.app.app_context():
+        listed, _ = projects_of_year(person("lin"), 2026)
+        assert [snapshot.sheet.starts_on for snapshot in listed] == ([date(2026, 12, 28)] if right_year == 2026 else [])
+        assert len(projects_on(person("lin"), date(2026, 12, 31))[0]) == bulletin_before
 
 
 def test_a_refused_plan_comes_back_with_what_was_typed(visitor, in_db):

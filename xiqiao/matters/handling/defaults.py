@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.handling.forms import (
     AcceptForm,
     CallForm,
@@ -73,6 +74,8 @@ def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
         form.on.data = proposed_day(matter, step, today())
     if similar_step := last_similar_step(matter, step):
         fill_fields(form, entitled=similar_step.expected, where=similar_step.notice_place)
+    if step.entry == MILESTONES and not form.measures.data:
+        form.measures.data = without_phones(matter.text)
     old_step = taken_back_copy(matter, step)
     # A step that was taken back supplies its old texts and attendance. Ratings, votes and plans are entered again.
     if old_step and step.entry != RATING and not old_step.details.get("was_skipped"):

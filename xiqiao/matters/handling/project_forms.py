@@ -129,7 +129,7 @@ class PlanForm(StepForm):
             form.drop("on")
         else:
             form.drop("reason")
-            form.starts_on.description = "不填的，从定责那天起"
+            form.starts_on.description = "决定列入哪一年的清单；不填的，从定责那天起"
         form.ends_on.count_from(form.starts_on.data or form.data.get("on") or today())
         return form
 
