@@ -1,6 +1,7 @@
 """The page of one matter, as those who work with it use it: its steps, and what else is done there."""
 
 import io
+import re
 
 from tests.cast import unit
 from tests.days import ago
@@ -19,9 +20,11 @@ from tests.matters.telling import (
     load,
     objected,
     posted,
+    rated,
     receipt_url,
     reported,
     step_url,
+    taken_up_again,
     unfolded,
 )
 from xiqiao.core.clock import today
@@ -37,7 +40,27 @@ def test_a_rating_by_phone_finishes_a_report_and_is_not_dated_before_the_answer(
     assert "换好了。" in unfolded(wen.open(f"/matters/{key}")), "what one asks about on the phone"
     assert "早于上一步" in enter(wen, key, status=422, satisfaction="satisfied", on=ago(1))
     enter(wen, key, satisfaction="satisfied")
-    assert f'href="/matters/{key}/reopening"' in unfolded(wen.open(f"/matters/{key}"))
+    page = wen.open(f"/matters/{key}")
+    assert f'href="/matters/{key}/reopening"' in page
+    assert "/reopening" not in unfolded(page), "ways to undo are in the menu"
+    assert re.search("✓ 已办结.*答复</h2>\\s*<p[^>]*>换好了。", unfolded(page), flags=re.DOTALL)
+
+
+def test_the_receipt_of_a_reopened_report_marks_its_answer_as_an_earlier_one(visitor, in_db):
+    receipt = in_db(lambda: receipt_url(rated(answered())))
+    assert "以前的" not in visitor().open(receipt)
+    in_db(lambda: taken_up_again(load(1)))
+    words = visitor().open(receipt).words
+    assert re.search("正在重新办理.*以前的答复 换好了。.*以前的评价：满意", words)
+    assert "还是要办" not in words, "the reason is written for the handlers"
+
+
+def test_the_timeline_lists_every_done_step_with_its_tally(visitor, in_db):
+    page = visitor("wen").open(f"/matters/{in_db(lambda: consulted().id)}")
+    assert re.findall(r"<strong>([^<]+)</strong>\s*<span class=.gist.>通过：赞成", page.html) == [
+        "党组织提议",
+        "两委商议",
+    ]
 
 
 def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_again(visitor, in_db):

@@ -1,9 +1,25 @@
 """Texts and names on the page of a matter, as one reader may see them."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
+from xiqiao.core.display.formatting import brief_day, shortened
 from xiqiao.core.text.phones import without_phones
-from xiqiao.matters.models import Matter, Step
+from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, Step
+from xiqiao.matters.steps import is_vote
+from xiqiao.matters.workflow.vote_records import tally_text
+
+_LONGEST_GIST = 30
+#: Heading of the result, by the entry of the step that states it.
+_RESULT_HEADINGS = {ANSWER: "答复", EVALUATION: "完成情况"}
+
+
+class MatterResult(NamedTuple):
+    """Result of a finished matter."""
+
+    heading: str
+    text: str
 
 
 @dataclass(frozen=True)
@@ -17,6 +33,25 @@ class ReadableTexts:
 
     def step_text(self, step: Step) -> str:
         return "" if step.is_of_reporter and not self.may_read_reporter else self.text(step.text)
+
+    def gist(self, step: Step) -> str:
+        """Return the outcome of a step in one line, for the timeline."""
+        if step.entry == NOTICE and step.since and not step.is_skipped:
+            remark = f"，收到的意见：{self.text(step.remark)}" if step.remark else ""
+            return shortened(f"{brief_day(step.since)}起公开{remark}", _LONGEST_GIST)
+        if step.entry == MILESTONES and step.is_carried_out:  # its text has a line for each
+            return f"{len(step.text.splitlines())} 个里程碑"
+        if tally := tally_text(step):
+            return f"通过：{tally}" if is_vote(step) else tally
+        return shortened(self.step_text(step) or self.text(step.sentence), _LONGEST_GIST)
+
+    def result(self, done_steps: Sequence[Step]) -> MatterResult | None:
+        """Return the text of the last answer, evaluation or notice; None if it has none."""
+        steps = [step for step in done_steps if step.entry in (*_RESULT_HEADINGS, NOTICE) and step.is_carried_out]
+        last = max(steps, key=lambda step: step.position, default=None)
+        if last is None or not self.step_text(last):
+            return None
+        return MatterResult(_RESULT_HEADINGS.get(last.entry, last.name.removesuffix("公开")), self.step_text(last))
 
     def author(self, step: Step) -> str:
         is_named_reporter = step.by_name and not step.by_unit
