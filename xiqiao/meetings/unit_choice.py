@@ -1,6 +1,7 @@
 """Choice of a unit, which several pages ask for first, and the look-up of the chosen one."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from flask import Response
 
@@ -37,9 +38,9 @@ def unit_for(rule: str, unit_id: int) -> Unit:
     return unit
 
 
-def own_units_page(heading: str, endpoint: str) -> Response:
-    """Let the person choose one of their units, or redirect to it if they have only one."""
+def own_units_page(heading: str, endpoint: str, arguments: Mapping[str, Any] | None = None) -> Response:
+    """Let the person choose one of their units, or redirect to it with `arguments` if they have only one."""
     units = units_of_roles(require_user())
     if len(units) == 1:
-        return redirect_to(endpoint, unit_id=units[0].id)
+        return redirect_to(endpoint, unit_id=units[0].id, **arguments or {})
     return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")

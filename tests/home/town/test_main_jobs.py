@@ -14,7 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
 from xiqiao.home.town.lines import month_of
-from xiqiao.home.town.main_jobs import meeting_figures, next_party_day
+from xiqiao.home.town.main_jobs import main_jobs, meeting_figures, next_party_day
 from xiqiao.meetings.duties.queries import board_of
 from xiqiao.meetings.models import MeetingState
 from xiqiao.organisation.mergers import end_unit
@@ -47,6 +47,24 @@ def test_a_branch_has_held_all_when_it_and_its_groups_lack_nothing_that_is_due_w
     assert february.lacking == [("党小组会", 2), ("主题党日", 1)]
     march = meeting_figures(month_of(date(2026, 3, 1)))
     assert (march.complete, dict(march.lacking)["支部党员大会"]) == (0, 3), "the quarter ends with it"
+
+
+def test_the_card_shows_last_month_in_the_first_days_and_until_the_party_day(context):
+    bare()
+    enable("东二")
+    month = month_of(today()).after
+
+    def month_shown(day_number):
+        return main_jobs(month.since.replace(day=day_number)).meetings.month
+
+    assert [month_shown(number) for number in (1, 10, 11)] == [month.before, month.before, month]
+    published("东二", month.since.replace(day=20))
+    assert [month_shown(number) for number in (11, 20, 21)] == [month.before, month.before, month]
+
+
+def test_the_link_of_the_card_opens_the_quarter_that_it_shows(visitor):
+    office = visitor("lin")
+    assert office.open("/duties?year=2026&quarter=3", 303).location == "/duties/1?year=2026&quarter=3"
 
 
 def test_a_merged_branch_counts_only_for_the_months_that_it_completed(context):

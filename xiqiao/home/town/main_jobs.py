@@ -26,6 +26,8 @@ from xiqiao.resources.queries import places
 
 #: Number of months, with the present one, in which the next party day is looked for.
 MONTHS_AHEAD = 3
+#: Days at the beginning of a month on which the card of the meetings always shows the month before.
+_FIRST_DAYS = 10
 
 
 class StarFigures(NamedTuple):
@@ -73,6 +75,7 @@ def main_jobs(day: date) -> MainJobs:
     """Return the figures for the office and its readers. They include stars that are not public."""
     stars = station_stars(day)
     held_stars = [star for star in stars if star]
+    party_day = next_party_day(day)
     return MainJobs(
         stars=StarFigures(
             starred=len(held_stars),
@@ -80,10 +83,24 @@ def main_jobs(day: date) -> MainJobs:
             counts_text=star_counts_text(held_stars),
             centres=_centre_count(day),
         ),
-        meetings=meeting_figures(month_of(day)),
+        meetings=_telling_figures(day, party_day),
         late_branches=_late_branch_count(day, in_use_since()),
-        party_day=next_party_day(day),
+        party_day=party_day,
     )
+
+
+def _telling_figures(day: date, party_day: PartyDayFigures | None) -> MeetingFigures:
+    """Return the figures of last month while the branches cannot have held this month's meetings, else of this month.
+
+    That is so in the first days, and until the month's party day if no branch is complete yet.
+    """
+    month = month_of(day)
+    figures = meeting_figures(month)
+    awaits_party_day = party_day is not None and party_day.day in month and not figures.complete
+    if day.day > _FIRST_DAYS and not awaits_party_day:
+        return figures
+    last_figures = meeting_figures(month.before)
+    return last_figures if last_figures.branches else figures
 
 
 @cached(Place, Unit)

@@ -68,7 +68,8 @@ bp = Blueprint("duty", __name__, url_prefix="/duties")
 @bp.get("")
 def index() -> Response:
     require("list_duties")
-    return own_units_page("应开会议", "duty.show")
+    query = BoardQuery.read()
+    return own_units_page("应开会议", "duty.show", board_arguments(query.period(today())) if query.year.data else None)
 
 
 @bp.get("/<int:unit_id>")
