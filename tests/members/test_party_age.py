@@ -6,11 +6,11 @@ from itertools import pairwise
 import pytest
 
 from tests.members.people import partial
+from xiqiao.former.members import is_fifty_years_candidate
 from xiqiao.members.party_age import (
     PERIODS,
     fifty_years_in,
     how_counted,
-    is_fifty_years_candidate,
     joining_warnings,
     party_age,
     party_age_start,

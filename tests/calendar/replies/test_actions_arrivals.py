@@ -14,7 +14,7 @@ from xiqiao.calendar.replies.arrivals import arrive, arrive_at_door, door_code
 from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import refusal_of
-from xiqiao.meetings.attendance.rolls import event_answers
+from xiqiao.former.members import event_answers
 from xiqiao.meetings.records.creation import outline_of
 
 

@@ -9,9 +9,10 @@ from tests.cast import unit
 from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.former.members import is_fifty_years_candidate
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.models import Member
-from xiqiao.members.party_age import is_fifty_years_candidate, party_age_start
+from xiqiao.members.party_age import party_age_start
 from xiqiao.members.register.dated_conditions import is_full, is_in_party
 from xiqiao.members.register.fact_actions import supersede
 from xiqiao.members.register.fact_queries import facts_of

@@ -132,11 +132,6 @@ def attendance_lines(new_roll: Sequence[RollLine], old_rows: Mapping[int, Attend
     return rows
 
 
-def event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
-    """Map member ids to presence and note, from 签到 and 请假 at an event. 签到 wins if there are both."""
-    return answers_at([db.session.get_one(Event, event_id)])
-
-
 def valid_replies(events: Sequence[Event]) -> list[Reply]:
     """Return each member's latest reply to one of these events, at its present time."""
     if not events:
@@ -146,7 +141,7 @@ def valid_replies(events: Sequence[Event]) -> list[Reply]:
 
 
 def answers_at(events: Sequence[Event]) -> dict[int, tuple[Presence, str]]:
-    """Return `event_answers` for the events of one occasion."""
+    """Map member ids to presence and note, from 签到 and 请假 at the events of one occasion. 签到 wins over 请假."""
     leaves = (reply for reply in valid_replies(events) if reply.answer is Answer.EXCUSED)
     excused = {reply.member_id: (Presence.ABSENT, reply.reason) for reply in leaves}
     arrived_ids = [arrival.member_id for event in events for arrival in db.session.scalars(arrivals_at(event))]

@@ -1,0 +1,20 @@
+"""Released functions about members that the program no longer calls. Only names.txt leads here."""
+
+from datetime import date
+
+from xiqiao.calendar.models import Event
+from xiqiao.core.dates import PartialDate
+from xiqiao.core.db import db
+from xiqiao.meetings.attendance.models import Presence
+from xiqiao.meetings.attendance.rolls import answers_at
+from xiqiao.members.party_age import MEDAL_YEARS
+
+
+def event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
+    """Map member ids to presence and note, from 签到 and 请假 at an event. 签到 wins if there are both."""
+    return answers_at([db.session.get_one(Event, event_id)])
+
+
+def is_fifty_years_candidate(start: PartialDate | None, year: int) -> bool:
+    """Return whether fifty years are full on 1 July of that year (光荣在党50年, 中组部 2021 年起)."""
+    return start is not None and start.first <= date(year - MEDAL_YEARS, 7, 1)
