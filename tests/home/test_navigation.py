@@ -61,7 +61,8 @@ def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
     member = visitor("hebo")
     page = member.open("/more")
     assert re.fullmatch(
-        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 查看答复 我的支部 东一 学习和阵地 使用说明 账号和个人信息.*",
+        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 查看答复 我的支部 东一 "
+        r"党员三亮 我的三亮卡 一村一品 学习和阵地 使用说明 账号和个人信息.*",
         page.words,
     )
     for path in re.findall(r'<li><a href="([^"]+)">[^<]+<small>', page.html):
@@ -155,3 +156,9 @@ def test_each_part_that_the_readme_places_in_a_menu_opens_from_there(visitor):
     assert len(named) > 10
     for menu, label in named:
         assert label in office.open(menus[menu][label])
+
+
+def test_a_plain_member_reaches_the_own_pledge_by_links(visitor):
+    member = visitor("hebo")
+    (pledges,) = links_on(member.open("/more"), "/pledges")
+    assert f'href="{pledges}/own"' in member.open(pledges)

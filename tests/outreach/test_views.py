@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from tests.calendar.helpers import published
 from tests.cast import one
 from tests.days import ago, soon
 from tests.log import log_entries
@@ -105,6 +106,12 @@ def test_a_village_gets_its_team_and_day_in_one_form(visitor, in_db):
     assert "每周二 15:00–18:30" in zhou.open(VILLAGE)
     event = in_db(lambda: next_team_day(arrangements()).id)
     assert "填写驻点记录" in visitor("chen").open(f"/calendar/events/{event}")
+
+
+def test_only_an_event_of_a_village_offers_the_note_of_its_team(visitor, in_db):
+    for holder, is_offered in (("西樵镇", False), ("东一", False), ("樵东村", True)):
+        key = in_db(lambda holder=holder: published(holder, kinds=("outreach",)).id)
+        assert ("填写驻点记录" in visitor("lin").open(f"/calendar/events/{key}")) == is_offered, holder
 
 
 def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(visitor, in_db, team):

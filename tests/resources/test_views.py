@@ -209,10 +209,12 @@ def test_a_lecturer_is_entered_linked_to_a_member_and_unlinked(visitor, read_row
     path = lin.fill_in("/lecturers/new", **facts, **typed).location
     key, edit = read_row(Lecturer, **facts).id, f"{path}/edit"
     assert all(text in lin.open(path) for text in ("一\n二", "企业、校园", "13900000001"))
+    assert ("关联党员" in lin.open(path), "关联党员" in visitor("feng").open(path)) == (True, False)
     page = lin.open(edit)
     assert page.form(edit)["fields"]["topics"] == "一\n二"
     (member,) = {field["value"] for field in page.document.all("input") if field["name"] == "member_id"} - {"0"}
     lin.fill_in(edit, member_id=member)
+    assert "关联党员" not in lin.open(path)
     lin.fill_in(edit, name="苏雪梅")  # the name of another member
     assert str(read_row(Lecturer, id=key).member_id) == member
     lin.fill_in(edit, member_id="0")

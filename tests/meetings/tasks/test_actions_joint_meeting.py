@@ -48,3 +48,11 @@ def test_the_next_one_asks_about_its_own_tasks_and_not_about_those_of_party_meet
     task_given("樵东村", day=ago(100))
     task = task_given("樵东村", kinds=JOINT, day=ago(90))
     assert [each.id for each in started("樵东村", kinds=JOINT).sitting.items[0].followed] == [task.id]
+
+
+def test_guests_are_entered_beside_the_text_although_it_names_none(visitor, in_db, begin):
+    wen, key = visitor("wen"), begin("樵东村", kinds=JOINT)
+    page = wen.open(f"/meetings/{key}/minutes")
+    assert 'aria-label="列席"' in page
+    wen.submit(page, f"/meetings/{key}/answers", question="guests", value="梁姨（居民代表）\n何站长")
+    assert in_db(lambda: loaded(key).sitting.observers) == "梁姨（居民代表）\n何站长"

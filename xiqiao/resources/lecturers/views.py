@@ -46,7 +46,7 @@ class LecturerForm(ResourceForm):
     member_id = RadioField(
         label_of(Lecturer.member_id),
         coerce=lambda key: int(key or NO_MEMBER),
-        description="是同一个人就选上，讲师本人登录后能看到自己的完整号码",
+        description="是同一个人就选上，讲师本人登录后能收到讲课邀请，看到自己的完整号码",
     )
 
     def offer_members(self, members: Sequence[Member]) -> None:
@@ -109,7 +109,14 @@ def show(lecturer_id: int) -> Response:
     require("read_resources")
     lecturer = one_or_404(all_lecturers(), lecturer_id)
     phone = lecturer_phone(lecturer.phone, may("read_lecturer_phone", lecturer))
-    return render_page("resources/lecturers/lecturer.html", lecturer=lecturer, phone=phone, today=today())
+    may_link = lecturer.member_id is None and not lecturer.closed_on and may("keep_lecturers")
+    return render_page(
+        "resources/lecturers/lecturer.html",
+        lecturer=lecturer,
+        phone=phone,
+        has_namesake=bool(may_link and members_to_link(lecturer)),
+        today=today(),
+    )
 
 
 @bp.route("/new", methods=["GET", "POST"])
