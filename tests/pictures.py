@@ -70,7 +70,7 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             page.locator("[data-card]:visible", has_text=title).locator("label").first.click()
         press(page, "提交")
-        page.get_by_text("✓ 已提交").locator("visible=true").wait_for()
+        page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
     with behind_door(browser, address, "Clerk:") as page:
         press(page, "记为党员大会决议")
         page.get_by_text("计票依据").wait_for()
@@ -82,7 +82,7 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
     with behind_door(browser, address, "Member:") as page:
         photograph(page, folder / "member.png")
         press(page, "参加")
-        page.get_by_text("您已回复：参加").wait_for()
+        page.get_by_text("✓ 已回复参加").wait_for()
 
 
 if __name__ == "__main__":

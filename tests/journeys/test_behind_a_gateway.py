@@ -63,7 +63,7 @@ def test_a_member_replies_and_a_judge_hands_in_with_the_network_cut_half_way(pho
 
     phone.open(card_url)
     phone.page.get_by_role("button", name="参加").first.click()
-    phone.sees("已回复：参加。")
+    phone.sees("✓ 已回复参加")
     phone.press("标准字号", within="footer")
     phone.sees("大字")
     phone.step("replied")
@@ -81,7 +81,7 @@ def test_a_member_replies_and_a_judge_hands_in_with_the_network_cut_half_way(pho
         expect(phone.page.locator("[data-outcome]:visible")).not_to_be_empty()
         assert server.ask(select(ScoreSheet.id).where(ScoreSheet.state == SheetState.SUBMITTED)) == []
         calm(phone)
-    expect(phone.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交 ")
+    expect(phone.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交")
     phone.step("handed-in")
     assert (len(marks_of(server.app)), len(server.ask(select(Photograph.id)))) == (4, 1)
     phone.follow("查看评分")

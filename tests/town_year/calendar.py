@@ -33,7 +33,7 @@ def collect_replies(town, cards):
 
     member = town.scan(cards, near=CARD_HOLDER)
     member.click("参加", near="3月5日")
-    assert "您已回复：参加" in member.text
+    assert "✓ 已回复参加" in member.text
 
     clerk.click("粘贴接龙")
     clerk.fill("粘贴接龙", notice + material.CHAIN)

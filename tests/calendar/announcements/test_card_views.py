@@ -121,11 +121,19 @@ def test_of_an_event_for_invited_people_a_card_shows_only_time_place_and_contact
 # -- answering
 
 
+def test_attending_replaces_only_the_buttons_of_the_card_and_can_be_changed_there(card, nobody):
+    url = f"{card}/events/{published(wants_reply=True).id}/reply"
+    part = nobody.submit(nobody.open(card), url, htmx=True, status=200)
+    assert ("✓ 已回复参加" in part.html, "改为请假" in part.html, "<main" in part.html) == (True, True, False)
+    assert nobody.submit(part, url).location == url.removesuffix("/reply"), "the reason for a leave can follow there"
+    assert "改为参加 已回复请假" in nobody.open(card).words
+
+
 def test_an_answer_by_card_is_one_tap_and_leaves_who_and_how_and_its_reason_may_follow(card, nobody):
     event = published(wants_reply=True, title="党课")
     path = f"{card}/events/{event.id}"
-    assert nobody.fill_in(card, f"{path}/reply").location == path
-    assert "您已回复：参加。" in nobody.open(card)
+    assert nobody.fill_in(card, f"{path}/reply").location == card
+    assert "✓ 已回复参加 改为请假" in nobody.open(card).words
     nobody.fill_in(path, f"{path}/reply", answer="excused", reason="外出务工")
     page = nobody.open(path)
     assert ("已回复：请假。" in page, "您已回复：请假（外出务工）。" in page, "东一党员" in page) == (True, True, True)

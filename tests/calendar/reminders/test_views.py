@@ -88,8 +88,9 @@ def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(vis
         person.submit(desk, url, answer="excused", reason="住院", status=303).location
     )
     desk = person.open("/")
-    assert "已回复：请假" in desk.words
-    assert url not in desk
+    assert "改为参加 已回复请假" in desk.words
+    assert person.submit(desk, url, status=303).location == "/"
+    assert person.open("/").words.count("已回复") == 1, "the answer stands in place, without a notice"
 
 
 def test_the_desk_says_what_was_called_off_or_moved_today(visitor, monkeypatch):

@@ -21,7 +21,14 @@ from xiqiao.calendar.models import Event, card_signature
 from xiqiao.calendar.photographs.actions import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders.queries import moves_and_cancellations
-from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, store_answer
+from xiqiao.calendar.replies.forms import (
+    AnswerAct,
+    AnswerForm,
+    answer_form,
+    in_place_response,
+    is_given_in_place,
+    store_answer,
+)
 from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
@@ -102,6 +109,8 @@ def answer(code: str, event_id: int, act: AnswerAct) -> Response:
     if form.validate_and_run(
         lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)
     ):
+        if is_given_in_place(form):
+            return in_place_response(event, redirect_to("announcement_schedule.show", code=code))
         flash_message(form.action_result)
         return redirect_to("announcement_schedule.event", code=code, event_id=event_id)
     card = card_or_404(code)  # read again, since the refusal rolled the transaction back

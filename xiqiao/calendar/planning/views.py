@@ -50,7 +50,15 @@ from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_
 from xiqiao.calendar.planning.usual_places import copy_place, later_days_to_place
 from xiqiao.calendar.queries import changes_of, editable_event, read_event, visible_event
 from xiqiao.calendar.replies.actions import excuse_of_lecturer
-from xiqiao.calendar.replies.forms import AnswerAct, AnswerForm, answer_form, refuse_answer_to_old_time, store_answer
+from xiqiao.calendar.replies.forms import (
+    AnswerAct,
+    AnswerForm,
+    answer_form,
+    in_place_response,
+    is_given_in_place,
+    refuse_answer_to_old_time,
+    store_answer,
+)
 from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.calendar.replies.views import own_member
@@ -86,6 +94,8 @@ def answer(event_id: int, act: AnswerAct) -> Response:
     event = read_event(event_id)
     form = answer_form(act)
     if form.validate_and_run(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
+        if is_given_in_place(form):
+            return in_place_response(event, redirect_to("home.desk"))
         flash_message(form.action_result)
         return redirect_to("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)

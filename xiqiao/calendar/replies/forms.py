@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Literal
 
-from flask import request
+from flask import Response, request
 from wtforms import SelectField
 from wtforms.validators import DataRequired
 
@@ -16,6 +16,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, enum_field, text_field
 from xiqiao.core.forms import Form
+from xiqiao.core.pages import render_partial
 from xiqiao.members.models import Member
 from xiqiao.members.register.typed_names import names_of
 
@@ -65,6 +66,17 @@ def store_answer(
         return sign_up_confirmation(sign_ups.sign_up(event, member, by=by, by_name=by_name, at=now()))
     sign_ups.withdraw(event, member, by=by, by_name=by_name, at=now())
     return "已退出报名。"
+
+
+def is_given_in_place(form: AnswerForm) -> bool:
+    """Return whether a member tapped 参加 on their home page or card, where they then stay."""
+    return isinstance(form, ReplyForm) and form.answer.data is Answer.ATTEND and "in_place" in request.form
+
+
+def in_place_response(event: Event, fallback: Response) -> Response:
+    """Return the buttons with the confirmation in place of 参加; without scripts, the redirect `fallback`."""
+    url = request.script_root + request.path
+    return render_partial("calendar/_quick_reply_saved.html", fallback, event=event, url=url, answer=Answer.ATTEND)
 
 
 def sign_up_confirmation(sign_up: SignUp) -> str:
