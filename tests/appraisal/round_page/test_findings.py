@@ -18,8 +18,11 @@ from tests.appraisal.rounds.helpers import (
     submitted,
 )
 from tests.cast import unit
-from xiqiao.appraisal.models import PastStar
+from xiqiao.appraisal.models import PastStar, Round
+from xiqiao.appraisal.results.lines import lines_of
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed
+from xiqiao.appraisal.round_page.findings import findings_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.shared_marks.actions import collect_mark
 from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
@@ -53,15 +56,32 @@ class TestTheRound:
     def test_opens_with_its_stars_and_the_indicators_at_which_most_points_were_lost(self, in_db, visitor):
         in_db(rated_with_losses)
         words = visitor("chen").open("/rounds/1").words
-        assert "3 个站点参评， 3 个评上星级 。没有以前的星级可以比较。" in words
-        assert "1 个 五星 90 分及以上，名额 1 个" in words
-        assert "2 个 四星 80 分及以上，名额 2 个" in words
+        assert "✓ 3 个站点参评，全部评上星级" in words
+        assert "没有以前的星级可以比较。" in words
         assert (
             "党员作用 1 个站点扣分 平均扣 4 分，满分 30 站点标识 现场看到 2 个站点扣分 平均扣 1.5 分，满分 20"
             " 各方面得分率 阵地建设 97% 作用发挥 96% 群众评价 100% 组织建设 100%"
         ) in words
-        assert "樵东村 东一 ★★★★ 四星 东二 ★★★★ 四星 樵西村 西一 ★★★★★ 五星" in words
+        assert re.search(
+            r"★★★★ 四星 东一\S* 樵东村 ★★★★ 四星 东二\S* 樵东村 ★★★★★ 五星 西一\S* 樵西村 .*扣分最多", words
+        )
         assert "95.00" not in words, "the scores stand on the page of results alone"
+
+    def test_has_one_red_button_and_it_downloads_the_report(self, in_db, visitor):
+        in_db(rated_with_losses)
+        assert re.findall(r'class="button primary"[^>]*>([^<]+)', visitor("lin").open("/rounds/1").html) == [
+            "下载情况通报"
+        ]
+
+    def test_groups_its_stations_by_star_and_within_a_star_by_village(self, context):
+        rated_with_losses()
+        round_ = db.session.get_one(Round, 1)
+        results = valid_set(round_)
+        groups = findings_of(round_, results, lines_of(results)).stations_by_level
+        assert [(star, [line.name[:2] for line in lines]) for (star, _), lines in groups.items()] == [
+            (5, ["西一"]),
+            (4, ["东一", "东二"]),
+        ]
 
     def test_counts_who_rose_stayed_and_fell_since_the_last_round_or_imported_list(self, in_db, visitor):
         with in_db:

@@ -81,7 +81,7 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(lin, in_db, visito
     lin.submit(page, SIGNING, status=303)
     assert in_db(lambda: [(record.star, record.decided_on) for record in present_records()]) == [(5, today())] * 3
     assert "东一服务站" in lin.open("/stars")
-    assert "3 个评上星级" in lin.open(ROUND)
+    assert "✓ 3 个站点参评，全部评上星级" in lin.open(ROUND)
     assert "年服务站已签字，3 个评上星级 五星 3 个" in visitor("chen").open("/town").words
     assert "五星" not in visitor("judge-b").open(ROUND).html.partition("评定办法")[0], "without a 公示"
     jie = visitor("jie")

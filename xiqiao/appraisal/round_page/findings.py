@@ -78,6 +78,13 @@ class Findings:
     heading_rates: Mapping[str, int]
     stations_by_village: Mapping[str, Sequence[ResultLine]]
 
+    @property
+    def stations_by_level(self) -> Mapping[tuple[int, bool], Sequence[ResultLine]]:
+        """Group the stations by star and by `is_unrated`, the highest star first. Each group is ordered by village."""
+        lines = [line for village_lines in self.stations_by_village.values() for line in village_lines]
+        lines.sort(key=lambda line: (-line.star, line.is_unrated))
+        return grouped_rows(((line.star, line.is_unrated), line) for line in lines)
+
 
 def findings_of(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) -> Findings:
     """Summarise the valid results with their `lines`."""
