@@ -116,6 +116,8 @@ def check_records():
     from_events = [record for record in records if record.source is Source.HERE and record.sitting.event_id]
     assert len(from_events) >= 14
     assert today() - min(record.day for record in from_events) > timedelta(days=150)
+    newest = sorted(records, key=lambda record: (record.day, record.id))[-50:]
+    assert len({record.sitting.title for record in newest}) >= 10
     late = late_duties(["/"], today())
     assert len({duty.debtor.unit_id for duty in late}) == 3, "a few branches are behind"
     branch_ids = set(db.session.scalars(branches().with_only_columns(Unit.id)))
@@ -168,7 +170,11 @@ def check_member(member, clerk):
     theme, month = re.search(r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (\d+)月", desk.words).groups()
     assert theme == rows_of("party_days")[int(month) - 1]["title"]
     action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
+    assert "按“参加”或“请假”" in desk.html
+    member.open("/demonstration/hint?page=home.desk", 204)
     member.submit(desk, action, status=303, answer="attend")
+    assert "下一步请点上面的“评委”" in member.open("/demonstration/hint?page=home.desk").html
+    assert "按“参加”或“请假”" not in member.open("/").html
     replies = clerk.open(action.removesuffix("/reply") + "/replies").words
     assert all(row in replies for row in ("2 参加 1 请假", "何炳坤 参加", "罗耀祥 参加", "黄国权 请假"))
 
@@ -177,6 +183,7 @@ def check_clerk(clerk):
     path = clerk.open(JOB, 303).location
     draft = clerk.open(path)
     action = next(form["action"] for form in draft.document.forms if "/proposals/" in form["action"])
+    assert "下一步请点" not in draft.html
     clerk.submit(draft, action, status=303, act="take")
     assert "祠堂前地坪改造 通过 赞成 6，反对 0，弃权 1" in clerk.open(path).words
 
@@ -185,6 +192,7 @@ def check_judge_and_office(judge, office):
     """The judge submits the only open sheet with the lowest marks, and the office signs the 补评."""
     stars = office.open(office.open(JOB, 303).location)
     assert "91 / 目标 100" in stars.words
+    assert "下一步请点" not in stars.html + judge.open("/sheets/day").html
     assert re.findall("(东.)经济社党群服务站", office.open("/stars/list").words) == [f"东{n}" for n in "一二三五六七"]
     job = judge.open(JOB, 303).location
     with judge.app.app_context():
@@ -199,4 +207,8 @@ def check_judge_and_office(judge, office):
     latest_round = links_on(stars, "/rounds/")[0]
     for step in ("advance", "signing"):
         office.fill_in(latest_round, f"{latest_round}/{step}")
-    assert "94 / 目标 100" in office.open("/stars").words
+    stars = office.open("/stars")
+    assert "94 / 目标 100" in stars.words
+    assert ("91 into 94" in stars.html, "下一步请点上面的“文书”" in stars.html) == (False, True)
+    assert "下一步请点上面的“党建办”" in judge.open("/sheets/day").html
+    assert sorted(re.findall("★+", office.open(latest_round).words)) == ["★★★", "★★★★", "★★★★★"]

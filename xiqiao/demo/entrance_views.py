@@ -9,20 +9,22 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
-from flask import Blueprint, Flask, Response, abort, current_app, request, url_for
+from flask import Blueprint, Flask, Response, abort, current_app, render_template, request, url_for
 from flask_login import current_user
 from sqlalchemy import func, select
 
 from xiqiao.accounts.cards.actions import valid_cards
 from xiqiao.appraisal.judging.day_lines import day_lines
-from xiqiao.appraisal.models import Round
-from xiqiao.calendar.models import Event
+from xiqiao.appraisal.models import Judge, Round
+from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.calendar.models import Event, Reply
 from xiqiao.core.authority import require, require_user
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import render_bare
 from xiqiao.core.http.hosts import is_loopback_host
 from xiqiao.core.pages import redirect_to, redirect_to_path
-from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.meetings.models import VOTES, Meeting, MeetingState, Source
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.operations.installation import is_demo
 
@@ -55,6 +57,28 @@ def _latest_round_url() -> str | None:
     return url_for("round.show", round_id=round_id) if round_id else None
 
 
+def _has_submitted_all() -> bool:
+    drafts = select(ScoreSheet.id).join(Judge).where(Judge.account_id == current_user.id, ScoreSheet.is_effective)
+    return db.session.scalar(drafts.where(ScoreSheet.state == SheetState.DRAFT).limit(1)) is None
+
+
+def _has_entered_votes() -> bool:
+    """Return whether the clerk has settled the votes of the draft that the demonstration began with, the oldest one."""
+    drafts = visible_meetings(require_user()).where(Meeting.state == MeetingState.DRAFT, Meeting.source == Source.HERE)
+    draft = db.session.scalars(drafts.order_by(None).order_by(Meeting.id).limit(1)).first()
+    return draft is None or draft.has_answered(VOTES)
+
+
+def _has_replied() -> bool:
+    replies = select(Event.id).join(Reply).where(Reply.member_id == current_user.member_id, Event.day >= today())
+    return db.session.scalar(replies.limit(1)) is not None
+
+
+def _is_latest_round_finished() -> bool:
+    round_ = db.session.scalar(select(Round).order_by(Round.id.desc()).limit(1))
+    return round_ is None or round_.is_finished
+
+
 class Hint(NamedTuple):
     """Instructions on one page, in English (`text`) and Chinese. A link follows them if `url` returns one."""
 
@@ -77,6 +101,14 @@ class Door:
     url: Callable[[], str]
     #: Hints by the endpoint of their page.
     hints: dict[str, Hint]
+    #: Once the job is done, the hints give way to `ending`, which names the role of `next_login`.
+    is_done: Callable[[], bool] = lambda: False
+    ending: tuple[str, str] = ("", "")
+    next_login: str = ""
+
+    @property
+    def next_door(self) -> "Door":
+        return next(door for door in DOORS if door.login == self.next_login)
 
 
 DOORS = (
@@ -87,6 +119,9 @@ DOORS = (
         icon="评定",
         colour="amber",
         url=_open_sheet_url,
+        is_done=_has_submitted_all,
+        ending=("评分已提交。", "Submitted."),
+        next_login="zhou",
         hints={
             "day.show": Hint(
                 "下一未评项 goes to the next open item. Mark each, then tap 提交 (submit).",
@@ -101,6 +136,9 @@ DOORS = (
         icon="会议",
         colour="blue",
         url=_latest_record_url,
+        is_done=_has_entered_votes,
+        ending=("表决已记好。", "Votes entered."),
+        next_login="hebo",
         hints={
             "minutes.edit": Hint(
                 "Tap 记为党员大会决议 (enter the vote) and read 通过 (carried). "
@@ -116,6 +154,9 @@ DOORS = (
         icon="日程",
         colour="rose",
         url=lambda: url_for("home.desk"),
+        is_done=_has_replied,
+        ending=("回复已送到。", "Reply sent."),
+        next_login="gu",
         hints={
             "home.desk": Hint(
                 "Tap 参加 (attend) or 请假 (be excused).",
@@ -132,6 +173,9 @@ DOORS = (
         icon="工作台",
         colour="teal",
         url=lambda: url_for("star.index"),
+        is_done=_is_latest_round_finished,
+        ending=("补评已定级。", "The round is signed."),
+        next_login="feng",
         hints={
             "star.index": Hint(
                 "Tap a station to see how its star was counted. Signing the latest round turns 91 into 94.",
@@ -222,3 +266,17 @@ def job() -> Response:
         abort(404)
     door = next((door for door in DOORS if door.login == current_user.login), None)
     return redirect_to_path(door.url()) if door else redirect_to("home.desk")
+
+
+@bp.get("/hint")
+def hint() -> Response:
+    """Send the hint of the endpoint `page` once the person's job is done; until then, nothing."""
+    require("open_desk")
+    door = next((door for door in DOORS if door.login == current_user.login), None)
+    page = request.args.get("page", "")
+    if not is_demo() or door is None or page not in door.hints:
+        abort(404)
+    if not door.is_done():
+        return Response(status=204)
+    html = render_template("entrance/_hint.html", door=door, hint=door.hints[page], is_done=True, keeps_height=True)
+    return Response(html)

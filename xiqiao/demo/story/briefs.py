@@ -8,20 +8,21 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from xiqiao.audit.models import canonical
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Event, Kind
 from xiqiao.calendar.themes.queries import default_title
 from xiqiao.core.clock import at_minute
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.demo.bulk import Row, add_rows, column_values, insert_with_ids
+from xiqiao.demo.material import rows_of
 from xiqiao.demo.record_maker import EVENING, RecordMaker
 from xiqiao.demo.story.days import working_day
 from xiqiao.meetings.external.actions import record_brief
 from xiqiao.meetings.models import Meeting, MeetingVersion, Sitting, sitting_to_kind
 from xiqiao.meetings.records.creation import Outline
 from xiqiao.meetings.records.snapshot import Content, content_in, digest_of
-from xiqiao.meetings.search.index import ROW_IDS_PER_PASSAGE, SearchPassage, SearchRow
+from xiqiao.meetings.search.index import ROW_IDS_PER_PASSAGE, PassageKey, SearchPassage, SearchRow, current_passages
 from xiqiao.organisation.models import Unit
 
 #: Kinds that a branch joins with one party day of each quarter, and with one of each year.
@@ -55,10 +56,15 @@ class Brief(NamedTuple):
     expected: int
     present: int
     event_id: int | None = None
+    #: Second part of the title; "" for a title that names only the kinds.
+    subject: str = ""
 
     @property
     def figures(self) -> Row:
         return {"expected": self.expected, "present": self.present}
+
+    def title(self, kinds: Sequence[Kind]) -> str:
+        return "：".join(filter(None, (default_title(kinds), self.subject)))
 
 
 class Occasion(NamedTuple):
@@ -79,15 +85,20 @@ def _meetings_of_month(
     month = party_day.day.replace(day=1)
     usual_days = {branch.committee_day for branch in event_ids}
     committee_days = {number: working_day(month.replace(day=number)) for number in usual_days}
-    for branch, event_id in event_ids.items():
+    subjects = rows_of("subjects")
+    for number, (branch, event_id) in enumerate(event_ids.items()):
+        subject = subjects[(number + month.month) % len(subjects)]
         if party_day.day < branch.unrecorded_since:
             present = branch.size - maker.rng.randint(0, branch.most_absent)
             occasion = Occasion(party_day.starts_at, _party_day_kinds(branch, month))
-            yield occasion, Brief(branch, expected=branch.size, present=present, event_id=event_id)
+            yield (
+                occasion,
+                Brief(branch, expected=branch.size, present=present, event_id=event_id, subject=subject["party_day"]),
+            )
         committee_day = committee_days[branch.committee_day]
         if branch.seats > 1 and committee_day < branch.unrecorded_since:
             occasion = Occasion(at_minute(committee_day, EVENING), ("committee_meeting",))
-            yield occasion, Brief(branch, expected=branch.seats, present=branch.seats)
+            yield occasion, Brief(branch, expected=branch.seats, present=branch.seats, subject=subject["committee"])
 
 
 def _party_day_kinds(branch: Branch, month: date) -> tuple[str, ...]:
@@ -104,7 +115,7 @@ def _party_day_kinds(branch: Branch, month: date) -> tuple[str, ...]:
 def _enter_record(maker: RecordMaker, occasion: Occasion, brief: Brief) -> Meeting:
     kinds = [maker.kinds[key] for key in occasion.kind_keys]
     outline = Outline(
-        title=default_title(kinds),
+        title=brief.title(kinds),
         kinds=kinds,
         units=[brief.branch.unit],
         starts_at=occasion.starts_at,
@@ -120,10 +131,14 @@ def _enter_record(maker: RecordMaker, occasion: Occasion, brief: Brief) -> Meeti
 def _copy_record(meeting: Meeting, briefs: Sequence[Brief]) -> None:
     """Copy a record with its sitting and its frozen version."""
     sitting = column_values(meeting.sitting)
-    sitting_ids = insert_with_ids(Sitting, [{**sitting, "event_id": brief.event_id} for brief in briefs])
     kinds = meeting.sitting.kinds
+    titles = [brief.title(kinds) for brief in briefs]
+    sittings = [
+        {**sitting, "title": title, "event_id": brief.event_id} for brief, title in zip(briefs, titles, strict=True)
+    ]
+    sitting_ids = insert_with_ids(Sitting, sittings)
     add_rows(sitting_to_kind, [{"sitting_id": key, "kind_id": kind.id} for key in sitting_ids for kind in kinds])
-    _copy_search_index(meeting.sitting, sitting_ids)
+    _index_copies(dict(zip(sitting_ids, titles, strict=True)))
     values = column_values(meeting)
     copies = [
         {**values, **brief.figures, "sitting_id": key, "unit_id": brief.branch.unit.id, "kept_at": brief.branch.kept_at}
@@ -133,18 +148,22 @@ def _copy_record(meeting: Meeting, briefs: Sequence[Brief]) -> None:
     version_values = column_values(version)
     content = content_in(version)
     versions = [
-        {**version_values, **_frozen_columns(content, brief), "meeting_id": key}
-        for brief, key in zip(briefs, insert_with_ids(Meeting, copies), strict=True)
+        {**version_values, **_frozen_columns(content | {"title": title}, brief), "meeting_id": key}
+        for brief, title, key in zip(briefs, titles, insert_with_ids(Meeting, copies), strict=True)
     ]
     add_rows(MeetingVersion.__table__, versions)
 
 
-def _copy_search_index(sitting: Sitting, copy_ids: Sequence[int]) -> None:
-    """Index the copies of a sitting. A 简录 has a single short passage."""
-    indexed = select(SearchRow.tokens).join(SearchPassage).where(SearchPassage.sitting_id == sitting.id)
-    tokens = db.session.scalars(indexed).one()
-    passage_ids = insert_with_ids(SearchPassage, [{"sitting_id": key, "is_criticism": False} for key in copy_ids])
-    rows = [{"id": key * ROW_IDS_PER_PASSAGE + 1, "passage_id": key, "tokens": tokens} for key in passage_ids]
+def _index_copies(titles_by_id: Mapping[int, str]) -> None:
+    """Index the copies of a sitting. A 简录 has a single short passage, which differs only by the title."""
+    sample_ids = {title: key for key, title in titles_by_id.items()}
+    passages = current_passages(db.session.connection(), sample_ids.values())
+    tokens = {title: passages[PassageKey(sitting_id=key)].rows[0] for title, key in sample_ids.items()}
+    passage_ids = insert_with_ids(SearchPassage, [{"sitting_id": key, "is_criticism": False} for key in titles_by_id])
+    rows = [
+        {"id": key * ROW_IDS_PER_PASSAGE + 1, "passage_id": key, "tokens": tokens[title]}
+        for key, title in zip(passage_ids, titles_by_id.values(), strict=True)
+    ]
     add_rows(SearchRow.__table__, rows)
 
 

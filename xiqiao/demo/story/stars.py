@@ -25,8 +25,8 @@ from xiqiao.resources.models import Place
 
 #: Least and most score for each star, well away from the thresholds. 0 stands for no star.
 SCORES = {5: (92, 97), 4: (82, 88), 3: (72, 78), 0: (62, 68)}
-#: Scores in the 补评. They give three stars even if the visitor's last marks are harsh.
-IMPROVED_SCORES = (76, 78)
+#: Scores of the stations in the 补评. The last one keeps its three stars even if the visitor's last marks are harsh.
+IMPROVED_SCORES = ((85, 87), (93, 95), (76, 78))
 #: Number of places with each star.
 STAR_COUNTS = {
     Category.STATION: {5: 20, 4: 40, 3: 31, 0: 9},
@@ -36,7 +36,7 @@ STAR_COUNTS = {
 SIGNED_AGO = timedelta(weeks=5)
 #: Working days from the first visit to the signed list.
 ROUND_LENGTH = 15
-JUDGED_AGAIN = 3
+JUDGED_AGAIN = len(IMPROVED_SCORES)
 #: Number of marks that the last sheet of the 补评 lacks.
 MARKS_TO_GO = 3
 
@@ -63,7 +63,7 @@ def make_stars(people: Mapping[str, Account], at: datetime) -> None:
     score_round(
         maker,
         planned_round(maker, Category.STATION, "补评", begun_on),
-        dict.fromkeys(starless[:JUDGED_AGAIN], IMPROVED_SCORES),
+        dict(zip(starless[:JUDGED_AGAIN], IMPROVED_SCORES, strict=True)),
         judges=[*other_judges[-2:], gu],
         since=working_days_ago(2, maker.today),
         until=working_days_ago(1, maker.today),
