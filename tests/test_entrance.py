@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests import engines
+from tests.meetings.editor.clerk import Clerk
 from tests.visitor import Visitor, links_on
 from xiqiao.core.db import db
 from xiqiao.demo.township import CAST, PASSWORD
@@ -45,6 +46,20 @@ def test_the_sign_in_page_offers_the_whole_cast_and_the_strip_switches(demonstra
         assert logins_on(page) == ["gu", "feng", "hebo", "zhou"]
     (card,) = links_on(page, "http://localhost/c/")
     assert "何炳坤，下面是您最近的活动" in visitor().open(card)
+
+
+def test_real_installation_offers_no_sample_minutes(visitor):
+    assert "示例" not in visitor("feng").open("/meetings/new")
+
+
+def test_sample_minutes_lead_to_a_record_without_differences(demonstration, visitor):
+    feng = Clerk(visitor("feng"), "/meetings/new").press("填入一份示例记录").tick("支部党员大会").press("开始记录")
+    feng.press("东一党群服务站", "place").press("温家兴", "chair").press("冯月好", "recorder")
+    absentee = feng.tree.xpath("//label[small='因病']/text()")[0].strip()
+    feng.absent(absentee).press("1 人").press("记为党员大会决议", subject="装路灯").press("记入任务").press(
+        "此外都没有"
+    )
+    assert "待温家兴确认" in feng.press("提交主持人确认").page
 
 
 def test_a_door_is_refused_like_any_sign_in_with_a_wrong_password(demonstration, visitor):

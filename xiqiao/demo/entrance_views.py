@@ -251,11 +251,12 @@ def entrance_context() -> dict[str, Any]:
     """Give the templates `entrance`. It is None in a real installation, and on the server for the open net."""
     if not is_demo() or current_app.config["OUTWARD"]:
         return {"entrance": None}
+    from xiqiao.demo.sample_minutes import sample_minutes
     from xiqiao.demo.township import CAST, PASSWORD
 
     logins = {door.login for door in DOORS}
     others = [character for character in CAST if character.login not in logins]
-    return {"entrance": {"doors": DOORS, "others": others, "password": PASSWORD}}
+    return {"entrance": {"doors": DOORS, "others": others, "password": PASSWORD, "sample_minutes": sample_minutes}}
 
 
 @bp.get("/job")

@@ -69,7 +69,7 @@ def start(event_id: int) -> Response:
 
 def show_new_record(meeting: Meeting) -> Response:
     """Say that the record was begun, and go to the page where it is written."""
-    flash_message(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
+    flash_message(f"已开始记录{long_day_text(meeting.day)}的会议。")
     return redirect_to("minutes.edit", meeting_id=meeting.id)
 
 
@@ -146,7 +146,7 @@ def _take_files(form: StartForm, files: ChosenFiles | RuleBroken) -> ChosenFiles
     try:
         if isinstance(files, RuleBroken):
             raise files
-        form.take_texts(files.texts)
+        form.take_texts(files.texts or request.form.getlist("sample"))  # the demo offers a sample text
     except RuleBroken as error:
         form.refuse(error)
         files = ChosenFiles()
@@ -175,7 +175,7 @@ def _carried_files(chosen: ChosenFiles) -> dict[str, Any]:
 
 def _asks_to_begin(form: StartForm, chosen: ChosenFiles) -> bool:
     """Return whether 开始记录 was pressed. A file that replaces another is shown first, as its day may differ."""
-    only_fills = "offer" in request.form or request.form.get("act") == "read"
+    only_fills = "offer" in request.form or "sample" in request.form or request.form.get("act") == "read"
     replaces_file = chosen.texts and request.form.get("filled_text")
     return request.method == "POST" and not (form.errors or only_fills or replaces_file)
 
