@@ -90,7 +90,7 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     expect(vote).to_contain_text("，通过。")
     feng.step("vote")
     feng.press("保存表决")
-    expect(feng.page.locator("#votes")).to_contain_text("麦小苗转为正式党员")
+    expect(feng.page.locator("#voting")).to_contain_text("麦小苗转为正式党员")
 
     answer(feng, "voting", "此外都没有")
 
@@ -116,7 +116,7 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
     feng.waits_for(feng.page.locator("#items"))
     expect(feng.page.locator("#items textarea[name$=text]:visible")).to_be_focused()
     feng.page.keyboard.insert_text(MINUTES)
-    proposals = feng.page.locator("#proposals .ask .take")
+    proposals = feng.page.locator("#proposals [id^=proposal-]:not(.done):not(.entered)")
     expect(proposals).to_have_count(3)
     feng.step("proposals")
     answer(feng, "ask-place", "活动安排的地点")

@@ -94,6 +94,12 @@ class Clerk:
         return self.press(value, section) if is_offered else self.press("确定", section, value=value)
 
     @property
+    def open_questions(self) -> list[str]:
+        """Return the headings of the rows that still need an answer."""
+        rows = self.tree.xpath("//section[@class='ask' or @class='ask short' or @class='ask vote']")
+        return [words_of(row.find(".//h2")) for row in rows]
+
+    @property
     def differences(self) -> list[str]:
         """Return heading, passage and recorded value of each difference on the page."""
         return ["|".join(map(words_of, box.xpath("h2 | .//dd"))) for box in self.tree.find_class("differs")]

@@ -61,7 +61,7 @@ def test_criticism_is_closed_until_she_answers_and_again_by_a_new_sentence(visit
     feng.press("没有 ", "criticism").press("保存", "items", **{"item1-text": f"{CRITICISM}商量修路。"})
     assert is_read_outside(visitor, "不够大胆")
     feng.press("保存", "items", **{"item1-text": f"{CRITICISM}何炳坤作了自我批评。"})
-    assert "批评意见" in feng.offers("missing")
+    assert "批评意见" in feng.open_questions
     assert "原文刚刚改过" in stale.press("没有 ", "criticism").page
     feng.press("有 ", "criticism").press("保存", "items", **{"item1-text": "不够大胆。"})
     assert not is_read_outside(visitor, "不够大胆")
@@ -109,8 +109,8 @@ def test_the_yearbook_prints_the_photographed_pages_unless_they_hold_criticism(a
 def test_a_note_on_earlier_tasks_leaves_the_photographed_pages_on_the_paper(visitor, in_db):
     in_db(lambda: task_given("东一", day=ago(20)))
     feng = begun(visitor, "", file=[(BytesIO(photograph("red")), "记录本.jpg")])
-    note = feng.tree.xpath("//textarea[contains(@name, '-text')]")[0]
-    feng.press("保存", **{note.name: "都已办完。"})
+    note = feng.tree.xpath("//*[@class='followed']//textarea")[0]
+    feng.press("保存", note.name.removesuffix("-text"), **{note.name: "都已办完。"})
     paper = Document(BytesIO(feng.visitor.open("/meetings/2/documents/record.docx").response.data))
     assert "都已办完。" in [paragraph.text for paragraph in paper.paragraphs]
     assert len(paper.inline_shapes) == 1

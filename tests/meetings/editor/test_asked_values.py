@@ -24,7 +24,7 @@ def head(clerk):
 def test_labels_with_spaces_are_read_and_the_recorder_is_asked(visitor):
     feng = begun(visitor, "地　　点：文化室\n主 持 人：罗耀祥\n记 录 人：郭美玲\n缺　席：潘秀珍\n一、清淤。")
     firsts = [feng.offers(question)[0].split()[0] for question in ("place", "chair", "recorder")]
-    assert (firsts, "记录人" in feng.offers("missing")) == (["文化室", "罗耀祥", "郭美玲"], True)
+    assert (firsts, "记录人" in feng.open_questions) == (["文化室", "罗耀祥", "郭美玲"], True)
     answered(feng).press("都没有").press("提交主持人确认")
     assert [line.split("|")[0].split()[1] for line in feng.differences] == ["地点", "主持人", "记录人", "出席情况"]
 
@@ -36,7 +36,7 @@ def test_whoever_chairs_for_another_is_offered_first(visitor):
 
 def test_lecturer_and_title_are_asked_and_printed(visitor):
     feng = answered(begun(visitor, LECTURE, "党课")).press("都没有")
-    assert (feng.offers("missing"), head(feng).keys() & {"授课人", "题目"}) == (["授课人"], set())
+    assert (feng.open_questions, head(feng).keys() & {"授课人", "题目"}) == (["授课人"], set())
     feng.press("何炳坤", "lecturer").press("《桑基鱼塘的来历》", "lecture_title")
     assert (head(feng)["授课人"], head(feng)["题目"]) == ("何炳坤", "《桑基鱼塘的来历》")
 
@@ -62,7 +62,7 @@ def test_each_vote_without_figures_leaves_with_its_own_form(visitor):
     feng = answered(begun(visitor, f"讨论修路，一致通过。{'大家又谈了很久。' * 5}讨论装灯，一致通过。"))
     for left, subject in ((1, "道路"), (0, "路灯")):
         feng.press("填写党员大会决议").press("保存表决", subject=subject, method="hands", in_favour="9")
-        assert len(feng.tree.find_class("take")) == left
+        assert len(feng.tree.xpath("//*[@class='ask vote']")) == left
 
 
 def test_the_first_forms_with_questions_still_lead_to_a_final_record(visitor, in_db):

@@ -121,14 +121,17 @@ def mark_absent(clerk, absent):
 
 
 def answer_votes(clerk, vote):
-    if any(offer.startswith("没有 ") for offer in clerk.offers("proposals")):
-        clerk.press("没有 ", "proposals")
+    if any(offer.startswith("没有 ") for offer in clerk.offers("row-criticism")):
+        clerk.press("没有 ", "criticism")
     if vote and any(offer.startswith(("记入表决", f"记为{vote[0]}")) for offer in clerk.offers("voting")):
         clerk.press(("记入表决", f"记为{vote[0]}"), "voting", subject=vote[1].get("subject", ""))
     elif vote:
         clerk.press(vote[0], "voting").press("保存表决", **vote[1])
         assert clerk.page.status == 200, [words_of(error) for error in clerk.tree.find_class("summary")]
-    clerk.press(clerk.offers("voting")[-1], "voting")  # 都没有, 没有其他表决 and the like
+    if clerk.offers("votes"):
+        clerk.press(("都没有", "此外都没有", "没有"), "votes")
+    else:  # the row waits for a card, but a page that was opened before the text was pasted does not
+        clerk.visitor.post("/meetings/1/answers", status=303, question="votes", value="y")
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -243,7 +246,7 @@ def test_each_branch_of_a_joint_meeting_counts_its_own_votes(has_patterns, visit
     if has_patterns:
         feng.press("提交主持人确认")
     second = Clerk(visitor("zhou"), "/meetings/2/minutes").press("温家兴", "chair")
-    assert second.offers("missing") == ["记录人", "出席情况", "表决"]
+    assert second.open_questions == ["记录人", "出席情况", "表决"]
     with in_db:
         first = loaded(1)
         assert (first.state.value, [vote.in_favour for vote in first.votes]) == ("awaiting", [7])

@@ -50,7 +50,7 @@ def test_votes_and_tasks_are_entered_once_also_if_two_have_the_same_words(meetin
     mark(meeting)
     text = VOTE + "停车线由罗耀祥、李丽华负责，明天前。"
     due_on = meeting.day + timedelta(days=1)
-    assert shown(text) == ["表决|赞成 7，反对 1，弃权 1|通过", f"任务|罗耀祥、李丽华|{brief_day(due_on)}前"]
+    assert shown(text) == ["表决|赞成 7，反对 1，弃权 1|", f"任务|罗耀祥、李丽华|{brief_day(due_on)}前"]
     meeting = taken(text * 2)
     assert [(vote.subject, vote.item_id) for vote in meeting.votes] == [("村口停车场", 1)] * 2
     tasks = [(task.owner_name, task.text, task.due_on, task.item_id) for task in meeting.tasks]

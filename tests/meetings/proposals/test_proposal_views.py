@@ -25,7 +25,7 @@ def test_a_record_is_final_after_a_press_for_each_thing_and_one_question_on_an_e
     feng.post("/meetings/1/absences", act="absent:0", shown="")
     (vote,) = write(feng, "全体党员都到会。\n讨论麦小苗转正。无记名投票表决，赞成9票。")
     assert feng.fill_in(PAGE, vote, act="refuse").location == f"{PAGE}#proposals"
-    assert "未记入的内容（1）" in feng.open(PAGE)
+    assert "表决 未记入" in feng.open(PAGE).words
     feng.post(vote, status=409, act="undo")
     feng.post("/meetings/1/answers", question="recorder", value="冯月好")
     page = feng.open(PAGE)

@@ -101,7 +101,7 @@ def test_committee_record_is_refused_until_its_elected_secretary_is_on_the_roll(
     register(feng.press("登记换届"), began_on=DAY, basis="党员大会")
     assert posts(in_db) == {("郭美玲", "委员"), ("李丽华", "宣传委员"), ("温家兴", "委员")}
     feng.press("重新核对名册").open("/meetings/1/minutes").press("0 人", "attendance")
-    feng.press("更正", "votes").press("保存更正").press("登记纸质签字").press("登记签字并定稿")
+    feng.press("更正", "voting").press("保存更正").press("登记纸质签字").press("登记签字并定稿")
     with in_db:
         meeting = loaded(1)
         assert (meeting.is_settled, meeting.chair_id) == (True, member("郭美玲").id)

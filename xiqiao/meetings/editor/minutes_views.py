@@ -52,6 +52,7 @@ from xiqiao.meetings.autosave import (
     with_updated_parts,
 )
 from xiqiao.meetings.editor.highlights import highlighted
+from xiqiao.meetings.editor.layout import asks_both, cards_of, row_order
 from xiqiao.meetings.models import CRITICISM, MINUTES, AgendaItem, Meeting, Sitting, refuse_settled
 from xiqiao.meetings.proposals.actions import Proposals
 from xiqiao.meetings.proposals.answers import note_criticism_answered
@@ -227,6 +228,9 @@ def minutes_page(
 
 bp = Blueprint("minutes", __name__, url_prefix="/meetings/<int:meeting_id>")
 bp.add_app_template_global(absences_answer)
+bp.add_app_template_global(asks_both)
+bp.add_app_template_global(cards_of)
+bp.add_app_template_global(row_order)
 bp.add_app_template_global(roll_ticks)
 bp.add_app_template_global(subject_questions)
 bp.add_app_template_global(event_list)

@@ -230,6 +230,10 @@ class Proposals:
         texts = {key: self.mentions[key].item.text for key in new_votes if key not in entered}
         return entered | match_votes({key: new_votes[key] for key in texts}, [*stored_votes.values()], texts)
 
+    def entered_vote(self, key: str) -> Vote | None:
+        """Return the stored vote of the passage with this key, if there is one."""
+        return self._entered_votes.get(key)
+
     def _vote_proposal(self, mention: Mention, reading: VoteReading) -> Proposal | None:
         vote = unsaved_vote(self.meeting, mention, reading, rules=self._rules)
         if not vote.decision_key or mention.key in self._entered_votes:
@@ -239,18 +243,20 @@ class Proposals:
         seats = f"应选 {vote.seats} 人" if vote.seats and vote.candidates else ""
         why_not = JOINT_VOTE if sibling_records(self.meeting) else check.why_not
         asks_subject = not (why_not or reading.person)
+        kinds = vote_kinds(self.meeting, reading, mention.item.text, self._rules)
+        result = check.result if len(kinds) == 1 else ""  # it depends on the kind
         return Proposal(
             key=mention.key,
             kind="表决",
             passage=reading.words,
             content=figures_text(vote),
-            details="，".join(filter(None, ("" if asks_subject else vote.subject, seats, check.result))),
+            details="，".join(filter(None, ("" if asks_subject else vote.subject, seats, result))),
             why_not=why_not,
             rule_label=decision_rule.label,
             decision_key=vote.decision_key,
             subject=vote.subject or _only_subject(mention.item) if asks_subject else None,
             subject_offers=subject_offers(mention.item.text) if asks_subject else (),
-            kinds=vote_kinds(self.meeting, reading, mention.item.text, self._rules),
+            kinds=kinds,
         )
 
     def _task_proposal(self, key: str, reading: TaskReading) -> Proposal | None:

@@ -39,7 +39,8 @@ def vote_kinds(
         rule = decision_rule.rule
         if key != read_key and rule.body is not Body.OTHERS and rule.is_election == bool(reading.candidates):
             person = probationer if key in ON_PROBATION else ""
-            kinds.append(VoteKind(key, decision_rule.label, person, is_usual=key in USUAL))
+            is_possible = key not in ON_PROBATION or bool(probationary_members(meeting.attendance))
+            kinds.append(VoteKind(key, decision_rule.label, person, is_usual=key in USUAL and is_possible))
     return tuple(kinds)
 
 

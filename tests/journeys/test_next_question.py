@@ -1,0 +1,60 @@
+"""The open question of a record is on the first screen, and answering it moves nothing."""
+
+import pytest
+from playwright.sync_api import expect
+from sqlalchemy import select
+
+from tests.journeys.browser_user import PHONE
+from tests.meetings.editor.helpers import answered, begun
+from tests.visitor import Visitor
+from xiqiao.meetings.models import Meeting
+
+TEXT = "地点：祠堂\n主持人：温家兴\n一、商量修路。\n经举手表决，赞成7票，反对1票，弃权1票，方案通过。\n二、通报党费收缴情况。"
+PLACES = "ids => ids.map(id => Math.round(document.getElementById(id).getBoundingClientRect().top))"
+IS_ON_TOP = """button => {
+  const box = button.getBoundingClientRect();
+  return button.contains(document.elementFromPoint(box.left + 5, box.bottom - 2));
+}"""
+
+
+def clerk_of(house):
+    def visitor(login):
+        person = Visitor(house.app)
+        person.sign_in_as(login)
+        return person
+
+    return begun(visitor, TEXT)
+
+
+@pytest.mark.parametrize("size", [PHONE, "1280x720"])
+def test_vote_is_on_the_first_screen_and_its_result_replaces_the_button(walker, house, size):
+    answered(clerk_of(house)).press("此外都没有")
+    feng = walker("feng", size=size).open("/meetings/1/minutes")
+    button = feng.page.get_by_role("button", name="记为党员大会决议")
+    feng.waits_for(button)
+    assert button.evaluate(IS_ON_TOP)
+    feng.fill("表决事项", "修路")
+    rows = [feng.page.locator(".ask.vote").get_attribute("id"), "ask-votes", "ask-place"]
+    places = feng.page.evaluate(PLACES, rows)
+    feng.step("open")
+    button.click()
+    expect(feng.page.locator("#finish")).to_be_focused()
+    feng.sees("已记为党员大会决议")
+    moved_places = feng.page.evaluate(PLACES, rows)
+    assert [top - moved_places[0] for top in moved_places] == [top - places[0] for top in places]
+    feng.step("entered")
+
+
+def test_double_tap_answers_one_question_and_the_rows_keep_their_places(walker, house):
+    clerk_of(house)
+    feng = walker("feng", size=PHONE).open("/meetings/1/minutes")
+    button = feng.page.locator("#ask-place").get_by_role("button", name="祠堂").first
+    feng.waits_for(button)
+    rows = ["ask-place", "ask-chair", "ask-recorder", "finish"]
+    places, box = feng.page.evaluate(PLACES, rows), button.bounding_box()
+    feng.page.mouse.click(box["x"] + 20, box["y"] + 20)
+    expect(feng.page.locator("#ask-chair")).to_be_focused()
+    feng.page.mouse.click(box["x"] + 20, box["y"] + 20)
+    assert feng.page.evaluate(PLACES, rows) == places
+    feng.step("answered")
+    assert house.ask(select(Meeting.chair_name)) == [""]

@@ -1,0 +1,68 @@
+"""Rows beside the text of a record: their order, and the cards for its votes and tasks.
+
+Open rows come first, then the buttons that submit the record, then the answered rows. While the page stays open,
+`static/js/writing/next-question.js` keeps the order in which it was loaded.
+"""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from xiqiao.meetings.models import CRITICISM, LECTURER, VOTES, YEAR, Meeting
+from xiqiao.meetings.proposals.actions import Proposal, Proposals
+from xiqiao.meetings.proposals.questions import Questions
+from xiqiao.meetings.reading.tasks import TaskReading
+from xiqiao.meetings.votes.display import ShownVote
+from xiqiao.meetings.workflow.display import Workflow
+
+_HEAD_ROWS = ("facts", YEAR, "place", "chair", "recorder", LECTURER)
+_ROWS = (*_HEAD_ROWS, "subjects", "attendance", CRITICISM, VOTES, "assessments")
+
+
+def asks_both(questions: Questions) -> bool:
+    """Return whether one row asks about votes and criticism, as it does unless the text suggests criticism."""
+    if CRITICISM not in questions.open or VOTES not in questions.open or questions.criticism:
+        return False
+    return not questions.is_closed or (questions.reads_criticism and bool(questions.meeting.book_pages))
+
+
+def row_order(workflow: Workflow, *, lacks_subject: bool) -> list[str]:
+    """Return the keys of the rows in the order of the page; "finish" stands for the buttons."""
+    open_rows = {*workflow.unanswered, *(section for _, section in workflow.gaps)}
+    if asks_both(workflow.questions):
+        open_rows.discard(CRITICISM)
+    if workflow.proposals.open:
+        open_rows.add(VOTES)
+    if not workflow.questions.meeting.assessments:  # only a 民主评议 has this row
+        open_rows.add("assessments")
+    leading = [row for row in _ROWS if row in open_rows]
+    if lacks_subject:  # it is optional, so it never stands before the first question
+        leading.insert(len(open_rows.intersection(_HEAD_ROWS)) or len(leading), "subjects")
+    return list(dict.fromkeys([*leading, "finish", *_ROWS]))
+
+
+class Card(NamedTuple):
+    """Vote or task on the page. It has a `proposal` until it is entered, and keeps its `id` afterwards."""
+
+    id: str
+    is_vote: bool
+    passage: str = ""
+    proposal: Proposal | None = None
+    is_open: bool = False
+    vote: ShownVote | None = None
+
+
+def cards_of(meeting: Meeting, proposals: Proposals) -> Iterator[Card]:
+    """Yield the cards in the order of the text, and then those of the votes that the text does not mention."""
+    proposals_by_key = {proposal.key: proposal for proposal in proposals.all}
+    open_keys = {proposal.key for proposal in proposals.open}
+    other_votes = list(meeting.votes)
+    for key, mention in proposals.mentions.items():
+        card = Card(f"proposal-{key}", is_vote=not isinstance(mention.fact, TaskReading), passage=mention.fact.words)
+        if key in proposals_by_key:
+            yield card._replace(proposal=proposals_by_key[key], is_open=key in open_keys)
+        elif not card.is_vote:
+            yield card
+        elif (vote := proposals.entered_vote(key)) and vote in other_votes:
+            other_votes.remove(vote)
+            yield card._replace(vote=ShownVote(vote, meeting))
+    yield from (Card(f"entered-{vote.id}", is_vote=True, vote=ShownVote(vote, meeting)) for vote in other_votes)
