@@ -18,7 +18,7 @@ from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance, 
 from xiqiao.meetings.attendance.event_links import is_record_of, listed_events, records_with_roll
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence, counts, unmarked
 from xiqiao.meetings.attendance.rolls import answers_at
-from xiqiao.meetings.models import OPEN, Meeting, Sitting
+from xiqiao.meetings.models import OPEN, SETTLED, Meeting, MeetingState, Sitting
 from xiqiao.meetings.queries import load_meeting, without_void
 
 
@@ -113,7 +113,8 @@ def marks_without_arrival() -> Rows:
     has_arrived = exists().where(Arrival.event_id == Sitting.event_id, Arrival.member_id == Attendance.member_id)
     marks = select(Meeting.id.label("mark_without_arrival"), Attendance.member_id)
     marks = marks.join(Meeting.attendance).join(Meeting.sitting)
-    return marks.where(Meeting.state.in_(OPEN), Attendance.presence == Presence.PRESENT, ~has_arrived)
+    is_open = Meeting.state.not_in((*SETTLED, MeetingState.VOID))  # with IN, SQLite would read all open records
+    return marks.where(is_open, Attendance.presence == Presence.PRESENT, ~has_arrived)
 
 
 @cache
