@@ -1,21 +1,32 @@
 """Many events at once: ticked and cancelled together, copied to another month, told as one text."""
 
 import re
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 from tests.actions import cancel_event, mark_held, plan_event
-from tests.calendar.helpers import coming_day_off, drawn_up, events_of, loaded, published, told_of, whole_days
+from tests.calendar.helpers import (
+    act_begun,
+    at,
+    coming_day_off,
+    drawn_up,
+    events_of,
+    loaded,
+    published,
+    told_of,
+    whole_days,
+)
 from tests.calendar.pages.helpers import SOON
-from tests.cast import one, unit
+from tests.cast import account, one, unit
 from tests.days import soon
 from xiqiao.calendar.bulk import choice as act_choice
 from xiqiao.calendar.bulk import views as act_views
-from xiqiao.calendar.bulk.models import Act, ActState
+from xiqiao.calendar.bulk.actions import store_act
+from xiqiao.calendar.bulk.models import Act, ActKind, ActState
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.models import EventState
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.resources.models import Place
 
@@ -251,3 +262,26 @@ def test_a_month_is_copied(visitor):
     assert "2029年12月没有单次的活动可以沿用，或者1月都已经有了" in feng.submit(
         page, path, status=422, year=2030, month=1
     )
+
+
+def test_the_undo_of_a_publication_is_offered_for_half_an_hour(visitor):
+    event, feng = plan_event(drawn_up()), visitor("feng")
+    act = store_act(
+        ActKind.PUBLISH,
+        [(event.id, event.unit_id)],
+        title="发布 1 项",
+        by=account("feng"),
+        at=now(),
+        asked=act_begun().asked,
+    )
+    for minutes, is_offered in ((28, True), (30, False)):
+        act.at = now() - timedelta(minutes=minutes)
+        pages = [feng.open(path) for path in (f"/calendar/acts/{act.id}", "/calendar")]
+        assert [f"/calendar/acts/{act.id}/taking-back" in page for page in pages] == [is_offered] * 2
+
+
+def test_the_undo_of_an_act_is_not_offered_once_all_its_events_have_begun(visitor, monkeypatch):
+    path = f"/calendar/acts/{act_begun().id}"
+    for day, is_offered in ((soon(6), True), (soon(8), False)):
+        monkeypatch.setattr(act_views, "now", partial(at, day))
+        assert (f"{path}/taking-back" in visitor("feng").open(path)) is is_offered

@@ -7,9 +7,10 @@ from typing import NamedTuple
 from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.calendar.bulk.models import Act, ActEvent, ActEventState, ActState
+from xiqiao.calendar.bulk.models import Act, ActEvent, ActEventState, ActKind, ActState
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import OPEN_STATES, Event
+from xiqiao.calendar.settings import REVOCABLE_FOR
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
@@ -31,7 +32,7 @@ LACKS_RESOURCE = or_(
 )
 
 #: Id, title, state and moment of an act.
-ActSummary = Row[int, str, ActState, datetime]
+ActSummary = Row[int, str, ActState, datetime, ActKind]
 
 
 def units_in_acts(series: Series) -> int:
@@ -99,8 +100,22 @@ def act_or_404(act_id: int) -> Act:
 @cached(Act)
 def last_act_of(account_id: int) -> ActSummary | None:
     """Return the last act of an account; None if it has none."""
-    acts = select(Act.id, Act.title, Act.state, Act.at).where(Act.by_id == account_id)
+    acts = select(Act.id, Act.title, Act.state, Act.at, Act.kind).where(Act.by_id == account_id)
     return db.session.execute(acts.order_by(Act.id.desc()).limit(1)).first()
+
+
+def is_publication_final(act: Act | ActSummary, at: datetime) -> bool:
+    """Return whether the act published its events too long ago to make them drafts again."""
+    return act.kind is ActKind.PUBLISH and act.state is ActState.DONE and at - act.at >= REVOCABLE_FOR
+
+
+def is_undo_time_over(act: Act, at: datetime) -> bool:
+    """Return whether the undo would restore nothing: the publication is final, or all events have begun since."""
+    if act.state is not ActState.DONE or act.kind in (ActKind.PUBLISH, ActKind.END):
+        return is_publication_final(act, at)
+    has_begun_since = exists().where(Event.id == ActEvent.event_id, Event.starts_at > act.at, Event.starts_at <= at)
+    restorable = exists().where(ActEvent.act_id == act.id, ActEvent.state == ActEventState.DONE, ~has_begun_since)
+    return not db.session.scalar(select(restorable))
 
 
 def rows_of(act: Act, state: ActEventState, *conditions: ColumnElement[bool]) -> Sequence[ActEvent]:

@@ -18,6 +18,8 @@ from xiqiao.calendar.bulk.queries import (
     ActSummary,
     act_or_404,
     counts_of,
+    is_publication_final,
+    is_undo_time_over,
     lacking_rows,
     last_act_of,
     rows_of,
@@ -127,7 +129,9 @@ bp = Blueprint("act", __name__, url_prefix="/calendar/acts")
 def last_act() -> ActSummary | None:
     """Return the person's last act, which the calendar offers to undo for a day; else None."""
     act = last_act_of(current_user.id) if may("plan_events") else None
-    return act if act and act.state is not ActState.UNDONE and act.at > now() - ONE_DAY else None
+    if act is None or act.state is ActState.UNDONE or act.at <= now() - ONE_DAY:
+        return None
+    return None if is_publication_final(act, now()) else act
 
 
 @bp.get("")
@@ -229,6 +233,7 @@ def show(act_id: int) -> Response:
         counts=counts_of(act.id),
         text=message(act, succeeded, failed, lacking=[row.unit.short_name for row in lacking]),
         lacking=lacking,
+        is_undo_time_over=is_undo_time_over(act, now()),
         unchanged_rows=rows_of(act, ActEventState.LEFT),
         not_restored_rows=rows_of(act, ActEventState.KEPT),
         partly_restored_rows=rows_of(act, ActEventState.UNDONE, ActEvent.why != ""),
