@@ -196,6 +196,7 @@ def test_each_answer_about_the_holder_against_each_kind_of_existing_account(mana
         ("郭美玲", ids["潘秀珍"], "请看看是不是下面的党员"),
         ("郭美玲", ids["陈立民"], "请看看是不是下面的党员"),
         ("冯月好", ids["冯月好"], "已有账号 feng"),
+        ("冯月好", 0, "已有账号 feng"),
         ("陈立民", ids["陈立民"], "已有账号 chen"),
         ("黄国权", ids["黄国权"], "已有账号 old"),
         ("黄国权", 0, "已有账号 old"),

@@ -101,7 +101,8 @@ def refuse_taken(*, login: str | None, phone: str | None, member: Member | None,
         if value and (owner := account_by_identifier(value)) and owner.id != except_id:
             raise RuleBroken(f"已有账号使用这个{label}。", field)
     if member and (owner := account_of_member(member.id)) and owner.id != except_id:
-        raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
+        advice = "再管一个单位的，不用另开；确是同名的另一个人，请填出生年月。"
+        raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。{advice}", "name")
 
 
 def issue_slip(

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import or_
 
+from xiqiao.accounts.admin.actions import refuse_taken
 from xiqiao.accounts.local_accounts import is_local_unit
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import member_of_account, unlinked_accounts
@@ -36,8 +37,12 @@ def holder_of(name: str, unit: Unit | None, birth_month: str | None, *, chosen_i
     members = possible_holders(name, birth_month)
     if chosen := next((member for member in members if member.id == chosen_id), None):
         return chosen
+    if members and chosen_id == NO_MEMBER:
+        for namesake in () if birth_month else members:  # the answer alone must not give anybody a second account
+            refuse_taken(login=None, phone=None, member=namesake)
+        return None
     member = member_of_account(name, unit, birth_month)
-    if member is None and members and chosen_id != NO_MEMBER and unit and is_local_unit(unit):
+    if member is None and members and unit and is_local_unit(unit):
         raise RuleBroken(f"{unit.short_name}的名册里没有找到{name}。请看看是不是下面的党员，选好再开通。", "member_id")
     return member
 
