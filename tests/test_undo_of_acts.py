@@ -103,14 +103,19 @@ def test_the_answer_to_a_joint_day_is_undone(visitor, in_db, act):
         own_id = published("东一", day, wants_reply=True).id
         excuse(loaded(own_id), "何炳坤", "住院")
     feng = visitor("feng")
+    kept = ["event_change"] if act == "replace" else []  # members are told that their own day is back
     assert_undo_restores(
         "calendar.planning.views.answer_joint",
         feng,
         lambda: feng.post(f"/calendar/events/{own_id}/joint", status=303, joint=joint_id, act=act),
+        kept=kept,
     )
     path, act = f"/calendar/events/{joint_id}", {"replace": "join", "keep": "decline"}[act]
     assert_undo_restores(
-        "calendar.planning.invitation_views.answer", feng, lambda: feng.fill_in(path, f"{path}/invitation", act=act)
+        "calendar.planning.invitation_views.answer",
+        feng,
+        lambda: feng.fill_in(path, f"{path}/invitation", act=act),
+        kept=kept,
     )
 
 

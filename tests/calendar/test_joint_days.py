@@ -76,6 +76,7 @@ def test_only_the_guest_replaces_her_day_and_replies_come_along_until_she_takes_
     assert not is_told_as_cancelled(own)
     feng.fill_in(re.search(r"/undo/\d+", page.html)[0])
     assert (on_card(), replies(joint)) == (["自己", "一月"], {})
+    assert event_text(loaded(own.id)).startswith("【活动恢复】")
 
 
 def test_the_released_form_means_what_its_buttons_said(visitor, todo):

@@ -34,6 +34,9 @@ def collect_replies(town, cards):
     member = town.scan(cards, near=CARD_HOLDER)
     member.click("参加", near="3月5日")
     assert "✓ 已回复参加" in member.text
+    member = town.scan(cards, near=CARD_HOLDER)
+    member.click("订阅日历")
+    assert f"{town.settings.public_url.rstrip('/')}/feeds/cards/" in member.text
 
     clerk.click("粘贴接龙")
     clerk.fill("粘贴接龙", notice + material.CHAIN)

@@ -98,8 +98,13 @@ def change_sentence(first: EventChange, count: int) -> str:
 
 def day_before_last_move(event: Event) -> date | None:
     """Return the last other day for which the event was announced, if there was one."""
-    days = select(EventChange.old_day).where(EventChange.event_id == event.id, EventChange.old_day != event.day)
-    return db.session.scalar(days.order_by(EventChange.id.desc()).limit(1))
+    return db.session.scalar(_last_other_day(), {"event": event.id, "day": event.day})
+
+
+@built_once
+def _last_other_day() -> Select[date | None]:
+    is_other_day = and_(EventChange.event_id == bindparam("event"), EventChange.old_day != bindparam("day"))
+    return select(EventChange.old_day).where(is_other_day).order_by(EventChange.id.desc()).limit(1)
 
 
 def last_correction(event: Event, at: datetime) -> EventChange | None:

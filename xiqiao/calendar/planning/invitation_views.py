@@ -1,20 +1,29 @@
 """Buttons with which a guest branch answers a joint party day, and with which the host invites it again."""
 
+from collections.abc import Callable
+
 from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.audit.undo import undoable
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.days.texts import event_time_text
+from xiqiao.calendar.events.actions import tell_change
+from xiqiao.calendar.events.halls import local_place_text
+from xiqiao.calendar.models import Change, Event, EventState
 from xiqiao.calendar.planning.invitations import Invitation, decline, invitations_of, invite_again, join
-from xiqiao.calendar.queries import editable_event, read_event
+from xiqiao.calendar.planning.move_undo import url_after_change
+from xiqiao.calendar.queries import editable_event, read_event, visible_event
 from xiqiao.calendar.replies.forms import refuse_answer_to_old_time
-from xiqiao.core.authority import require
+from xiqiao.core.authority import Person, require
 from xiqiao.core.clock import now
+from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.pages import flash_message, redirect_to
 
 bp = Blueprint("invitation", __name__, url_prefix="/calendar/events")
+#: Name of the act for `undoable`. It is stored with the act.
+ANSWER_ACT = "答复"
 _CHANGED_MEANWHILE = "活动的安排刚刚变了，请重新打开再看。"
 
 
@@ -35,7 +44,7 @@ def answer(event_id: int) -> Response:
         raise RuleBroken(_CHANGED_MEANWHILE)
     were_members_called = invitation.has_joined or own is None
     action = join if is_joining else decline
-    undoable("答复", lambda: action(invitation, by=current_user, at=now()), by=current_user, about=joint.reference)
+    undoable(ANSWER_ACT, lambda: action(invitation, by=current_user, at=now()), by=current_user, about=joint.reference)
     if is_joining:
         flash_message("已答复一起办，请把通知发到群里。")
         return redirect_to("event.show", event_id=joint.id)
@@ -58,3 +67,16 @@ def _chosen_invitation(joint: Event, *, is_declined: bool) -> Invitation:
         if (invitation.joint, invitation.guest.id, invitation.is_declined) == (joint, guest_id, is_declined):
             return invitation
     raise RuleBroken(_CHANGED_MEANWHILE)
+
+
+def undo_answer(subject: Reference, restore: Callable[[], None], by: Person) -> str:
+    """Undo an answer. If the guest's own party day takes place again, announce that and lead to its notice."""
+    invitations = invitations_of(visible_event(subject.id))
+    replaced_ids = [invitation.own.id for invitation in invitations if invitation.own and invitation.is_replaced]
+    restore()
+    for own in map(visible_event, replaced_ids):
+        if own.state is not EventState.CANCELLED:
+            sentence = f"不联合举行，照原来的安排：{event_time_text(own)}，{local_place_text(own)}。"
+            tell_change(own, Change.RESTORED, sentence, by=by, at=now())
+            return url_after_change(own)
+    return ""

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlalchemy import select
+from sqlalchemy import Select, bindparam, select
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.texts import event_time_text
@@ -31,6 +31,7 @@ from xiqiao.calendar.replies.recorded import records_of
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.storage.statements import built_once
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.organisation.models import Unit
 
@@ -78,13 +79,18 @@ def invitations_of(event: Event) -> list[Invitation]:
     if not _may_have_guests(event):
         return invitations
     own_days = {question.own.unit_id: question.own for question in questions if question.joint is event}
-    units = select(Unit, GuestAnswer.is_joining).join(GuestAnswer).where(GuestAnswer.event_id == event.id)
-    answers = db.session.execute(units.order_by(Unit.id)).all()
+    answers = db.session.execute(_answers_of_guests(), {"event": event.id}).all()
     joined = {unit for unit, is_joining in answers if is_joining}
     guests = dict.fromkeys([*event.co_holders, *(unit for unit, is_joining in answers if not is_joining)])
     return invitations + [
         Invitation(event, guest, own_days.get(guest.id), has_joined=guest in joined) for guest in guests
     ]
+
+
+@built_once
+def _answers_of_guests() -> Select[Unit, bool]:
+    units = select(Unit, GuestAnswer.is_joining).join(GuestAnswer)
+    return units.where(GuestAnswer.event_id == bindparam("event")).order_by(Unit.id)
 
 
 def _invitation_of(question: JointQuestion) -> Invitation:

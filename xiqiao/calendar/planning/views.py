@@ -42,6 +42,7 @@ from xiqiao.calendar.planning.forms import (
     plan_from,
     refuse_unseen_change,
 )
+from xiqiao.calendar.planning.invitation_views import ANSWER_ACT
 from xiqiao.calendar.planning.invitations import answer_joint_question, invitations_of
 from xiqiao.calendar.planning.joint_questions import joint_questions
 from xiqiao.calendar.planning.move_undo import MOVE_ACT, url_after_change
@@ -335,7 +336,7 @@ def answer_joint(event_id: int) -> Response:
     refuse_answer_to_old_time(question.joint)
     is_replacing = request.form["act"] == "replace"
     undoable(
-        "答复",
+        ANSWER_ACT,
         lambda: answer_joint_question(question, is_replacing=is_replacing, by=current_user, at=now()),
         by=current_user,
         about=event.reference,

@@ -55,7 +55,7 @@ class AttendanceList:
         """Return whether the records leave nobody to tick."""
         return bool(self.recorded_ids) and all(member.id in self.recorded_ids for member in self.people)
 
-    @property
+    @cached_property
     def extra_count(self) -> int:
         """Count those who came without being expected. A record leaves them out of 实到."""
         if not self.records:

@@ -7,7 +7,7 @@ the clerk of a participating branch sees only that branch.
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy import ColumnElement, Select, and_, bindparam, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.days.texts import event_time_text
@@ -20,6 +20,7 @@ from xiqiao.calendar.replies.sign_ups import sign_ups_of
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.papers.blocks import Paper
+from xiqiao.core.storage.statements import built_once
 from xiqiao.members.facts import ENDED, ON_ROLL
 from xiqiao.members.models import Member
 from xiqiao.members.posts.holders import committee_of
@@ -45,8 +46,16 @@ def expected_people(event: Event) -> list[Member]:
 
 
 def _members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
-    members = select(Member).where(Member.id.in_(list(dict.fromkeys(member_ids))), *conditions).order_by(*name_order())
-    return list(db.session.scalars(members.options(joinedload(Member.branch))))
+    ids = list(dict.fromkeys(member_ids))
+    if not ids:
+        return []
+    members = _members_with_branch().where(*conditions).order_by(*name_order())
+    return list(db.session.scalars(members, {"ids": ids}))
+
+
+@built_once
+def _members_with_branch() -> Select[Member]:
+    return select(Member).where(Member.id.in_(bindparam("ids", expanding=True))).options(joinedload(Member.branch))
 
 
 def listed_people(event: Event) -> list[Member]:

@@ -16,46 +16,49 @@ from xiqiao.core.db import db
 from xiqiao.core.storage.statements import Rows
 from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance, mark_of
 from xiqiao.meetings.attendance.event_links import is_record_of, listed_events, records_with_roll
-from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence, counts, unmarked
+from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence, counts
 from xiqiao.meetings.attendance.rolls import answers_at
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, MeetingState, Sitting
 from xiqiao.meetings.queries import load_meeting, without_void
 
+#: Mark of nearly everybody. It is made once, since the page of an event reads the whole roll.
+_PRESENT = RecordedMark(
+    was_there=True, text=Presence.PRESENT.page_label, note="", is_unexcused=False, has_details=False
+)
+
 
 def event_records(event: Event, reader: Person) -> list[EventRecord]:
     """Return the records whose marks the list of the event shows."""
-    return [
-        EventRecord(
-            unit=meeting.unit,
-            url=url_for(_endpoint_for(meeting, reader), meeting_id=meeting.id),
-            is_readable=bool(verdict("read_meeting", reader, meeting)),
-            is_settled=meeting.is_settled,
-            is_complete=_is_complete(meeting),
-            expected_ids=frozenset(row.member_id for row in meeting.roll if row.is_expected),
-            marks={row.member_id: _recorded_mark(row) for row in meeting.attendance if row.presence},
-        )
-        for meeting in records_with_roll(event)
-    ]
+    return [_event_record(meeting, reader) for meeting in records_with_roll(event)]
 
 
-def _endpoint_for(meeting: Meeting, reader: Person) -> str:
-    return "minutes.edit" if meeting.is_open and verdict("keep_meeting", reader, meeting) else "meeting.show"
-
-
-def _is_complete(meeting: Meeting) -> bool:
-    """Return whether the record owns the attendance. One that is kept elsewhere has no marks, and never does."""
-    if not any(row.presence for row in meeting.attendance):
-        return False
-    return meeting.is_settled or (meeting.sitting.starts_at <= now() and not unmarked(meeting.attendance))
+def _event_record(meeting: Meeting, reader: Person) -> EventRecord:
+    may_keep = bool(verdict("keep_meeting", reader, meeting))
+    marks = {row.member_id: _recorded_mark(row) for row in meeting.attendance if row.presence}
+    expected_ids = frozenset(row.member_id for row in meeting.attendance if row.is_expected)
+    is_fully_marked = meeting.sitting.starts_at <= now() and expected_ids <= marks.keys()
+    return EventRecord(
+        unit=meeting.unit,
+        url=url_for("minutes.edit" if may_keep and meeting.is_open else "meeting.show", meeting_id=meeting.id),
+        is_readable=may_keep or bool(verdict("read_meeting", reader, meeting)),
+        is_settled=meeting.is_settled,
+        # A record that is kept elsewhere has no marks. A final record of a talk has only those of the people in it.
+        is_complete=bool(marks) and (meeting.is_settled or is_fully_marked),
+        expected_ids=expected_ids.intersection(marks) if meeting.is_settled else expected_ids,
+        marks=marks,
+    )
 
 
 def _recorded_mark(row: Attendance) -> RecordedMark:
+    has_details = row.absence is not None or _is_beyond_list(row)
+    if row.presence is Presence.PRESENT and not (has_details or row.note):
+        return _PRESENT
     return RecordedMark(
         was_there=row.was_there,
         text=mark_of(row).summary_text,
         note=row.note,
         is_unexcused=row.absence is AbsenceReason.UNEXCUSED,
-        has_details=row.absence is not None or _is_beyond_list(row),
+        has_details=has_details,
     )
 
 

@@ -47,10 +47,10 @@ def is_held_jointly() -> ColumnElement[bool]:
 
 def is_record_of(event: Event) -> ColumnElement[bool]:
     """SQL: the record is linked to the event, or is that of the joint meeting within which it was held."""
-    return _is_record_of(event.id)
+    return is_record_of_id(event.id)
 
 
-def _is_record_of(event_id: int | BindParameter[int]) -> ColumnElement[bool]:
+def is_record_of_id(event_id: int | BindParameter[int]) -> ColumnElement[bool]:
     records = select(Meeting.id).join(Meeting.sitting).correlate(None)
     linked = records.where(Sitting.event_id == event_id)
     return Meeting.id.in_(linked.union(records.join(Event, is_held_jointly()).where(Event.id == event_id)))
@@ -64,8 +64,8 @@ def records_with_roll(event: Event) -> list[Meeting]:
 
 @built_once
 def _records_of_event() -> Select[Meeting]:
-    records = select(Meeting).where(_is_record_of(bindparam("event")), Meeting.state != MeetingState.VOID)
-    relations = joinedload(Meeting.unit), joinedload(Meeting.sitting).joinedload(Sitting.kinds)
+    records = select(Meeting).where(is_record_of_id(bindparam("event")), Meeting.state != MeetingState.VOID)
+    relations = joinedload(Meeting.unit), joinedload(Meeting.sitting)
     return records.options(*relations, joinedload(Meeting.attendance)).order_by(Meeting.id)
 
 

@@ -27,7 +27,7 @@ from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.meetings.attendance.event_links import is_held_jointly, is_record_of
+from xiqiao.meetings.attendance.event_links import is_held_jointly, is_record_of_id
 from xiqiao.meetings.attendance.rolls import invited_circle
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source, sitting_to_kind
 from xiqiao.meetings.policy import event_units_to_record_for
@@ -246,9 +246,15 @@ def readable_record(event: Event) -> Meeting | None:
 
     Of a joint event, only the records of the units for which the person records count.
     """
-    records = without_void(visible_meetings(require_user())).where(is_record_of(event))
+    records = _first_readable_record(require_user())
     if event.co_holders:
         units = event_units_to_record_for(event, require_user())
         records = records.where(Meeting.unit_id.in_(ids_inside([unit.path for unit in units])))
+    return db.session.scalar(records, {"event": event.id})
+
+
+@built_once
+def _first_readable_record(person: Person) -> Select[Meeting]:
+    records = without_void(visible_meetings(person)).where(is_record_of_id(bindparam("event")))
     records = records.order_by(None).order_by(Meeting.state.in_(SETTLED), Meeting.id.desc())
-    return db.session.scalar(records.options(joinedload(Meeting.unit)).limit(1))
+    return records.options(joinedload(Meeting.unit)).limit(1)
