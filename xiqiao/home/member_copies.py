@@ -86,7 +86,8 @@ def _rename_contacts(member: Member, account: Account | None, old_name: str, by:
         return f"另有人也叫{old_name}，所以活动和阵地的联系人没有改，请核对。"
     for event in events:
         audit_log("event.contact_handed_on", by=by, about=event, old=old_name, new=member.name)
-    for event_or_series in (*events, *series):
+    planned: list[Event | Series] = [*events, *series]
+    for event_or_series in planned:
         event_or_series.contact = member.name[:LONGEST_CONTACT]
         event_or_series.bump_version()
     for place in named_places:

@@ -80,7 +80,7 @@ def test_an_account_that_is_opened_by_hand_belongs_to_its_member(in_db, visitor)
     assert "已有账号 mei" in refusal
     admin.submit(page, "/accounts/new", **MEI | {"login": "mei3", "birth_month": "1931-01"}, status=303)
     outsider = MEI | {"login": "mei4", "unit_id": "7", "member_id": "0"}
-    assert "已有账号 mei3" in admin.submit(page, "/accounts/new", **outsider, status=422)
+    assert "已有账号 mei。" in admin.submit(page, "/accounts/new", **outsider, status=422)
 
 
 def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_taken(context):

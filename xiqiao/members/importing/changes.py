@@ -143,7 +143,7 @@ class RowComparison:
                 _value_text(key, value, units),
             )
         if "drops_estimate" in self.plan:
-            changes[DATES["confirmed"]] = (self.old["confirmed"], "未转正")
+            changes[DATES["confirmed"]] = (str(self.old["confirmed"]), "未转正")
         if note := self.plan.get("note"):
             changes["备注"] = ("", note)
         if doubts := "".join(self._doubts()):
