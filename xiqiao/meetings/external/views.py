@@ -106,8 +106,9 @@ def new() -> Response:
             flash_message(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
         return redirect_to("meeting.show", meeting_id=meeting.id)
     # A refusal rolls back, so the unit is read again (`Form.validate_and_run`).
-    unit = unit_or_404(unit.id)
-    return render_page("meetings/external/brief_new.html", form.status, form=form, unit=unit, since=late_entry_since())
+    return render_page(
+        "meetings/external/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id), since=late_entry_since()
+    )
 
 
 def _choose_unit() -> Response:
