@@ -32,7 +32,7 @@ class NameCorrections:
         self._meeting = meeting
         self._roll_names = roll_names
         #: The name in the register for each outdated one.
-        self.new_names = {
+        self.new_names: dict[str, str] = {
             name: roll_names[member_id]
             for member_id, name in self._copies()
             if member_id in roll_names and name != roll_names[member_id]
@@ -45,7 +45,7 @@ class NameCorrections:
         """Describe the corrections: 郭美铃改为郭美玲"""
         return "、".join(f"{old}改为{new}" for old, new in self.new_names.items())
 
-    def _copies(self) -> Iterator[tuple[int | None, str]]:
+    def _copies(self) -> Iterator[tuple[int, str]]:
         """Yield each name that is stored together with the id of its member."""
         meeting = self._meeting
         yield from ((line.member_id, line.name) for line in meeting.roll)

@@ -168,7 +168,9 @@ def _verdict_on(meeting: Meeting, vote: Vote, candidates: Sequence[CandidateResu
     if verdict.quorum or not meeting.is_open or not _may_leave_out(meeting, rule):
         return verdict
     when = (
-        "本次大会在选举前通过的也算，在表决下面登记" if rule.is_election else "开会以前已经通过的，请先在党员页面登记"
+        "本次大会在选举前通过的也算，保存表决后在记录下方登记"
+        if rule.is_election
+        else "开会以前已经通过的，请先在党员页面登记"
     )
     return replace(verdict, remarks=(f"{_LEFT_OUT_HINT}；{when}。", *verdict.remarks))
 

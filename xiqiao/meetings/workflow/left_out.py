@@ -89,8 +89,10 @@ def _absentees(meeting: Meeting, lines: list[Attendance]) -> list[Absentee]:
     for line in lines:
         entries = valid_facts(facts[line.member_id], FactKind.LEFT_OUT)
         ground = ground_awaiting_approval(entries, meeting.day)
+        if not (ground or line.is_entitled_to_elect):  # the register leaves the person out without the statement
+            continue
         entry = next((entry for entry in entries if entry.until is None or entry.until >= meeting.day), None)
-        url = url_for("member_fact.add", member_id=line.member_id, **arguments)  # type: ignore[arg-type]
+        url = url_for("member_fact.add", member_id=line.member_id, **arguments)
         if entry:
             url = url_for("member_fact.correct", member_id=line.member_id, fact_id=entry.id, next=arguments["next"])
         absentees.append(
