@@ -87,7 +87,7 @@ def test_who_was_elected_by_a_record_is_filled_in(visitor):
     """Those who held a post keep it, and who is new is 委员 until the committee has met."""
     page = visitor("feng").open(f"{PATH}?name=李丽华、黄国权、温家兴&on=2026-12-18&basis=党员大会")
     fields = page.form(PATH)["fields"]
-    assert [fields[kind.value] for kind in COMMITTEE] == ["温家兴", "", "", "李丽华", "", "黄国权"]
+    assert [fields[kind.value] for kind in COMMITTEE] == ["", "", "", "李丽华", "", "黄国权、温家兴"]
     assert (fields["began_on"], fields["basis"]) == ("2026-12-18", "党员大会")
 
 

@@ -122,7 +122,7 @@ def has_committee(posts: Iterable[Post]) -> bool:
     return len({post.member_id for post in posts if post.kind in COMMITTEE}) >= COMMITTEE_LEAST
 
 
-def proposed_committee(unit: Unit, elected: str, elected_on: date | None = None) -> dict[str, str]:
+def proposed_committee(unit: Unit, elected: str, elected_on: date = date.min) -> dict[str, str]:
     """Return the default names for the form of 换届, by kind of post.
 
     `elected` has the names from the minutes, joined by 、. Those who hold a post today keep it, and the others become
@@ -135,7 +135,7 @@ def proposed_committee(unit: Unit, elected: str, elected_on: date | None = None)
     elected_names = elected.split("、") if elected else []
     if elected_names:
         officers = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
-        posts = [post for post in posts if post.kind not in officers or post.since >= (elected_on or date.max)]
+        posts = [post for post in posts if post.kind not in officers or post.since >= elected_on]
         posts = [post for post in posts if post.member in map(holders.get, elected_names)]
     names = {kind: names_of(post.member for post in posts if post.kind is kind) for kind in COMMITTEE}
     new_names = [name for name in elected_names if holders.get(name) not in [post.member for post in posts]]

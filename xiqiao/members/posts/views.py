@@ -3,6 +3,8 @@
 A new committee is entered as a whole on one page, also before its term begins.
 """
 
+from datetime import date
+
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from wtforms import HiddenField
@@ -156,7 +158,7 @@ def begin(unit_id: int) -> Response:
     unit = unit_or_404(unit_id)
     require("keep_posts", unit)
     decision = DecisionQuery.read()
-    committee = proposed_committee(unit, decision.name.data, elected_on=decision.on.data)
+    committee = proposed_committee(unit, decision.name.data, elected_on=decision.on.data or date.max)
     form = TermForm(
         data={"began_on": decision.on.data, "basis": decision.basis.data, **committee}, next=decision.next.data
     )
