@@ -179,7 +179,7 @@ def test_strangers_answer_there_with_the_token_of_their_own_browser(outside, car
     action = f"{path}/events/{key}/reply"
     assert Visitor(outside).client.post(action, data=page.form(action)["fields"]).status_code == 400
     assert anonymous.submit(page, action).status == 303
-    assert "已回复：参加。" in anonymous.open(path)
+    assert "✓ 已回复参加" in anonymous.open(path)
     with outside.app_context():
         assert [row.member.name for row in summary_of(loaded(key), [member("罗耀祥")]).attending] == ["罗耀祥"]
 

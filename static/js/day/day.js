@@ -140,7 +140,7 @@
     function showUnsent(unsentCount, openCount) {
       var panel = handedIn.querySelector('[data-waiting]');
       panel.hidden = !unsentCount || !xiqiao.queue.isCutOff();
-      panel.querySelector('b').textContent = (links().length - openCount) + ' 个站点已评完，' + unsentCount + ' 个待上传。';
+      panel.querySelector('[data-counts]').textContent = (links().length - openCount) + ' 个站点已评完，' + unsentCount + ' 个待上传。';
     }
 
     /* List the totals in the order of the route, so that they are no ranking. */

@@ -73,7 +73,7 @@ def test_under_a_prefix_a_card_stays_within_it_and_its_reply_is_saved(engine):
         for cookie in (page.response.headers["Set-Cookie"], look.headers["Set-Cookie"]):
             assert {"Secure", "Path=/xqdj"} <= set(cookie.split("; "))
         cut_off = phone.get(card.removeprefix("/xqdj")).text
-        assert "已回复：参加。" in cut_off
+        assert "✓ 已回复参加" in cut_off
         assert 'href="/xqdj/assets/' in cut_off
         with app.test_request_context(base_url=f"{HOST}/xqdj"):
             assert outward_url("privacy.notice") == f"{HOST}/xqdj/privacy"
