@@ -211,4 +211,5 @@ def check_judge_and_office(judge, office):
     assert "94 / 目标 100" in stars.words
     assert ("91 into 94" in stars.html, "下一步请点上面的“文书”" in stars.html) == (False, True)
     assert "下一步请点上面的“党建办”" in judge.open("/sheets/day").html
-    assert sorted(re.findall("★+", office.open(latest_round).words)) == ["★★★", "★★★★", "★★★★★"]
+    awarded = sorted(re.findall("★+", office.open(latest_round).words))
+    assert awarded == ["★★★", "★★★★", "★★★★★"], office.open(f"{latest_round}/results").words

@@ -26,7 +26,7 @@ from xiqiao.resources.models import Place
 #: Least and most score for each star, well away from the thresholds. 0 stands for no star.
 SCORES = {5: (92, 97), 4: (82, 88), 3: (72, 78), 0: (62, 68)}
 #: Scores of the stations in the 补评. The last one keeps its three stars even if the visitor's last marks are harsh.
-IMPROVED_SCORES = ((85, 87), (93, 95), (76, 78))
+IMPROVED_SCORES = ((82, 84), (93, 95), (76, 78))
 #: Number of places with each star.
 STAR_COUNTS = {
     Category.STATION: {5: 20, 4: 40, 3: 31, 0: 9},
