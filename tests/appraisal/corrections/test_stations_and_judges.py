@@ -16,13 +16,15 @@ from tests.appraisal.corrections.helpers import (
 )
 from tests.appraisal.office_figures.helpers import begin_page
 from tests.appraisal.results.helpers import recomputed
-from tests.appraisal.rounds.helpers import judge_account, loaded, loaded_station, place_of
+from tests.appraisal.rounds.helpers import day_planned, judge_account, loaded, loaded_station, place_of
 from tests.appraisal.short import hand_in_points, scores, short_round
 from tests.cast import account, unit
+from tests.days import soon
 from tests.log import logged
 from tests.meetings.papers.helpers import words_of
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
+from xiqiao.appraisal.visits.actions import days_of
 from xiqiao.core.clock import today
 from xiqiao.resources.actions import close
 
@@ -55,6 +57,17 @@ def test_names_follow_place_unit_and_account_while_judges_score(places, lin, vis
     page = lin.open(ROUND)
     assert ("黄淑芬" in page, "采用更正" in page) == (True, False)
     assert in_db(lambda: loaded_station(1).unit_name) == "东壹经济社党支部"
+
+
+def test_the_route_of_a_coming_visit_follows_unless_it_was_edited(places, lin, in_db):
+    with in_db:
+        for key in (1, 2):
+            day_planned(loaded(1), [loaded_station(key)], soon(key))
+        days_of(loaded(1))[1].event.content += "，门口集合"
+    for index, name in enumerate(("新村服务站", "涌口服务站")):
+        edit_place(lin, in_db, places[index], name=name)
+    routes = in_db(lambda: [visit_day.event.content for visit_day in days_of(loaded(1))])
+    assert [re.search("..服务站", route)[0] for route in routes] == ["新村服务站", "东二服务站"]
 
 
 def test_a_corrected_name_that_has_a_namesake_gives_both_their_villages(places, lin, in_db):

@@ -12,6 +12,7 @@ from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.sign_offs.actions import last_sign_off, results_fingerprint
 from xiqiao.appraisal.stations.names import distinct_names
+from xiqiao.appraisal.visits.actions import renewing_routes
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.resources.models import Place
@@ -60,9 +61,11 @@ def copy_names(round_: Round) -> list[Station]:
         for station in stations
         if (station.name, station.unit_name) != (names[station.place_id], station.unit.name)
     ]
-    for station in renamed:
-        station.name = names[station.place_id]
-        station.unit_name = station.unit.name
+    if renamed:
+        with renewing_routes(round_):
+            for station in renamed:
+                station.name = names[station.place_id]
+                station.unit_name = station.unit.name
     return renamed
 
 

@@ -1,6 +1,7 @@
 """实地评分日程: the days of visits as events of the calendar. Plan, move, cancel and list them; invite the judges."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import date, datetime, timedelta
 
 from sqlalchemy import Select, delete, select
@@ -27,7 +28,7 @@ from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.themes.queries import kinds, themes
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import local, start_of_day, today
+from xiqiao.core.clock import local, now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -95,6 +96,23 @@ def plan_visit_day(
 def _route_text(stations: Sequence[Station]) -> str:
     lines = [f"{number}. {station.name}（{station.unit_name}）" for number, station in enumerate(stations, 1)]
     return shortened("\n".join(["依次到：", *lines]), LONGEST_CONTENT)
+
+
+@contextmanager
+def renewing_routes(round_: Round) -> Iterator[None]:
+    """Write the names that the block gives to stations into the coming events whose route nobody has edited."""
+    query = visit_days(round_).where(Event.day >= today(), Event.state != EventState.HELD)
+    routes = {
+        visit_day.event: [visit.station for visit in visit_day.visits]
+        for visit_day in db.session.scalars(query).unique()
+    }
+    unedited = [event for event, stations in routes.items() if event.content == _route_text(stations)]
+    yield
+    for event in unedited:
+        if event.content != (text := _route_text(routes[event])):
+            event.content = text
+            event.changed_at = now()
+            event.bump_version()
 
 
 def _store_visit_day(round_: Round, event: Event, stations: Sequence[Station]) -> VisitDay:
