@@ -33,6 +33,7 @@ def test_vote_is_on_the_first_screen_and_its_result_replaces_the_button(walker, 
     button = feng.page.get_by_role("button", name="记为党员大会决议")
     feng.waits_for(button)
     assert button.evaluate(IS_ON_TOP)
+    assert feng.page.get_by_text("其他种类").evaluate(IS_ON_TOP), "不记入 shares its line and must not cover it"
     feng.fill("表决事项", "修路")
     rows = [feng.page.locator(".ask.vote").get_attribute("id"), "ask-votes", "ask-place"]
     places = feng.page.evaluate(PLACES, rows)
@@ -40,8 +41,7 @@ def test_vote_is_on_the_first_screen_and_its_result_replaces_the_button(walker, 
     button.click()
     expect(feng.page.locator("#finish")).to_be_focused()
     feng.sees("已记为党员大会决议")
-    moved_places = feng.page.evaluate(PLACES, rows)
-    assert [top - moved_places[0] for top in moved_places] == [top - places[0] for top in places]
+    assert feng.page.evaluate(PLACES, rows) == places
     feng.step("entered")
 
 

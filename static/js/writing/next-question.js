@@ -59,13 +59,15 @@
     return [top + 4, bottom - 4].every((y) => element.contains(document.elementFromPoint(left + 8, y)));
   };
 
-  /* The page scrolls only if the first button of the next question is out of sight. */
-  const leadOn = () => {
+  /* The page scrolls only if the first button of the next question is out of sight, and never away from the result
+     of a vote. */
+  const leadOn = (answered) => {
     const next = document.querySelector(OPEN) || byId('finish');
     next.setAttribute('tabindex', '-1');
     next.focus({ preventScroll: true });
     document.body.classList.remove('just-answered'); /* A guarded row is never on top. */
-    if (!isInSight(next.querySelector('.offer, .button') || next)) next.scrollIntoView({ block: 'nearest' });
+    const showsResult = answered && answered.matches('.entered');
+    if (!showsResult && !isInSight(next.querySelector('.offer, .button') || next)) next.scrollIntoView({ block: 'nearest' });
     guardAgainstDoubleTap();
     showPassage(next);
   };
@@ -117,7 +119,7 @@
     /* One response settles several parts, and other scripts move the focus meanwhile. */
     window.requestAnimationFrame(() => {
       if (byId(id)) window.scrollBy(0, topOf(byId(id)) - top);
-      leadOn();
+      leadOn(byId(id));
     });
   });
 })();
