@@ -28,7 +28,9 @@ def event_with_record():
     event = published("东一", ago(1), wants_reply=True)
     path, member_ids = f"/calendar/events/{event.id}", [person.id for person in expected_people(event)]
     arrive(event, member("何炳坤"), by=account("feng"), at=now())
-    made_ready(committed(start_record(outline_of(event, [event.unit]), event=event)[0]))
+    meeting = made_ready(committed(start_record(outline_of(event, [event.unit]), event=event)[0]), absent=0)
+    # The event's list takes ticks only while the record lacks a mark.
+    next(row for row in meeting.attendance if row.name == "罗耀祥").presence = None
     return path, member_ids
 
 

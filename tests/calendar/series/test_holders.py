@@ -152,7 +152,8 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     office.fill_in(f"{path}/edit", place_words="祠堂")
     page = office.open(path)
     assert ("祠堂" in page, "填写地点" in page, "复制通知" in page) == (True, False, True)
-    assert "地点待定 → 祠堂" in office.open(f"{path}/text")
+    assert "地点待定 → 祠堂" in page
+    assert "地点：祠堂" in office.open(f"{path}/text")
 
 
 def test_a_listed_place_instead_of_the_own_hall_is_announced_as_one_change(office, in_db):
@@ -162,7 +163,7 @@ def test_a_listed_place_instead_of_the_own_hall_is_announced_as_one_change(offic
         path = f"/calendar/events/{coming('岩门村第一党支部')[-1].id}"
         place_id = db.session.scalar(select(Place.id).where(Place.name == "河口党群服务站"))
     office.fill_in(f"{path}/edit", place_id=str(place_id))
-    assert "，地点：桥头党群服务站 → 河口党群服务站。" in office.open(f"{path}/text")
+    assert "，地点 桥头党群服务站 → 河口党群服务站。" in office.open(f"{path}/text").words
 
 
 def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
