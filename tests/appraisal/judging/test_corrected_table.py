@@ -18,7 +18,7 @@ def round_(in_db):
 
 @pytest.mark.parametrize(
     ("correction", "rubric_id"),
-    [({"title_1": "门牌标识"}, 1), ({"text_1": "不规范的每处扣1分"}, 2)],
+    [({"title_1": "门牌标识"}, 1), ({"text_1": "不规范的每处扣1分"}, 1), ({"heading_1": "站点建设"}, 2)],
 )
 def test_a_sheet_of_the_former_page_is_handed_in(lin, visitor, in_db, correction, rubric_id):
     judge = visitor("judge-a")

@@ -46,11 +46,11 @@ def test_corrected_figures_keep_this_rounds_buttons_and_propose_those_of_later_r
     assert in_db(lambda: [indicators_of(loaded(key))[0].scale.per for key in (1, 2, 3)]) == [0.5, 3, 3]
 
 
-@pytest.mark.parametrize(("fields", "per"), [({}, 3), ({"figure_1": "2"}, 2)])
-def test_buttons_follow_corrected_words_before_the_first_mark_unless_they_are_typed_too(lin, in_db, fields, per):
+@pytest.mark.parametrize(("fields", "per"), [({}, 0.5), ({"figure_1": "2"}, 2)])
+def test_buttons_that_contradict_corrected_words_are_pointed_out_before_the_first_mark(lin, in_db, fields, per):
     in_db(short_round)
     page = lin.open(lin.fill_in(TABLE, text_1="不规范的每处扣3分", **fields).location)
-    assert ("按钮跟着改为：每处扣 3" in page) == (not fields)
+    assert ("按钮还是“每处扣 0.5”" in page) == (not fields)
     assert in_db(lambda: indicators_of(loaded(1))[0].scale.per) == per
 
 

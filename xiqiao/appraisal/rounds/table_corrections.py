@@ -5,7 +5,6 @@ buttons that they propose. Points and buttons can change until the first mark; t
 its table.
 """
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -27,9 +26,6 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
 
-#: Figures in a criterion, as far as a pattern can tell them. The first alternative is a number in digits (2, 0.5). The
-#: second is a Chinese numeral before 分 (扣半分, 扣两分); it also matches 十分满意, and misses 缺两项.
-FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
 WAY_OUT = "分值错了的，要先“终止评定”，再“发起评定”，点“使用此表”，改好以后重新评分。"
 
 
@@ -112,12 +108,12 @@ def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, draw
 def correct_table(
     round_: Round, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
 ) -> None:
-    """Correct the table before the first mark. Only changed figures make a new version, which has new ids."""
+    """Correct the table before the first mark. A change beyond the words makes a new version with new ids."""
     round_.check_version(drawn_from)
     refuse(why_not_change_figures(round_))
     rubric = reworded_rubric(round_)
     pairs = list(zip(lines, lines_of(rubric), strict=True))
-    if all(_figures_of(line) == _figures_of(old_line) for line, old_line in pairs):
+    if all(_without_words(line) == _without_words(old_line) for line, old_line in pairs):
         wording = {item.id: (line.title, line.text) for item, line in zip(rubric.indicators, lines, strict=True)}
         correct_words(round_, wording, drawn_from=drawn_from, by=by)
     else:
@@ -146,6 +142,5 @@ def correct_caps(round_: Round, *, bonus_cap: Decimal, malus_cap: Decimal, by: P
         audit_log("round.table_mended", by=by, about=round_.reference, what="、".join(changes))
 
 
-def _figures_of(line: DraftLine) -> DraftLine:
-    """Return the line with nothing but the figures in its title and criteria."""
-    return replace(line, title=" ".join(FIGURES.findall(line.title)), text=" ".join(FIGURES.findall(line.text)))
+def _without_words(line: DraftLine) -> DraftLine:
+    return replace(line, title="", text="")

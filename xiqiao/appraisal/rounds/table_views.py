@@ -101,8 +101,7 @@ def _correction_form(round_: Round, lines: Sequence[DraftLine], **options: Any) 
 
 def _save_figures(round_: Round, form: EditForm, old_lines: Sequence[DraftLine]) -> str:
     """Correct the table and the caps, and return what the office should check now."""
-    typed_lines = lines_to_store(changed_lines(form, old_lines), is_scaled=form["is_scaled"].data)
-    lines = list(map(with_proposed_buttons, typed_lines, old_lines))
+    lines = lines_to_store(changed_lines(form, old_lines), is_scaled=form["is_scaled"].data)
     correct_table(round_, lines, drawn_from=form.version.data, by=current_user, at=now())
     correct_caps(
         round_,
@@ -110,9 +109,14 @@ def _save_figures(round_: Round, form: EditForm, old_lines: Sequence[DraftLine])
         malus_cap=form.data.get("malus_cap", round_.rules.malus_cap),
         by=current_user,
     )
-    buttons = [f"“{line.title}”的按钮跟着改为：{line.marking_text}。" for line in lines if line not in typed_lines]
-    warnings = contradictions(lines, round_.rules, old_lines)
-    return "".join([*buttons, *warnings, "要改的，请再点“更正考评表文字”。" if warnings else ""])
+    # Buttons never change unasked, since phones without a network may hold marks already.
+    warnings = [
+        f"“{line.title}”的按钮还是“{line.marking_text}”，和改后的文字可能不一样。"
+        for line, old_line in zip(lines, old_lines, strict=True)
+        if with_proposed_buttons(line, old_line) != line
+    ]
+    warnings += contradictions(lines, round_.rules, old_lines)
+    return "".join([*warnings, "要改的，请再点“更正考评表文字”。"]) if warnings else ""
 
 
 def _typed_wording(form: EditForm, rubric: RubricVersion) -> dict[int, tuple[str, str]]:
