@@ -13,7 +13,8 @@ from tests.visitor import links_on
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.members.models import Member
+from xiqiao.members.models import Member, PostKind
+from xiqiao.members.posts.actions import take_post
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.organisation.models import Unit
 
@@ -73,3 +74,28 @@ def test_a_refusal_names_what_uses_a_new_branch_with_the_links_that_the_reader_m
     assert (links_on(page, "/calendar/events/"), links_on(page, "/accounts/")) == ([f"/calendar/events/{event_id}"], [])
     assert "外来的人" not in page
     assert in_db(lambda: names_on_roll("柳塘新村")) == {"龙启明"}
+
+
+def test_a_draft_warns_if_the_roll_back_leaves_nobody_on_its_roll(lin, in_db):
+    path = bring(lin, roster("龙启明 柳塘新村党支部"))
+    key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
+    lin.fill_in(f"{path}/roll-back")
+    page = lin.open(f"/meetings/{key}/minutes")
+    assert "名册有变化：柳塘新村" in page
+    assert "没有在册的人员，请先登记党员" in page
+
+
+def test_a_roster_stays_while_a_member_whom_it_brought_back_has_a_post_or_an_account(lin, in_db):
+    path = bring(lin, roster("龙启明 东二"))
+    in_db(lambda: started("东二", day=today(), starts="8:00").id)
+    lin.fill_in(f"{path}/roll-back")
+    path = bring(lin, roster("龙启明 东二"))
+    with in_db:
+        long = member("龙启明")
+        db.session.add(
+            Account(login="long", name=long.name, member_id=long.id, unit_id=long.branch_id, opened_at=now())
+        )
+        take_post(long, unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
+    page = lin.open(f"{path}/roll-back")
+    assert "龙启明：现任副书记" in page
+    assert "龙启明：已经开通账号" in page

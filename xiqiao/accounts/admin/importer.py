@@ -22,11 +22,12 @@ from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.model_columns import column_of
 from xiqiao.imports.cells.names import may_be_same_person
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records, new_record_ids, split_keys
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records, split_keys
 from xiqiao.imports.models import Batch
 from xiqiao.imports.obstacles import Obstacle
 from xiqiao.imports.tables.rows import Row
 from xiqiao.members.importing.people import PeopleRegister, is_member_of, known_members
+from xiqiao.members.importing.withdrawals import enrolled_member_ids
 from xiqiao.members.models import Member
 from xiqiao.organisation.importing.base import ModelImporter
 from xiqiao.organisation.models import Unit
@@ -183,8 +184,8 @@ class AccountsImporter(ModelImporter):
 
 @obstacles_for("members")
 def _accounts_of_new_members(traces: Sequence[dict[str, Any]]) -> Iterator[str]:
-    """Keep a roster while one of its new members has an account that is not disabled."""
+    """Keep a roster while a member whom it put on the roll has an account that is not disabled."""
     accounts = select(Member.name, Account.id).join(Account.member).where(Account.disabled_at.is_(None))
-    for member_ids in split_keys(new_record_ids(traces)):
+    for member_ids in split_keys(enrolled_member_ids(traces)):
         for name, account_id in db.session.execute(accounts.where(Member.id.in_(member_ids)).order_by(Account.id)):
             yield Obstacle(f"{name}：已经开通账号，请开通的人先停用。", "account", account_id)

@@ -13,7 +13,7 @@ from xiqiao.members.rolls import RollLine
 
 
 def pending_roll_changes(meeting: Meeting) -> list[str]:
-    """Return a phrase for each kind of change that 重新核对名册 would make.
+    """Return a phrase for each kind of change that 重新核对名册 would make, or the reason why it would be refused.
 
     Records that are kept elsewhere are not checked. At a meeting for a few invited people, only their names are.
     """
@@ -21,8 +21,8 @@ def pending_roll_changes(meeting: Meeting) -> list[str]:
         return []
     try:
         new_roll = _present_roll(meeting)
-    except RuleBroken:  # the roll would be empty or too long, so 重新核对名册 would change nothing
-        return []
+    except RuleBroken as refusal:  # the roll would be empty or too long, as after the roll-back of a first roster
+        return [] if meeting.sitting.is_for_some else [refusal.sentence.removesuffix("。")]
     phrases = [] if meeting.sitting.is_for_some else roll_changes(meeting, new_roll).phrases
     return phrases + _name_phrases(NameCorrections(meeting, {line.member_id: line.name for line in new_roll}))
 

@@ -40,7 +40,7 @@ from xiqiao.members.importing.departures import departures_of
 from xiqiao.members.importing.matches import Roster
 from xiqiao.members.importing.people import known_facts, known_members, parse_date, year_alone
 from xiqiao.members.importing.rows import RosterWriting, checked_outcome, detached_members, restore_facts
-from xiqiao.members.importing.withdrawals import post_obstacles, remove_members
+from xiqiao.members.importing.withdrawals import enrolled_member_ids, post_obstacles, remove_members
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.hooks import handover_url
@@ -211,7 +211,7 @@ class MembersImporter(ListImporter):
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         changes = find_changes(traces, load_records(traces, select(Member)))
-        return changes + post_obstacles(new_record_ids(traces)) + why_not_unfound(traces)
+        return changes + post_obstacles(enrolled_member_ids(traces)) + why_not_unfound(traces)
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         """Remove the new members, restore the updated ones, and remove the units that came with the roster."""

@@ -33,6 +33,8 @@ def move_member(
     member = db.session.scalars(select(Member).filter_by(id=trace["id"]).options(joinedload(Member.branch))).one()
     old_facts = valid_facts(facts_of(member.id))
     old_ids = {fact.id for fact in facts_of(member.id)}
+    if not member.is_present:
+        trace["returned"] = True
     try:
         branch = db.session.get_one(Unit, branch_id)
         transfer_member(member, branch, since=since, basis=confirmed.basis, by=confirmed.by, at=confirmed.at)

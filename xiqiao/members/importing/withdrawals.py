@@ -1,19 +1,25 @@
 """Removal of the members whom a roster added, when it is rolled back."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from sqlalchemy import delete, select
 
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.storage.foreign_keys import keys_to
-from xiqiao.imports.importers import Confirmed, split_keys
+from xiqiao.imports.importers import Confirmed, new_record_ids, split_keys
 from xiqiao.imports.obstacles import Obstacle
 from xiqiao.members.facts import ON_ROLL, FactKind, valid_facts
 from xiqiao.members.models import Fact, Member, Post, Standing
 from xiqiao.members.register.derived_columns import update_derived_columns
 from xiqiao.members.register.fact_actions import supersede
 from xiqiao.members.register.fact_queries import facts_by_member
+
+
+def enrolled_member_ids(traces: Sequence[dict[str, Any]]) -> list[int]:
+    """Return the ids of the members whom a roster added or brought back. Its roll-back takes them off the roll."""
+    return new_record_ids(traces) + [trace["id"] for trace in traces if trace.get("returned")]
 
 
 def post_obstacles(member_ids: Sequence[int]) -> list[str]:
