@@ -157,6 +157,12 @@ def test_long_texts_and_those_of_several_lines_are_shown_back_but_no_secret(app)
         assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
 
 
+def test_the_hidden_time_of_an_event_is_not_shown_back_but_typed_opening_hours_are(app):
+    sent = {"hours": "2031-12-05T01:00:00+00:00/2031-12-05T03:00:00+00:00", "opening_hours": LONG}
+    with app.test_request_context("/session/keep", method="POST", data=sent):
+        assert kept_texts() == [LONG]
+
+
 def test_a_refusal_has_the_heading_that_fits_it(app):
     for path, error, heading in (
         ("/rules", RuleBroken("不行。"), "没有办成"),

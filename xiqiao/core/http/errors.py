@@ -34,6 +34,8 @@ DISK_FULL_STATE = "53100"
 KEPT_LENGTH = 40
 #: Parts of the names of fields that are secret, or that nobody typed. `current` and `repeated` are passwords.
 NEVER_SHOWN_BACK = ("csrf_token", "password", "current", "repeated", "code", "drawn_for", "version", "form_key")
+#: Hidden field with the time of an event. Only the whole name counts, since `opening_hours` is typed.
+_EVENT_TIME_FIELD = "hours"
 
 
 @dataclass(frozen=True)
@@ -217,7 +219,7 @@ def kept_texts() -> list[str]:
     if request.method != "POST":
         return []
     try:
-        items = list(request.form.items(multi=True))
+        items = [(name, value) for name, value in request.form.items(multi=True) if name != _EVENT_TIME_FIELD]
     except HTTPException:  # the body itself was refused
         return []
     texts = [value for name, value in items if not any(word in name for word in NEVER_SHOWN_BACK)]
