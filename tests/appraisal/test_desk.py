@@ -56,7 +56,7 @@ def set_day(monkeypatch):
 
 
 class TestAJudge:
-    def test_is_led_to_the_sheets_that_are_owed_and_told_why_one_came_back(self, in_db, desk_of):
+    def test_judges_desk_links_to_owed_sheets_and_shows_why_one_was_returned(self, in_db, desk_of):
         with in_db:
             round_, (first, second, _) = scoring()
             reopen_sheet(submitted(round_, first, "judge-b"), "第3项看错了", **office())
@@ -67,7 +67,7 @@ class TestAJudge:
         assert "请提交评分表：" in page
         assert {"/sheets/day#s1", "/sheets/day"} <= set(links_on(page))
 
-    def test_owes_nothing_when_recused_absent_or_dismissed(self, in_db, desk_of):
+    def test_judge_owes_no_sheet_when_recused_absent_or_dismissed(self, in_db, desk_of):
         with in_db:
             round_, (first, second, third) = scoring()
             for login in ("judge-b", "judge-c"):
@@ -79,12 +79,12 @@ class TestAJudge:
         assert "暂无待办" in desk_of("judge-c")
         assert "9 张评分表未提交" in desk_of("lin")
 
-    def test_is_told_of_the_next_visit(self, in_db, desk_of):
+    def test_judges_desk_shows_the_next_site_visit(self, in_db, desk_of):
         visit = soon(20)
         in_db(lambda: day_planned(*scoring(), visit, invitees=[]))
         assert re.search(f"{short_day(visit)}实地评分.*镇政府门口集合", desk_of("judge-b").words)
 
-    def test_who_may_settle_a_recusal_is_led_to_it(self, in_db, desk_of):
+    def test_proposed_recusal_is_on_the_desks_of_those_who_may_decide_it(self, in_db, desk_of):
         with in_db:
             round_, (first, *_) = scoring()
             recused(round_, first, "judge-b", state=RecusalState.PROPOSED)
@@ -98,7 +98,7 @@ class TestAJudge:
 
 
 @pytest.mark.both_engines
-def test_an_application_waits_for_its_unit_its_village_or_the_office(in_db, visitor, desk_of):
+def test_application_is_on_the_desk_of_the_level_that_must_act_next(in_db, visitor, desk_of):
     with in_db:
         round_ = opened()
         returned, _ = entered(round_, "东一", "东二", state=StationState.APPLIED)
@@ -121,7 +121,7 @@ def test_an_application_waits_for_its_unit_its_village_or_the_office(in_db, visi
 class TestTheUnitOfAStation:
     """东一 (feng), and its village (wen); 西一 lies elsewhere (jie)."""
 
-    def test_learns_of_a_round_that_takes_applications_until_it_has_handed_one_in(self, in_db, desk_of):
+    def test_units_desk_invites_applications_until_one_is_submitted(self, in_db, desk_of):
         with in_db:  # one of the two places of 东一 takes part already
             round_ = opened()
             known = next(each for each in places_to_enter(round_) if each.unit.short_name == "东一")
@@ -137,7 +137,7 @@ class TestTheUnitOfAStation:
         in_db(lambda: opened(title="下一轮"))
         assert "2 个站点可以申报" in desk_of("feng"), "an earlier round does not count"
 
-    def test_learns_that_its_star_is_public(self, in_db, desk_of, set_day):
+    def test_units_desk_shows_its_star_during_the_notice_period(self, in_db, desk_of, set_day):
         last = in_db(lambda: last_objection_day(announced()[0].id))
         for login in ("feng", "wen", "jie"):
             assert "星级正在公示</b> <small>2026年星级评定。有异议的在" in desk_of(login)
@@ -147,7 +147,7 @@ class TestTheUnitOfAStation:
             assert ("星级正在公示" in desk_of("feng")) == is_open, day
             assert ("公示期满，待镇党委审定" in desk_of("lin")) != is_open, day
 
-    def test_is_not_given_the_longer_notice_of_another_station(self, in_db, desk_of, set_day):
+    def test_amendment_of_another_station_does_not_extend_the_notice_on_the_desk(self, in_db, desk_of, set_day):
         with in_db:
             round_, (*_, third) = announced()
             first_end = last_objection_day(round_.id)
@@ -157,7 +157,7 @@ class TestTheUnitOfAStation:
         assert "星级正在公示" not in desk_of("feng")
         assert "公示期满" not in desk_of("lin")
 
-    def test_learns_of_a_signed_list_for_two_weeks_if_it_took_part(self, context):
+    def test_participating_units_desk_shows_a_signed_list_for_two_weeks(self, context):
         round_, (first, *_) = closed()
         round_.signed_on, round_.signed_by_name = today(), "林素芬"
 
@@ -171,7 +171,7 @@ class TestTheUnitOfAStation:
         assert news(0) == []
 
     @pytest.mark.both_engines
-    def test_learns_of_rectifications_and_changes_of_its_star(self, in_db, visitor, desk_of, set_day):
+    def test_units_desk_shows_rectifications_and_changes_of_its_star(self, in_db, visitor, desk_of, set_day):
         with in_db:
             _, (first, second, third) = concluded()
             change(third, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30))
@@ -224,7 +224,7 @@ def test_overdue_rectifications_and_yearly_checks_wait_for_the_office(in_db, des
     assert link_counts[0] < link_counts[1] <= link_counts[2], "beside the links of the bar and the card"
 
 
-def test_costs_a_read_for_each_role_and_nothing_for_others(in_db, visitor, statements):
+def test_desk_runs_a_fixed_number_of_appraisal_queries_per_role(in_db, visitor, statements):
     """Three for a judge: the own sheets and visits, and what is to settle for the chair; or for the manager."""
     in_db(scoring)
     reads = {}

@@ -33,7 +33,7 @@ declare_recusal@other     .    .   .    .  .   .   .     .  .     .   .   .    .
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_panel_permissions_match_the_policy_table(person):
     application_given("东一")
     station = loaded_station(1)
 

@@ -34,7 +34,7 @@ MADE = {"scored": lambda: scoring("东一"), "closed": closed, "public": announc
 
 
 @pytest.mark.parametrize("stage", MADE)
-def test_each_cell_of_the_table(context, person, stage):
+def test_result_permissions_match_the_policy_table(context, person, stage):
     round_, (station, *_) = MADE[stage]()
     head, *rows = TABLE.strip().splitlines()
     asked = "\n".join([head, *(row for row in rows if row.split()[0].endswith(stage))])

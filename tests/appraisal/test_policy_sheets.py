@@ -59,6 +59,6 @@ def things(context):
     }
 
 
-def test_each_cell_of_the_table(things, person):
+def test_sheet_permissions_match_the_policy_table(things, person):
     with db.session.no_autoflush:
         policy.check(TABLE, things, person)

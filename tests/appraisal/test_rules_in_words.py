@@ -54,16 +54,16 @@ def said(vetoes="", **more):
         ({"vetoes": "安全责任事故；\n弄虚作假。"}, ["安全责任事故；弄虚作假。"], ["。。"]),
     ],
 )
-def test_each_policy_has_its_sentence(rules, words, not_words):
+def test_rules_text_describes_each_setting(rules, words, not_words):
     text = said(**rules)
     assert [word for word in (*words, *not_words) if word in text] == words
 
 
-def test_nothing_flows_down_without_a_quota():
+def test_rules_text_omits_passing_down_places_without_a_quota():
     assert "下一级" not in str(rule_sections(RoundRules(STARS[2:]), ""))
 
 
-def test_an_entry_is_told_with_what_it_counts():
+def test_entry_text_describes_the_entry_with_its_unit():
     for entry, measures, kind, words in (
         ("8,2", SURVEY, None, "满意 8、基本满意 2"),
         ("8,1", SURVEY, None, "满意 8、基本满意 1，访问 10 人"),

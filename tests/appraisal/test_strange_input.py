@@ -26,6 +26,6 @@ def test_impossible_numbers_are_refused(lin):
         lin.post(ADJUST, status=422, **BONUS | {"points": points})
 
 
-def test_invisible_characters_are_no_minute(lin):
+def test_minute_number_of_only_invisible_characters_is_refused(lin):
     for minute in ("\u200b", "\0"):
         assert "请写明评审会会议纪要编号" in lin.fill_in("/rounds/1", "/rounds/1/signing", minute=minute, status=422)

@@ -202,7 +202,7 @@ def others_did_all_otherwise(app) -> None:
     others_did_something_else(app)
 
 
-def test_what_others_marked_and_did_changes_no_answer(crawls, logins):
+def test_no_response_reveals_the_marks_or_progress_of_other_judges(crawls, logins):
     """The office and the chair may know who has done what, and nothing of the marks."""
     changes = {
         login: others_marked_otherwise if login in KNOW_PROGRESS else others_did_all_otherwise for login in logins
@@ -211,7 +211,7 @@ def test_what_others_marked_and_did_changes_no_answer(crawls, logins):
     assert found == {login: [LEAK] for login in logins}
 
 
-def test_the_crawl_reaches_what_it_should(crawls, logins):
+def test_blindness_crawl_opens_the_expected_pages_for_each_user(crawls, logins):
     """A crawl of refusals alone would prove nothing."""
     opened = {login: {path for path, (status, _, _) in crawls(login).items() if status == 200} for login in logins}
     keys = crawls.keys

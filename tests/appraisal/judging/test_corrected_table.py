@@ -20,7 +20,7 @@ def round_(in_db):
     ("correction", "rubric_id"),
     [({"title_1": "门牌标识"}, 1), ({"text_1": "不规范的每处扣1分"}, 1), ({"heading_1": "站点建设"}, 2)],
 )
-def test_a_sheet_of_the_former_page_is_handed_in(lin, visitor, in_db, correction, rubric_id):
+def test_sheet_opened_before_a_rubric_correction_can_still_be_submitted(lin, visitor, in_db, correction, rubric_id):
     judge = visitor("judge-a")
     token = in_db(lambda: token_for(judge_id=1, station_id=1))
     lin.fill_in(TABLE, **correction)

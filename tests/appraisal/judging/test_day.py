@@ -75,7 +75,7 @@ def test_the_comparison_leaves_out_a_mark_that_no_longer_applies(visitor, in_db)
     assert "20 25 20 65" in visitor(A).open("/sheets/rounds/1/comparison").words
 
 
-def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor):
+def test_day_page_lists_all_stations_and_each_indicator_once(visitor):
     judge = visitor(A)
     page = judge.open("/sheets/day")
     assert "待评服务站（3）" in page
@@ -84,7 +84,7 @@ def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor):
     assert {"done": 0, "token": token(judge)}.items() <= told(page, 1).items(), "before the sheet is begun"
 
 
-def test_stations_come_in_the_order_of_visits_and_name_their_round_where_two_share_a_place(context):
+def test_day_lists_stations_in_visit_order_and_names_the_round_if_ambiguous(context):
     scoring("东一", title="另一轮")
     round_, (first, second, third) = at_hand(1, [1, 2, 3])
     filled(round_, second, A, {})
@@ -95,7 +95,7 @@ def test_stations_come_in_the_order_of_visits_and_name_their_round_where_two_sha
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 
-def test_only_the_copy_that_a_judges_phone_asks_for_may_be_cached(visitor):
+def test_day_page_is_cacheable_only_for_the_judges_offline_copy(visitor):
     def headers(reader, sent):
         return reader.client.get("/sheets/day", headers=sent).headers
 
@@ -109,7 +109,7 @@ def test_only_the_copy_that_a_judges_phone_asks_for_may_be_cached(visitor):
     assert headers(visitor(), {CACHE_HEADER: "1"})["Cache-Control"] == "no-store"
 
 
-def test_a_mark_is_removed_and_other_phones_hear_of_it(visitor, in_db):
+def test_removed_mark_is_synced_to_the_judges_other_phones(visitor, in_db):
     judge = visitor(A)
     send(judge, "2", "A")
     back = send(judge, "2", "", drawn=1)
@@ -131,7 +131,7 @@ class TestHandingIn:
             assert send(person, number, entry).status == 200
         return person
 
-    def test_is_once_however_often_it_is_sent(self, judge, in_db):
+    def test_submitting_a_sheet_twice_is_idempotent(self, judge, in_db):
         first, second = send_sheet(judge), send_sheet(judge)
         assert (first.status, first.response.json["mends"]) == (200, True)
         assert second.response.json["sentence"] == first.response.json["sentence"]
@@ -146,27 +146,27 @@ class TestHandingIn:
             db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
         assert not told(judge.open("/sheets/day"), 1)["mends"]
 
-    def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge):
+    def test_submission_conflicts_if_another_phone_changed_a_mark(self, judge):
         send(judge, "2", "B", drawn=1)
         answer = send_sheet(judge)
         assert answer.status == 409
         assert "在别处改过" in answer.response.json["refusal"]
         assert send_sheet(judge, SEEN | {"2": 2}).status == 200
 
-    def test_by_a_form_is_refused_if_a_mark_changed_since_it_was_shown(self, judge):
+    def test_form_submission_is_refused_if_a_mark_changed_since_it_was_shown(self, judge):
         path = "/sheets/1/submission"
         page = judge.open(path)
         send(judge, "3", "0", drawn=1)
         judge.submit(page, path, status=422)
         judge.fill_in(path)
 
-    def test_is_refused_with_unreadable_versions_and_after_the_close(self, judge, in_db):
+    def test_submission_is_refused_with_invalid_versions_or_after_scoring_closed(self, judge, in_db):
         for seen in ("{", '{"1": 1e999}'):
             judge.post("/sheets/day/1/submission", token=token(judge), seen=seen, status=409)
         in_db(close)
         assert send_sheet(judge, {}).response.json["closed"]
 
-    def test_is_mended_on_the_same_day_with_another_token(self, judge):
+    def test_submission_can_be_withdrawn_the_same_day_and_gets_a_new_token(self, judge):
         send_sheet(judge)
         path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)
@@ -194,7 +194,7 @@ def close():
     ("change", "word", "left"),
     [(leave, "没有参评", "待评服务站（2）"), (stand_aside, "回避", "待评服务站（2）"), (close, "签字", "没有要评")],
 )
-def test_what_a_phone_brings_too_late_is_refused_in_words(visitor, in_db, change, word, left):
+def test_mark_for_a_closed_sheet_is_refused_with_the_reason(visitor, in_db, change, word, left):
     in_db(change)
     judge = visitor(A)
     answer = send(judge, "2", "A").response.json

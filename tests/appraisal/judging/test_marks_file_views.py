@@ -35,7 +35,7 @@ def brought(judge, marks, account=None, status=200):
     return judge.fill_in("/sheets/import", status=status, file=(io.BytesIO(json.dumps(content).encode()), "评分.json"))
 
 
-def test_the_sheet_is_begun_and_each_line_is_saved(app, judge):
+def test_marks_file_begins_the_sheet_and_saves_each_line(app, judge):
     answer = brought(judge, [line(judge, 3, "20"), line(judge, 1, "0.5", reason="门牌缺失")])
     assert answer.html.count("已保存") == 2
     assert saved(app) == {"3": "20", "1": "0.5"}
@@ -67,7 +67,7 @@ def test_lines_that_were_edited_or_forged_are_refused_one_by_one(app, judge):
     assert saved(app) == {"2": "A"}
 
 
-def test_a_file_with_a_line_that_is_no_mark_is_refused_whole(app, judge):
+def test_marks_file_with_a_malformed_line_is_refused_entirely(app, judge):
     for wrong in (
         line(judge, 3, 20),
         line(judge, 3, "20", station="1"),
@@ -86,6 +86,6 @@ def test_a_file_of_another_person_is_refused_whole(app, judge, visitor):
     assert saved(app) == {}
 
 
-def test_what_is_no_such_file_is_refused_in_words(judge):
+def test_invalid_marks_file_is_refused_with_a_message(judge):
     for octets in (b"", b"x", b"[]", b"{}", b"\xff\xfe", b'{"format": "xiqiao-marks/1"}', b"[" * 9000):
         assert "这不是" in judge.fill_in("/sheets/import", file=(io.BytesIO(octets), "x.json"), status=422), octets

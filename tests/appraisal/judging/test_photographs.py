@@ -61,33 +61,33 @@ class TestAPhotograph:
         scoring()
         return begun()
 
-    def test_sent_twice_is_one_even_after_the_sheet_was_handed_in(self, sheet):
+    def test_repeated_upload_is_idempotent_even_after_submission(self, sheet):
         first = added(sheet)
         assert photographs_at(1) == [], "only those of handed-in sheets"
         assert added(handed_in()) is first
         assert [len(photographs_at(key)) for key in (1, 2)] == [1, 0]
 
-    def test_leaves_neither_size_nor_digest_in_the_log(self, sheet):
+    def test_audit_log_omits_the_size_and_digest_of_a_photograph(self, sheet):
         file = added(sheet).file
         (entry,) = log_entries("photograph.added", "file.stored")
         assert (entry.act, entry.ref_title) == ("photograph.added", "东一服务站评分表")
         assert file.digest[:8] not in entry.details
         assert str(file.octets) not in entry.details
 
-    def test_is_one_of_at_most_five_for_its_indicator(self, sheet):
+    def test_indicator_takes_at_most_five_photographs(self, sheet):
         for key in KEYS[:5]:
             added(sheet, key)
         with refused("已有 5 张照片"):
             added(sheet, KEYS[5])
         assert added(sheet, KEYS[5], number="3")
 
-    def test_stays_when_another_indicator_is_looked_at_again(self, sheet):
+    def test_photograph_cannot_be_removed_during_a_second_look_at_another_indicator(self, sheet):
         picture = added(sheet)
         again = reopen_sheet(handed_in(), "异议", only=indicator(loaded(1), "3"), **office())
         with refused("只重看"):
             remove_photograph(again, indicator(loaded(1), "1"), picture, by=person(A))
 
-    def test_is_copied_to_the_next_sheet_and_removed_from_that_alone(self, sheet):
+    def test_photograph_is_copied_to_the_reopened_sheet_and_removed_only_there(self, sheet):
         picture = added(sheet)
         again = take_back(handed_in(), **office(A))
         [copy] = photographs_on(again.id)[1]
@@ -102,7 +102,7 @@ class TestThePage:
         in_db(lambda: (scoring(), begun(A), begun(B)))
         return visitor(A)
 
-    def test_takes_several_and_names_a_file_that_is_no_photograph(self, judge):
+    def test_page_accepts_several_photographs_and_names_an_invalid_file(self, judge):
         judge.fill_in(PAGE, photograph=uploads(b"text", photograph("red"), photograph("blue"), photograph("red")))
         page = judge.open(PAGE)
         assert "IMG_0.jpg：这里只收照片" in page
@@ -112,7 +112,7 @@ class TestThePage:
         assert (small.mimetype, small.headers["Cache-Control"]) == ("image/jpeg", "no-store")
         assert "sandbox" in small.headers["Content-Security-Policy"]
 
-    def test_refuses_an_upload_without_a_photograph_or_a_valid_key(self, judge):
+    def test_upload_without_a_photograph_or_a_valid_key_is_refused(self, judge):
         assert "这里只收照片" in judge.fill_in(PAGE, photograph=uploads(b"text"), status=422)
         assert "请先选照片" in judge.fill_in(PAGE, status=422)
         for path, files, words in (
@@ -122,7 +122,7 @@ class TestThePage:
         ):
             assert words in judge.post(path, status=422, photograph=files).response.json["refusal"]
 
-    def test_lets_the_judge_alone_see_and_remove_one(self, judge, visitor, lin):
+    def test_only_the_judge_can_see_or_remove_a_photograph_during_scoring(self, judge, visitor, lin):
         assert judge.post(FIRST, photograph=uploads(photograph())).response.json == {"count": 1}
         assert "还没有照片" in visitor(B).open(PAGE)
         for other in (visitor(B), lin):
@@ -132,7 +132,7 @@ class TestThePage:
         judge.fill_in(PAGE, f"{FIRST}/removal")
         assert "还没有照片" in judge.open(PAGE)
 
-    def test_is_locked_once_the_sheet_is_handed_in(self, judge, in_db):
+    def test_photographs_are_locked_once_the_sheet_is_submitted(self, judge, in_db):
         judge.post(FIRST, photograph=uploads(photograph()))
         in_db(handed_in)
         assert "照片 1 张" in judge.open("/sheets/1")
@@ -142,7 +142,7 @@ class TestThePage:
         assert judge.post(f"{PAGE}/{KEYS[1]}", photograph=uploads(photograph("blue"))).response.json["closed"]
 
 
-def test_others_see_it_with_the_marks_once_scoring_has_closed_but_never_the_station(visitor, in_db):
+def test_office_sees_photographs_after_scoring_closes_but_the_station_never_does(visitor, in_db):
     url = "/rounds/1/sheets/1/photographs/1"
     with in_db:
         round_, (station,) = scoring("东一")

@@ -32,21 +32,21 @@ def send(sheet_page, number, **more):
 
 
 class TestTheList:
-    def test_shows_only_own_stations_and_how_far_they_are(self, sheet_page):
+    def test_sheet_list_shows_only_own_stations_with_their_progress(self, sheet_page):
         judge, path, page = sheet_page
         judge.submit(page, path, **fields({"3": "25"}), status=303)
         listed = judge.open("/sheets")
         assert "评分中 1/4" in listed
         assert listed.html.count("未开始") == 2
 
-    def test_is_empty_for_who_is_no_judge(self, visitor):
+    def test_sheet_list_is_empty_for_a_user_who_is_not_a_judge(self, visitor):
         page = visitor("feng").open("/sheets")
         assert "现在没有要您评分的站点" in page
         assert "东一服务站" not in page
 
 
 class TestTheSheet:
-    def test_shows_what_is_not_the_judges_to_mark(self, visitor):
+    def test_sheet_shows_shared_marks_without_input_fields(self, visitor):
         judge = visitor(A)
         path = "/sheets/2"
         judge.fill_in(path, f"{path}/beginning")
@@ -55,7 +55,7 @@ class TestTheSheet:
         assert "统一核查项还没有录入" in page
         assert "m5-drawn" not in page.form(path)["fields"]
 
-    def test_is_saved_whole_by_the_plain_form(self, app, sheet_page):
+    def test_plain_form_saves_all_marks_of_the_sheet(self, app, sheet_page):
         judge, path, page = sheet_page
         assert "三会一课完成率：无数据，请按纸质资料评分。" in page
         given = fields({**FULL, "1": "1.5"}) | {"m1-reason": "门牌缺失"}
@@ -67,7 +67,7 @@ class TestTheSheet:
         judge.submit(again, path, **{"m1-reason": "门牌破损"}, status=303)
         assert "门牌破损" in judge.open(path), "the reason alone was changed"
 
-    def test_keeps_nothing_of_a_form_that_is_refused_and_all_of_what_was_typed(self, app, sheet_page):
+    def test_refused_form_saves_nothing_and_keeps_the_typed_values(self, app, sheet_page):
         judge, path, page = sheet_page
         answer = judge.submit(page, path, **fields({"3": "30.5", "2": "B"}), status=422)
         assert "满分 30 分" in answer
@@ -75,7 +75,7 @@ class TestTheSheet:
         assert answer.form(path)["fields"]["m2-entry"] == "B"
         assert saved(app) == {}
 
-    def test_drawn_before_another_save_shows_both_and_saves_nothing(self, app, sheet_page):
+    def test_stale_form_shows_both_values_and_saves_nothing(self, app, sheet_page):
         judge, path, page = sheet_page
         judge.fill_in(path, **fields({"3": "20"}))
         judge.submit(page, path, status=303)  # what was left as it was drawn overwrites nothing
@@ -86,7 +86,7 @@ class TestTheSheet:
         judge.submit(answer, path, status=303)  # in sight of both
         assert saved(app) == {"3": "25", "2": "A"}
 
-    def test_with_a_forged_token_is_refused_in_words(self, app, sheet_page):
+    def test_form_with_a_forged_token_is_refused_with_a_message(self, app, sheet_page):
         judge, path, page = sheet_page
         for token in ("", "0" * 30, "假"):
             answer = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)
@@ -94,7 +94,7 @@ class TestTheSheet:
         assert saved(app) == {}
 
     @pytest.mark.parametrize("why", ["您已不在这一轮的评审组里", "阶段，不能再改"])
-    def test_that_is_locked_is_no_form_and_is_not_on_the_phone(self, sheet_page, in_db, why):
+    def test_locked_sheet_shows_the_reason_and_leaves_the_day_page(self, sheet_page, in_db, why):
         judge, path, _ = sheet_page
         send(sheet_page, "3")
         with in_db:
@@ -109,7 +109,7 @@ class TestTheSheet:
         assert "今天没有要评" in judge.open("/sheets/day")
         assert judge.client.get("/sheets/day/marks").json["marks"] == []
 
-    def test_of_another_judge_is_nobodys_business(self, sheet_page, visitor):
+    def test_sheet_is_inaccessible_to_other_judges_and_the_office(self, sheet_page, visitor):
         _, path, page = sheet_page
         token = page.form(path)["fields"]["token"]
         assert "您还没有开始" in visitor(B).post(path, token=token, status=409)
@@ -118,13 +118,13 @@ class TestTheSheet:
 
 
 class TestOneMark:
-    def test_is_saved_by_itself_and_answers_what_is_stored(self, sheet_page):
+    def test_single_mark_is_saved_and_returned_as_json(self, sheet_page):
         answer = send(sheet_page, "3", entry="２5.5")
         assert answer.json["sentence"].startswith("已保存 ")
         stored = {"number": 1, "entry": "25.5", "reason": "", "points": "25.5", "attempt": ""}
         assert answer.json == {"sentence": answer.json["sentence"], **stored}
 
-    def test_drawn_from_another_version_answers_the_stored_one_and_its_attempt(self, sheet_page):
+    def test_stale_mark_returns_the_stored_mark_and_its_attempt(self, sheet_page):
         assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
         for drawn_from in ("0", "0", "1"):  # sent again or unchanged, it is one mark
             assert send(sheet_page, "3", drawn_from=drawn_from, attempt="123").json["number"] == 1
@@ -132,7 +132,7 @@ class TestOneMark:
         assert answer.status_code == 409
         assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")
 
-    def test_that_overtakes_another_makes_that_one_outdated(self, app, sheet_page):
+    def test_delayed_mark_conflicts_after_a_later_attempt_overtook_it(self, app, sheet_page):
         """20 is stored; 25 hangs on its way while the judge goes back to 20; then 25 arrives."""
         send(sheet_page, "3", attempt="1")
         back = [send(sheet_page, "3", drawn_from="1", attempt="3", overtakes="1") for _ in range(2)]
@@ -141,7 +141,7 @@ class TestOneMark:
         assert late.status_code == 409
         assert saved(app) == {"3": "20"}
 
-    def test_that_is_none_is_refused_in_words(self, app, sheet_page):
+    def test_invalid_mark_is_refused_with_a_message(self, app, sheet_page):
         for number, more, word in (
             ("3", {"entry": "31"}, "满分 30 分"),
             ("3", {"entry": "0.3"}, "0.5 分一档"),
@@ -160,7 +160,7 @@ class TestOneMark:
 
 
 class TestHandingIn:
-    def test_names_what_is_missing_and_does_not_offer_it(self, sheet_page):
+    def test_incomplete_sheet_lists_what_is_missing_and_cannot_be_submitted(self, sheet_page):
         judge, path, page = sheet_page
         judge.submit(page, path, **fields({"3": "25", "1": "0.5"}), status=303)
         asked = judge.open(f"{path}/submission")
@@ -173,7 +173,7 @@ class TestHandingIn:
         judge.fill_in(path, **fields({"2": "A", "5": "20"}))
         assert "扣分要写明原因" in judge.post(f"{path}/submission", token=token, status=422)
 
-    def test_locks_the_sheet_until_it_is_taken_back(self, app, sheet_page):
+    def test_submission_locks_the_sheet_until_it_is_withdrawn(self, app, sheet_page):
         judge, path, page = sheet_page
         answer = judge.submit(page, path, **fields(FULL), **{"m3-reason": "资料齐全"}, act="submit", status=303)
         assert answer.location == f"{path}/submission"

@@ -42,7 +42,7 @@ def table_sent(lin, *rows) -> str:
     return lin.post("/rounds/short", status=303, file=file_of(*rows)).location
 
 
-def test_scoring_begins_with_table_stations_and_judges_and_what_is_missing_is_named(lin, in_db, ticks):
+def test_begin_form_lists_missing_stations_and_judges_then_starts_scoring(lin, in_db, ticks):
     place = table_sent(lin)
     assert place in lin.open("/rounds/short"), "whoever left the page finds the table again"
     page = lin.fill_in(place, status=422, places=None, judges=ticks["judges"][:2], title_4="门牌和党徽")
@@ -59,7 +59,7 @@ def test_scoring_begins_with_table_stations_and_judges_and_what_is_missing_is_na
         assert (sorted(judge.letter for judge in loaded(1).judges), count_of(RubricDraft)) == (["A", "B", "C"], 0)
 
 
-def test_open_wording_is_answered_by_a_button_and_points_are_scaled_to_a_hundred(lin, in_db, ticks):
+def test_unclear_criteria_can_be_confirmed_and_points_scaled_to_100(lin, in_db, ticks):
     unclear = [2, "卫生", "安全卫生", "环境整洁", 20], [3, "卫生", "满意度", "随机访问5名群众。", 50]
     place = table_sent(lin, *TABLE[:3], *unclear)
     page = lin.open(place)
@@ -73,7 +73,7 @@ def test_open_wording_is_answered_by_a_button_and_points_are_scaled_to_a_hundred
     assert indicators[1:] == [(IndicatorKind.MANUAL, 0.5, 25), (IndicatorKind.YESNO, None, 62.5)]
 
 
-def test_a_judge_without_an_account_is_written_there_with_the_unit(lin, ticks, west):
+def test_guest_judge_is_added_with_a_unit_on_the_begin_form(lin, ticks, west):
     place = table_sent(lin)
     page = lin.fill_in(place, act="add", guest_0="何佩珊", status=200)
     assert {"guest_1", "guest_4"} <= page.form(place)["fields"].keys()
@@ -83,7 +83,7 @@ def test_a_judge_without_an_account_is_written_there_with_the_unit(lin, ticks, w
     assert "何佩珊" in lin.open(lin.submit(page, place, **ticks).location)
 
 
-def test_another_category_proposes_its_title_and_cap_and_keeps_typed_rules(lin):
+def test_changing_the_category_updates_title_and_cap_but_keeps_typed_rules(lin):
     place = table_sent(lin)
     page = lin.fill_in(place, status=200, act="category", category="park", applies="y", threshold_5="93")
     fields = page.form(place)["fields"]
@@ -91,7 +91,7 @@ def test_another_category_proposes_its_title_and_cap_and_keeps_typed_rules(lin):
     assert "主题园区" in fields["title"]
 
 
-def test_stations_of_another_kind_are_counted_and_one_press_away(lin, in_db):
+def test_begin_form_counts_stations_of_other_categories_and_offers_to_switch(lin, in_db):
     with in_db:
         one(Place, name="东一服务站").kind = Category.CENTRE.place_kind
     place = table_sent(lin)
@@ -102,7 +102,7 @@ def test_stations_of_another_kind_are_counted_and_one_press_away(lin, in_db):
     assert (fields["category"], "党群服务中心" in fields["title"], ">东一</label>" in page) == ("centre", True, True)
 
 
-def test_a_table_that_cannot_be_read_is_answered_beside_the_file(lin):
+def test_unreadable_rubric_file_is_refused_with_a_message(lin):
     for rows, words in (
         ([["姓名", "性别"], ["甲", "男"]], "没有读到指标"),
         ([["大项", "看什么", "怎么扣", "分值"], ["阵地", "标识", "每处扣1分", 100]], "各列含义"),
@@ -110,14 +110,14 @@ def test_a_table_that_cannot_be_read_is_answered_beside_the_file(lin):
         assert words in lin.fill_in("/rounds/short", "/rounds/new", status=422, file=file_of(*rows))
 
 
-def test_the_same_table_is_used_again(lin, in_db, ticks):
+def test_uploading_the_same_rubric_again_reuses_it(lin, in_db, ticks):
     for title in (TITLE, f"{TITLE}（第二轮）"):
         lin.fill_in(table_sent(lin), **ticks)
         assert in_db(lambda: (last_round().title, last_round().rubric_id)) == (title, 1)
     assert AGAIN in lin.open("/rubrics/1")
 
 
-def test_with_many_stations_the_judges_are_divided_and_the_next_round_has_all_ticked(lin, in_db, ticks, monkeypatch):
+def test_many_stations_get_teams_and_the_next_round_preselects_the_last_choice(lin, in_db, ticks, monkeypatch):
     monkeypatch.setattr(begin_page, "SUGGEST_TEAMS_ABOVE", 2)
     monkeypatch.setattr(beginning, "SUGGEST_TEAMS_ABOVE", 2)
     judges = ticks["judges"] = in_db(lambda: [str(judge_account(f"judge-{letter}").id) for letter in "abcdefghij"])
@@ -154,7 +154,7 @@ def test_a_round_with_applications_begins_without_stations(lin, in_db, ticks):
     assert in_db(lambda: (last_round().stage, last_round().is_short)) == (Stage.APPLYING, False)
 
 
-def test_a_station_that_nobody_registered_is_registered_there_and_ticked(lin, in_db, west):
+def test_new_station_can_be_registered_on_the_begin_form_and_is_selected(lin, in_db, west):
     place = table_sent(lin)
     assert "选所属单位" in lin.fill_in(place, status=422, act="place", place_name="青石驿站")
     for name in ("", "站" * 61):
@@ -164,7 +164,7 @@ def test_a_station_that_nobody_registered_is_registered_there_and_ticked(lin, in
     assert re.search(rf'<input[^>]*checked[^>]*name="places"[^>]*value="{new}"', page.html)
 
 
-def test_a_bonus_of_the_table_is_asked_for_before_the_list_is_signed(lin, in_db, ticks):
+def test_rubric_bonus_can_be_entered_and_withdrawn_before_signing(lin, in_db, ticks):
     place = table_sent(lin, *TABLE, [4, "加分项", "获奖", "每次加1分", 5], ["合计", None, None, None, 105])
     assert re.search("看来是合计.*评委不打", lin.open(place).words)
     lin.fill_in(place, **ticks)

@@ -55,7 +55,7 @@ from xiqiao.core.display.formatting import day
 
 
 class TestTheNotice:
-    def test_names_stars_without_scores_ranks_or_judges_and_has_the_digest_for_the_office_alone(self, context):
+    def test_notice_lists_only_stars_and_only_the_office_copy_has_the_digest(self, context):
         round_, stations = announced()
         first, second, third = (f"{station.name}（{station.unit_name}）" for station in stations)
         until = published_notice_end(round_.id)
@@ -77,7 +77,7 @@ class TestTheNotice:
         ) in sheet
         assert "评审组组长（签字）" in sheet, "whoever led the panel signs it"
 
-    def test_goes_by_star_and_then_by_village_and_name(self, context):
+    def test_notice_sorts_by_star_then_village_and_name(self, context):
         round_, stations = decided({"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["6"] * 5})
         blocks = [block.text for block in star_blocks(decided_stars(round_))]
         first, second, third = (f"{station.name}（{station.unit_name}）" for station in stations)
@@ -89,7 +89,7 @@ class TestTheNotice:
             ("西一服务站", stations[2].unit_name, "三星", 2026),
         ]
 
-    def test_shows_its_papers_to_the_office_alone(self, in_db, visitor):
+    def test_notice_page_shows_internal_papers_only_to_the_office(self, in_db, visitor):
         in_db(announced)
         path = "/rounds/1/notice"
         assert "内部文件" not in visitor("hebo").open(path)
@@ -109,7 +109,7 @@ def _words(round_, kind):
 
 
 class TestTheLedger:
-    def test_names_no_judge_and_its_download_is_logged_like_that_of_each_paper(self, in_db, visitor):
+    def test_ledger_names_no_judge_and_downloads_of_papers_are_logged(self, in_db, visitor):
         in_db(announced)
         inspector = visitor("ji")
         ledger = inspector.client.get("/rounds/1/results/1/round.jsonl").text
@@ -120,7 +120,7 @@ class TestTheLedger:
         for name in ("评分底稿", "成绩汇总表（Word）", "评分表（Word）", "星级名单"):
             assert name in log
 
-    def test_is_recounted_by_the_program_beside_it(self, in_db, visitor, tmp_path):
+    def test_downloaded_recount_script_verifies_the_ledger(self, in_db, visitor, tmp_path):
         in_db(closed)
         path = "/rounds/1/results"
         inspector = visitor("ji")
@@ -136,7 +136,7 @@ class TestTheLedger:
 
 
 class TestTheWorkbook:
-    def test_counts_to_the_same_scores_whoever_has_no_sheet_and_whatever_does_not_apply(self, context):
+    def test_workbook_gives_the_same_scores_with_missing_sheets_or_indicators(self, context):
         round_, stations = scoring()
         first, second, third = stations
         aside, absent, left = round_.judges[2:]
@@ -173,7 +173,7 @@ class TestTheWorkbook:
         lines = explained_star(loaded_station(third.id), [], may_read_all=False).lines
         assert [line.indicator.number for line in lines] == ["1", "3", "4", "5"], "what applies there"
 
-    def test_and_the_sheet_to_sign_stay_as_they_were_published(self, in_db, visitor):
+    def test_workbook_and_signing_sheet_stay_as_published(self, in_db, visitor):
         in_db(concluded)
         in_db(lambda: setattr(loaded(1), "title", "改了名字的一轮"))
         for name, kind in (("summary.xlsx", PublicationKind.SUMMARY), ("sheet.docx", PublicationKind.SHEET)):
@@ -181,12 +181,12 @@ class TestTheWorkbook:
             with in_db:
                 assert hashlib.sha256(content).hexdigest() == latest_publication(1, kind).file.digest
 
-    def test_and_the_sheet_to_sign_have_the_star_that_was_decided_since_the_notice(self, in_db, visitor):
+    def test_workbook_shows_a_star_decided_after_the_notice(self, in_db, visitor):
         in_db(lambda: decide_star(announced()[1][0], 4, reason="现场核实", minute="纪要5号", **office()))
         summary = summary_of(visitor("zhou"))
         assert (summary["A2"].value, summary["J2"].value) == ("东一服务站", "四星")
 
-    def test_takes_no_name_for_a_formula(self, context):
+    def test_workbook_does_not_treat_a_name_as_a_formula(self, context):
         round_, (first, *_) = closed()
         ledger = valid_set(round_).ledger.replace(first.name, "=1+1")
         book = load_workbook(io.BytesIO(summary_workbook(ledger, {}, {})))
@@ -194,7 +194,7 @@ class TestTheWorkbook:
 
 
 class TestSheetsToSign:
-    def test_of_a_station_say_what_each_judge_handed_in(self, in_db, visitor):
+    def test_station_sheets_document_shows_each_judges_submitted_marks(self, in_db, visitor):
         in_db(closed)
         printed = downloaded(visitor("zhou"), "/rounds/1/results/stations/1/sheets.docx")
         assert re.findall("评委：评委(.)", printed) == list("abcde")
@@ -203,7 +203,7 @@ class TestSheetsToSign:
         assert "合计：97.50 分" in printed
 
 
-def test_what_is_stored_is_escaped(context):
+def test_published_pages_escape_html_in_names(context):
     """The stored pages are shown as they are, so nothing that people typed may be code in them."""
     round_, (first, *_) = decided()
     first.name = "<script>甲</script>站"

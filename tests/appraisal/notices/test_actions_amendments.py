@@ -42,7 +42,7 @@ def prepared(round_, station):
 
 
 class TestAnAmendment:
-    def test_is_needed_before_the_decision_and_the_dates_of_the_notice_stand(self, context):
+    def test_changed_star_needs_an_amendment_that_keeps_the_notice_dates(self, context):
         round_, (first,) = lowered()
         until = published_notice_end(round_.id)
         assert "东一服务站的星级和公布的不同，还没有发布更正公告。" in blockers(round_, DECIDED)
@@ -51,7 +51,7 @@ class TestAnAmendment:
         conclude(round_)
         assert [label for label, _ in sign_offs_of(round_.id)] == ["定级", "更正公告", "公示"]
 
-    def test_is_signed_by_two_on_what_holds_then(self, context):
+    def test_amendment_needs_a_second_signer_and_unchanged_results(self, context):
         round_, (first,) = lowered()
         amendment = prepared(round_, first)
         with refused("两个人"):
@@ -72,7 +72,7 @@ class TestAnAmendment:
         with refused("没有要更正的"):
             prepared(round_, first)
 
-    def test_leaves_the_notice_as_it_was_and_tells_no_scores_ranks_or_judges(self, context):
+    def test_amendment_keeps_the_notice_and_omits_scores_ranks_and_judges(self, context):
         round_, (first,) = lowered()
         notice = latest_publication(round_.id, PublicationKind.NOTICE).file.digest
         confirm_amendment(prepared(round_, first), **office("wu"))
@@ -95,7 +95,7 @@ def internal_papers(clerk):
     return {each: clerk.client.get(each).data for each in found}
 
 
-def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
+def test_amendment_is_prepared_confirmed_and_read_through_the_pages(in_db, visitor):
     in_db(lowered)
     clerk = visitor("zhou")
     verifier = visitor("wu")

@@ -32,7 +32,7 @@ def until_a_weekend():
 
 
 class TestTheLastDay:
-    def test_is_followed_by_a_working_day_for_what_came_in_on_it(self, context):
+    def test_objection_of_the_last_day_can_be_registered_the_next_working_day(self, context):
         round_, (first, *_) = announced(days={Stage.NOTICE: until_a_weekend()})
         until = published_notice_end(round_.id)
         monday = next_working_day(until, known_days()).day
@@ -42,7 +42,7 @@ class TestTheLastDay:
         with refused("公示期已过"):
             against(first, monday, registered=monday)
 
-    def test_is_over_when_the_party_committee_meets(self, context):
+    def test_committee_meeting_must_be_dated_after_the_notice_period(self, context):
         round_, _ = announced()
         until = published_notice_end(round_.id)
         later_day = until + timedelta(days=14)
@@ -59,7 +59,7 @@ class TestTheLastDay:
 
 
 class TestAnAmendment:
-    def test_moves_the_day_after_which_the_stage_is_late(self, context, monkeypatch):
+    def test_amendment_extends_the_deadline_of_the_notice_stage(self, context, monkeypatch):
         round_, (*_, third) = announced()
         amended(third, 5, published_notice_end(round_.id))
         until = last_objection_day(round_.id)
@@ -68,7 +68,7 @@ class TestAnAmendment:
             (step,) = (step for step in steps_of(loaded(round_.id)) if step.stage is Stage.NOTICE)
             assert (step.until.day, step.is_late) == (until, is_late)
 
-    def test_opens_its_stations_to_objections_for_as_many_working_days_again(self, context):
+    def test_amendment_opens_a_new_objection_period_for_its_stations_only(self, context):
         round_, (first, _, third) = announced()
         day = published_notice_end(round_.id) + timedelta(days=7)
         amended(third, 5, day)

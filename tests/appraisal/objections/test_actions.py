@@ -47,7 +47,7 @@ def received(number=None):
 
 
 class TestAnObjection:
-    def test_is_answered_in_time_and_once(self, context):
+    def test_objection_is_due_in_five_working_days_and_answered_only_once(self, context):
         made = received("3")
         made.due_on = today()  # until days off were announced
         recompute_deadlines()
@@ -65,7 +65,7 @@ class TestAnObjection:
         with refused("已经办结"):
             correct_objection(made, facts_about(made.station), "听错", drawn_from=2, **office())
 
-    def test_has_an_answer_that_is_corrected_and_then_asks_the_judges(self, context):
+    def test_answer_corrected_to_upheld_returns_the_sheets_to_the_judges(self, context):
         made = received("3")
         answered(made, ObjectionState.DISMISSED)
         answer_corrected(made, reply=made.reply)
@@ -77,7 +77,7 @@ class TestAnObjection:
         assert made.recount_since == returned_sheets(made)[0].began_at, "since it was first upheld"
 
     @pytest.mark.parametrize(("days_ago", "is_late"), [(0, False), (1, True)])
-    def test_that_is_overdue_is_called_so_until_it_is_answered(self, in_db, visitor, days_ago, is_late):
+    def test_late_objection_is_shown_as_overdue_until_answered(self, in_db, visitor, days_ago, is_late):
         with in_db:
             received().due_on = ago(days_ago)
         listed = "/rounds/1/objections"
@@ -89,13 +89,13 @@ class TestAnObjection:
         assert ("待更正" in lin.open(STAR)) is is_late, "only what changes results"
         assert "逾期未答复" not in lin.open(listed)
 
-    def test_is_of_a_day_since_the_notice_began(self, context):
+    def test_objection_date_must_lie_between_the_notice_start_and_today(self, context):
         round_, (first, *_) = announced()
         for days, sentence in ((1, "今天以后"), (-1, "早于公示")):
             with refused(sentence):
                 receive_objection(round_, facts_about(first, day=soon(days)), **office())
 
-    def test_is_corrected_although_its_period_has_moved(self, context):
+    def test_objection_dated_before_the_notice_can_still_be_corrected(self, context):
         made = received()
         made.received_on -= timedelta(days=2)  # as if the list had been signed again since
         correct_objection(made, facts_about(made.station, day=made.received_on), "听错", drawn_from=1, **office())
@@ -103,7 +103,7 @@ class TestAnObjection:
         with refused("早于公示"):
             correct_objection(made, facts_about(made.station, day=ago(1)), "听错", drawn_from=2, **office())
 
-    def test_holds_up_the_decision(self, context):
+    def test_unanswered_objection_blocks_the_decision(self, context):
         objection = received()
         round_ = objection.round
         assert "公示还没有结束" in "".join(blockers(round_))
@@ -112,7 +112,7 @@ class TestAnObjection:
         answered(objection, ObjectionState.DISMISSED)
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]
 
-    def test_is_settled_by_withdrawing_what_the_meeting_took_off(self, context):
+    def test_withdrawing_a_malus_counts_as_correction_of_an_upheld_objection(self, context):
         round_, (first, *_) = announced()
         taken_off = make_adjustment(first, **adjustment(), **office())
         objection = receive_objection(round_, facts_about(first), **office())
@@ -122,7 +122,7 @@ class TestAnObjection:
         assert has_correction(objection)
         assert "有 1 件异议成立，还没有改正、重新计算。" in blockers(round_)
 
-    def test_to_a_shared_mark_is_not_settled_by_correcting_another(self, context):
+    def test_objection_to_a_shared_mark_is_not_settled_by_correcting_another(self, context):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
         objection = received("5")
         answered(objection)
@@ -131,7 +131,7 @@ class TestAnObjection:
         correct_mark(objection.station, objection.indicator, "20", reason="漏计", drawn_from=1, **office())
         assert has_correction(objection)
 
-    def test_to_a_bonus_is_settled_by_the_meeting_and_asks_no_judge(self, context):
+    def test_objection_to_a_bonus_is_settled_by_an_adjustment_without_judges(self, context):
         round_, (first, *_) = announced()
         bonus = new_indicator(6, DraftLine("6", "加分项", "创新做法", IndicatorKind.BONUS, Scale(Decimal(5))))
         bonus.rubric_id = round_.rubric_id
@@ -148,7 +148,7 @@ class TestAnObjection:
         make_adjustment(first, **adjustment(AdjustmentKind.BONUS, "1", "创新做法"), indicator=bonus, **office())
         assert has_correction(objection)
 
-    def test_is_corrected_and_the_log_keeps_the_old_facts_masked(self, context):
+    def test_correcting_an_objection_logs_the_changes_with_personal_data_masked(self, context):
         round_, (first, second, *_) = announced()
         objection = receive_objection(round_, facts_about(first), **office())
         corrected_facts = ObjectionFacts(second, "何秀芬", "满意度偏低", today(), "13800008888", indicator(round_, "4"))
@@ -161,7 +161,7 @@ class TestAnObjection:
         assert "何秀芳" not in str(log_entry)
         assert "13800009999" not in str(log_entry)
 
-    def test_shows_who_it_is_to_the_office_alone_and_masked_in_the_list(self, in_db, visitor):
+    def test_objector_is_masked_in_the_list_and_shown_only_to_the_office(self, in_db, visitor):
         in_db(received)
         page = visitor("lin").open("/rounds/1/objections")
         assert f"东一服务站 整个结果 何某某 138****9999 {day(today())} " in page.words
@@ -176,7 +176,7 @@ class TestAnObjection:
         visitor("zhou").open("/rounds/1/objections/1/facts")
         assert visitor("ashen").open("/log").words.count("的异议人姓名和电话") == 2, "zhou in the form, and lin"
 
-    def test_is_registered_corrected_and_withdrawn_on_pages(self, in_db, visitor):
+    def test_objection_is_registered_corrected_and_withdrawn_through_the_pages(self, in_db, visitor):
         in_db(announced)
         clerk = visitor("zhou")
         path = "/rounds/1/objections"

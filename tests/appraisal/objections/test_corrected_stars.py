@@ -10,7 +10,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.core.clock import today
 
 
-def test_a_station_that_loses_its_place_in_the_quota_is_told(in_db, visitor):
+def test_station_displaced_from_the_quota_is_notified_of_its_amended_star(in_db, visitor):
     """东一 objects and overtakes 西一 at the only five stars. 冯月好 reads for 东一, 区文杰 for 西一."""
     with in_db:
         announced({"东一": ["20"] * 5, "西一": ["25"] * 5}, rules=ONE_OF_FIVE)
@@ -44,7 +44,7 @@ def test_a_station_that_loses_its_place_in_the_quota_is_told(in_db, visitor):
     assert "等更正公告" not in page
 
 
-def test_a_star_that_changes_on_a_signed_list_is_told_but_none_that_changed_before(in_db, visitor):
+def test_desk_reports_a_changed_star_only_if_it_changed_after_signing(in_db, visitor):
     def decide(star):
         decide_star(loaded_station(1), star, reason="复议", minute=MINUTE, **office())
 

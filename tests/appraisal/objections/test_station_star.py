@@ -11,7 +11,7 @@ from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.core.clock import now
 
 
-def test_its_own_people_read_means_that_add_up_and_no_judge(visitor, notice_up):
+def test_station_staff_see_mean_marks_without_judge_names(visitor, notice_up):
     page = visitor("feng").open(STAR)
     assert (
         "扣分项（2） 扣分 得分 3 党员作用 8 22 / 30 提异议 ：党员作用 4 满意度 1.5 8.5 / 10 提异议 ：满意度"
@@ -22,7 +22,7 @@ def test_its_own_people_read_means_that_add_up_and_no_judge(visitor, notice_up):
     assert 'id="i3"' in page.html
 
 
-def test_a_remark_beside_full_marks_is_no_reason_of_a_deduction(context):
+def test_remark_on_full_marks_is_not_listed_as_a_deduction_reason(context):
     round_, (station, *_) = scoring("东一")
     first = indicator(round_, "1")
     for login, entry in zip(JUDGES, ("0", "1", "0"), strict=False):
@@ -35,5 +35,5 @@ def test_a_remark_beside_full_marks_is_no_reason_of_a_deduction(context):
     assert not reasons_of(SimpleNamespace(made_at=round_.made_at), station.id, letters), "of earlier results"
 
 
-def test_no_mean_of_two_judges_is_shown():
+def test_mean_marks_are_hidden_with_only_two_judges():
     assert StationMarks({}, {"A": {"3": "1"}, "B": {"3": "2"}}).means([]) == {}

@@ -24,7 +24,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
-def test_an_objection_goes_from_the_line_of_the_indicator_to_the_answer_and_the_desk(visitor, notice_up, in_db):
+def test_objection_to_an_indicator_and_its_answer_appear_on_the_desks(visitor, notice_up, in_db):
     feng = visitor("feng")
     lin = visitor("lin")
     draft = "objection:1:3"
@@ -56,7 +56,7 @@ def test_each_indicator_takes_one_open_objection(visitor, notice_up):
     assert [object_(feng, key).status for key in (1, 0, 99)] == [303, 303, 404]
 
 
-def test_a_late_answer_is_refused_and_keeps_what_was_typed(visitor, notice_up):
+def test_answer_to_an_already_closed_objection_conflicts_and_keeps_the_text(visitor, notice_up):
     feng = visitor("feng")
     lin = visitor("lin")
     zhou = visitor("zhou")
@@ -76,7 +76,7 @@ def test_a_late_answer_is_refused_and_keeps_what_was_typed(visitor, notice_up):
     )
 
 
-def test_an_objection_is_taken_back_until_it_is_answered(visitor, notice_up, in_db):
+def test_objector_can_withdraw_an_open_objection_and_object_again(visitor, notice_up, in_db):
     feng = visitor("feng")
     object_(feng, 3)
     visitor("wen").post(f"{STAR}/objections/1/withdrawal", status=404)  # the village secretary did not make it
@@ -91,7 +91,7 @@ def test_an_objection_is_taken_back_until_it_is_answered(visitor, notice_up, in_
     assert object_(feng, 3).status == 303, "and said anew"
 
 
-def test_an_objection_is_over_with_the_notice(visitor, notice_up, in_db):
+def test_objection_is_refused_after_the_notice_period(visitor, notice_up, in_db):
     feng = visitor("feng")
     for days in (0, 1):
         with in_db:
@@ -103,9 +103,7 @@ def test_an_objection_is_over_with_the_notice(visitor, notice_up, in_db):
     assert "那天有活动" in late, "what was typed is not lost"
 
 
-def test_an_upheld_objection_to_what_judges_do_not_mark_is_for_the_office_until_it_is_corrected(
-    visitor, notice_up, in_db
-):
+def test_upheld_objection_to_a_shared_mark_is_on_the_office_desk_until_corrected(visitor, notice_up, in_db):
     object_(visitor("feng"), 4)
     lin = visitor("lin")
     answer = lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="答卷有假")
@@ -122,7 +120,7 @@ def test_an_upheld_objection_to_what_judges_do_not_mark_is_for_the_office_until_
     assert "结果不是最新的" in visitor("feng").open(STAR), "its own people read it too"
 
 
-def test_an_upheld_objection_waits_for_nothing_once_the_round_is_stopped(context):
+def test_upheld_objection_needs_no_correction_once_the_round_is_stopped(context):
     round_, _ = announced()
     objections = [upheld(1, "3", by="judge-a"), upheld(1, "4")]
     assert all(map(is_to_correct, objections))
@@ -131,7 +129,7 @@ def test_an_upheld_objection_waits_for_nothing_once_the_round_is_stopped(context
     assert db.session.scalars(upheld_objections()).all() == []
 
 
-def test_a_computation_alone_settles_no_upheld_objection(visitor, notice_up, in_db):
+def test_recomputing_alone_does_not_settle_an_upheld_objection(visitor, notice_up, in_db):
     """It may have been for another one. Of two, the figure is corrected at last, and the meeting decides the star."""
     in_db(lambda: [upheld(1, number).id for number in ("4", None)])
     in_db(recomputed)

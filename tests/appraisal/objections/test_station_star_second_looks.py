@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
-def test_an_upheld_objection_brings_the_sheets_back_but_nobody_their_own(visitor, notice_up, in_db):
+def test_upheld_objection_returns_all_sheets_except_the_answerers_own(visitor, notice_up, in_db):
     in_db(lambda: upheld(1, by="judge-a"))
     assert "评分表已退回：东一服务站" in visitor("judge-b").open("/")
     assert "评分表已退回" not in visitor("judge-a").open("/")
@@ -38,7 +38,7 @@ def test_an_upheld_objection_brings_the_sheets_back_but_nobody_their_own(visitor
     visitor("feng").post("/rounds/1/second-looks/1", status=403)
 
 
-def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicator(context):
+def test_upheld_objection_returns_only_sheets_that_count_at_its_station(context):
     def names(sheets):
         return sorted(sheet.judge.name for sheet in sheets)
 
@@ -56,7 +56,7 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
     assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
-def test_sheets_stay_out_only_for_an_objection_that_still_waits_for_them(context):
+def test_dismissal_restores_sheets_unless_another_objection_needs_them(context):
     def submitted_after_dismissing(objection):
         answer_corrected(db.session.scalars(whole_objections().where(Objection.id == objection.id)).one())
         return len(submitted_sheets(1))
@@ -95,7 +95,7 @@ def test_a_second_look_opens_one_indicator_and_its_outcome_is_shown_at_the_objec
     assert "的异议已答复" not in visitor("feng").open("/"), "but not those of another round"
 
 
-def test_a_second_look_that_changes_nothing_is_told_too(visitor, notice_up, in_db):
+def test_second_look_without_a_change_is_reported_too(visitor, notice_up, in_db):
     object_(visitor("feng"), 3)
     lin = visitor("lin")
     lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="请重看")
@@ -107,7 +107,7 @@ def test_a_second_look_that_changes_nothing_is_told_too(visitor, notice_up, in_d
     assert "重看以后，第 3 项还是 22 分" in lin.open(STAR)
 
 
-def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed_in(visitor, notice_up, in_db):
+def test_sheet_can_be_returned_for_a_second_objection_after_resubmission(visitor, notice_up, in_db):
     in_db(lambda: upheld(1, "3"))
     object_(visitor("feng"), 5)
     lin = visitor("lin")
@@ -120,7 +120,7 @@ def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed
     assert "请重看“" in judge.open("/")
 
 
-def test_an_answer_that_is_corrected_asks_no_judge_any_more(visitor, notice_up, in_db):
+def test_answer_corrected_to_dismissed_cancels_the_second_look(visitor, notice_up, in_db):
     in_db(lambda: upheld(1))
     in_db(lambda: marked_again("judge-b"))
     judge = visitor("judge-c")

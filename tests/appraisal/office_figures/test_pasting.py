@@ -35,7 +35,7 @@ STATIONS = [Station(id=number, name=name) for number, name in enumerate(NAMES, 1
         ("0", MALUS, None),
     ],
 )
-def test_points_of_a_cell(text, indicator, points):
+def test_pasted_numbers_and_percentages_are_converted_to_points(text, indicator, points):
     assert points_in(plain_figure(text), indicator) == (points and Decimal(points))
 
 
@@ -80,7 +80,7 @@ def test_columns_are_proposed_by_header_else_in_order(text, unfilled, targets):
     assert ({index: target.key for index, target in proposed.items()}, paste.left_out) == (targets, [])
 
 
-def test_a_name_that_is_unknown_ambiguous_or_repeated_is_left_out_and_named():
+def test_unknown_ambiguous_or_repeated_station_is_skipped_and_reported():
     paste = read_paste("东一\t1\n东二\t2\n东二服务站\t3\n新村\t4\n新村服务站\t5\n东三\t6", STATIONS)
     assert {station_id: row.figure(1) for station_id, row in paste.rows.items()} == {1: "1", 3: "5"}
     assert paste.left_out == [

@@ -42,7 +42,7 @@ def closed(lin, in_db):
     lin.fill_in(ROUND, ADVANCE)
 
 
-def test_a_paste_is_shown_first_and_an_empty_cell_keeps_scoring_open(lin, visitor, in_db):
+def test_paste_is_previewed_and_a_missing_figure_blocks_closing(lin, visitor, in_db):
     begin(lin, in_db)
     in_db(hand_in)
     unchecked = lin.fill_in(GRID, status=200, pasted="东一\t85\n东二\t0\n南九\t70")
@@ -65,7 +65,7 @@ def test_a_paste_is_shown_first_and_an_empty_cell_keeps_scoring_open(lin, visito
     assert ("阵地" in sheet, "季度考核" in sheet) == (True, False)
 
 
-def test_one_wrong_cell_stores_nothing_and_an_old_page_undoes_nothing(lin, visitor, in_db):
+def test_invalid_cell_saves_nothing_and_a_stale_page_warns_before_overwriting(lin, visitor, in_db):
     begin(lin, in_db)
     old_page = lin.open(GRID)
     assert "最多 30 分" in lin.submit(old_page, GRID, status=422, **{"f1-1": "20", "f2-1": "31"})
@@ -89,7 +89,7 @@ def test_a_recused_clerk_enters_nothing_for_that_station(lin, in_db):
     assert in_db(figures) == {(2, 1): 30, (3, 1): 18}
 
 
-def test_bonus_and_malus_count_up_to_the_tables_limits_and_are_recounted(lin, in_db, closed):
+def test_bonus_and_malus_are_capped_and_match_the_recount(lin, in_db, closed):
     rows = "站点\t加分\t减分\n东一\t10\t\n东二\t\t-12"
     checked = lin.fill_in(GRID, status=200, pasted=rows, act="check")
     assert "请写明事由" in lin.submit(checked, GRID, status=422)
@@ -103,12 +103,12 @@ def test_bonus_and_malus_count_up_to_the_tables_limits_and_are_recounted(lin, in
     assert recount.first_difference(recount.Ledger(map(json.loads, ledger.splitlines()))) is None
 
 
-def test_an_entry_above_the_rounds_limit_is_answered_with_what_counts(lin, in_db):
+def test_bonus_above_the_rounds_cap_reports_the_points_that_count(lin, in_db):
     begin(lin, in_db, bonus_cap="6")
     assert "东一服务站的加分超过这一轮的上限，只计 6 分" in paste(lin, "站点\t加分\n东一\t10\n东二\t6")
 
 
-def test_the_station_reads_what_cost_it_the_star_but_no_earlier_reason(lin, visitor, in_db, closed):
+def test_station_sees_adjustment_reasons_except_those_marked_as_hidden(lin, visitor, in_db, closed):
     lin.open("/rounds/1/feedback.docx", status=409)
     paste(lin, "站点\t减分\n东一\t4", reason="只给评审会看的话")
     in_db(lambda: db.session.execute(update(Adjustment).values(is_reason_shown=False)))
@@ -130,7 +130,7 @@ def test_the_station_reads_what_cost_it_the_star_but_no_earlier_reason(lin, visi
     assert "93" not in report, "no station's score"
 
 
-def test_the_office_gives_lines_their_roles_and_the_limit_follows(lin, in_db):
+def test_assigning_roles_to_rubric_lines_sets_weights_and_the_bonus_cap(lin, in_db):
     rows = (
         PARTS[0][:4],
         ["日常", "季度考核", "按平均分计", 30],
@@ -169,14 +169,14 @@ def test_a_quota_in_per_cent_is_rounded_down(lin, in_db):
     assert in_db(lambda: [result.computed_star for result in results_of(valid_set(loaded(1)).id)]) == [5, 4, 4]
 
 
-def test_the_rules_name_the_offices_parts_and_the_tables_veto(lin, in_db):
+def test_round_rules_mention_office_figures_and_the_rubrics_veto(lin, in_db):
     begin(lin, in_db, vetoes="弄虚作假")
     words = lin.open(ROUND).words
     assert "“日常考核”占 30 分，由党建办录入；其余各项占 70 分。" in words
     assert "本年不评星级： 安全事故：发生安全责任事故； 弄虚作假。" in words
 
 
-def test_the_feedback_says_what_scaled_lines_count(lin, visitor, in_db):
+def test_feedback_shows_how_the_judges_points_are_scaled(lin, visitor, in_db):
     rows = (*PARTS[:2], ["实地", "阵地", "视情况给分", 60], ["实地", "门牌", "每处扣1分", 40])
     address, ticks = begin_page(lin, in_db, rows)
     lin.fill_in(address, is_rest_scaled="y", **ticks)
@@ -194,7 +194,7 @@ def test_the_feedback_says_what_scaled_lines_count(lin, visitor, in_db):
     assert "合计 94 分" in visitor("judge-a").open("/sheets/1")
 
 
-def test_fractions_are_asked_about_and_the_answer_is_saved_with_one_press(lin, in_db):
+def test_pasted_fractions_are_saved_once_their_column_is_confirmed(lin, in_db):
     begin(lin, in_db)
     paste(lin, "东一\t20")
     asked = lin.fill_in(GRID, status=422, pasted="站点\t日常考核\t排名\n东一\t0.96\t2\n东二\t1\t1", act="check")
@@ -225,7 +225,7 @@ def test_a_change_after_signing_needs_its_own_minutes_and_names_all_changed_star
     assert 'value="签字的星级名单"' not in page
 
 
-def test_columns_follow_their_headers_in_a_table_whose_headings_name_the_lines(lin, in_db):
+def test_pasted_columns_are_matched_to_rubric_headings_by_header(lin, in_db):
     address, page, ticks = parts_page(lin, in_db)
     assert "“日常考核”占 20 分，“群众满意度”占 10 分" in page
     assert "各项得分的合计 × 70%" in page
@@ -237,7 +237,7 @@ def test_columns_follow_their_headers_in_a_table_whose_headings_name_the_lines(l
     assert in_db(figures) == {(1, 9): Decimal("16.86"), (1, 10): Decimal("8.93"), (1, 12): 2}
 
 
-def test_the_status_names_two_unfilled_lines_of_one_heading_in_full(lin, in_db):
+def test_status_gives_full_titles_of_missing_figures_under_one_heading(lin, in_db):
     daily = [["日常考核", title, "按平均分计入", 15, "统一核查"] for title in ("上半年", "下半年")]
     begin(lin, in_db, (PARTS[0], *daily, PARTS[2]), role_2="office", role_3="office")
     missing = "还没有录入（东一服务站、东二服务站、西一服务站）"
@@ -255,7 +255,7 @@ def test_a_paste_with_too_many_columns_is_refused_and_kept(lin, in_db):
     assert in_db(figures) == {(1, 1): 25}, "empty columns at the end do not count"
 
 
-def test_saving_more_cells_reads_the_stored_figures_no_more_often(lin, in_db, statements):
+def test_query_count_does_not_grow_with_the_number_of_saved_cells(lin, in_db, statements):
     def reads_for(cells):
         with statements() as seen:
             lin.fill_in(GRID, **cells)

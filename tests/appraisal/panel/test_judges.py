@@ -40,7 +40,7 @@ PANEL = "/rounds/1/panel"
 
 
 class TestAppointing:
-    def test_takes_the_role_of_a_judge_and_a_free_seat(self, context, monkeypatch):
+    def test_appointment_requires_the_judge_role_and_a_free_seat(self, context, monkeypatch):
         round_ = planned()
         with refused("没有“评委”角色"):
             appointed(round_, "hebo")
@@ -58,7 +58,7 @@ class TestAppointing:
         with refused("最多 5 人"):
             appointed(round_, "gu")
 
-    def test_ends_like_all_changes_of_the_panel_with_the_scoring(self, context):
+    def test_panel_cannot_change_after_scoring_closes(self, context):
         round_, (station, *_) = closed()
         judge = judge_of(round_, "judge-b")
         for action, words in (
@@ -75,12 +75,12 @@ class TestAppointing:
         with refused("不能再变"):
             reinstate_judge(judge, "回来", **office())
 
-    def test_in_two_rounds_gives_one_hit_of_the_search(self, in_db, lin):
+    def test_judge_of_two_rounds_gives_one_search_result(self, in_db, lin):
         in_db(lambda: [planned(title=title) for title in ("头一轮", "又一轮")])
         page = lin.open("/find?words=评委b")
         assert re.findall("评委，(.)一轮", page.words) == ["又"]
 
-    def test_offers_accounts_with_the_role_that_are_not_on_the_panel(self, context):
+    def test_appointable_accounts_have_the_judge_role_and_are_not_on_the_panel(self, context):
         round_ = planned()
         assert [account.login for account in appointable_accounts(round_, today())] == ["gu"]
         assert appointable_accounts(round_, ago(4000)) == []
@@ -117,7 +117,7 @@ def test_a_judge_who_handed_in_a_sheet_cannot_be_absent_even_after_taking_it_bac
 
 
 class TestAJudgeWhoWasDismissedByMistake:
-    def test_returns_with_all_that_was_saved(self, context):
+    def test_reinstated_judge_keeps_submitted_sheets_and_drafts(self, context):
         round_, (first, second) = scoring("东一", "东二")
         submitted(round_, first, "judge-b")
         draft = filled(round_, second, "judge-b", {"3": "21"})
@@ -129,7 +129,7 @@ class TestAJudgeWhoWasDismissedByMistake:
         with refused("还在评审组里"):
             reinstate_judge(judge, "再来", **office())
 
-    def test_gets_a_letter_once_judges_score_and_not_a_chair_that_is_taken(self, context):
+    def test_reinstated_judge_gets_a_letter_but_does_not_displace_the_chair(self, context):
         round_ = opened()
         judge = dismissed(round_, "judge-b")
         entered(round_, "东一")
@@ -141,13 +141,13 @@ class TestAJudgeWhoWasDismissedByMistake:
 
 
 class TestThePage:
-    def test_shows_the_office_the_count_of_each_station_and_a_judge_the_names_alone(self, lin, visitor, in_db):
+    def test_panel_page_shows_counts_to_the_office_and_only_names_to_judges(self, lin, visitor, in_db):
         in_db(scoring)
         assert "服务站：5 名评委，回避 0，未到站 0，计 5 名" in lin.open(PANEL)
         page = visitor("judge-b").open(PANEL)
         assert [words for words in ("评委a", "名评委，回避", "添加评委") if words in page] == ["评委a"]
 
-    def test_appoints_dismisses_and_reinstates(self, lin, in_db):
+    def test_panel_page_appoints_dismisses_and_reinstates_judges(self, lin, in_db):
         in_db(opened)
         ticked = in_db(lambda: [str(judge_account(f"judge-{letter}").id) for letter in "gf"])
         page = lin.fill_in(f"{PANEL}/judges/new", status=422)
@@ -161,7 +161,7 @@ class TestThePage:
             lin.fill_in(link, reason="出差")
             assert ("退出：出差" in lin.open(PANEL)) == has_left
 
-    def test_names_a_new_chair_for_a_reason_while_judges_score(self, lin, visitor, in_db):
+    def test_changing_the_chair_during_scoring_needs_a_reason(self, lin, visitor, in_db):
         in_db(lambda: dismissed(scoring()[0], "judge-a"))
         new, other = in_db(lambda: [str(judge_account(f"judge-{letter}").id) for letter in "fg"])
         for path, fields, chair in (
@@ -174,7 +174,7 @@ class TestThePage:
         assert in_db(lambda: [judge.background for judge in loaded(1).judges[-2:]]) == ["群众"] * 2
         assert visitor("ashen").open("/log").words.count("补位") == 3
 
-    def test_notes_an_absence_at_several_stations_and_removes_one(self, visitor, in_db):
+    def test_absence_can_be_noted_at_several_stations_and_removed_singly(self, visitor, in_db):
         in_db(lambda: scoring("东一", "东二"))
         zhou, path = visitor("zhou"), f"{PANEL}/absences/new"
         zhou.fill_in(f"{path}?judge=2", path, status=422, reason="大雨")

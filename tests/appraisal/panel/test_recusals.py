@@ -49,7 +49,7 @@ DECISION = "/rounds/1/panel/recusals/1"
     ("own", "concerned"),
     [("/1/3/4/", [1, 2]), ("/1/8/", [3]), ("/1/6/", [4]), ("/1/", []), ("/1/2/", []), ("/1/33/", [])],
 )
-def test_a_relation_concerns_the_stations_of_its_village(own, concerned):
+def test_judges_relation_applies_to_all_stations_of_the_same_village(own, concerned):
     """机关党支部 and 两新组织党支部 stand in no village: they are right below the town."""
     stations = {1: "/1/3/4/", 2: "/1/3/5/", 3: "/1/8/9/", 4: "/1/6/", 5: "/1/"}
     relations = [Relation(own, "组织关系", RecusalKind.OWN_VILLAGE)]
@@ -65,7 +65,7 @@ def recusals():
 
 
 class TestRecusals:
-    def test_follow_once_from_the_branch_a_post_and_a_team_of_the_judge(self, context):
+    def test_recusals_are_derived_from_a_judges_branch_post_and_outreach_team(self, context):
         round_ = opened()
         entered(round_, "东一", "西一", "樵园社区")
         judge = judge_of(round_, "judge-c")
@@ -97,14 +97,14 @@ class TestRecusals:
         series.kinds.clear()
         assert len(relations_of([judge], today())[judge.id]) == 2, "other series are no tie"
 
-    def test_make_a_sheet_that_was_handed_in_before_count_no_more(self, context):
+    def test_recusal_excludes_an_already_submitted_sheet(self, context):
         round_, (station,) = scoring("东一")
         submitted(round_, station, "judge-b")
         recused(round_, station, "judge-b", is_pinned=True)
         (case,) = case_of(round_).stations
         assert (case.sheets, case.aside) == ({}, {judge_of(round_, "judge-b").letter: "recused"})
 
-    def test_are_proposed_by_themselves_as_soon_as_judge_and_station_are_there(self, context):
+    def test_recusals_are_created_automatically_as_judges_and_stations_are_added(self, context):
         round_ = opened()
         judge_of(round_, "judge-b").account.unit = unit("东一")
         judge_account("judge-f").unit = unit("西一")
@@ -117,7 +117,7 @@ class TestRecusals:
         assert (recusals()[2:], judge.letter) == ([("评委f", "西一服务站", RecusalState.UPHELD)], "F")
 
 
-def test_a_proposal_is_to_be_decided_only_where_a_sheet_can_count(context):
+def test_proposed_recusal_needs_a_decision_only_if_the_sheet_can_count(context):
     round_, (first, second, third) = scoring()
     chair, handed_in, left, absent, absent_elsewhere = round_.judges
     submitted(round_, first, "judge-b")
@@ -136,7 +136,7 @@ def test_a_proposal_is_to_be_decided_only_where_a_sheet_can_count(context):
     assert db.session.execute(undecided_recusals()).all() == []
 
 
-def test_a_relation_of_a_judge_who_has_begun_a_sheet_is_proposed_once(context):
+def test_recusal_of_a_judge_with_a_sheet_is_only_proposed_and_only_once(context):
     round_, (station,) = scoring("东一")
     submitted(round_, station, "judge-b")
     person("judge-b").unit = unit("东一")
@@ -156,7 +156,7 @@ class TestADeclaredRecusal:
         judge.fill_in(OWN, stations="1", kind="relative", reason="站长是表兄")
         return judge
 
-    def test_is_taken_back_by_its_judge_alone_and_then_holds_up_the_close(self, judge, visitor, in_db):
+    def test_only_its_judge_can_withdraw_a_recusal_which_then_blocks_closing(self, judge, visitor, in_db):
         other = visitor("judge-c")
         assert ["近亲属：站长是表兄" in reader.open(OWN) for reader in (judge, other)] == [True, False]
         other.post(f"{OWN}/1/withdrawal", status=403)
@@ -164,7 +164,7 @@ class TestADeclaredRecusal:
         assert "本人撤回：站长是表兄" in judge.open(OWN)
         assert "还有 1 项回避没有认定。" in in_db(lambda: blockers(loaded(1)))
 
-    def test_is_decided_by_the_chair_for_good(self, judge, lin):
+    def test_chairs_decision_on_a_declared_recusal_is_final(self, judge, lin):
         lin.open(OWN, status=404)
         judge.open(DECISION, status=403)
         page = lin.open("/rounds/1/panel")
@@ -177,7 +177,7 @@ class TestADeclaredRecusal:
 
 
 class TestTheChair:
-    def test_does_not_dismiss_their_own_recusal(self, in_db, visitor, lin):
+    def test_chair_cannot_dismiss_their_own_recusal(self, in_db, visitor, lin):
         with in_db:
             round_, (first, *_) = scoring()
             recused(round_, first, "judge-a", state=RecusalState.PROPOSED)
@@ -186,7 +186,7 @@ class TestTheChair:
         chair.fill_in(DECISION, state="upheld")
         lin.fill_in(DECISION, state="dismissed")
 
-    def test_gives_back_no_sheet_of_their_own(self, context):
+    def test_chair_cannot_reopen_their_own_sheet(self, context):
         """By then they have read the stars, perhaps the scores."""
         round_, (first, *_) = announced()
         own, other = (effective_sheet(first, judge) for judge in round_.judges[:2])

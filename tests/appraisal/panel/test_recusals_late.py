@@ -17,7 +17,7 @@ def recuse(round_, station, state=RecusalState.UPHELD):
 
 
 class TestARecusalAfterTheClose:
-    def test_counts_once_results_are_computed_anew(self, context):
+    def test_late_recusal_takes_effect_when_results_are_recomputed(self, context):
         round_, (first, *_) = decided()
         results = valid_set(round_)
         recuse(round_, first)
@@ -30,7 +30,7 @@ class TestARecusalAfterTheClose:
 
 
 class TestAnIndicatorThatDoesNotApply:
-    def test_after_the_close_counts_by_the_minute_once_results_are_computed_anew(self, context):
+    def test_indicator_declared_inapplicable_late_takes_effect_on_recomputation(self, context):
         round_, (first, *_) = decided()
         item = indicator(round_, "2")
         declare_inapplicable(first, item, "站点在二楼", minute=MINUTE, **office())
@@ -40,7 +40,7 @@ class TestAnIndicatorThatDoesNotApply:
         apply_indicator_again(first, item, **office())
         assert compute_results(round_, "登记错了", **office()).digest == valid_set(round_).digest
 
-    def test_applies_again_only_where_it_has_its_marks(self, context):
+    def test_indicator_cannot_apply_again_after_closing_if_it_lacks_marks(self, context):
         round_, (first, second) = scoring("东一", "东二")
         declare_inapplicable(second, indicator(round_, "2"), "没有台阶", **office())
         submitted(round_, second, "judge-b")
@@ -49,7 +49,7 @@ class TestAnIndicatorThatDoesNotApply:
         round_.stage = Stage.DELIBERATING
         assert "没有采集过" in why_not_apply_again(first, indicator(round_, "4"))
 
-    def test_is_settled_with_the_decision_and_so_is_a_recusal(self, context):
+    def test_applicability_and_recusals_are_frozen_after_the_decision(self, context):
         round_, (first, *_) = concluded()
         for action in (
             lambda: declare_inapplicable(first, indicator(round_, "2"), "x", minute=MINUTE, **office()),
@@ -60,7 +60,7 @@ class TestAnIndicatorThatDoesNotApply:
                 action()
 
 
-def test_after_the_close_the_pages_ask_for_the_minute(in_db, lin, visitor):
+def test_late_recusal_or_inapplicability_requires_a_minute_number(in_db, lin, visitor):
     in_db(closed)
     path = "/stations/1/inapplicable"
     assert "会议纪要编号" in lin.fill_in(path, reason="站点在二楼", status=422)

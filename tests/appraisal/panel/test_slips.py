@@ -54,7 +54,7 @@ def test_a_guest_who_handed_in_on_paper_needs_no_slip_for_the_close(lin, in_db):
     lin.fill_in(ROUND, f"{ROUND}/advance")
 
 
-def test_it_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, address, visitor):
+def test_slip_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, address, visitor):
     phone.fill_in(address)
     assert "别的手机上用过" in visitor().open(address, status=404)
     assert "作废" in visitor().open(address[:-1] + "x", status=404)
@@ -66,20 +66,20 @@ def test_it_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, addres
     assert "没有有效的评委条" in lin.fill_in(f"{SLIPS}/4/voiding", status=422, reason="丢了")
 
 
-def test_it_ends_when_the_judge_leaves(lin, address, visitor):
+def test_slip_stops_working_when_the_judge_leaves(lin, address, visitor):
     assert "不用评委条" in lin.post(SLIPS, judge="1")
     lin.fill_in("/rounds/1/panel/judges/4/leaving", reason="调离")
     assert "已经停用" in visitor().open(address, status=404)
     assert "已经停用" in lin.post(SLIPS, judge="4")
 
 
-def test_it_ends_with_the_round(lin, phone, address):
+def test_slip_stops_working_when_the_round_is_stopped(lin, phone, address):
     lin.fill_in("/rounds/1/stop", reason="改期")
     phone.open(SHEETS, status=403)
     phone.open(address, status=404)
 
 
-def test_after_the_signing_it_opens_only_a_sheet_that_was_sent_back(lin, phone, in_db, visitor):
+def test_after_signing_a_slip_works_only_while_its_sheet_is_reopened(lin, phone, in_db, visitor):
     def send_back(number):
         reopen_sheet(effective_sheet(loaded_station(1), loaded(1).judges[number]), "异议成立", **office())
 

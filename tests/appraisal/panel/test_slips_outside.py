@@ -99,7 +99,7 @@ def bare_errors(monkeypatch):
     monkeypatch.setattr(errors, "render_template", lambda *_, **__: "")  # most of the time of a thousand answers
 
 
-def test_a_slip_leads_outside_only_while_the_rule_is_on(outside, guest_slip, lin, judge, in_db):
+def test_slip_works_on_the_public_server_only_while_the_rule_is_on(outside, guest_slip, lin, judge, in_db):
     page = lin.open(SLIPS)
     assert qr(PUBLIC_URL + guest_slip) in page.document.all("img")[0]["src"]
     assert "先连单位的无线网" not in page
@@ -113,7 +113,7 @@ def test_a_slip_leads_outside_only_while_the_rule_is_on(outside, guest_slip, lin
 
 
 @pytest.mark.parametrize("holder", ["stranger", "guest_slip", "own_slip"])
-def test_every_other_route_is_closed_outside(outside, holder, request, bare_errors):
+def test_public_server_returns_404_for_all_routes_but_those_of_slips(outside, holder, request, bare_errors):
     phone = Visitor(outside) if holder == "stranger" else phone_with(outside, request.getfixturevalue(holder))
     answers = {(endpoint, answer.status_code) for endpoint, _, answer in answers_of_all_routes(outside, phone)}
     assert {(endpoint, status) for endpoint, status in answers if endpoint not in WITH_SLIP and status != 404} == set()
@@ -123,13 +123,13 @@ def test_every_other_route_is_closed_outside(outside, holder, request, bare_erro
         assert {("day.show", 200), ("sheet.show", 200)} <= answers
 
 
-def test_an_own_slip_opens_nothing_more_on_the_intranet(app, own_slip, bare_errors):
+def test_own_slip_gives_no_access_to_other_intranet_routes(app, own_slip, bare_errors):
     for endpoint, method, answer in answers_of_all_routes(app, phone_with(app, own_slip)):
         if endpoint not in WITH_SLIP and not serves_anonymous(app, endpoint):
             assert (answer.status_code, answer.location) == ((303, DAY) if method == "GET" else (403, None)), endpoint
 
 
-def test_the_pages_of_a_judge_lead_only_to_pages_that_open(outside, own_slip):
+def test_judge_pages_on_the_public_server_have_no_broken_links(outside, own_slip):
     phone = phone_with(outside, own_slip)
     phone.fill_in("/sheets/1", "/sheets/1/beginning")
     paths = [DAY]
@@ -141,7 +141,7 @@ def test_the_pages_of_a_judge_lead_only_to_pages_that_open(outside, own_slip):
     assert links_on(phone.open(DAY, status=401), "/") == []
 
 
-def test_no_cookie_of_the_intranet_counts_outside(app, outside, guest_slip, judge):
+def test_intranet_session_cookie_is_invalid_on_the_public_server(app, outside, guest_slip, judge):
     name = outside.config["SESSION_COOKIE_NAME"]
     signed_in = judge.client.get_cookie("xiqiao").value
     secret = SecureCookieSessionInterface().get_signing_serializer(app).loads(signed_in)
@@ -219,7 +219,7 @@ def test_wrong_codes_are_throttled_and_the_right_one_still_opens(outside, guest_
             assert outside.test_client().get(f"{guest_slip[:-1]}x").status_code == status, minutes
 
 
-def test_a_judge_who_scans_with_wechat_is_told_how_to_go_on(outside, guest_slip):
+def test_wechat_visitor_gets_instructions_for_opening_the_slip(outside, guest_slip):
     assert "在浏览器打开" not in Visitor(outside).open(guest_slip)
     wechat = Visitor(outside, agent="Mozilla/5.0 (Linux; Android 12) Chrome/107 Mobile MicroMessenger/8.0")
     assert "在浏览器打开" in wechat.open(guest_slip)
@@ -228,7 +228,7 @@ def test_a_judge_who_scans_with_wechat_is_told_how_to_go_on(outside, guest_slip)
     wechat.fill_in(guest_slip)
 
 
-def test_a_lost_answer_does_not_spend_the_slip(outside, guest_slip):
+def test_slip_can_be_redeemed_again_after_a_lost_response(outside, guest_slip):
     phone, other_phone = Visitor(outside), Visitor(outside)
     page, other_page = phone.open(guest_slip), other_phone.open(guest_slip)
     fields = page.form(guest_slip)["fields"]

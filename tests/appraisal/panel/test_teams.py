@@ -84,7 +84,7 @@ class TestInARound:
         assert [why_not_score(station, round_.judges[0]) is None for station in stations] == [True, False, True]
         assert {judge.id: len(owed) for judge, owed in progress_of(round_).owed} == {1: 2, 2: 2, 3: 2, 4: 2, 5: 1}
 
-    def test_teams_are_fixed_by_the_first_mark_and_the_results_know_who_was_elsewhere(self, context):
+    def test_first_mark_freezes_teams_and_results_note_judges_of_other_teams(self, context):
         round_, stations = divided(Stage.SCORING)
         submitted(round_, stations[0], "judge-a")
         with refused("分组不能再改"):
@@ -100,7 +100,7 @@ class TestInARound:
         assign_teams(round_, stations, 3, **office())
         assert seats_of(round_, stations)[1] == Seats(4)
 
-    def test_one_more_is_sent_to_a_station_for_a_reason(self, context):
+    def test_extra_judge_can_be_added_to_a_station_with_a_reason(self, context):
         round_, stations = divided(Stage.SCORING)
         judge, related = round_.judges[3:]
         recused(round_, stations[0], "judge-e")
@@ -172,7 +172,7 @@ class TestTheChoiceOfTeams:
     def villages(self, lin):
         return [name for name in lin.open(self.PAGE).form(self.CHOICE)["fields"] if name.startswith("village")]
 
-    def test_moves_judges_and_whole_villages(self, lin, in_db):
+    def test_team_form_moves_judges_and_whole_villages(self, lin, in_db):
         assert "第 1 组 评委a、评委c、评委e 樵东村 2" in lin.open(self.PAGE).words
         east, west = self.villages(lin)
         assert "只有 2 名，至少要 3 名" in lin.fill_in(self.PAGE, self.CHOICE, status=422, judge_1="2")
@@ -181,7 +181,7 @@ class TestTheChoiceOfTeams:
         lin.fill_in(self.PAGE, self.CHOICE, judge_1="2", judge_2="1", **{east: "2", west: "1"})
         assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 4, 6}, 2: {1, 4, 6}, 3: {2, 3, 5}}
 
-    def test_after_the_first_mark_is_for_newcomers_alone(self, lin, in_db):
+    def test_after_the_first_mark_only_new_judges_and_villages_can_be_assigned(self, lin, in_db):
         early_page = lin.open(self.PAGE)
         with in_db:
             round_, (station,) = at_hand(1, [1])
@@ -193,7 +193,7 @@ class TestTheChoiceOfTeams:
         lin.fill_in(self.PAGE, self.CHOICE, judge_7="2")
         assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 3, 5}, 2: {1, 3, 5}, 3: {2, 4, 6, 7}, 4: {2, 4, 6, 7}}
 
-    def test_is_remarked_on_where_a_quota_spans_the_teams(self, lin, in_db):
+    def test_warning_is_shown_when_a_quota_spans_several_teams(self, lin, in_db):
         for basis, most, is_remarked in (
             (Basis.THRESHOLD, 3, False),
             (Basis.THRESHOLD, 2, True),

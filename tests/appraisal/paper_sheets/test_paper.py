@@ -39,12 +39,12 @@ A, B = "judge-a", "judge-b"
 
 
 class TestAPaperEnteredTwice:
-    def test_is_not_handed_in_by_one_person_however_often_they_try(self, station):
+    def test_one_person_cannot_submit_a_paper_sheet_by_repeated_entry(self, station):
         copied(station, A, "lin", {"3": "26"})
         for figure in ("25", "20", "20"):
             assert copied(station, A, "zhou", {"3": figure}).sheet is None
 
-    def test_a_reason_in_other_words_is_no_difference(self, station):
+    def test_differently_worded_reasons_do_not_count_as_a_difference(self, station):
         copied(station, B, "zhou", {"1": "1"}, "门牌缺失，灯不亮")
         paper = copied(station, B, "lin", {"1": "1.0"})
         assert (paper.is_submitted, current_marks(paper.sheet.id)[1].reason) == (True, "门牌缺失")
@@ -56,14 +56,14 @@ class TestAPaperEnteredTwice:
 
 
 class TestAnEntry:
-    def test_is_refused_if_the_judge_has_handed_in_or_stands_aside(self, station):
+    def test_paper_entry_is_refused_if_the_judge_has_submitted_or_is_recused(self, station):
         submitted(station.round, station, B)
         recused(station.round, station, "judge-c")
         for judge, words in ((B, "已经提交"), ("judge-c", "评委c在东一服务站回避")):
             with refused(words):
                 copied(station, judge, "zhou")
 
-    def test_waits_for_the_second_unless_the_judge_marks_on_screen_or_the_station_has_left(self, context):
+    def test_first_copy_is_pending_unless_the_judge_marks_online_or_the_station_left(self, context):
         round_, stations = scoring()
         begin_sheet(stations[0], judge_of(round_, A), at=now())
         for station in stations:
@@ -73,28 +73,28 @@ class TestAnEntry:
         stations[2].state = StationState.LEFT
         assert [(paper.station, len(paper.all_copies)) for paper in sheets_under_way(round_)] == [(stations[0], 1)]
 
-    def test_is_a_mark_of_its_round_and_its_judge_alone(self, station):
+    def test_paper_entry_counts_only_for_its_own_round_and_judge(self, station):
         copied(station, A, "zhou")
         assert [has_typed(person("zhou").id, [judge]) for judge in station.round.judges[:2]] == [True, False]
         assert [is_marked(each) for each in (station.round, scoring("东一", title="另一轮")[0])] == [True, False]
 
-    def test_is_made_anew_by_two_for_a_sheet_that_was_returned(self, station):
+    def test_reopened_sheet_needs_two_new_paper_entries(self, station):
         copied(station, B, "zhou")
         reopen_sheet(copied(station, B, "lin").sheet, "看错", **office(A))
         assert not copied(station, B, "zhou", {"3": "9"}).is_disputed
         assert len(sheets_under_way(station.round)) == 1
         assert current_marks(copied(station, B, "lin", {"3": "9"}).sheet.id)[3].points == 9
 
-    def test_of_an_indicator_that_judges_do_not_mark_is_from_a_stale_page(self, station):
+    def test_paper_entry_with_a_shared_mark_is_refused_as_stale(self, station):
         with refused("打开页面之后变了"):
             copied(station, A, "zhou", {"4": "8,1"})
 
-    def test_after_the_close_is_refused(self, station):
+    def test_paper_entry_is_refused_after_scoring_closes(self, station):
         station.round.stage = Stage.DELIBERATING
         with refused("现在不能打分"):
             copied(station, A, "zhou")
 
-    def test_leaves_digests_in_the_log_and_no_value(self, station):
+    def test_paper_entry_is_logged_with_digests_instead_of_values(self, station):
         for clerk in ("zhou", "lin"):
             copied(station, A, clerk, {"1": "1.5"})
         logged = log_entries("paper_sheet.entered", "mark.entered")
@@ -103,7 +103,7 @@ class TestAnEntry:
             "digest" in each.details and "1.5" not in each.details and "门牌" not in each.details for each in logged
         )
 
-    def test_is_kept_from_change_and_removal_by_the_database(self, station):
+    def test_database_rejects_updates_and_deletes_of_marks_and_paper_entries(self, station):
         copied(station, A, "zhou")
         submitted(station.round, station, B)
         db.session.commit()
@@ -115,12 +115,12 @@ class TestAnEntry:
 
 
 class TestTheNumber:
-    def test_is_read_however_it_was_typed(self, context):
+    def test_sheet_code_is_parsed_despite_dash_variants_and_full_width_digits(self, context):
         code = code_of(judge_id=7, station_id=12)
         for typed in (code, code.replace("-", "—"), code.replace("7-12", " ７－１２")):
             assert read_code(typed) == (7, 12)
 
-    def test_with_a_slip_is_none(self, context):
+    def test_mistyped_sheet_code_is_rejected(self, context):
         code = code_of(judge_id=7, station_id=12)
         for slip in (code.replace("7-12", "7-13"), "7-12", code_of(judge_id=10**12, station_id=1)):
             assert read_code(slip) is None, slip
@@ -180,7 +180,7 @@ class TestWhoTypedAPaper:
         assert not copied(station, A, "lin").is_submitted
         assert copied(station, A, "zhou").is_submitted
 
-    def test_becomes_no_judge_of_that_round(self, station):
+    def test_typist_of_a_paper_sheet_cannot_become_a_judge_of_that_round(self, station):
         copied(station, B, "zhou")
         give_grant(
             person("zhou"), Role.JUDGE, unit("西樵镇"), since=today(), until=None, reason="评审", by=None, at=now()

@@ -32,7 +32,7 @@ def type_in(clerk, path, entries, **more):
 
 
 class TestPrinting:
-    def test_of_one_station_is_a_sheet_for_each_judge_with_a_code_that_leads_to_it(self, path, visitor):
+    def test_printing_for_a_station_gives_each_judge_a_sheet_with_a_qr_code(self, path, visitor):
         page = visitor("zhou").open("/rounds/1/paper-sheets/print?station=1")
         assert page.html.count('class="paper-sheet"') == page.html.count("统一核查项，不用填") == 5
         assert path.rpartition("/")[2] in page
@@ -40,14 +40,14 @@ class TestPrinting:
         picture = page.document.all("img")[0]
         assert picture["src"] == segno.make(f"http://localhost{path}", micro=False).svg_data_uri(scale=3, light="#fff")
 
-    def test_of_a_judge_is_a_sheet_for_each_station_and_says_what_is_not_theirs(self, visitor, in_db):
+    def test_printing_for_a_judge_gives_a_sheet_per_station_noting_lines_to_skip(self, visitor, in_db):
         in_db(lambda: declare_inapplicable(loaded_station(1), indicator(loaded(1), "2"), "没有台阶", **office()))
         page = visitor("zhou").open("/rounds/1/paper-sheets/print?judge=1")
         assert page.html.count('class="paper-sheet"') == 3
         assert page.html.count("系统数据，不用填") == 1
         assert page.html.count("不适用：没有台阶") == 1
 
-    def test_is_refused_for_too_many_and_once_the_round_is_over(self, visitor, in_db, monkeypatch):
+    def test_printing_is_refused_for_too_many_sheets_or_a_stopped_round(self, visitor, in_db, monkeypatch):
         in_db(lambda: setattr(loaded(1), "stage", Stage.NOTICE))
         for most, status in ((15, 200), (14, 409)):
             monkeypatch.setattr("xiqiao.appraisal.paper_sheets.papers.MOST_SHEETS", most)
@@ -55,7 +55,7 @@ class TestPrinting:
         in_db(lambda: setattr(loaded(1), "stage", Stage.STOPPED))
         assert "没有评分表可以打印" in visitor("zhou").open("/rounds/1/paper-sheets/print?judge=1", status=409)
 
-    def test_is_blank_whatever_was_marked(self, visitor):
+    def test_printed_sheets_are_blank_even_after_marks_were_entered(self, visitor):
         printed = "/rounds/1/paper-sheets/print"
         judge = visitor(A)
         before = re.findall("<section.*?</section>", judge.open(printed).html, re.DOTALL)
@@ -63,7 +63,7 @@ class TestPrinting:
         assert len(before) == 15
         assert re.findall("<section.*?</section>", judge.open(printed).html, re.DOTALL) == before
 
-    def test_of_others_is_not_a_judges(self, visitor):
+    def test_judge_can_print_only_their_own_sheets(self, visitor):
         page = visitor(B).open("/rounds/1/paper-sheets/print")
         assert page.html.count('class="paper-sheet"') == 3
         assert "评委a" not in page
@@ -71,22 +71,22 @@ class TestPrinting:
 
 
 class TestTheNumber:
-    def test_leads_to_its_sheet_or_says_that_there_is_none(self, path, visitor):
+    def test_code_search_redirects_to_the_sheet_or_reports_an_unknown_code(self, path, visitor):
         clerk, index = visitor("zhou"), "/rounds/1/paper-sheets"
         assert clerk.open(f"{index}?code={path.rpartition('/')[2]}", status=303).location == path
         assert "没有这个编号的评分表" in clerk.open(f"{index}?code=1-2-3", status=422)
 
-    def test_scanned_by_the_judge_leads_to_the_own_sheet_on_screen(self, path, visitor):
+    def test_judge_scanning_the_code_is_redirected_to_their_online_sheet(self, path, visitor):
         assert visitor(A).open(path, status=303).location == "/sheets/1"
 
-    def test_opens_nothing_to_who_does_not_enter_sheets(self, path, visitor):
+    def test_entry_page_is_forbidden_to_users_who_do_not_enter_sheets(self, path, visitor):
         for login in (B, "chen", "ashen", "feng"):
             visitor(login).open(path, status=403)
             visitor(login).post(path, number="1", status=403)
 
 
 class TestEntering:
-    def test_by_two_alike_hands_the_sheet_in(self, path, visitor):
+    def test_two_matching_entries_submit_the_sheet(self, path, visitor):
         zhou, lin = visitor("zhou"), visitor("lin")
         type_in(zhou, path, {}, status=409, number="2")
         type_in(zhou, path, {"3": "12.5"})
@@ -99,14 +99,14 @@ class TestEntering:
         assert "由纸质评分表录入" in own
         assert "，纸质表" in lin.open("/rounds/1/progress")
 
-    def test_with_a_blank_keeps_all_that_was_typed(self, path, visitor):
+    def test_incomplete_entry_is_refused_and_keeps_the_typed_values(self, path, visitor):
         answer = type_in(visitor("zhou"), path, {"3": "", "1": "0.5"}, status=422)
         assert "没有录。纸上空着的" in answer
         assert "扣分要写明原因" in answer
         assert answer.form(path)["fields"]["m1-entry"] == "0.5"
         assert answer.form(path)["fields"]["m2-entry"] == "A"
 
-    def test_of_a_sheet_that_was_begun_on_screen_is_not_offered_nor_taken(self, path, visitor):
+    def test_paper_entry_is_refused_for_a_sheet_begun_online(self, path, visitor):
         zhou = visitor("zhou")
         page = zhou.open(path)
         mark_on_screen(visitor(A))
@@ -123,7 +123,7 @@ class TestADifference:
             for clerk, entry in (("zhou", "12.5"), ("clerk-c", "13.5")):
                 copied(loaded_station(1), A, clerk, {"3": entry})
 
-    def test_is_shown_to_the_two_until_each_has_mended_the_own_copy(self, path, visitor, differing):
+    def test_difference_is_shown_to_both_typists_until_their_copies_match(self, path, visitor, differing):
         zhou, other = visitor("zhou"), visitor("clerk-c")
         page = zhou.open(path)
         for words in ("您录的</strong>12.5", "干事c录的</strong>13.5", "有 1 项不同"):
@@ -137,7 +137,7 @@ class TestADifference:
         assert "13" in visitor(A).open("/sheets/1")
         other.submit(page, path, status=409, **fields({"3": "12.5"}))
 
-    def test_is_settled_by_a_third_person_who_sees_none_of_it(self, path, visitor, differing):
+    def test_third_typist_settles_a_difference_without_seeing_the_copies(self, path, visitor, differing):
         lin = visitor("lin")
         page = lin.open(path)
         assert "您录的和其中一遍相同就提交" in page

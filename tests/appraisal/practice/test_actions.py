@@ -22,7 +22,7 @@ def round_(context):
 
 
 class TestASample:
-    def test_is_one_of_three_with_names_of_their_own(self, round_):
+    def test_round_has_at_most_three_samples_with_unique_names(self, round_):
         for name in ("甲", "乙"):
             written(round_, name)
         with refused("已经有叫这个名字"):
@@ -31,7 +31,7 @@ class TestASample:
         with refused("最多准备 3 个"):
             written(round_, "丁")
 
-    def test_is_complete_with_every_reference_mark_and_changes_until_the_close(self, round_):
+    def test_sample_counts_missing_parts_and_is_editable_until_scoring_closes(self, round_):
         sample = written(round_)
         texts, key = texts_of(sample), indicator(round_, "3").id
         for part, state in (("name", (1, 0)), (f"entry_{key}", (2, 1)), (f"text_{key}", (3, 1))):
@@ -48,7 +48,7 @@ class TestASample:
             with refused("试评已经结束"):
                 action()
 
-    def test_is_copied_to_rounds_with_the_same_table(self, round_):
+    def test_sample_can_be_copied_to_rounds_with_the_same_rubric(self, round_):
         first, second = (written(round_, name) for name in ("甲", "乙"))
         other = opened(title="另一轮")
         second.files.append(store_file(inspect(photograph("red"), "x.jpg"), "x.jpg", **office()))
@@ -57,7 +57,7 @@ class TestASample:
         assert samples_to_copy(other) == [first]
         assert samples_to_copy(planned(title="第三轮", rubric=None)) == []
 
-    def test_locks_the_figures_of_the_table(self, round_):
+    def test_sample_locks_the_figures_of_the_rubric(self, round_):
         written(round_)
         assert "只能改错字" in why_not_change_figures(round_)
 

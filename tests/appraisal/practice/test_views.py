@@ -27,7 +27,7 @@ def samples(in_db):
 
 
 class TestTheJudge:
-    def test_is_led_from_the_own_sheets_to_complete_samples(self, visitor):
+    def test_sheet_list_links_judges_to_complete_samples_only(self, visitor):
         chair = visitor(A)
         listed = chair.open("/sheets")
         assert SAMPLES in listed
@@ -37,7 +37,7 @@ class TestTheJudge:
             assert [words for words in ("样例甲", "样例乙", "看法差异") if words in page] == shown
         chair.open("/samples/2/drill", status=404)
 
-    def test_sees_the_reference_only_after_a_try_and_may_try_again(self, visitor):
+    def test_judge_sees_reference_marks_only_after_a_try_and_may_retry(self, visitor):
         judge = visitor(B)
         page = judge.open(TRY)
         assert "看到第 1 项" in page
@@ -49,18 +49,18 @@ class TestTheJudge:
         assert "已试评" in judge.open(SAMPLES)
         visitor(A).open(COMPARISON, status=404)
 
-    def test_gets_a_refused_sheet_back_as_it_was_typed(self, in_db, visitor):
+    def test_refused_practice_sheet_keeps_the_typed_values(self, in_db, visitor):
         answer = visitor(A).fill_in(TRY, status=422, **{"m1-entry": "1", "m3-entry": "30.5"})
         for words in ("满分 30 分，不能超过", "这一项未评", "扣分要写明原因", 'value="30.5"'):
             assert words in answer
         assert in_db(lambda: count_of(PracticeSheet)) == 0
 
-    def test_of_another_round_finds_no_sample(self, visitor):
+    def test_sample_is_not_found_for_users_outside_the_panel(self, visitor):
         for login in ("gu", "lin", "feng"):
             visitor(login).open(TRY, status=404)
             visitor(login).post(TRY, status=404, **MARKS)
 
-    def test_can_hand_in_nothing_after_the_close_but_read_the_own_try(self, visitor, in_db):
+    def test_after_closing_a_judge_can_read_their_try_but_not_retry(self, visitor, in_db):
         judge = visitor(A)
         judge.fill_in(TRY, **MARKS | {"m3-entry": "24"})
         assert "再试一次" in judge.open(COMPARISON)
@@ -71,7 +71,7 @@ class TestTheJudge:
 
 
 class TestTheOffice:
-    def test_writes_a_sample_bit_by_bit(self, lin):
+    def test_office_can_save_a_sample_in_several_steps(self, lin):
         new, edit = "/rounds/1/samples/new", "/samples/3/edit"
         first = {"name": "样例丙", "text": "总体尚好", "text_1": "门牌褪色", "entry_1": "1", "reason_1": "两处"}
         assert "满分 30 分" in lin.fill_in(new, status=422, entry_3="31", **first)
@@ -84,17 +84,17 @@ class TestTheOffice:
         lin.submit(page, edit, status=409, name="改名")
         assert "请选择照片" in lin.post("/samples/3/files")
 
-    def test_copies_a_sample_to_another_round_once(self, in_db, lin):
+    def test_sample_can_be_copied_to_another_round_only_once(self, in_db, lin):
         in_db(lambda: opened(title="另一轮"))
         lin.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
         lin.post("/rounds/2/samples/copies", sample="2", status=409)
 
-    def test_removes_a_sample_with_its_tries(self, in_db, lin, visitor):
+    def test_removing_a_sample_deletes_its_tries(self, in_db, lin, visitor):
         visitor(A).fill_in(TRY, **MARKS)
         lin.fill_in("/samples/1/removal")
         assert in_db(lambda: [count_of(model) for model in (Sample, PracticeSheet, PracticeMark)]) == [1, 0, 0]
 
-    def test_reads_where_three_judges_differ_but_not_who_gave_what(self, lin, visitor):
+    def test_office_sees_anonymous_disagreements_once_three_judges_have_tried(self, lin, visitor):
         readings = f"{SAMPLES}/readings"
         for login, entry in ((A, "11"), (B, "24"), ("judge-c", "24")):
             assert "还不到 3 位" in lin.open(readings)

@@ -56,12 +56,12 @@ def test_a_veto_voids_the_decided_star(in_db, visitor):
 
 
 @pytest.mark.parametrize("star", [4, 5])
-def test_a_star_is_to_be_decided_again_after_a_tie_or_another_star(star):
+def test_tie_or_changed_computed_star_needs_a_new_decision(star):
     old = Result(computed_star=4, is_undecided=star == 4)
     assert ResultChange(1, "东一服务站", old, Result(computed_star=star)).needs_new_decision
 
 
-def test_once_stars_are_public_another_computation_needs_a_reason_and_the_star_is_decided_again(in_db, visitor):
+def test_recomputing_after_the_notice_needs_a_reason_and_a_new_star_decision(in_db, visitor):
     in_db(announced)
     place = "/rounds/1"
     clerk = visitor("zhou")
@@ -78,7 +78,7 @@ def test_once_stars_are_public_another_computation_needs_a_reason_and_the_star_i
     assert clerk.post(f"{place}/results/1/application").location == place, "where a computation waited"
 
 
-def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a_veto(context):
+def test_notice_is_blocked_by_stars_over_the_cap_or_an_undecided_veto(context):
     round_, (_, _, third) = decided(rules=replace(ONE_OF_FIVE, most=2))
     decide_star(third, 3, reason="进步明显", minute="纪要3号", **office())
     assert "评定了星级的有 3 个站点，超过上限 2 个。" in blockers(round_)
@@ -86,7 +86,7 @@ def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a
     assert "还有 1 个站点没有确定星级" in "".join(blockers(round_)), "though the computed star is none, as before"
 
 
-def test_another_star_than_the_computed_one_is_decided_with_a_reason(in_db, visitor):
+def test_deciding_a_star_other_than_the_computed_one_needs_a_reason(in_db, visitor):
     in_db(closed)
     clerk = visitor("lin")
     action = "/rounds/1/review/stars/1"

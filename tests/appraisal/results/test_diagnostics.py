@@ -14,7 +14,7 @@ def test_a_disagreement_lies_beyond_the_tolerance_from_the_median_of_three_or_mo
     assert [*map(astuple, disagreements(totals, Fraction(5)))] == [("S1", "C", 95, 80, 15), ("S1", "A", 70, 80, 10)]
 
 
-def test_leniency_is_what_a_judge_gives_more_than_the_others_at_the_same_stations():
+def test_leniency_is_a_judges_mean_difference_from_the_other_judges():
     totals = {"S1": judged([70, 80]), "S2": judged([82, 96]), "S3": judged([70])}
     assert [*map(astuple, leniencies(totals))] == [("A", -12, 2), ("B", 12, 2)]
 
@@ -34,7 +34,7 @@ def counted_again(case):
     return changed_stars
 
 
-def test_leaving_one_judge_out_is_the_same_as_counting_every_mark_again():
+def test_leave_one_out_matches_a_full_recount():
     changed = 0
     for seed in range(40):
         case = random_case(seed)

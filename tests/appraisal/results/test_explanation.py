@@ -62,7 +62,7 @@ def test_each_star_is_explained(scores, rules, outcomes):
     assert [line.outcome for line in told(scores, rules).stars] == outcomes
 
 
-def test_equal_stations_are_told_what_was_compared():
+def test_explanation_of_a_tie_lists_the_compared_figures():
     chain = replace(star_rules(1, 1, 1), ties=(Tie(TieStep.UNTRIMMED), Tie(TieStep.VOTE)))
     assert told([95, 95], chain, {"0": 2, "1": 5}).ties == [("全部评委的平均分", "95.00"), ("评审会表决", "5 票")]
     assert told([95, 95], replace(chain, ties=(Tie(TieStep.INDICATORS, ("9",)),))).ties[0][1] == "有站点不适用"
@@ -70,7 +70,7 @@ def test_equal_stations_are_told_what_was_compared():
 
 
 @pytest.mark.parametrize(("malus", "line"), [(5, "-1.00，低于 0 按 0 计"), (4, "0.00")])
-def test_a_score_is_never_below_nothing(malus, line):
+def test_explanation_shows_that_a_negative_score_counts_as_zero(malus, line):
     derivation = {"mean": "4.00", "exact": {"A": "4"}, "dropped": [], "bonus": "0.00", "published": "0.00"}
     assert arithmetic_of(derivation | {"malus": f"{malus}.00"})[2].endswith(f"= {line}")
 
@@ -81,17 +81,17 @@ def test_the_sum_does_not_give_away_the_order_of_the_judges():
     assert [judge.total for judge in page.judges] == ["92.00", "91.00", "90.00"]
 
 
-def test_of_an_older_result_no_cause_is_made_up():
+def test_explanation_invents_no_cause_for_a_result_in_the_old_format():
     page = told([95, 92], star_rules(1, 1, 1), without="missed")
     assert [line.outcome for line in page.stars] == ["分数达到，但没有入围", "评上", "达到"]
 
 
-def test_the_way_to_the_next_star_says_what_is_lacking():
+def test_next_star_text_names_the_missing_points_or_the_full_quota():
     assert told([95, 65], star_rules(basis=Basis.THRESHOLD, most=1)).next_star == "距三星差 5.00 分"
     assert told([95, 90], star_rules(1, 1, 1)).next_star == f"五星{FULL}"
 
 
-def test_totals_of_too_few_judges_are_not_told_as_counted():
+def test_explanation_marks_totals_as_not_counted_with_too_few_judges():
     page = explained([station("0", 90, 91)], PLAIN)
     assert [judge.use for judge in page.judges] == ["评委不足，没有计入"] * 2
     assert page.how == "评委不足：有 2 名评委的评分，至少要 3 名"
@@ -101,16 +101,16 @@ def test_totals_of_too_few_judges_are_not_told_as_counted():
     ("value", "words"),
     [("195/2", "97.50"), ("1331/16", "83.1875"), ("265/3", "约 88.33"), ("90", "90.00")],
 )
-def test_a_figure_is_exact_or_says_that_it_is_not(value, words):
+def test_exact_text_marks_rounded_figures_as_approximate(value, words):
     assert exact_text(Fraction(value)) == words
 
 
-def test_what_was_compared_is_read_from_older_results_too():
+def test_compared_figures_are_read_from_results_in_the_old_format():
     """They hold one figure for each step of the chain."""
     assert compared_in({"compared": ["89.60", None]}) == [(1, "89.60"), (2, None)]
 
 
-def test_a_veto_leaves_the_score_and_takes_place_and_star():
+def test_veto_keeps_the_score_but_removes_rank_and_star():
     """Such a station is listed after those with a place, and before those with too few judges."""
     veto = Extra("veto", Decimal(0), "安全责任事故", "评审会 2026-1")
     stations = [station("few", 99, 99), station("out", 99, 99, 99, extras=[veto]), station("next", 95, 95, 95)]

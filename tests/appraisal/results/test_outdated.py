@@ -47,7 +47,7 @@ def changed(*acts):
 
 
 @pytest.mark.parametrize("acts", CHANGES.values(), ids=CHANGES)
-def test_no_star_is_decided_after(context, acts):
+def test_no_star_can_be_decided_on_outdated_results(context, acts):
     FIGURES.update(dict.fromkeys(EQUAL, (3, 4, ())))  # system data, which can be corrected
     changed(*acts)
     with refused(TOLD):
@@ -56,14 +56,14 @@ def test_no_star_is_decided_after(context, acts):
         decide_as_computed(loaded(1), [loaded_station(1)], minute="纪要3号", **office())
 
 
-def test_a_return_that_was_withdrawn_changed_nothing(context):
+def test_withdrawn_reopening_does_not_outdate_the_results(context):
     history = changed(histories.give_back, histories.withdraw_a_return)
     assert why_outdated(valid_set(history.round_)) == ""
     submitted_sheets(1)[0].submitted_at = now()
     assert TOLD in why_outdated(valid_set(history.round_)), "but a sheet that was begun before and handed in since"
 
 
-def test_what_happens_in_one_round_is_nothing_to_another(in_db, lin):
+def test_changes_in_one_round_do_not_outdate_another(in_db, lin):
     def outdated_ids():
         ids = list(db.session.scalars(select(Round.id).where(outdated_condition())))
         assert ids == [key for key in (1, 2) if why_outdated(valid_set(loaded(key)))]
@@ -91,7 +91,7 @@ def test_what_happens_in_one_round_is_nothing_to_another(in_db, lin):
         lin.open(path, status=404)
 
 
-def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, lin, visitor):
+def test_pages_flag_outdated_results_and_offer_the_office_a_recomputation(in_db, lin, visitor):
     paths = ("/rounds/1/results", "/rounds/1/results/1", "/rounds/1", "/stations/1/star", "/rounds/1/review/stars/1")
     in_db(decided)
     ji = visitor("ji")
@@ -109,7 +109,7 @@ def test_during_the_notice_a_changed_star_needs_an_amendment_and_no_new_signatur
     assert "星级有变化的，要发布更正公告。" in lin.open("/rounds/1")
 
 
-def test_no_paper_to_sign_is_drawn(in_db, lin):
+def test_papers_to_sign_are_refused_while_results_are_outdated(in_db, lin):
     in_db(lambda: make_adjustment(announced()[1][0], **adjustment(), **office()))
     path = "/rounds/1/results"
     for name in ("sheet.docx", "summary.xlsx"):

@@ -40,7 +40,7 @@ def handed_in(in_db):
 
 @pytest.mark.usefixtures("handed_in")
 class TestProgress:
-    def test_lists_returned_sheets_then_the_newest_and_no_mark(self, visitor, in_db):
+    def test_progress_page_lists_returned_sheets_first_and_shows_no_marks(self, visitor, in_db):
         with in_db:
             round_, (station,) = at_hand(1, [1])
             reopen_sheet(submitted(round_, station, "judge-c"), "看错", **office())
@@ -51,7 +51,7 @@ class TestProgress:
             assert re.findall("评委(.) 东一", page.words) == ["c", "d", "b"]
             assert "27.5" not in page
 
-    def test_reaches_the_reader_of_the_log_after_the_close(self, visitor, in_db):
+    def test_audit_log_hides_scoring_progress_until_scoring_closes(self, visitor, in_db):
         """Marks stand there as digests, but who marks and hands in when is progress too."""
         in_db(lambda: copied(loaded_station(1), "judge-c", "zhou"))
         ashen = visitor("ashen")
@@ -62,7 +62,7 @@ class TestProgress:
         assert "提交了" in ashen.open("/log?act=sheet.submitted")
         assert "评委c" in ashen.open("/log?act=paper_sheet.entered").words
 
-    def test_offers_to_return_a_sheet_until_the_round_is_over(self, visitor, in_db):
+    def test_progress_page_offers_reopening_until_the_round_is_over(self, visitor, in_db):
         for stage in (Stage.DELIBERATING, Stage.STOPPED):
             with in_db:
                 loaded(1).stage = stage
@@ -71,7 +71,7 @@ class TestProgress:
 
 @pytest.mark.usefixtures("handed_in")
 class TestSendingBack:
-    def test_is_the_chairs_with_a_reason_and_so_is_its_withdrawal(self, visitor, in_db):
+    def test_chair_can_reopen_a_sheet_and_undo_that_only_with_a_reason(self, visitor, in_db):
         path, progress = "/rounds/1/sheets/1/reopening", "/rounds/1/progress"
         visitor("judge-b").open(path, status=403)
         chair = visitor("judge-a")
@@ -94,7 +94,7 @@ class TestSendingBack:
         assert "评委住院" in last
 
 
-def test_collected_marks_are_missed_at_each_of_two_stations_with_the_same_name(context):
+def test_missing_collected_marks_are_tracked_separately_for_namesake_stations(context):
     round_, (first, second, _) = scoring()
     first.name = second.name = "党群服务站"
     collect_mark(second, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
@@ -105,7 +105,7 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
     """Fell ill, or left, before handing it in again."""
 
     @pytest.mark.parametrize("went", ["ill", "left"])
-    def test_is_restored_by_the_chair_and_counts(self, context, went):
+    def test_withdrawn_sheet_can_be_restored_if_its_judge_cannot_finish(self, context, went):
         round_, (station,) = scoring("东一")
         judge = judge_of(round_, "judge-b")
         sheet = submitted(round_, station, "judge-b")
@@ -127,7 +127,7 @@ def test_the_grid_has_complete_stations_last(context):
     assert [row.station for row in grid_of(round_, progress_of(round_)).rows] == [second, first]
 
 
-def test_the_grid_leaves_empty_who_is_in_another_team(context):
+def test_grid_cells_are_empty_for_judges_of_other_teams(context):
     round_, (first, *_) = divided(Stage.SCORING)
     submitted(round_, first, next(judge.account.login for judge in round_.judges if not why_not_score(first, judge)))
     cells = grid_of(round_, progress_of(round_)).rows[0].cells

@@ -47,7 +47,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     assert "第 3 次计算以后" in clerk.open("/stations/1/star"), "results that were outdated wait for the office"
 
 
-def test_a_line_of_the_table_gives_its_points_in_steps_to_each_station_and_again_once_withdrawn(context):
+def test_bonus_line_enforces_its_step_and_maximum_per_station(context):
     round_, (first, other, _) = closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的考评表"))
 
     def give(points, station=first, kind=AdjustmentKind.BONUS, number="6"):

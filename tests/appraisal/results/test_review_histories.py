@@ -52,7 +52,7 @@ def conclude(history):
             act(history)
 
 
-def test_what_can_be_announced_follows_from_the_record_and_there_is_a_way_on(context, request, monkeypatch):
+def test_random_review_histories_give_consistent_results_and_can_be_concluded(context, request, monkeypatch):
     """Hundreds of histories with `--soak`."""
     for module, writes in (
         (result_papers, "word_of"),

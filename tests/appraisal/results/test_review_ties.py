@@ -33,7 +33,7 @@ def voted(round_, votes):
 
 
 class TestEqualStations:
-    def test_at_the_edge_of_a_quota_hold_up_the_notice_until_the_meeting_has_voted(self, context):
+    def test_tie_at_the_quota_edge_blocks_the_notice_until_the_meeting_votes(self, context):
         round_, (first, second, _) = closed(EQUAL, rules=ONE_OF_FIVE)
         assert offered(round_) == [(["东一服务站", "东二服务站"], True)]
         with refused("先由评审会表决"):
@@ -50,7 +50,7 @@ class TestEqualStations:
         with refused("不能办理评审"):
             record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
 
-    def test_are_voted_on_again_in_a_run_off_and_whenever_a_vote_was_mistyped(self, context):
+    def test_tie_vote_can_be_repeated_as_a_run_off_or_correction(self, context):
         round_, stations = closed(ALL_EQUAL, rules=ONE_OF_FIVE)
         first, second, third = (station.id for station in stations)
         names = [station.name for station in stations]
@@ -65,7 +65,7 @@ class TestEqualStations:
         assert len(offered(round_)) == 1, "only votes to correct: no star hangs on who of the others is second"
 
     @pytest.mark.parametrize("ties", [(), (Tie(TieStep.VOTE),)], ids=["without a vote", "after an equal vote"])
-    def test_that_nothing_tells_apart_are_settled_by_decided_stars_with_a_reason(self, context, ties):
+    def test_unbreakable_tie_is_settled_by_deciding_stars_with_a_reason(self, context, ties):
         """As the rules of the round say it: 仍分不出的，由评审会议决定."""
         round_, stations = closed(EQUAL, rules=replace(ONE_OF_FIVE, ties=ties))
         first, second, third = stations
@@ -78,14 +78,14 @@ class TestEqualStations:
         decide_star(second, 4, reason="比东一少两次服务", minute="纪要3号", **office())
         assert blockers(round_) == ["还没有登记评审会会议纪要。"]
 
-    def test_are_not_settled_by_a_star_that_was_decided_before_they_were_equal(self, context):
+    def test_tie_is_not_settled_by_a_star_decided_before_it_arose(self, context):
         almost = {**EQUAL, "东二": ["19"] * 5}
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
         adjusted(second, AdjustmentKind.BONUS, "1")
         assert "东一服务站、东二服务站在名额边缘并列" in "".join(blockers(round_))
 
 
-def test_a_fault_in_the_votes_stands_at_its_field_and_what_was_typed_stays(in_db, visitor):
+def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visitor):
     in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE))
     clerk = visitor("lin")
     action = "/rounds/1/review/votes"

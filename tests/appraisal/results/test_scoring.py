@@ -11,7 +11,7 @@ from xiqiao.appraisal.results.scoring import Item, half_up, mean_of, score_of, t
 from xiqiao.appraisal.rounds.rules import Averaging
 
 
-def test_a_total_is_the_weighted_sum_stretched_over_the_indicators_that_apply():
+def test_total_is_the_weighted_sum_rescaled_to_the_applicable_indicators():
     vector = VECTORS["weighted_rubric"]
     items = [
         Item(str(index), Fraction(weight), Fraction(most))
@@ -22,7 +22,7 @@ def test_a_total_is_the_weighted_sum_stretched_over_the_indicators_that_apply():
     assert total_of(items, marks, frozenset({"3"})) == Fraction(vector["indicator3_na_renormalised"])
 
 
-def test_there_is_no_total_of_an_unfinished_sheet_or_where_nothing_applies():
+def test_total_of_raises_for_missing_marks_or_no_applicable_indicator():
     with pytest.raises(KeyError):
         total_of(ONE, {}, frozenset())
     with pytest.raises(ValueError, match="no indicator"):
@@ -31,7 +31,7 @@ def test_there_is_no_total_of_an_unfinished_sheet_or_where_nothing_applies():
 
 class TestTheMeanOfAPanel:
     @pytest.mark.parametrize("vector", VECTORS["trim_one_high_one_low"], ids=lambda each: str(each["scores"]))
-    def test_drops_one_at_each_end_by_position(self, vector):
+    def test_trimmed_mean_drops_one_highest_and_one_lowest_total(self, vector):
         panel_mean, _ = mean_of(judged(vector["scores"]), replace(PLAIN, trim_from=3))
         assert panel_mean == (None if vector["result"] is None else Fraction(vector["result"]))
 
@@ -44,10 +44,10 @@ class TestTheMeanOfAPanel:
             ([90, 90, 90, 84, 80], 88, ("E", "C")),  # of equal extremes only one goes
         ],
     )
-    def test_asks_for_three_judges_and_trims_from_five(self, totals, mean, dropped):
+    def test_mean_needs_three_judges_and_is_trimmed_from_five(self, totals, mean, dropped):
         assert mean_of(judged(totals), PLAIN) == (mean, dropped)
 
-    def test_keeps_all_where_the_round_says_so(self):
+    def test_plain_averaging_drops_no_total(self):
         assert mean_of(judged([80, 80, 80, 80, 90]), replace(PLAIN, averaging=Averaging.PLAIN)) == (82, ())
 
 
@@ -63,20 +63,20 @@ class TestRounding:
             ("100", "100.00"),
         ],
     )
-    def test_is_half_up_to_two_places(self, exact, published):
+    def test_rounding_is_half_up_to_two_places(self, exact, published):
         assert str(half_up(Fraction(exact))) == published
 
-    def test_happens_once_so_that_a_threshold_is_reached_as_published(self):
+    def test_score_is_rounded_only_once_at_the_end(self):
         score = score_of(ONE, stood("S", ["90.01", "89.99", "89.985"]), PLAIN)
         assert score.mean == Fraction("89.995")
         assert score.published == Decimal("90.00")
 
 
 class TestTheScoreOfAStation:
-    def test_adds_bonus_and_takes_malus_after_the_mean_each_within_its_cap(self):
+    def test_capped_bonus_and_malus_are_applied_after_the_mean(self):
         score = score_of(ONE, stood("S", [80, 80, 80], bonus=Fraction(7), malus=Fraction("1.5")), PLAIN)
         assert (score.bonus, score.malus) == (5, Fraction("1.5"))
         assert score.published == Decimal("83.50")
 
-    def test_is_never_below_nothing(self):
+    def test_score_is_never_negative(self):
         assert score_of(ONE, stood("S", [1, 1, 1], malus=Fraction(4)), PLAIN).published == Decimal("0.00")

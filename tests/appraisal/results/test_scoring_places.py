@@ -26,7 +26,7 @@ def placed(stations, ballots=(), rules=PLAIN):
 
 
 class TestPlaces:
-    def test_the_untrimmed_mean_tells_equal_stations_apart_and_is_named(self):
+    def test_untrimmed_mean_breaks_a_tie_and_is_recorded_as_the_reason(self):
         vector = VECTORS["tie_chain"]
         places = placed({name: vector[name] for name in "ABCD"})
         assert [place.station for place in places] == vector["order"]
@@ -34,7 +34,7 @@ class TestPlaces:
         assert [place.decided_by for place in places] == [UNTRIMMED, UNTRIMMED, None, None]
         assert [place.compared for place in places[:2]] == [((1, Decimal("89.60")),), ((1, Decimal("89.20")),)]
 
-    def test_stations_that_nothing_tells_apart_share_a_place_and_the_next_is_left_out(self):
+    def test_tied_stations_share_a_place_and_the_next_place_is_skipped(self):
         places = placed({"A": [70, 70, 70], "B": [80, 80, 80], "C": [80, 80, 80]})
         assert [(place.station, place.place, place.is_joint) for place in places] == [
             ("B", 1, True),
@@ -55,14 +55,14 @@ class TestPriorityIndicators:
             standings.append(StationStanding(name, dict.fromkeys("abc", marks), frozenset("123").difference(marks)))
         return ranked(standings, self.items, self.rules)
 
-    def test_are_stretched_over_what_applies(self):
+    def test_priority_indicators_are_rescaled_to_those_that_apply(self):
         """9 of 10, with the other one 不适用, is better than 7 of 10 twice."""
         places = self.places(X=(66, 7, 7), Y=(63, 9, None))
         assert [(place.station, place.score) for place in places] == [("Y", 80), ("X", 80)]
         assert places[0].decided_by == self.rules.ties[0]
         assert [place.compared for place in places] == [(Compared(1, Decimal(18)),), (Compared(1, Decimal(14)),)]
 
-    def test_that_do_not_apply_to_one_of_the_equals_say_nothing_of_any(self):
+    def test_priority_indicators_break_no_tie_if_inapplicable_to_one_station(self):
         places = self.places(A=(80, 0, 0), B=(64, None, None))
         assert [(place.place, place.is_joint) for place in places] == [(1, True), (1, True)]
         assert places[0].compared == (Compared(1, None), Compared(2, Decimal(80)))
@@ -78,12 +78,12 @@ class TestVotes:
             ([{"A": 1, "B": 3, "C": 2, "D": 9}], {"B": 1, "C": 2, "A": 3}),  # D is equal no more
         ],
     )
-    def test_count_from_the_last_ballot_on_all_equal_stations(self, ballots, places):
+    def test_tie_is_broken_by_the_last_ballot_covering_all_tied_stations(self, ballots, places):
         ranking = placed(dict.fromkeys("ABC", (80, 80, 80)), ballots)
         assert {place.station: place.place for place in ranking} == places
         assert all(place.decided_by == (None if place.is_joint else VOTE) for place in ranking)
 
-    def test_may_come_before_other_steps(self):
+    def test_vote_may_precede_other_tie_breakers(self):
         rules = replace(PLAIN, ties=(VOTE, UNTRIMMED))
         stations = {"A": [80, 80, 80, 80, 80], "B": [70, 80, 80, 80, 85], "C": [70, 80, 80, 80, 95]}
         places = placed(stations, [{"A": 1, "B": 4, "C": 1}], rules)

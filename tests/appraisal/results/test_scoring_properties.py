@@ -34,7 +34,7 @@ def test_a_mean_lies_between_the_extremes_and_ignores_the_order_of_judges(totals
 
 
 @given(st.lists(points, min_size=5, max_size=9), points)
-def test_one_wild_judge_cannot_leave_the_range_of_the_others(totals, wild):
+def test_one_outlier_cannot_move_the_mean_outside_the_others_range(totals, wild):
     average, _ = mean_of(judged([*totals, wild]), PLAIN)
     assert min(totals) <= average <= max(totals)
 
@@ -47,7 +47,7 @@ def test_a_constant_for_one_judge_shifts_all_plain_means_alike(totals, lenient):
 
 
 @given(panels)
-def test_the_mean_of_all_is_what_the_standard_library_says(totals):
+def test_untrimmed_mean_matches_the_standard_library(totals):
     assert mean_of(judged(totals), UNTRIMMED)[0] == mean(totals)
 
 
@@ -71,7 +71,7 @@ def test_a_lower_published_score_never_ranks_above_a_higher(stations):
 
 
 @given(rankings, any_quotas, st.booleans(), st.none() | st.integers(0, 10), st.sampled_from(AtTheEdge))
-def test_never_a_lower_place_with_a_higher_star_nor_more_than_the_quota(scores, quotas, flows_down, most, edge):
+def test_stars_respect_rank_order_thresholds_and_quotas(scores, quotas, flows_down, most, edge):
     rules = star_rules(*quotas, flows_down=flows_down, most=most, at_the_edge=edge)
     thresholds = {star.level: star.threshold for star in rules.stars}
     levels = [star.level for star in starred(scores, rules)]
@@ -83,7 +83,7 @@ def test_never_a_lower_place_with_a_higher_star_nor_more_than_the_quota(scores, 
 
 
 @given(rankings, any_quotas, st.booleans(), st.none() | st.integers(0, 10), st.sampled_from(AtTheEdge))
-def test_a_joint_place_is_open_to_the_stars_that_its_stations_could_get(scores, quotas, flows_down, most, edge):
+def test_tied_stations_get_the_range_of_stars_they_could_reach(scores, quotas, flows_down, most, edge):
     rules = star_rules(*quotas, flows_down=flows_down, most=most, at_the_edge=edge)
     levels = [star.level for star in starred(scores, rules)]
     for score, told_apart, star in zip(scores, levels, starred(scores, rules, joint=True), strict=True):

@@ -42,28 +42,28 @@ def test_stars_go_by_threshold_quota_and_cap(scores, rules, levels):
     assert [star.level for star in starred(scores, rules)] == levels
 
 
-def test_the_meeting_decides_between_joint_stations_only_at_the_edge_of_a_quota():
+def test_tied_stations_are_undecided_only_at_the_edge_of_a_quota():
     stars = starred([95, 92, 92, 75, 75], BOTH, joint=True)
     assert [(star.level, star.highest) for star in stars] == [(5, 5), (4, 5), (4, 5), (3, 3), (3, 3)]
     assert [star.is_undecided for star in stars] == [False, True, True, False, False]
 
 
-def test_the_distance_to_the_next_star_is_said():
+def test_gap_to_the_next_star_is_computed():
     stars = starred([90, "79.63"], THRESHOLDS)
     assert [(star.next_level, star.gap) for star in stars] == [(None, None), (4, Decimal("0.37"))]
 
 
 class TestTheRulesOfARound:
-    def test_pass_through_a_ledger_unchanged(self):
+    def test_round_rules_survive_serialisation_unchanged(self):
         rules = replace(BOTH, most=100, ties=(Tie(TieStep.INDICATORS, ("17", "18")), Tie(TieStep.VOTE)))
         assert rules_from(as_plain(rules)) == rules
 
-    def test_that_are_sound_are_accepted(self):
+    def test_valid_round_rules_are_accepted(self):
         last_by_total = star_rules(1, 2, None, basis=Basis.QUOTA, most=9)
         for rules in (BOTH, QUOTAS, replace(THRESHOLDS, most=100), last_by_total):
             assert list(rules.why_not(frozenset())) == []
 
-    def test_rank_stations_only_if_there_are_more_than_the_cap(self):
+    def test_stations_are_ranked_only_if_they_outnumber_the_cap(self):
         assert [replace(THRESHOLDS, most=3).ranks(count) for count in (3, 4)] == [False, True]
 
     @pytest.mark.parametrize(
@@ -84,5 +84,5 @@ class TestTheRulesOfARound:
             ({"ties": (Tie(TieStep.DATA),)}, "写明比较哪几项"),
         ],
     )
-    def test_what_cannot_be_counted_is_refused_in_words(self, change, word):
+    def test_invalid_round_rules_are_refused_with_a_message(self, change, word):
         assert word in "".join(replace(BOTH, **change).why_not(frozenset({"1"})))

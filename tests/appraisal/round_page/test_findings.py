@@ -53,7 +53,7 @@ def rated_with_losses(**more):
 
 
 class TestTheRound:
-    def test_opens_with_its_stars_and_the_indicators_at_which_most_points_were_lost(self, in_db, visitor):
+    def test_round_page_shows_star_counts_and_the_weakest_indicators(self, in_db, visitor):
         in_db(rated_with_losses)
         words = visitor("chen").open("/rounds/1").words
         assert "✓ 3 个站点参评，全部评上星级" in words
@@ -83,7 +83,7 @@ class TestTheRound:
             (4, ["东一", "东二"]),
         ]
 
-    def test_counts_who_rose_stayed_and_fell_since_the_last_round_or_imported_list(self, in_db, visitor):
+    def test_round_page_counts_rises_and_falls_against_the_previous_stars(self, in_db, visitor):
         with in_db:
             concluded({"东一": ["30"] * 5, "东二": ["20"] * 5})
             for name, year, star in (("东一", 2025, 3), ("西一", 2024, 5), ("西一", 2025, 3), ("西一", 2028, 1)):
@@ -93,7 +93,7 @@ class TestTheRound:
         assert "上升 1 个，持平 1 个，下降 1 个。" in lin.open("/rounds/2")
         assert "上升 1 个，持平 0 个，下降 0 个；首次参评 1 个。" in lin.open("/rounds/1")
 
-    def test_tells_others_only_the_published_counts_and_leads_a_unit_to_its_own_sheet(self, in_db, visitor):
+    def test_other_users_see_only_published_counts_and_a_link_to_their_station(self, in_db, visitor):
         in_db(rated_with_losses)
         for login in ("feng", "hebo", "judge-a"):
             page = visitor(login).open("/rounds/1")
@@ -103,7 +103,7 @@ class TestTheRound:
             assert re.findall(r"/stations/(\d)/star", page.html) == (["1"] if login == "feng" else [])
 
     @pytest.mark.parametrize("make", [scoring, closed])
-    def test_has_no_findings_before_the_stars_are_given(self, in_db, visitor, make):
+    def test_round_page_shows_no_findings_before_stars_are_decided(self, in_db, visitor, make):
         in_db(make)
         for login in ("lin", "feng", "judge-a"):
             page = visitor(login).open("/rounds/1")
@@ -113,7 +113,7 @@ class TestTheRound:
 
 
 class TestTheSheetOfAStation:
-    def test_has_the_largest_loss_first_with_criteria_reasons_and_the_last_mark(self, in_db, visitor):
+    def test_station_page_lists_largest_losses_first_with_reasons_and_previous_marks(self, in_db, visitor):
         in_db(concluded)
         in_db(lambda: rated_with_losses(**NEXT_YEAR))
         feng = visitor("feng")
@@ -124,7 +124,7 @@ class TestTheSheetOfAStation:
         assert "“上次”是2026年星级评定的得分" in words
         assert "上次" not in feng.open("/stations/1/star").words
 
-    def test_compares_with_another_table_only_by_the_same_title(self, in_db, visitor):
+    def test_previous_marks_of_another_rubric_are_matched_by_title(self, in_db, visitor):
         in_db(concluded)
         lines = [replace(line, title="志愿服务") if line.number == "3" else line for line in LINES]
         in_db(lambda: rated_with_losses(rubric=rubric_made(*lines, name="新表"), **NEXT_YEAR))
@@ -139,7 +139,7 @@ def add_place(name, kind, owner, star):
     db.session.add(PastStar(place_id=place.id, year=today().year - 1, star=star, **source))
 
 
-def test_the_picture_counts_towards_the_targets_and_names_places_without_a_star_to_those_concerned(in_db, visitor):
+def test_star_overview_shows_targets_and_starless_places_only_to_those_concerned(in_db, visitor):
     with in_db:
         concluded({"东一": ["30"] * 5, "西一": ["0"] * 5})
         add_place("樵东党群服务中心", PlaceKind.SERVICE_CENTRE, "樵东村", 3)
@@ -151,7 +151,7 @@ def test_the_picture_counts_towards_the_targets_and_names_places_without_a_star_
     assert ["西一" in visitor(login).open("/stars").words for login in ("jie", "feng", "hebo")] == [True, False, False]
 
 
-def test_the_pages_cost_no_more_statements_with_more_stations(in_db, visitor, statements):
+def test_query_count_does_not_grow_with_the_number_of_stations(in_db, visitor, statements):
     def counts(round_id, station_id):
         paths = (f"/rounds/{round_id}", f"/rounds/{round_id}/results", f"/stations/{station_id}/star", "/stars")
         visits = [("lin", path) for path in paths] + [("liang", path) for path in paths if "results" not in path]

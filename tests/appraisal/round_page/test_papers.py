@@ -5,7 +5,7 @@ from tests.appraisal.short import hand_in
 from tests.office_suite import converted, sheets_of
 
 
-def test_fifteen_lines_with_a_reason_each_fit_one_page(lin, in_db):
+def test_feedback_sheet_with_fifteen_reasons_fits_on_one_page(lin, in_db):
     title = "议事、学习、便民三类场所齐全，标识统一，正常开放"
     lines = [["实地", f"{title}{number}", "视情况给分", 10] for number in range(15)]
     begin(lin, in_db, (*PARTS[:2], *lines, *PARTS[3:]), is_rest_scaled="y")

@@ -18,7 +18,7 @@ from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
 
 
 class TestTheList:
-    def test_has_places_scores_and_stars_for_the_office(self, in_db, visitor):
+    def test_result_list_shows_the_office_places_scores_and_stars(self, in_db, visitor):
         in_db(closed)
         page = visitor("lin").open("/rounds/1/results")
         assert (
@@ -28,7 +28,7 @@ class TestTheList:
         assert "/stations/1/star" in page
 
     @pytest.mark.parametrize("is_ranked", [False, True])
-    def test_has_places_only_where_stars_hang_on_them(self, in_db, visitor, is_ranked):
+    def test_result_list_shows_places_only_if_stars_depend_on_them(self, in_db, visitor, is_ranked):
         by_score = RoundRules(stars=(Star(5, Decimal(90)), Star(3, Decimal(70))), basis=Basis.THRESHOLD)
         points = {"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["20"] * 5}
         in_db(lambda: closed(points=points, rules=RULES if is_ranked else by_score))
@@ -40,7 +40,7 @@ class TestTheList:
         order = ["东二", "西一", "东一"] if is_ranked else ["东一", "东二", "西一"]
         assert [name[:2] for name, *_ in rows] == re.findall(r"(..)服务站 ", office.open(path).words) == order
 
-    def test_costs_few_reads_whatever_the_size(self, in_db, visitor, statements):
+    def test_result_list_needs_few_queries_and_reads_no_marks(self, in_db, visitor, statements):
         in_db(closed)
         reader = visitor("lin")
         reader.open("/rounds/1/results")
@@ -51,7 +51,7 @@ class TestTheList:
         assert len(reads) <= 12, "\n".join(statement[:90] for statement in reads)
 
 
-def test_a_station_with_too_few_judges_has_no_score_and_who_never_scored_does_not_sign(in_db, visitor):
+def test_too_few_judges_give_no_score_and_judges_without_a_sheet_do_not_sign(in_db, visitor):
     with in_db:
         round_, (station, gone) = scoring("东一", "东二")
         gone.state = StationState.LEFT
@@ -82,7 +82,7 @@ def test_the_list_to_sign_names_only_conditions_that_count(context):
 
 
 class TestHowAStarCameAbout:
-    def test_can_be_recounted_by_hand(self, in_db, visitor):
+    def test_star_page_shows_the_arithmetic_of_the_score(self, in_db, visitor):
         in_db(closed)
         assert "距四星差 6.50 分" in visitor("lin").open("/stations/3/star")
         page = visitor("lin").open("/stations/1/star")
@@ -91,7 +91,7 @@ class TestHowAStarCameAbout:
         assert "平均：292.50 ÷ 3 = 97.50" in page
         assert "计算星级：<strong>五星</strong>" in page
 
-    def test_names_judges_for_the_office_and_letters_for_the_unit(self, in_db, visitor):
+    def test_star_page_shows_judge_names_to_the_office_and_letters_to_the_unit(self, in_db, visitor):
         in_db(announced)
         lin = visitor("lin")
         for page, is_office in (
@@ -105,7 +105,7 @@ class TestHowAStarCameAbout:
         for old in ("derivation", "derivation/marks"):
             assert lin.open(f"/stations/1/{old}", status=303).location == "/stations/1/star"
 
-    def test_says_what_figures_were_counted_from_and_what_did_not_apply(self, in_db, visitor):
+    def test_star_page_shows_sources_of_figures_and_inapplicable_indicators(self, in_db, visitor):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
         with in_db:
             round_, (first, *_) = closed()
@@ -117,7 +117,7 @@ class TestHowAStarCameAbout:
         assert "三月党员大会；四月党课" in page
 
 
-def test_the_office_sees_how_far_judges_agree_and_what_hangs_on_one(visitor, in_db):
+def test_diagnostics_show_stability_disagreements_and_leniency(visitor, in_db):
     """judge-e gave 10 of 30 where the others gave 28 to 30."""
     in_db(closed)
     page = visitor("wu").open("/rounds/1/diagnostics")

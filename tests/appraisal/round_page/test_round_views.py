@@ -71,7 +71,7 @@ def stored(in_db, key=1):
 
 
 class TestPlanning:
-    def test_by_the_old_address_of_a_category_offers_its_last_table(self, lin, in_db):
+    def test_old_new_round_url_offers_the_latest_rubric_of_the_category(self, lin, in_db):
         lin.open("/rounds/new?category=nonsense", 404)
         reworded = replace(LINES[0], text="每处扣半分")
         in_db(lambda: [rubric_made(), rubric_made(reworded, *LINES[1:], name="今年的考评表")])
@@ -80,7 +80,7 @@ class TestPlanning:
         response = lin.post(NEW, title="照旧筹备", threshold_5="91")
         assert (response.status, 'value="照旧筹备"' in response, 'value="91"' in response) == (422, True, True)
 
-    def test_begins_with_the_rules_of_the_office(self, lin, in_db):
+    def test_new_round_starts_with_the_offices_default_rules(self, lin, in_db):
         prepare(lin, since="2026-2-1", until="2026-6-30")
         lin.fill_in("/rounds/1/edit", days_scoring="7")
         round_ = stored(in_db)
@@ -91,12 +91,12 @@ class TestPlanning:
         assert "安全责任事故" in round_.vetoes
         assert round_.title == f"{year_to_judge(today())}年党群服务站星级评定"
 
-    def test_takes_the_year_from_the_title(self, lin, in_db):
+    def test_new_round_takes_its_year_from_the_title(self, lin, in_db):
         prepare(lin, title="落实〔2019〕3号文2023年评定")
         round_ = stored(in_db)
         assert (round_.year, str(round_.until)) == (2023, "2023-12-31")
 
-    def test_takes_stars_quotas_and_ties_as_rows(self, lin, in_db):
+    def test_round_form_saves_stars_quotas_and_tie_breakers(self, lin, in_db):
         in_db(rubric_made)
         assert "“99”不在考评表里" in prepare(lin, status=422, tie_1="indicators", numbers_1="99")
         stars = {"threshold_5": "92.5", "quota_5": "3", "quota_4": "10", "threshold_3": "", "most": ""}
@@ -113,7 +113,7 @@ class TestPlanning:
         lin.fill_in("/rounds/1/edit", basis="quota", threshold_5="", threshold_4="")
         assert stored(in_db).rules.stars == (Star(5, None, 3), Star(4, None, 10))
 
-    def test_refuses_what_cannot_be_in_words(self, lin, in_db):
+    def test_invalid_round_form_is_refused_with_a_message(self, lin, in_db):
         for fields, sentence in (
             ({"title": ""}, "请填写名称。"),
             ({"since": "2026-12-31", "until": "2026-12-30"}, "考核期的结束早于开始。"),
@@ -128,7 +128,7 @@ class TestPlanning:
             assert sentence in prepare(lin, status=422, **fields), fields
         assert in_db(lambda: count_of(Round)) == 0
 
-    def test_warns_of_a_campaign_that_a_township_must_not_run(self, lin, in_db):
+    def test_title_suggesting_a_forbidden_campaign_gets_a_warning(self, lin, in_db):
         for word in ("创建", "示范", "授牌"):
             assert "不得开展创建示范活动" in lin.open(prepare(lin, title=f"服务站{word}评定").location), word
         in_db(lambda: planned(rubric=rubric_made(name="示范站考评表")))
@@ -136,20 +136,20 @@ class TestPlanning:
 
 
 class TestChanging:
-    def test_ends_when_the_round_opens(self, lin, in_db):
+    def test_edit_and_step_pages_redirect_to_the_round_once_it_is_open(self, lin, in_db):
         in_db(scoring)
         for page in ("edit", "advance", "review", "sign-off", "signed-list"):
             assert lin.open(f"/rounds/1/{page}", 303).location == "/rounds/1", page
         assert "/rounds/1/edit" not in lin.open("/rounds/1")
 
-    def test_shows_two_clerks_both_versions(self, lin, in_db):
+    def test_concurrent_edit_of_a_round_shows_both_versions(self, lin, in_db):
         in_db(planned)
         page = lin.open("/rounds/1/edit")
         lin.fill_in("/rounds/1/edit", title="先改的名字", threshold_3="")
         answer = lin.submit(page, "/rounds/1/edit", title="后改的名字", status=409)
         assert re.search("请对照下表.*先改的名字.*三星分数线.*</table>", answer.html, re.DOTALL)
 
-    def test_to_the_title_of_another_round_is_refused_and_changes_nothing(self, lin, in_db):
+    def test_renaming_a_round_to_an_existing_title_is_refused(self, lin, in_db):
         in_db(lambda: [planned(title=title) for title in ("一轮", "另一轮")])
         answer = lin.fill_in("/rounds/2/edit", title="一轮", status=422)
         assert "名称：已经有叫这个名字的一轮评定" in answer
@@ -158,7 +158,7 @@ class TestChanging:
 
 class TestReading:
     @pytest.mark.parametrize("story", OFFERED)
-    def test_each_is_offered_what_they_can_do_in_the_stage(self, visitor, in_db, story):
+    def test_round_page_offers_each_role_its_actions_for_the_stage(self, visitor, in_db, story):
         in_db(story)
         for login, words in OFFERED[story].items():
             html = visitor(login).open("/rounds/1").html
@@ -168,7 +168,7 @@ class TestReading:
             assert re.sub("<p .*?</p>|<.*?>|更多操作", " ", part).split() == words.split(), login
             assert ("15 张评分表未提交；" in html) == (story is scoring and login == "lin")
 
-    def test_the_page_is_the_same_whatever_the_marks_are(self, visitor, in_db):
+    def test_round_page_does_not_change_with_the_marks_during_scoring(self, visitor, in_db):
         def pages():
             return [visitor(login).open("/rounds/1").words for login in ("hebo", "gu", "ji")]
 
@@ -187,7 +187,7 @@ class TestReading:
 
 
 class TestMovingOn:
-    def test_is_one_press_on_the_page_of_the_round(self, lin, in_db):
+    def test_round_advances_and_goes_back_from_its_page_unless_stale(self, lin, in_db):
         in_db(planned)
         page = lin.open("/rounds/1")
         rules = lin.open("/rounds/1/edit")
@@ -198,7 +198,7 @@ class TestMovingOn:
         lin.fill_in("/rounds/1", "/rounds/1/back")
         assert stored(in_db).stage is Stage.PREPARING
 
-    def test_leads_to_what_stands_against_it(self, lin, in_db):
+    def test_blocked_advance_names_the_blocker_and_links_to_the_fix(self, lin, in_db):
         in_db(lambda: planned(rubric=None))
         page = lin.open("/rounds/1")
         assert "还没有选考评表" in page
@@ -206,7 +206,7 @@ class TestMovingOn:
         assert 'href="/rounds/1/edit"' in page
         assert "还没有选考评表" in lin.post("/rounds/1/advance", version="1", status=409)
 
-    def test_out_of_scoring_with_too_few_judges_needs_the_button_that_says_so(self, lin, in_db):
+    def test_closing_with_too_few_judges_needs_explicit_confirmation(self, lin, in_db):
         with in_db:
             round_, (station,) = scoring("东一")
             for judge in round_.judges[1:4]:
@@ -225,7 +225,7 @@ class TestMovingOn:
         in_db(lambda: set_stage(Stage.DECIDED))
         assert len(in_db(star_records)) == 1, "unless it is vetoed"
 
-    def test_out_of_the_notice_is_offered_once_it_has_ended(self, lin, in_db, monkeypatch):
+    def test_final_signing_is_offered_once_the_notice_period_has_ended(self, lin, in_db, monkeypatch):
         in_db(announced)
         assert '/rounds/1/signing"' not in lin.open("/rounds/1")
         for module in (next_steps, review_part, round_page):
@@ -233,7 +233,7 @@ class TestMovingOn:
         page = lin.open("/rounds/1")
         assert ("公示期满" in page, '/rounds/1/signing"' in page) == (True, True)
 
-    def test_stops_with_a_reason_and_goes_on_where_it_was_stopped(self, lin, in_db):
+    def test_round_is_stopped_with_a_reason_and_resumes_at_the_same_stage(self, lin, in_db):
         in_db(scoring)
         assert "请写明为什么终止" in lin.fill_in("/rounds/1/stop", status=422)
         lin.fill_in("/rounds/1/stop", reason="点错了一轮")

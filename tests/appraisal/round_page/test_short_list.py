@@ -69,7 +69,7 @@ def test_nobody_sees_a_figure_before_all_have_handed_in(lin, in_db):
     assert "/collecting" not in page, "the table has no marks to collect"
 
 
-def test_from_the_last_mark_to_the_signed_list_with_its_stars(lin, in_db, visitor):
+def test_short_round_goes_from_the_last_mark_to_signed_stars(lin, in_db, visitor):
     in_db(hand_in)
     lin.fill_in("/rounds/1/panel/judges/1/leaving", reason="调离")  # still signs what they scored
     assert "评分表已全部提交" in lin.open(ROUND)
@@ -101,7 +101,7 @@ def test_a_list_with_more_stars_than_the_cap_is_not_signed(lin, unsigned_list, i
     assert in_db(present_records) == []
 
 
-def test_the_list_of_the_town_has_each_station_once_in_the_order_of_units_without_points(lin, signed_list):
+def test_town_star_list_has_each_station_once_in_unit_order_without_scores(lin, signed_list):
     assert "/stars/list" in lin.open("/stars")
     printed = lin.open("/stars/list")
     workbook = load_workbook(io.BytesIO(lin.client.get("/stars/list.xlsx").data))
@@ -115,7 +115,7 @@ def test_the_list_of_the_town_has_each_station_once_in_the_order_of_units_withou
     assert "95.00" not in printed
 
 
-def test_a_list_is_signed_once_on_a_possible_day_and_the_signing_can_be_withdrawn(lin, unsigned_list, in_db):
+def test_list_is_signed_once_on_a_valid_date_and_signing_can_be_withdrawn(lin, unsigned_list, in_db):
     old = lin.open(ROUND)
     assert "签字日期要在" in lin.submit(old, SIGNING, status=422, met_on="2020-1-1")
     with refused("到今天之间"), in_db:
@@ -145,7 +145,7 @@ def test_a_signed_list_can_go_on_to_a_notice(lin, signed_list, in_db, visitor):
             sign_list(loaded(1), today(), **office())
 
 
-def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(lin, in_db, visitor):
+def test_rubric_of_an_open_round_can_be_corrected_before_the_first_mark(lin, in_db, visitor):
     lin.fill_in(TABLE)
     assert "还没有人评分" not in visitor("ashen").open("/log"), "nothing was changed"
     page = lin.open(TABLE)
@@ -156,7 +156,7 @@ def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(lin, in_db, 
     assert (late.status, "门牌标识" in late, "牌子" in late) == (409, True, True), "somebody mended it meanwhile"
 
 
-def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(lin, in_db, visitor):
+def test_after_the_first_mark_only_rubric_wording_can_be_corrected(lin, in_db, visitor):
     old_page = lin.open(TABLE)
     in_db(lambda: hand_in("judge-b", "judge-c"))
     assert "分值错了的，要先“终止评定”" in lin.submit(old_page, TABLE, status=422, figure_1="1")
@@ -191,7 +191,7 @@ def test_later_rounds_begin_with_the_corrected_words(lin, in_db):
     assert "门牌标识" not in lin.open("/rounds/3/table")
 
 
-def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked_again(lin, in_db, visitor):
+def test_marks_sent_from_before_a_rubric_correction_are_kept_or_requested_again(lin, in_db, visitor):
     """The old pages have indicators 1 to 3, which the mended table replaces."""
     judge = visitor("judge-a")
     sheet = "/sheets/1"
@@ -227,7 +227,7 @@ def test_the_office_alone_adds_a_station_while_judges_score(lin, in_db, visitor)
     assert "还差 12 张" in lin.open(ROUND)
 
 
-def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_anew(lin, signed_list, in_db):
+def test_changed_mark_after_signing_requires_signing_the_list_again(lin, signed_list, in_db):
     lin.fill_in("/rounds/1/results/recalculation", reason="核对")
     assert "已签字，星级已生效" in lin.open(ROUND), "no star changed"
     assert "星级名单待签字" not in lin.open("/")
@@ -250,7 +250,7 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
     assert in_db(present_stars) == [4, 5, 5]
 
 
-def test_objections_to_a_signed_list_last_as_long_as_the_notice_of_its_round(lin, unsigned_list, in_db):
+def test_objection_period_after_signing_equals_the_rounds_notice_period(lin, unsigned_list, in_db):
     with in_db:
         last_round().days = {Stage.NOTICE: 10}
     lin.fill_in(ROUND, SIGNING)

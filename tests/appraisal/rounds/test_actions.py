@@ -56,7 +56,7 @@ def back(round_):
 
 
 class TestClosingTheApplications:
-    def test_needs_somebody_who_applied(self, context):
+    def test_closing_applications_needs_at_least_one_applicant(self, context):
         round_ = opened()
         (station,) = entered(round_, "东一", state=StationState.APPLIED)
         with refused("已经在这一轮里"):
@@ -64,7 +64,7 @@ class TestClosingTheApplications:
         move_station(station, StationState.WITHDRAWN, **office("feng"))
         assert blockers(round_) == ["还没有站点申报。"]
 
-    def test_is_undone_until_scoring_and_the_opening_until_the_round_is_used(self, context):
+    def test_round_can_go_back_a_stage_only_while_nothing_depends_on_it(self, context):
         round_ = opened()
         assert back(round_) is Stage.PREPARING
         for action in (lambda: entered(round_, "东一"), lambda: written(round_)):
@@ -86,7 +86,7 @@ class TestClosingTheApplications:
             back(round_)
 
 
-def test_a_round_is_not_held_up_by_what_another_has(context):
+def test_round_is_not_blocked_by_the_data_of_another_round(context):
     other, (draft,) = applying("东一")
     fill(draft, other, {"1": "18"})
     written(other)
@@ -114,7 +114,7 @@ def test_a_station_that_is_added_while_judges_score_gets_its_system_data(context
 
 
 class TestBeginningToScore:
-    def test_wants_stations_and_a_panel(self, context):
+    def test_scoring_needs_stations_and_enough_judges(self, context):
         round_ = opened()
         enter_station(round_, place_of("东一"), **office())
         moved_to(round_, Stage.SCREENING)
@@ -123,7 +123,7 @@ class TestBeginningToScore:
         parts = {blocker: blocker.part for blocker in blockers(round_)}
         assert parts == {"还没有参评的站点。": "stations", "评委有 2 人，至少要 3 人。": "panel"}
 
-    def test_wants_every_application_settled(self, context):
+    def test_scoring_needs_every_application_settled(self, context):
         round_ = opened()
         entered(round_, "东一")
         (station,) = entered(round_, "东二", state=StationState.APPLIED)
@@ -131,7 +131,7 @@ class TestBeginningToScore:
         for station.state in (StationState.APPLIED, StationState.REVIEWED, StationState.RETURNED):
             assert blockers(round_) == [f"还有 1 个站点的申报在“{station.state.label}”。"]
 
-    def test_warns_of_a_station_with_too_few_judges(self, context):
+    def test_station_with_too_few_judges_gives_a_warning_but_no_blocker(self, context):
         round_ = opened()
         _, second = entered(round_, "东一", "东二")
         for login in ("judge-b", "judge-c"):
@@ -167,7 +167,7 @@ def test_a_collected_mark_is_entered_once_by_two_persons_and_needed_for_the_clos
 
 
 class TestStopping:
-    def test_is_refused_from_a_stale_page_and_after_the_decision(self, context):
+    def test_stopping_is_refused_from_a_stale_page_and_after_the_decision(self, context):
         round_, _ = concluded()
         for version, words in ((0, "改过"), (round_.version, "不能终止")):
             with refused(words):
@@ -177,7 +177,7 @@ class TestStopping:
         with refused("考评表不能再改"):
             correct_words(round_, {}, drawn_from=round_.version, by=person("lin"))
 
-    def test_during_the_notice_is_final_and_leaves_what_was_published(self, in_db, visitor):
+    def test_stopping_during_the_notice_is_final_and_keeps_the_publications(self, in_db, visitor):
         in_db(announced)
         leader = visitor("chen")
         assert "不能再恢复" in leader.open("/rounds/1/stop")
@@ -188,12 +188,12 @@ class TestStopping:
             visitor("ji").open(path)
         visitor("lin").open("/rounds/1/review/adjustments/new", status=409)
 
-    def test_of_a_short_round_lists_the_notice_only_if_it_came_to_one(self):
+    def test_stopped_short_round_lists_the_notice_stage_only_if_it_was_reached(self):
         for stage, labels in (("scoring", "评分签字"), ("notice", "评分签字公示定级")):
             steps = steps_of(Round(is_short=True, stage=Stage.STOPPED, stopped_in=stage))
             assert "".join(step.stage.label for step in steps) == labels
 
-    def test_by_mistake_is_undone_though_another_round_has_its_name_by_now(self, context):
+    def test_stopped_round_resumes_with_a_new_title_if_its_own_is_taken(self, context):
         round_, _ = closed()
         title = round_.title
         stop_round(round_, "按错了", drawn_from=round_.version, **office())

@@ -21,7 +21,7 @@ def test_each_stage_begins_when_the_one_before_is_planned_to_end():
     assert [step.until and step.until.day.day for step in line()] == [5, 10, 11, 18, 19, 26, None]
 
 
-def test_without_the_notice_of_the_year_the_days_are_provisional_and_say_why():
+def test_stage_deadlines_are_provisional_without_the_years_holiday_notice():
     assert not any(step.until.is_provisional for step in line()[:-1])
     first = line(known=UNKNOWN)[0]
     assert first.until.is_provisional
@@ -33,7 +33,7 @@ def test_nothing_is_planned_after_a_stage_without_a_length():
     assert [bool(step.until) for step in steps] == [True, *[False] * 6]
 
 
-def test_a_stage_that_lasts_longer_than_planned_is_late_and_what_follows_counts_from_today():
+def test_overdue_stage_is_late_and_later_stages_count_from_today():
     assert not line(today=date(2026, 3, 5))[0].is_late, "on its last day"
     steps = line(today=date(2026, 3, 9))
     assert [step.is_late for step in steps] == [True, *[False] * 6]

@@ -56,7 +56,7 @@ def rubric_imported() -> RubricVersion:
     return rubric_made(name=name)
 
 
-def test_a_round_from_the_draft_of_its_table_to_the_list_of_plaques(context, tmp_path):
+def test_whole_round_runs_from_rubric_import_to_plaque_list_and_recount(context, tmp_path):
     rubric = rubric_imported()
     round_ = moved_to(planned(rubric=rubric, rules=rules_for(1, 2, 100)), Stage.APPLYING)
     keys = [station.id for station in entered(round_, "东一", "东二", "西一")]

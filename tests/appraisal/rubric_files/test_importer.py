@@ -24,13 +24,13 @@ def summary(draft):
     return [f"{line.number} {line.heading} {line.title} {points_text(line.scale.most)}" for line in draft.lines]
 
 
-def test_a_sum_above_the_lines_names_no_section():
+def test_total_above_the_lines_is_not_read_as_a_section():
     lines = draft_of(PLAIN[2:], [None, None, 100], ["整洁", "每处扣1分", 40], ["整齐", "每处扣1分", 60]).lines
     assert {line.heading for line in lines} == {"考评内容"}
 
 
 class TestAWorkbook:
-    def test_has_a_title_merged_headings_and_a_total(self):
+    def test_workbook_with_title_merged_headings_and_total_is_read(self):
         rows = [
             ["西樵镇党群服务站评分表"],
             HEAD,
@@ -45,7 +45,7 @@ class TestAWorkbook:
         assert "A5“合计”：看来是合计或说明，没有读入。" in draft.notes
         assert (draft.name, draft.lines[1].way) == ("西樵镇党群服务站评分表", "查资料")
 
-    def test_may_have_three_levels(self):
+    def test_workbook_may_have_three_indicator_levels(self):
         head = ["序号", "一级指标", "二级指标", "三级指标", "分值"]
         lines = draft_of(head, [1, "阵地", "外观", "门牌", 50], [2, None, None, "党徽", 50]).lines
         assert [(line.heading, line.subheading, line.title) for line in lines] == [
@@ -57,7 +57,7 @@ class TestAWorkbook:
         assert not draft_of(head, [1, "阵地", "外观", "门牌", 50], [2, "服务", None, "值班", 50]).lines[1].subheading
         assert len(draft_of(PLAIN[2:], ["一、" + "长" * 61], ["门牌", "", 5]).lines[0].heading) == 60
 
-    def test_may_have_a_column_for_each_measure(self):
+    def test_workbook_may_have_a_column_for_each_scale_setting(self):
         head = [*HEAD, "权重", "评分间隔", "每次分值", "档次", "答案分值", "访问人数", "来源", "采集方式", "可不适用"]
         lines = draft_of(
             head,
@@ -89,17 +89,17 @@ class TestAWorkbook:
             ([HEAD, *[[n, "甲", f"乙{n}", "", "manual", "", 1] for n in range(201)]], "超过 200 项"),
         ],
     )
-    def test_with_a_fault_is_refused_with_its_place(self, rows, words):
+    def test_invalid_workbook_is_refused_with_the_location_of_the_error(self, rows, words):
         with refused(words) as refusal:
             draft_of(*rows)
         assert refusal.value.field == "file"
 
-    def test_with_two_tables_is_refused_with_their_names(self):
+    def test_workbook_with_two_rubrics_is_refused_naming_both_sheets(self):
         row = [1, "甲", "乙", "", "manual", "", 5]
         with refused("指标、旧的"):
             draft_of(HEAD, row, 旧的=[HEAD, row])
 
-    def test_of_another_format_is_refused_with_what_to_do(self):
+    def test_unsupported_file_format_is_refused_with_advice(self):
         for content, name, words in (
             (b"\xff\xd8\xff\xe0", "表.jpg", "请换 Excel 或 Word 原件"),
             (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + "Book Title".encode("utf-16-le"), "表.doc", "另存为 .docx"),
@@ -111,19 +111,19 @@ class TestAWorkbook:
 
 
 class TestATableAsOfficesWriteIt:
-    def test_may_number_each_section_anew(self):
+    def test_numbers_restarting_in_each_section_are_renumbered(self):
         draft = draft_of(PLAIN, [1, "甲", "门牌", "", 10], [2, "甲", "党徽", "", 20], [1, "乙", "值班", "", 70])
         assert [line.number for line in draft.lines] == ["1", "2", "3"]
         assert "重新编号" in draft.notes
         numbers = [draft_of(PLAIN, ["A" * length, "甲", "门牌", "", 100]).lines[0].number for length in (10, 11)]
         assert numbers == ["A" * 10, "1"]
 
-    def test_may_have_one_figure_for_several_indicators(self):
+    def test_rows_sharing_a_merged_points_cell_become_one_indicator(self):
         rows = [1, "甲", "门牌", "整洁", 100], [2, None, "党徽", "规范"], [3, None, "门牌", "醒目"], [4, None, "灯箱"]
         lines = draft_of(PLAIN, *rows, merged="E2:E5").lines
         assert [(line.title, line.text) for line in lines] == [("门牌", "整洁\n党徽：规范\n醒目\n灯箱")]
 
-    def test_may_leave_points_to_the_page_and_such_a_line_is_no_section(self):
+    def test_line_without_points_is_read_as_an_indicator_not_a_section(self):
         rows = ["门牌", "每处扣1分", 60], ["值班"], ["一、台账", "每处扣1分"]
         assert summary(draft_of(PLAIN[2:], *rows)) == [
             "1 考评内容 门牌 60",
@@ -132,7 +132,7 @@ class TestATableAsOfficesWriteIt:
         ]
 
     @pytest.mark.parametrize("total", [None, 30])
-    def test_may_name_its_sections_on_lines_of_their_own(self, total):
+    def test_section_names_on_their_own_rows_become_headings(self, total):
         draft = draft_of(
             PLAIN,
             ["一", "组织建设（30分）", None, None, total],
@@ -144,7 +144,7 @@ class TestATableAsOfficesWriteIt:
         )
         assert summary(draft) == ["1 组织建设（30分） 班子 10", "2 组织建设（30分） 制度 20", "3 二、服务群众 值班 70"]
 
-    def test_may_end_with_sums_signatures_and_days(self):
+    def test_trailing_totals_signatures_and_dates_are_ignored(self):
         last = (
             ["总分", None, None, None, 100],
             ["组织建设小计", None, None, None, 100],
@@ -158,11 +158,11 @@ class TestATableAsOfficesWriteIt:
         for line in last:
             assert summary(draft_of(PLAIN, [1, "甲", "门牌", "", 100], line)) == ["1 甲 门牌 100"], line
 
-    def test_may_deduct_points_for_a_missing_signature(self):
+    def test_criterion_about_signatures_is_not_mistaken_for_a_signature_line(self):
         (line,) = draft_of(PLAIN, [1, "甲", "记录", "每缺一项扣1分", 100], [None, None, None, "没有签字的扣2分"]).lines
         assert line.text == "每缺一项扣1分\n没有签字的扣2分"
 
-    def test_may_have_lines_for_bonus_malus_and_veto(self):
+    def test_bonus_malus_and_veto_lines_are_recognised(self):
         lines = draft_of(
             PLAIN,
             [1, "甲", "门牌", "", 100],
@@ -180,17 +180,17 @@ class TestATableAsOfficesWriteIt:
         assert [points_text(line.scale.most) for line in lines] == ["100", "5", "0", "5", "3", "2", "2", "2"]
 
     @pytest.mark.parametrize("weights", [(0.125, 0.875), ("12.5%", "87.5％"), (12.5, 87.5)])
-    def test_may_have_weights_in_percent(self, weights):
+    def test_weights_may_be_fractions_or_percentages(self, weights):
         lines = draft_of(
             [*PLAIN, "权重"], *([n, "甲", f"乙{n}", "", 100, each] for n, each in enumerate(weights))
         ).lines
         assert [points_text(line.weight) for line in lines] == ["12.5", "87.5"]
 
     @pytest.mark.parametrize("points", ["0-50分", "0～50"])
-    def test_may_write_points_as_a_range(self, points):
+    def test_points_may_be_written_as_a_range(self, points):
         assert summary(draft_of(PLAIN, [1, "甲", "门牌", "", points])) == ["1 甲 门牌 50"]
 
-    def test_is_refused_with_its_unknown_headers(self):
+    def test_unknown_header_is_named_in_the_refusal(self):
         assert summary(draft_of(["项目", "分值", "谁来看"], ["台账", 100])) == ["1 考评内容 台账 100"], (
             "an empty column"
         )
@@ -198,7 +198,7 @@ class TestATableAsOfficesWriteIt:
             draft_of(["序号", "考核项目", "看什么", "分值"], [1, "组织建设", "班子健全", 100])
 
 
-def test_a_table_in_word_has_merged_headings_and_may_go_on_in_another_table():
+def test_word_rubric_may_have_merged_headings_and_span_several_tables():
     head = ["考核项目", "考核内容", "评分标准", "分值"]
     text = "每季度活动不少于3\n0.5分/次，最多40分"  # a soft break: this is not 30.5分/次
     first = [head, ["阵地", "标识", "每处扣1分", "20"], [None, "活动", text, "40"]]

@@ -32,7 +32,7 @@ def test_each_shipped_table_goes_from_file_to_version(lin, in_db, name, count):
     assert in_db(lambda: (count_of(RubricDraft), one(RubricVersion).category.value)) == (0, name)
 
 
-def test_kinds_and_points_that_the_table_leaves_open_are_asked_before_a_version_is_made(lin):
+def test_missing_kinds_and_points_must_be_filled_in_before_a_version_is_made(lin):
     rows = "1,阵地,门牌,每处扣1分,30\n2,阵地,整洁,看现场,59\n3,阵地,值班,每次扣2分,\n4,其他,安全事故,一票否决,—\n"
     uploaded(lin, f"序号,一级指标,二级指标,评分标准,分值\n{rows}".encode())
     assert "待填写的分值" in lin.open(DRAFT)
@@ -53,7 +53,7 @@ def test_kinds_and_points_that_the_table_leaves_open_are_asked_before_a_version_
         assert words in made
 
 
-def test_columns_that_are_not_known_are_asked_about_and_the_file_is_not_sent_again(lin, in_db):
+def test_unknown_columns_can_be_mapped_without_uploading_the_file_again(lin, in_db):
     table = "大项,看什么,怎么扣,分值\n阵地建设,标识清楚,每处扣1分,40\n阵地建设,场所整洁,每处扣1分,60"
     place = "/rubrics/drafts/new"
     page = uploaded(lin, table.encode(), "细则.csv")
@@ -78,7 +78,7 @@ def test_a_draft_is_listed_for_the_office_until_it_is_thrown_away(lin, visitor, 
     assert "放弃了导入的考评表" in visitor("ashen").open("/log")
 
 
-def test_two_versions_name_what_was_added_removed_and_changed(visitor, in_db):
+def test_version_comparison_lists_added_removed_and_changed_indicators(visitor, in_db):
     with in_db:
         rubric_made()
         rubric_made(

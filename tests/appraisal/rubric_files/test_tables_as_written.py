@@ -66,7 +66,7 @@ def test_an_item_with_several_rows_of_criteria_is_one_line():
         assert read == [("有班子", 40, "不健全扣3分\n不分工扣2分"), ("有场所 60分", 60, "酌情给分")]
 
 
-def test_a_heading_that_is_too_long_stands_whole_in_the_criteria():
+def test_overlong_heading_is_kept_in_full_in_the_criteria():
     (line,) = lines_from(["一级指标", "二级指标", "三级指标", "分值"], ["阵地", "长" * 61, "门牌", 100])
     assert line.text == "长" * 61
 
@@ -82,12 +82,12 @@ def test_a_heading_that_is_too_long_stands_whole_in_the_criteria():
         ("得90分的得6分，其余得3分", ["6=6", "3=3"]),
     ],
 )
-def test_a_button_has_whole_words_or_a_figure(text, labels):
+def test_button_labels_are_whole_phrases_or_numbers(text, labels):
     (line,) = lines_from(HEAD, ["平安", "安全事故", 6, text])
     assert (buttons(line), line.text) == (labels, text)
 
 
-def test_every_reading_takes_any_figure_up_to_the_full_points():
+def test_every_indicator_accepts_other_points_up_to_its_maximum():
     texts = (
         "每处扣2分，最多扣4分",
         "每次得2分",
@@ -104,7 +104,7 @@ def test_every_reading_takes_any_figure_up_to_the_full_points():
         assert "请只留一个" in outcome(line, "0,得1分")
 
 
-def test_a_typed_figure_keeps_its_meaning_and_need_not_be_on_a_button():
+def test_typed_number_keeps_its_meaning_and_need_not_match_a_button():
     deducted, counted, graded = lines_from(
         HEAD, *(["甲", "乙", 6, text] for text in ("每处扣2分，最多扣4分", "每次得2分", "好的5-6分，差0分"))
     )
@@ -112,7 +112,7 @@ def test_a_typed_figure_keeps_its_meaning_and_need_not_be_on_a_button():
     assert (outcome(counted, "1"), outcome(graded, "1.5")) == (2, Decimal("1.5"))
 
 
-def test_limits_in_the_offices_own_columns_stay():
+def test_limits_from_explicit_columns_are_enforced():
     stepped, listed, tiered, capped = lines_from(
         [*HEAD, "评分间隔", "可打的分", "档次", "最多扣"],
         ["甲", "乙", 6, "看现场", 2],
@@ -129,7 +129,7 @@ def test_limits_in_the_offices_own_columns_stay():
     ]
 
 
-def test_a_table_of_an_earlier_release_keeps_its_limits_until_a_new_round_takes_it():
+def test_legacy_rubric_keeps_its_limits_until_a_new_round_uses_it():
     read = DraftLine("1", "甲", "乙", IndicatorKind.DEDUCT, scale(6, per=2), text="每处扣2分")
     assert (outcome(read, "1"), outcome(read, "得5分")) == ("扣分按 2 分一档。", "请填写数字，最多两位小数。")
     assert outcome(read.with_known_limits, "得5分") == 5
@@ -173,7 +173,7 @@ class TestInARound:
         judge.fill_in("/sheets/1/submission")
         assert "其他分数 22，有投诉" in judge.open("/sheets/1")
 
-    def test_other_points_are_written_on_paper_and_typed_by_two(self, begin, lin, visitor, in_db):
+    def test_other_points_can_be_entered_from_a_paper_sheet(self, begin, lin, visitor, in_db):
         begin("steps-too-coarse.xlsx")
         printed = lin.open("/rounds/1/paper-sheets/print?judge=1&station=1")
         assert (printed.html.count('得<span class="gap">'), "□ 做到 □ 没做到" in printed.words) == (5, True)
@@ -187,14 +187,14 @@ class TestInARound:
         zhou.submit(page, path, **{"m1-entry": "", "m1-other": "22.0"})
         assert in_db(lambda: [mark.points for _, mark in sorted(current_marks(1).items())]) == [22, 7, 4, 6, 40]
 
-    def test_a_letter_is_corrected_without_a_new_table(self, begin, lin, visitor, in_db):
+    def test_correcting_a_typo_in_a_title_creates_no_new_rubric(self, begin, lin, visitor, in_db):
         begin("letter-corrected.xlsx")
         lin.fill_in("/rounds/1/table", title_1="环境卫生")
         assert in_db(lambda: loaded(1).rubric_id) == 1
         assert "环境卫生" in visitor("judge-a").open("/sheets/day")
         assert "删去" not in lin.open("/rounds/1/table"), "phones may hold marks for each line"
 
-    def test_an_earlier_table_that_is_chosen_later_forbids_no_figure(self, lin, ticks, in_db):
+    def test_legacy_rubric_chosen_for_a_prepared_round_allows_other_points(self, lin, ticks, in_db):
         read = DraftLine("1", "甲", "门牌", IndicatorKind.DEDUCT, scale(100, per=20), text="每处扣20分")
         in_db(lambda: rubric_made(read).id)
         lin.fill_in("/rounds/short/rubrics/1", act="prepare", **ticks)

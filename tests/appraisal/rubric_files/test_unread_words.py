@@ -32,7 +32,7 @@ def test_columns_without_a_role_join_the_criteria():
     ]
 
 
-def test_the_first_header_counts_and_its_left_column_names_the_lines():
+def test_first_header_row_applies_and_its_left_column_gives_the_titles():
     rows = [
         ["考核项目", "考核内容", None, "考核办法", "标准分（100分）"],
         ["阵地", "门牌（60分）", "门口挂有门牌。", "实地查看", "60分"],
@@ -42,7 +42,7 @@ def test_the_first_header_counts_and_its_left_column_names_the_lines():
     assert words(rows, "B1:C1", "B3:C3") == [("门牌", "门口挂有门牌。"), ("值班", "缺一次扣5分。")]
 
 
-def test_of_two_columns_of_words_the_left_one_is_proposed_as_the_name(lin, in_db):
+def test_left_of_two_text_columns_is_proposed_as_the_title(lin, in_db):
     rows = (["项目", "评定标准", "分值", "评分细则"], ["阵地", "1.门口挂有统一的门牌。", 100, "没有挂的不得分。"])
     asked = lin.post("/rounds/short", status=422, file=file_of(*rows))
     assert "再传" not in asked, "a proposal that works comes without an error"
@@ -51,7 +51,7 @@ def test_of_two_columns_of_words_the_left_one_is_proposed_as_the_name(lin, in_db
     assert [(line.title, line.text) for line in lines] == [("门口挂有统一的门牌", "没有挂的不得分。")]
 
 
-def test_rows_of_words_outside_the_lines_are_kept_in_full_for_a_question():
+def test_text_rows_outside_the_indicators_are_kept_in_full_as_remarks():
     head = ["序号", "考核项目", "考核内容", "评分标准", "分值", "得分"]
     long_note = "2.台账以原件为准，" + "复印件要注明出处，" * 10 + "须有经办人签字。"
     rows = [
@@ -79,7 +79,7 @@ def test_rows_of_words_outside_the_lines_are_kept_in_full_for_a_question():
     ]
 
 
-def test_a_closing_note_joins_the_judges_last_line_unless_the_office_declines(lin, in_db):
+def test_closing_note_is_appended_to_the_last_judged_line_unless_dropped(lin, in_db):
     address, ticks = begin_page(lin, in_db, (*PARTS, ["说明：迟到的每次扣1分。"], ["注：本表留存三年。"]))
     page = lin.fill_in(address, status=200, act="stay", remark_8="drop")
     assert "第 8 行 注：本表留存三年。" in page.words

@@ -36,7 +36,7 @@ from xiqiao.appraisal.rubrics.indicators import Scale, Tier, answers_text, point
         (8, "每月走访不少于10户。缺一次扣 1。每半年公开一次", "1", None),
     ],
 )
-def test_what_is_taken_off(most, text, per, cap):
+def test_deduction_step_and_cap_are_read_from_the_criteria(most, text, per, cap):
     reading = read_wording(text, Decimal(most))
     assert (reading.kind, reading.question) == (K.DEDUCT, "")
     assert (points_text(reading.scale.per), reading.scale.cap and points_text(reading.scale.cap)) == (per, cap)
@@ -70,7 +70,7 @@ def test_what_is_taken_off(most, text, per, cap):
         (6, "随机访谈20人，满意0.3/人", K.SURVEY, "问 20 人"),
     ],
 )
-def test_what_is_given(most, text, kind, words):
+def test_marking_method_is_read_from_the_criteria(most, text, kind, words):
     reading = read_wording(text, Decimal(most))
     assert (reading.kind, reading.question) == (kind, "")
     assert marking_text(reading.kind, reading.scale) == words
@@ -93,7 +93,7 @@ OPEN = ("怎么给分？", ["评委打 0 到 1 分", "做到给 1 分，没做�
         ("随机访20人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
     ],
 )
-def test_what_is_left_open_is_asked_with_its_answers(text, kind, asked):
+def test_unclear_criteria_give_a_question_with_proposed_answers(text, kind, asked):
     reading = read_wording(text, Decimal(1), kind=kind)
     assert (reading.question, [proposal.label for proposal in reading.proposals]) == asked
     assert all(not proposal.scale.missing_measures(proposal.kind) for proposal in reading.proposals)
@@ -108,11 +108,11 @@ def test_what_is_left_open_is_asked_with_its_answers(text, kind, asked):
         ("了解1分/人，不了解0分/人", "了解=1、不了解=0"),
     ],
 )
-def test_a_survey_has_one_answer_without_points(text, answers):
+def test_survey_scale_always_has_a_zero_point_answer(text, answers):
     assert answers_text(read_wording(f"随机访5人，{text}", Decimal(5)).scale.answers) == answers
 
 
-def test_the_table_itself_says_the_kind():
+def test_explicit_indicator_kind_governs_how_criteria_are_read():
     assert read_wording("抽查2次，每次2分", Decimal(4), kind=K.COUNT).scale.per == 2
     assert read_wording("满意率×6", Decimal(6)).scale.step == Decimal("0.01")
     assert answers_text(read_wording("", Decimal(6), kind=K.SURVEY).scale.answers) == "满意=0.6、基本满意=0.3、不满意=0"
@@ -148,7 +148,7 @@ def test_the_table_itself_says_the_kind():
         ("有制度得2分，有台账得3分", None),
     ],
 )
-def test_points_may_stand_in_the_words_alone(text, points):
+def test_maximum_points_are_read_from_the_criteria_text(text, points):
     assert points_in(text) == points
 
 

@@ -32,13 +32,13 @@ def test_system_data_without_a_source_are_marked_by_the_judges():
     assert "来源 gone" in measures_text(replace(lines[0].scale, source="gone"))
 
 
-def test_as_many_people_are_asked_as_the_table_says():
+def test_survey_size_is_read_from_the_criteria_or_its_column():
     head = "一级指标,二级指标,评分标准,类型,分值,访问人数\n"
     lines = lines_in(f"{head}评价,满意度,随机访20人,问卷,10,\n评价,知晓率,入户,问卷,10,5人\n")
     assert [(line.scale.people, line.scale.answers[0].points) for line in lines] == [(20, Decimal("0.5")), (5, 2)]
 
 
-def test_criteria_without_a_name_are_called_by_their_first_clause():
+def test_overlong_title_is_shortened_to_its_first_clause():
     long, short = lines_in(f"一级指标,二级指标,分值\n阵地,标识；{'规' * 58},50\n阵地,标识；{'规' * 57},50\n")
     assert (long.title, len(long.text), len(short.title)) == ("标识", 61, 60)
 
@@ -65,7 +65,7 @@ def checked(app, line, **typed):
     return [*table_faults([line])][:-1] or line.marking_text
 
 
-def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
+def test_rubric_form_values_change_how_a_line_is_marked(app):
     for line, typed, marking in (
         ("加分项,获奖,每次加1分,6", {"figure": "7"}, "每次 7，最多 6。评委不打"),
         ("甲,门牌,每处扣1分,6", {"figure": "6", "cap": "6", "most": ""}, "每处扣 6"),
@@ -87,7 +87,7 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
         assert checked(app, line, **typed) == marking, (line, typed)
 
 
-def test_a_version_gives_its_lines_back(context):
+def test_draft_lines_survive_a_round_trip_through_a_rubric_version(context):
     lines = [
         replace(LINES[1], weight=Decimal(80), subheading="外观", way="看现场", row=1),
         replace(LINES[0], weight=Decimal(20), row=2),
@@ -95,7 +95,7 @@ def test_a_version_gives_its_lines_back(context):
     assert lines_of(rubric_made(*lines)) == RubricDraft(lines=lines).lines == lines
 
 
-def test_lines_with_the_same_title_are_compared_each_with_its_own():
+def test_difference_pairs_lines_with_the_same_title_one_to_one():
     def table(*numbers):
         return [new_indicator(1, replace(LINES[0], number=number)) for number in numbers]
 
@@ -107,7 +107,7 @@ def test_lines_with_the_same_title_are_compared_each_with_its_own():
     assert difference(old, [weighted]).changed[weighted] == [("权重", "20", "80")]
 
 
-def test_criteria_tell_an_indicator_from_a_line_for_signatures():
+def test_line_with_criteria_is_not_mistaken_for_a_signature_line():
     lines = lines_in("一级指标,二级指标,分值,评分标准\n阵地,标识,5,\n,记录签名齐全,,酌情打分\n,考评人签名：,,\n")
     assert [line.title for line in lines] == ["标识", "记录签名齐全"]
 
@@ -131,13 +131,13 @@ def test_scaled_weights_follow_corrected_points_and_written_weights_do_not(app):
     assert weights(lines_in(f"{head}甲,门牌,每处扣1分,200,70\n甲,值班,每处扣1分,30,30\n")) == [70, 30]
 
 
-def test_more_than_thirty_points_of_system_data_are_warned_of():
+def test_system_data_worth_over_thirty_points_give_a_warning():
     for weight, count in (("30", 0), ("30.01", 1)):
         assert len([*table_warnings([LINES[0], replace(LINES[4], weight=Decimal(weight))])]) == count
 
 
 class TestAVersion:
-    def test_has_a_digest_of_all_its_content_and_one_without_its_wording(self, context):
+    def test_content_digest_covers_wording_but_the_structure_digest_does_not(self, context):
         first = rubric_made()
         assert rubric_made(name="又一份") is first
         reworded = rubric_made(replace(LINES[0], text="每处扣半分"), *LINES[1:], name="改了措辞")
@@ -145,7 +145,7 @@ class TestAVersion:
         assert len({first.digest, reworded.digest, rescaled.digest}) == 3
         assert first.structure == reworded.structure != rescaled.structure
 
-    def test_needs_lines_with_distinct_numbers_and_a_hundred_points(self):
+    def test_rubric_needs_unique_line_numbers_and_a_total_of_100(self):
         assert [*table_faults([])] == ["考评表是空的。"]
         assert [*table_faults([LINES[0]] * 2)] == [
             "序号“1”出现了 2 次。",

@@ -71,12 +71,12 @@ def test_points_follow_from_what_was_entered(kind, measures, entry, points):
         (K.VETO, scale(0), "是", "不在评分表上"),
     ],
 )
-def test_an_invalid_entry_is_refused_in_words(kind, measures, entry, word):
+def test_invalid_entry_is_refused_with_a_message(kind, measures, entry, word):
     with pytest.raises(ValueError, match=word):
         points_of(kind, measures, entry)
 
 
-def test_an_entry_has_one_spelling():
+def test_entry_spellings_are_normalised():
     for typed, stored in (
         ("０８、 1", "8,1"),
         ("3。5", "3.5"),
@@ -95,7 +95,7 @@ def test_a_rate_is_rounded_half_up_and_stays_within_the_points():
         assert points_of_rate(MANUAL, Fraction(done, due)) == Decimal(points)
 
 
-def test_a_scale_passes_through_a_ledger_unchanged():
+def test_scale_survives_serialisation_unchanged():
     for measures in (SURVEY, CAPPED, MANUAL, scale(2.5, tiers=TIERS, source="meetings.completed")):
         assert scale_from(scale_as_plain(measures)) == measures
 
@@ -106,7 +106,7 @@ def test_points_are_read_in_any_spelling():
 
 
 @pytest.mark.parametrize("text", ["", "-1", "1e3", "0.125", "约5", "1001", "NaN", "1,5", "1.5.0"])
-def test_what_is_no_number_of_points_is_refused(text):
+def test_points_from_refuses_invalid_numbers(text):
     with pytest.raises(ValueError, match="。"):
         points_from(text)
 
@@ -123,7 +123,7 @@ def test_tiers_are_read_in_any_spelling(text):
      ("好" * 11 + "=1、B=0", "读不出来"),
      ("、".join(f"{n}x=1" for n in range(11)), "最多 10 项")],
 )  # fmt: skip
-def test_invalid_tiers_are_refused_in_words(text, word):
+def test_invalid_tiers_are_refused_with_a_message(text, word):
     with pytest.raises(ValueError, match=word):
         tiers_from(text)
 

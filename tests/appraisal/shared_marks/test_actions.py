@@ -44,7 +44,7 @@ def figure(in_db):
 
 
 class TestAFigure:
-    def test_is_corrected_by_a_judge_and_the_drawn_one_stays_beside_it(self, figure, visitor):
+    def test_judge_can_correct_a_system_figure_and_the_original_stays_visible(self, figure, visitor):
         judge, path = visitor("judge-b"), "/stations/1/collecting"
         assert f"{path}#m5" in judge.open("/sheets/1")
         assert CORRECTION in judge.open(path)
@@ -55,7 +55,7 @@ class TestAFigure:
             assert words in page
         assert "更正过 1 项" in visitor("lin").open("/rounds/1/collecting")
 
-    def test_that_changed_since_is_drawn_anew_by_the_office_while_judges_score(self, figure, visitor):
+    def test_office_can_refresh_a_changed_system_figure_during_scoring(self, figure, visitor):
         lin, judge, path = visitor("lin"), visitor("judge-b"), "/rounds/1/collecting"
         assert "重新提取" not in lin.open(path)
         FIGURES["东一"] = (9, 12, ("三月党员大会", "四月党课", "十一月支委会"))
@@ -72,13 +72,13 @@ class TestAFigure:
         FIGURES["东一"] = (12, 12, ())
         assert "重新提取" not in lin.open(path), "what was corrected stands"
 
-    def test_is_marked_by_the_judges_only_where_that_very_one_has_no_data(self, figure, context):
+    def test_judges_mark_a_system_indicator_only_if_its_own_data_are_missing(self, figure, context):
         db.session.add(
             SharedMark(station_id=1, indicator_id=4, number=1, origin=SharedOrigin.DATA, by_name="", at=now())
         )
         assert [each.number for each in indicators_to_mark(1)] == ["1", "2", "3"]
 
-    def test_stays_as_it_was_once_scoring_has_closed(self, figure, in_db, visitor):
+    def test_system_figure_is_frozen_once_scoring_has_closed(self, figure, in_db, visitor):
         in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
         FIGURES["东一"] = (9, 12, ())
         lin = visitor("lin")
@@ -86,7 +86,7 @@ class TestAFigure:
         assert "完成率 6/12" in lin.open("/stations/1/collecting")
         assert lin.post("/rounds/1/collecting/figures").status == 409
 
-    def test_that_another_corrected_meanwhile_shows_both(self, figure, visitor):
+    def test_concurrent_correction_of_a_figure_shows_both_values(self, figure, visitor):
         lin = visitor("lin")
         drawn = lin.open(CORRECTION)
         visitor("judge-b").fill_in(CORRECTION, **{"m5-entry": "18.37", "m5-reason": "漏录两次"})
@@ -95,7 +95,7 @@ class TestAFigure:
         assert 'value="20"' in answer
         lin.submit(answer, CORRECTION, status=303)
 
-    def test_is_not_corrected_by_a_judge_who_stands_aside_nor_without_data(self, context):
+    def test_figure_correction_is_refused_for_a_recused_judge_or_without_data(self, context):
         round_, (station, *_) = scoring()
         recused(round_, station, "judge-b")
         for login, refusal in (("judge-b", "回避"), ("lin", "没有系统数据")):
@@ -104,7 +104,7 @@ class TestAFigure:
 
 
 class TestACollectedMark:
-    def test_is_entered_once_by_two_and_stands_on_every_sheet(self, figure, app, visitor):
+    def test_collected_mark_is_entered_once_by_two_people_and_shown_on_every_sheet(self, figure, app, visitor):
         path = "/stations/1/collecting"
         office, judge, action = visitor("lin"), visitor("judge-c"), f"{path}/4"
         page, old_page = office.open(path), judge.open(path)
@@ -122,7 +122,7 @@ class TestACollectedMark:
         assert f"{action}/correction" in late
         assert f'action="{action}"' not in judge.open(path)
 
-    def test_needs_a_second_person_of_the_office_or_of_this_panel(self, context):
+    def test_second_collector_must_be_from_the_office_or_this_panel(self, context):
         round_, (station, *_) = scoring()
         appoint_judge(planned(title="另一轮"), person("gu"), background="", is_chair=False, **office())
         disabled = person("judge-c")
@@ -130,12 +130,12 @@ class TestACollectedMark:
         recused(round_, station, "judge-d")
         assert set(other_collectors(station, person("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
 
-    def test_is_not_asked_for_where_it_does_not_apply_nor_corrected_before_it_is_there(self, figure, visitor, in_db):
+    def test_collected_mark_is_hidden_if_inapplicable_and_not_correctable_if_missing(self, figure, visitor, in_db):
         assert "还没有录入" in visitor("lin").open("/stations/1/collecting/4/correction", status=409)
         in_db(lambda: db.session.add(Inapplicable(station_id=1, indicator_id=4, reason="新站", by_name="林", at=now())))
         assert "满意度" not in visitor("lin").open("/stations/1/collecting")
 
-    def test_keeps_to_the_steps_of_its_scale_when_corrected(self, context):
+    def test_corrected_collected_mark_must_match_the_steps_of_its_scale(self, context):
         round_, (station, *_) = scoring()
         item = indicator(round_, "3")
         set_committed_value(item, "gathering", Gathering.COLLECTED)
@@ -144,7 +144,7 @@ class TestACollectedMark:
             correct_mark(station, item, "3.37", reason="录错了", second_name="周小敏", drawn_from=1, **office())
 
 
-def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_db, visitor):
+def test_office_can_correct_a_shared_mark_after_closing_and_then_recompute(in_db, visitor):
     in_db(closed)
     clerk, path = visitor("zhou"), "/stations/1/collecting"
     assert "/rounds/1/results/recalculation" in clerk.open(path)
@@ -157,7 +157,7 @@ def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_
     assert "漏计一人" in clerk.open("/stations/1/star")
 
 
-def test_figures_are_counted_until_today(context, monkeypatch):
+def test_system_figures_are_counted_only_up_to_today(context, monkeypatch):
     round_, _ = scoring(until=soon(9))
     days = []
     source = DataSource("test.rate", "", lambda units, since, until: days.append(until) or {})
@@ -166,6 +166,6 @@ def test_figures_are_counted_until_today(context, monkeypatch):
     assert days == [today()]
 
 
-def test_drawn_system_data_are_named_as_a_reason_why_the_table_is_locked(visitor, in_db):
+def test_fetched_system_data_are_named_as_the_reason_for_a_locked_rubric(visitor, in_db):
     in_db(scoring)
     assert "提取了系统数据" in visitor("lin").open("/rounds/1/table")

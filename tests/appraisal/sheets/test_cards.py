@@ -34,11 +34,11 @@ def item(kind, measures, **more):
         (K.MANUAL, scale(4, step=1, only=(Decimal(0), Decimal("3.3"), Decimal(8))), ["4", "3.3", "0"]),
     ],
 )
-def test_few_answers_are_buttons(kind, measures, entries):
+def test_indicator_with_few_possible_entries_gets_buttons(kind, measures, entries):
     assert [choice.entry for choice in choices_of(item(kind, measures))] == entries
 
 
-def test_more_times_than_there_are_buttons_are_typed():
+def test_count_beyond_the_buttons_uses_a_number_field():
     counted = item(K.COUNT, scale(4, per=2))
     assert IndicatorCard(counted, MarkEntry("2")).control == "choices"
     assert IndicatorCard(counted, MarkEntry("7")).control == "count"
@@ -56,7 +56,7 @@ def test_another_spelling_of_a_figure_selects_its_button_and_is_kept():
     ]
 
 
-def test_a_survey_with_an_answer_for_everybody_misses_those_who_are_not_counted():
+def test_survey_listing_all_answers_warns_if_counts_fall_short_of_its_size():
     complete = item(K.SURVEY, scale(10, answers=(*ANSWERS, SurveyAnswer("不满意", Decimal(0))), people=10))
     assert survey_doubt(complete, "5,3,1") == "一共访问 10 人，填写的只有 9 人，填错了的请更正。"
     assert survey_doubt(complete, "5,3,2") == ""

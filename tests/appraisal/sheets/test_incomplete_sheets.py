@@ -66,7 +66,7 @@ def test_an_incomplete_sheet_is_not_restored_in_place_of_the_returned_one(statio
     assert moved_to(loaded(1), Stage.DELIBERATING)
 
 
-def test_a_judge_who_scores_after_all_completes_the_sheet_before_the_close(station):
+def test_judge_whose_recusal_is_dismissed_must_complete_the_sheet_before_closing(station):
     first, *others = JUDGES
     recused(loaded(1), station, first, is_pinned=True)
     applies_again(station, others)

@@ -58,7 +58,7 @@ def handed_in(station):
 
 
 class TestASheet:
-    def test_is_not_begun_where_the_judge_stands_aside_or_was_not(self, context):
+    def test_recused_or_absent_judge_cannot_begin_a_sheet(self, context):
         round_, (first, second, third) = scoring()
         judge = judge_of(round_, A)
         recused(round_, first, A)
@@ -70,7 +70,7 @@ class TestASheet:
 
 
 class TestAMark:
-    def test_that_is_removed_counts_no_more_and_may_overtake_the_first(self, sheet):
+    def test_removed_mark_no_longer_counts_and_removal_may_precede_the_mark(self, sheet):
         enter(sheet, "3", "20")
         enter(sheet, "3", "", drawn_from=1, reason="长" * 301)
         assert [card.mark for card in cards_of(sheet)] == [None] * 5
@@ -79,7 +79,7 @@ class TestAMark:
         with refused("请填写数字"):
             enter(sheet, "1", "")
 
-    def test_is_not_asked_for_where_the_indicator_does_not_apply(self, station, sheet):
+    def test_inapplicable_indicator_takes_no_mark_and_the_total_is_rescaled(self, station, sheet):
         declare_inapplicable(station, indicator(station.round, "2"), "没有台阶", **office())
         with refused("不适用，不用打分"):
             enter(sheet, "2", "A")
@@ -92,19 +92,19 @@ class TestAMark:
         assert total.text == "合计：25.00 分（不适用的项目已折算）"
         assert [line.cards[1].is_asked for line in day_lines(sheet.judge.account_id)] == [False, True, True]
 
-    def test_is_refused_for_an_indicator_of_another_table(self, station, sheet):
+    def test_mark_for_an_indicator_of_another_rubric_is_refused(self, station, sheet):
         first, _, _, survey, _ = rubric_made(*LINES, name="另一份", category=Category.PARK).indicators
         with refused("不在这一轮的考评表里"):
             enter_mark(sheet, first, MarkEntry("0"), **office(A))
         with refused("不是统一核查项"):
             collect_mark(station, survey, "8,1", second_name="周小敏", **office())
 
-    def test_is_refused_once_the_judge_stands_aside(self, station, sheet):
+    def test_mark_is_refused_once_the_judge_is_recused(self, station, sheet):
         recused(station.round, station, A)
         with refused("您在东一服务站回避"):
             enter(sheet, "3", "20")
 
-    def test_is_refused_outside_the_indicator_that_is_looked_at_again(self, station, handed_in):
+    def test_second_look_refuses_marks_for_other_indicators(self, station, handed_in):
         sheet = reopen_sheet(handed_in, "异议", only=indicator(station.round, "3"), **office())
         entries = {1: MarkEntry("1", "门牌", 1), 3: MarkEntry("30", drawn_from=1)}
         assert list(save_entries(sheet, entries, is_form=False, **office(A))) == [1]
@@ -119,14 +119,14 @@ def test_a_first_sheet_is_not_handed_in_once_scoring_is_over(station, sheet):
 
 
 class TestTakingBackAndReturning:
-    def test_taking_back_ends_with_the_day_and_with_the_close(self, station, handed_in):
+    def test_submission_can_be_withdrawn_only_the_same_day_and_before_closing(self, station, handed_in):
         with refused("提交当天"):
             take_back(handed_in, **office(A, now() + timedelta(days=1)))
         station.round.stage = Stage.DELIBERATING
         with refused("现在不能打分"):
             take_back(handed_in, **office(A))
 
-    def test_are_for_the_sheet_that_counts(self, station, sheet):
+    def test_only_the_effective_submitted_sheet_can_be_withdrawn_or_reopened(self, station, sheet):
         with refused("只能撤销退回以后"):
             withdraw_reopening(sheet, "没有退回过", **office())
         again = reopen_sheet(submitted(station.round, station, A), "评委本人撤回", **office())
@@ -144,7 +144,7 @@ class TestTakingBackAndReturning:
         with refused("现在不能打分"):
             withdraw_reopening(again, "迟了", **office())
 
-    def test_are_refused_once_the_judge_has_left(self, handed_in):
+    def test_sheet_cannot_be_withdrawn_or_reopened_once_the_judge_has_left(self, handed_in):
         """What a judge handed in before leaving counts: nobody would owe the sheet, and it would be gone."""
         dismiss_judge(judge_of(loaded(1), A), "调离", **office())
         with refused("已不在这一轮的评审组"):

@@ -51,7 +51,7 @@ def at_once(app, action):
         return list(pool.map(run, range(MANY)))
 
 
-def test_twenty_times_the_same_first_mark_is_one_sheet_and_one_mark(app):
+def test_concurrent_identical_first_marks_create_one_sheet_and_one_mark(app):
     def action(round_, station):
         sheet = begin_sheet(station, judge_of(round_, A), at=now())
         return enter_mark(sheet, indicator(round_, "3"), MarkEntry("25"), **office(A)).number
@@ -61,7 +61,7 @@ def test_twenty_times_the_same_first_mark_is_one_sheet_and_one_mark(app):
         assert count_of(ScoreSheet) == count_of(Mark) == 1
 
 
-def test_twenty_submissions_are_one(app, in_db):
+def test_concurrent_submissions_submit_the_sheet_once(app, in_db):
     with in_db:
         round_, (station,) = at_hand(1, [1])
         version = filled(round_, station, A, {}).version
@@ -77,7 +77,7 @@ def test_twenty_submissions_are_one(app, in_db):
         assert count_of(Entry, Entry.act == "sheet.submitted") == 1
 
 
-def test_of_twenty_second_entries_of_a_paper_one_counts(app, in_db):
+def test_only_one_of_concurrent_second_paper_entries_counts(app, in_db):
     with in_db:
         copied(loaded_station(1), A, "zhou")
         another_clerk("clerk-c")

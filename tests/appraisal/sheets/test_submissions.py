@@ -16,7 +16,7 @@ from xiqiao.appraisal.sheets.versions import versions_of
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
-    def test_is_filled_in_again_and_computed_anew(self, context):
+    def test_sheet_reopened_after_closing_is_resubmitted_and_results_recomputed(self, context):
         round_, (first, *_) = closed()
         again = reopen_sheet(sheet_of(first, "judge-a"), "第 3 项看错了", **office())
         assert (again.number, again.why_again, again.again_by_name) == (2, "第 3 项看错了", "林素芬")
@@ -32,7 +32,7 @@ class TestASheetThatIsGivenBackAfterTheClose:
         change = changes_between(valid_set(round_).id, made.id)[0]
         assert (change.old.published, change.new.published) == (Decimal("97.50"), Decimal("96.17"))
 
-    def test_stands_as_it_was_once_the_chair_withdraws_that(self, context):
+    def test_withdrawing_a_reopening_restores_the_original_sheet(self, context):
         round_, (first, *_) = closed()
         sheet = sheet_of(first, "judge-a")
         for _ in range(2):

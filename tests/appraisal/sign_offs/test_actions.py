@@ -56,7 +56,7 @@ def test_the_clerk_signs_and_the_confirmation_publishes_the_notice(in_db, visito
     assert ("五星" in page, "参评" in page) == (True, False), "the clerk of the station"
 
 
-def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_number(in_db, visitor):
+def test_verifier_previews_the_notice_and_is_warned_of_a_missing_phone_number(in_db, visitor):
     in_db(decided)
     path = "/rounds/1"
     verifier = visitor("wu")
@@ -77,7 +77,7 @@ def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_nu
     assert "核对无误" not in verifier.open(path), "nobody confirms their own signature"
 
 
-def test_a_mistyped_minute_is_mended_after_both_have_signed(in_db, visitor):
+def test_minute_number_can_be_corrected_after_both_have_signed(in_db, visitor):
     with in_db:
         round_, (first, *_) = decided()
         decide_star(first, 5, minute="纪要〔2026〕4号", **office())
@@ -89,7 +89,7 @@ def test_a_mistyped_minute_is_mended_after_both_have_signed(in_db, visitor):
     assert "林素芬已按纪要〔2026〕8号提交，等复核人或镇领导核对" in clerk.open(path)
 
 
-def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute(in_db, visitor):
+def test_sign_off_history_is_visible_to_the_office_and_reviewers_only(in_db, visitor):
     in_db(concluded)
     path = "/rounds/1"
     for login in ("zhou", "wu", "chen", "ji"):

@@ -39,7 +39,7 @@ def stars():
 
 
 @pytest.mark.both_engines
-def test_a_list_comes_in_once_and_is_corrected_by_the_next(take_stars):
+def test_star_list_imports_without_duplicates_and_a_later_list_updates_it(take_stars):
     confirmed(take_stars(EAST, WEST))
     east, west = place_of("东一").id, place_of("西一").id
     assert stars() == {east: (2025, 4), west: (2025, 3)}
@@ -53,7 +53,7 @@ def test_a_list_comes_in_once_and_is_corrected_by_the_next(take_stars):
     assert [past.source for past in past_stars_of(east)] == ["导入往年星级（第 3 批）"]
 
 
-def test_a_title_or_a_file_decides_on_the_year(take_stars):
+def test_year_in_the_title_or_file_name_overrides_the_chosen_year(take_stars):
     def doubts(batch):
         rows = db.session.scalars(select(StagedRow).filter_by(batch_id=batch.id, action=None))
         return " ".join(finding.sentence for row in rows for finding in row.row_findings)
@@ -72,7 +72,7 @@ def test_a_subheading_gives_the_star_of_the_rows_below(take_stars):
 
 
 @pytest.mark.both_engines
-def test_a_correction_and_then_the_list_are_taken_back(take_stars):
+def test_star_imports_are_rolled_back_only_in_reverse_order(take_stars):
     first = confirmed(take_stars(EAST, WEST))
     second = confirmed(take_stars(["西一服务站", None, "无", None]))
     west = place_of("西一").id
@@ -102,7 +102,7 @@ def test_a_row_without_a_sure_place_year_or_star_is_left_out(take_stars):
     assert re.search("没有这个站点.*没有这个站点.*别处.*还没有到", reasons(batch))
 
 
-def test_a_year_with_a_round_of_its_own_is_left_out_unless_the_round_was_stopped(take_stars):
+def test_import_skips_a_year_with_its_own_round_unless_that_was_stopped(take_stars):
     round_, _ = scoring("东一", year=2025)
     batch = take_stars(EAST, WEST)
     assert actions(batch) == [Action.CONFLICT, Action.NEW]
@@ -119,18 +119,18 @@ def test_a_star_is_read_in_any_spelling():
 
 
 @pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★", "☆☆☆☆", "四星(2024)五星(2025)"])
-def test_what_is_no_star_is_refused_in_words(word):
+def test_invalid_star_text_is_refused_with_a_message(word):
     with pytest.raises(ValueError, match="一星到五星"):
         read_star(word)
 
 
-def test_the_import_is_of_last_year_unless_somebody_says_otherwise(lin):
+def test_star_import_defaults_to_last_year(lin):
     path = "/imports/star_history/new"
     assert lin.open(path).form(path)["fields"]["day"] == str(today().year - 1)
 
 
 @pytest.mark.both_engines
-def test_the_page_shows_one_year_by_star_and_not_by_score(visitor, in_db):
+def test_history_page_lists_one_year_ordered_by_star(visitor, in_db):
     hebo = visitor("hebo")
     assert "还没有导入往年的名单" in hebo.open("/rounds/history")
     with in_db:
@@ -143,7 +143,7 @@ def test_the_page_shows_one_year_by_star_and_not_by_score(visitor, in_db):
     assert "导入往年星级" in visitor("lin").open("/rounds/history?year=1999")
 
 
-def test_a_list_with_a_column_for_each_year_is_read_for_each(take_stars):
+def test_star_list_may_have_one_column_per_year(take_stars):
     above = (["站点名称", "所属单位", "2023年", "2024年度星级"],)
     rows = ["东一服务站", "樵东村", "三星", "四星"], ["西一服务站", "樵西村党总支", "未参评", "五星"]
     changes = [row.changed for row in staged_rows(take_stars(*rows, above=above))]

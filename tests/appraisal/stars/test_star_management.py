@@ -51,13 +51,13 @@ def signs(station, day):
 
 
 class TestAStar:
-    def test_follows_its_signed_list_also_after_a_check(self, context):
+    def test_star_follows_a_new_decision_even_after_a_spot_check(self, context):
         station = signed_in_a_short_round()
         change_star(station, ChangeKind.SPOT_CHECK, today(), "抽查合格", drawn_from=1, **office())
         decide_star(station, 3, reason="异议成立", minute=MINUTE, **office())
         assert present_record(station).star == 3
 
-    def test_takes_no_change_with_an_impossible_day_level_or_kind(self, context):
+    def test_star_change_with_an_invalid_date_level_or_kind_is_refused(self, context):
         _, (first, *_) = concluded()
         for kind, more, sentence in (
             (ChangeKind.RECHECK, {"since": DECIDED + timedelta(days=1)}, "今天以后"),
@@ -70,7 +70,7 @@ class TestAStar:
             with refused(sentence):
                 change(first, kind, **more)
 
-    def test_is_valid_for_years_and_checked_every_year(self, context):
+    def test_star_is_valid_for_three_years_and_needs_a_yearly_recheck(self, context):
         _, (first, *_) = concluded()
         record = present_record(first)
         assert (record.decided_on, record.valid_until) == (DECIDED, last_day(DECIDED, years=3))
@@ -89,7 +89,7 @@ class TestAStar:
         change_rule(VALID_YEARS, 2, today(), source="党建办", reason="新办法", drawn_from=0, **office("ashen"))
         assert present_record(first).valid_until == last_day(DECIDED, years=2)
 
-    def test_is_checked_a_year_after_the_last_check_whatever_else_happened(self, context):
+    def test_recheck_is_due_a_year_after_the_last_one_despite_other_changes(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
         with refused("早于上一次登记"):
@@ -103,7 +103,7 @@ class TestAStar:
             change(first, ChangeKind.RECHECK, after)
         assert signs(first, DECIDED + timedelta(days=800)) == []
 
-    def test_is_under_rectification_until_its_end_is_entered(self, context):
+    def test_star_is_under_rectification_until_completion_is_entered(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30), reason="标识破损")
         change(first, ChangeKind.SPOT_CHECK, after=10, reason="还没有换")
@@ -115,7 +115,7 @@ class TestAStar:
         assert signs(first, DECIDED + timedelta(days=41)) == []
 
     @pytest.mark.parametrize(("kind", "more"), [(ChangeKind.DOWNGRADE, {"star": 4}), (ChangeKind.REMOVAL, {})])
-    def test_is_lowered_or_taken_away_only_once_a_second_person_confirms_it(self, context, kind, more):
+    def test_downgrade_or_removal_needs_a_second_persons_confirmation(self, context, kind, more):
         _, (first, *_) = concluded()
         made = change(first, kind, **more)
         assert present_record(first).star == 5
@@ -134,7 +134,7 @@ class TestAStar:
         with refused("重新打开"):
             confirm_change(first, made.id, **office("chen"))
 
-    def test_comes_back_by_two_persons_when_a_change_was_entered_by_mistake(self, context):
+    def test_mistaken_star_change_is_withdrawn_with_a_second_persons_confirmation(self, context):
         _, (first, *_) = concluded()
         settled(first, ChangeKind.DOWNGRADE, star=4, reason="抽查不合格")
         settled(first, ChangeKind.REMOVAL, reason="已停用")
@@ -166,12 +166,12 @@ class TestAStar:
         (date(2027, 1, 1), 1, date(2027, 12, 31)),
     ],
 )
-def test_whole_years_end_the_day_before_they_would_begin_again(since, years, last):
+def test_period_of_whole_years_ends_the_day_before_the_anniversary(since, years, last):
     assert last_day(since, years=years) == last
 
 
 class TestAPlaceOfTwoRounds:
-    def test_stands_once_with_the_newest_star_that_the_reader_may_see(self, in_db, visitor):
+    def test_place_is_listed_once_with_the_newest_star_the_reader_may_see(self, in_db, visitor):
         with in_db:
             concluded()[0].stage_since -= timedelta(days=30)
             own = signed_in_a_short_round().round.title
@@ -185,7 +185,7 @@ class TestAPlaceOfTwoRounds:
         assert "东一服务站" not in visitor("hebo").open("/stars"), "no older star"
         assert "东一 无星级" in visitor("lin").open("/stars").words
 
-    def test_has_the_star_of_the_newer_one_alone_or_none_if_that_gave_none(self, in_db, visitor):
+    def test_newer_round_replaces_the_star_even_if_it_gave_none(self, in_db, visitor):
         """东一 got five stars, then, the year after, four; 东二 four and then none."""
         with in_db:
             earlier, _ = concluded()
@@ -221,7 +221,7 @@ def import_stars():
 
 
 class TestTheStarsOfAnImportedList:
-    def test_are_shown_with_their_year_while_no_round_was_decided_here(self, in_db, visitor):
+    def test_valid_imported_stars_are_shown_with_their_year(self, in_db, visitor):
         in_db(import_stars)
         page = visitor("hebo").open("/stars")
         assert "还没有可以查看的星级" not in page
@@ -232,7 +232,7 @@ class TestTheStarsOfAnImportedList:
         assert "西一服务站" not in page, "it got no star"
         assert "樵东村服务站" not in page, "closed since"
 
-    def test_give_way_to_the_star_of_a_round(self, in_db, visitor):
+    def test_star_of_a_round_replaces_an_imported_star(self, in_db, visitor):
         in_db(concluded)
         in_db(import_stars)
         page = visitor("hebo").open("/stars")
@@ -240,7 +240,7 @@ class TestTheStarsOfAnImportedList:
         assert f"{DECIDED.year - 1}年评定" not in page
         assert "樵东村" in page, "by village"
 
-    def test_stand_in_the_history_of_the_place_the_newest_first(self, in_db, visitor):
+    def test_imported_stars_appear_in_the_places_history_newest_first(self, in_db, visitor):
         in_db(concluded)
         in_db(import_stars)
         history = re.findall("年，(.星)（西樵委〔2019〕9号）", visitor("lin").open(STAR).html)

@@ -28,7 +28,7 @@ class TestADraft:
         in_db(lambda: applying("东一"))
         return visitor("feng")
 
-    def test_is_filled_in_handed_in_and_withdrawn(self, feng):
+    def test_application_draft_can_be_filled_in_submitted_and_withdrawn(self, feng):
         assert "5 项都没填" in feng.open(STATION)
         assert feng.fill_in(MARKS, points_1="１８.５ 分", note_2="有坡道").location == STATION
         assert "还有 4 项没填，已填的合计 18.5 分" in feng.open(STATION)
@@ -39,18 +39,18 @@ class TestADraft:
             assert f"东一服务站：{state}。" in page
             assert ("填写自评" in page) == (act == "again")
 
-    def test_stores_no_score_if_one_is_wrong(self, feng, in_db):
+    def test_one_invalid_self_score_saves_none(self, feng, in_db):
         for wrong in ("21", "-1", "1.234"):
             assert f'value="{wrong}"' in feng.fill_in(MARKS, status=422, points_1=wrong, points_2="12")
         assert in_db(lambda: count_of(SelfMark)) == 0
 
-    def test_is_not_overwritten_from_a_stale_page(self, feng):
+    def test_application_draft_is_not_overwritten_from_a_stale_page(self, feng):
         for path, field in ((MARKS, "points_1"), (f"{STATION}/note", "note")):
             page = feng.open(path)
             feng.submit(page, path, status=303, **{field: "18"})
             feng.submit(page, path, status=409, **{field: "17"})
 
-    def test_shows_its_note_and_papers_to_its_village_alone(self, feng, visitor):
+    def test_application_note_and_files_are_visible_only_to_its_village(self, feng, visitor):
         feng.fill_in(f"{STATION}/note", note="今年新建")
         feng.fill_in(STATION, f"{STATION}/files", file=(io.BytesIO(b"%PDF-1.4 nothing"), "制度.pdf"))
         liang = visitor("liang")
@@ -81,7 +81,7 @@ class TestEntering:
         assert wen.submit(page, ENTER, places=places[0]).location == "/stations/2"
         assert "申报草稿" in wen.open("/stations/2")
 
-    def test_the_office_lets_places_take_part_at_once_or_apply(self, lin, in_db, places):
+    def test_office_can_admit_places_directly_or_as_applicants(self, lin, in_db, places):
         assert "请勾选站点" in lin.fill_in(ENTER, status=422)
         boxes = [box for box in lin.open(f"{ENTER}?all=y").document.all("input") if box.get("name") == "places"]
         assert {"checked" in box for box in boxes} == {True}
@@ -92,7 +92,7 @@ class TestEntering:
 
 
 class TestReviewing:
-    def test_village_and_town_pass_many_with_one_opinion(self, lin, visitor, in_db):
+    def test_village_and_town_can_approve_applications_in_bulk(self, lin, visitor, in_db):
         in_db(lambda: applying("东一", "东二", state=StationState.APPLIED))
         liang = visitor("liang")
         for login in ("feng", "jie", "gu"):
@@ -122,7 +122,7 @@ class TestReviewing:
         liang.post(MOVE_MANY, act="return", chosen=["1", "2"], opinion="缺面积", status=303)
         assert "东一 参评 东二服务站 东二 退回补正" in lin.open(ROUND).words
 
-    def test_the_town_alone_rejects_by_the_list_of_vetoes(self, lin, visitor, in_db):
+    def test_only_the_town_can_reject_an_application_and_must_give_a_reason(self, lin, visitor, in_db):
         in_db(lambda: applying("东一", state=StationState.REVIEWED))
         for act in ("qualify", "reject", "return"):
             visitor("liang").post(MOVE, act=act, opinion="x", status=403)
@@ -141,7 +141,7 @@ class TestReviewing:
         lin.fill_in(STATION, MOVE, act="recall", opinion="勾错站点")
         assert "勾错站点" in visitor("feng").open(STATION)
 
-    def test_the_office_declares_what_does_not_apply_and_the_station_sees_it(self, lin, visitor, in_db):
+    def test_station_sees_indicators_that_the_office_declared_inapplicable(self, lin, visitor, in_db):
         in_db(lambda: applying("东一"))
         path = f"{STATION}/inapplicable"
         assert "1 站点标识" not in lin.fill_in(path, status=422)

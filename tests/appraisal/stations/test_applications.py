@@ -30,7 +30,7 @@ SEEN = """
 
 
 class TestSelfScores:
-    def test_tell_zero_from_not_filled_in(self, context):
+    def test_self_scores_distinguish_zero_from_empty(self, context):
         round_, (station,) = applying("东一")
         for points in ("5", None, None):
             fill(station, round_, {"1": "0", "2": points})
@@ -40,7 +40,7 @@ class TestSelfScores:
         assert headings_of(station)[0].missing == 1
         assert "只能改错字" in why_not_change_figures(round_)
 
-    def test_are_locked_from_handing_in_until_they_are_sent_back(self, context):
+    def test_self_scores_are_locked_from_submission_until_returned(self, context):
         round_, (station,) = applying("东一")
         move_station(station, StationState.APPLIED, **office("feng"))
         with refused("待村审核"):
@@ -51,7 +51,7 @@ class TestSelfScores:
         fill(station, round_, {"1": "18"})
         move_station(station, StationState.WITHDRAWN, **office("feng"))
 
-    def test_of_what_does_not_apply_are_neither_asked_for_nor_counted(self, context):
+    def test_self_scores_skip_inapplicable_indicators(self, context):
         round_, (station, other) = applying("东一", "东二")
         for each in (station, other):
             fill(each, round_, {"1": "18", "2": "20"})
@@ -67,7 +67,7 @@ class TestSelfScores:
         with refused("没有写明"):
             declare_inapplicable(other, indicator(round_, "1"), "没有标识", **office())
 
-    def test_keep_one_indicator_that_applies(self, context):
+    def test_last_applicable_indicator_cannot_be_declared_inapplicable(self, context):
         rubric = rubric_made(*(replace(line, is_optional=True) for line in LINES), name="都可不适用")
         round_, (station,) = applying("东一", rubric=rubric)
         for number in "1234":
@@ -76,7 +76,7 @@ class TestSelfScores:
             declare_inapplicable(station, indicator(round_, "5"), "正在装修", **office())
 
 
-def test_a_late_draft_is_handed_in_until_scoring_begins_and_then_admitted_by_the_office(context):
+def test_late_draft_can_be_submitted_until_scoring_and_admitted_afterwards(context):
     round_, (second, first) = applying("东二", "东一")
     assert "东一服务站、东二服务站的申报还是草稿" in "".join(stage_warnings(moved_to(round_, Stage.SCREENING)))
     move_station(first, StationState.APPLIED, **office("feng"))  # still possible

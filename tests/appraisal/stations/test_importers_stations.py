@@ -35,7 +35,7 @@ def exported():
     return [(row["name"], row["self_total"]) for row in importers()["stations"].current_records(today(), None)]
 
 
-def test_round_and_place_are_named_where_there_are_several(take_in):
+def test_import_reports_an_ambiguous_round_or_place(take_in):
     scoring("东二")
     for title in ("甲", "乙"):
         opened(title=title)
@@ -48,7 +48,7 @@ def test_round_and_place_are_named_where_there_are_several(take_in):
 
 
 class TestImporting:
-    def test_applications_come_in_wait_for_the_village_and_are_rolled_back(self, take_in):
+    def test_imported_applications_await_village_review_and_can_be_rolled_back(self, take_in):
         applying("东二")
         batch = take_in(["东一服务站", "东一", "92.5 分"], ["东二服务站", "东二", ""], ["东一服务站"], ["西一服务站"])
         assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.CONFLICT, Action.NEW]
@@ -71,7 +71,7 @@ class TestImporting:
             (StationState.REJECTED, "", Action.CONFLICT, "不予参评"),
         ],
     )
-    def test_a_station_that_is_in_the_round_already_is_named_with_its_state(self, take_in, state, total, action, said):
+    def test_import_reports_the_state_of_a_station_already_in_the_round(self, take_in, state, total, action, said):
         _, (station,) = applying("东一")
         station.state = state
         db.session.commit()
@@ -79,7 +79,7 @@ class TestImporting:
         assert line.action is action
         assert said in str(line.changed)
 
-    def test_what_was_reviewed_since_is_not_rolled_back(self, take_in):
+    def test_import_cannot_be_rolled_back_after_an_application_was_reviewed(self, take_in):
         applying("东二")
         batch = confirmed(take_in(["东一服务站", "东一", "100"]))
         move_station(whole(2), StationState.REVIEWED, **office("liang"))

@@ -28,7 +28,7 @@ def admitted(round_, unit_name):
     return admit_places(round_, [place], **office())[0]
 
 
-def test_namesakes_carry_their_village_and_are_found_by_it(context):
+def test_stations_with_the_same_name_are_prefixed_and_matched_by_village(context):
     round_ = short_round()
     east = admitted(round_, "东一")
     assert east.name == NAME
@@ -71,7 +71,7 @@ def copy_round(round_id, **changes):
 
 
 @pytest.mark.both_engines
-def test_stored_namesakes_get_their_village_unless_the_round_is_signed_published_or_finished(context):
+def test_migration_adds_the_village_to_duplicate_names_in_unsigned_open_rounds(context):
     round_ = short_round()
     admitted(round_, "东一")
     db.session.execute(update(Station).where(Station.name != NAME).values(name="一组"))

@@ -42,7 +42,7 @@ NEW_DAY = "/rounds/1/tour/days/new"
 
 
 class TestADay:
-    def test_is_a_published_event_and_frees_its_stations_when_cancelled(self, context):
+    def test_visit_day_is_a_published_event_and_frees_its_stations_if_cancelled(self, context):
         round_, (first, second) = scoring("东一", "东二")
         day_planned(round_, [second, first])
         (day,) = days_of(round_)
@@ -59,7 +59,7 @@ class TestADay:
         with refused("至少选一个站点"):
             day_planned(round_, [])
 
-    def test_is_shown_to_a_judge_until_it_is_over_with_the_stations_that_they_score(self, context):
+    def test_judge_sees_upcoming_visit_days_with_only_their_own_stations(self, context):
         round_, (first, second) = scoring("东一", "东二")
         day_planned(round_, [second, first], today())
         (day,) = days_of(round_)
@@ -78,7 +78,7 @@ class TestADay:
         day.event.day -= timedelta(days=1)
         assert not own_visits(person("judge-b").id)
 
-    def test_invites_the_judges_who_are_members_while_they_are_on_the_panel(self, context):
+    def test_visit_day_invites_member_judges_while_they_are_on_the_panel(self, context):
         round_, stations = scoring()
         hebo = person("hebo")
         key = hebo.member_id
@@ -99,7 +99,7 @@ class TestADay:
         reinstate_judge(judge, "点错了", **office())
         assert len(coming.invitees) == 2
 
-    def test_concerns_the_teams_of_its_stations_alone(self, context):
+    def test_visit_day_invites_only_the_teams_of_its_stations(self, context):
         round_, stations = divided()
         assert judges_for(round_, stations[:2]) == round_.judges[:4]
         added = round_.judges[4]
@@ -110,7 +110,7 @@ class TestADay:
 
 
 class TestThePages:
-    def test_plan_a_day_in_the_order_that_was_typed(self, lin, in_db):
+    def test_visit_form_plans_stations_in_the_typed_order(self, lin, in_db):
         with in_db:
             scoring()
             person("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
@@ -127,7 +127,7 @@ class TestThePages:
         in_db(lambda: set_stage(Stage.STOPPED))
         assert NEW_DAY not in lin.open(TOUR)
 
-    def test_put_off_a_day_with_or_without_the_following_and_remove_it(self, lin, in_db):
+    def test_visit_day_can_be_postponed_with_or_without_later_days_and_removed(self, lin, in_db):
         day = soon(5)
         with in_db:
             round_, (first, second, _) = scoring()
