@@ -16,7 +16,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 
-def test_the_branch_is_asked_to_complete_what_the_village_planned_the_most_urgent_first(todo):
+def test_branch_desk_lists_village_plans_to_complete_most_urgent_first(todo):
     db.session.execute(update(Event).values(window_since=None, window_until=None))
     later, urgent, _ = (plan_event(drawn_up(day=soon(days), title=f"第{days}天")) for days in (3, 4, 5))
     for event, days in ((later, 9), (urgent, 8), (published(), 7)):
@@ -27,7 +27,7 @@ def test_the_branch_is_asked_to_complete_what_the_village_planned_the_most_urgen
     assert todo("liang", "时间地点") == todo("zhou", "时间地点") == []
 
 
-def test_branch_and_village_are_asked_for_the_lecturer_whom_a_move_has_cost(todo):
+def test_desks_ask_for_a_new_lecturer_after_a_move_dropped_one(todo):
     act_begun()
     row = one(ActEvent)
     row.state, row.has_lost_lecturer = ActEventState.DONE, True
@@ -37,9 +37,7 @@ def test_branch_and_village_are_asked_for_the_lecturer_whom_a_move_has_cost(todo
     assert todo("feng", "还缺") == []
 
 
-def test_from_november_on_the_manager_is_asked_for_next_years_days_off_until_each_festival_is_spoken_of(
-    without_2027, todo, monkeypatch
-):
+def test_desk_asks_for_next_years_holidays_from_november_until_complete(without_2027, todo, monkeypatch):
     def asked(*day, login="lin"):
         monkeypatch.setattr(desk, "today", lambda: date(*day))
         return [" ".join(line[:3]) for line in todo(login, "放假")]

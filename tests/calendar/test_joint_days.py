@@ -63,7 +63,7 @@ def is_record_wanted(event):
 
 
 @pytest.mark.both_engines
-def test_only_the_guest_replaces_her_day_and_replies_come_along_until_she_takes_it_back(visitor, todo):
+def test_only_the_guest_branch_can_replace_its_day_and_replies_move_until_undone(visitor, todo):
     joint, own, feng, host = joint_day(), own_day(), visitor("feng"), visitor("jie")
     own_day(date(2032, 1, 5), "一月")
     excuse(loaded(own.id), "何炳坤", "住院")
@@ -190,7 +190,7 @@ def test_the_upgrade_keeps_what_each_stored_answer_meant(context):
     assert [title for title, key in days.items() if not loaded(key).co_holders] == ["自己办"]
 
 
-def test_the_guest_is_told_when_the_host_drops_out_and_gets_her_replies_back(visitor, todo):
+def test_guest_branch_is_notified_if_the_host_drops_out_and_regains_its_replies(visitor, todo):
     own, feng = own_day(), visitor("feng")
     for reason, drop_out in (
         ("住院", lambda joint: cancel_event(joint, "停电")),
@@ -214,7 +214,7 @@ def finalise(event, name, chair):
 
 
 @pytest.mark.both_engines
-def test_each_branch_has_its_own_record_and_steps(visitor):
+def test_each_branch_of_a_joint_day_needs_its_own_record(visitor):
     own, joint, feng = own_day(ago(500)), joint_day(ago(500), "东二"), visitor("feng")
     arrive(own, member("何炳坤"), by=account("feng"), at=now())
     assert (is_record_wanted(own), is_record_wanted(joint)) == (True, False)
@@ -236,7 +236,7 @@ def test_a_day_with_a_record_is_not_replaced(visitor):
 
 
 @pytest.mark.parametrize("is_invited", [False, True])
-def test_a_joint_record_starts_from_each_list_though_the_guest_never_answered(visitor, is_invited):
+def test_joint_record_takes_each_branchs_arrivals_even_without_the_guests_answer(visitor, is_invited):
     own, other_day = own_day(ago(500)), own_day(ago(540))
     host = joint_day(ago(500), "东二") if is_invited else published("东二", ago(500))
     for event, name in ((own, "何炳坤"), (other_day, "李丽华"), (host, "谭永福")):
@@ -251,7 +251,7 @@ def test_a_joint_record_starts_from_each_list_though_the_guest_never_answered(vi
     assert ("现在是实到 2 人" in page, "已开始，还没有定稿" in page) == (True, True)
 
 
-def test_the_host_ticks_the_guests_members_only_by_name(visitor):
+def test_select_all_on_the_hosts_list_skips_the_guest_branchs_members(visitor):
     path = f"/calendar/events/{joint_day(ago(500)).id}/replies"
 
     def boxes(page):
@@ -265,7 +265,7 @@ def test_the_host_ticks_the_guests_members_only_by_name(visitor):
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_postgresql_pairs_no_party_days_while_none_is_joint(context):
+def test_postgresql_skips_the_joint_day_subquery_without_joint_events(context):
     for months in range(6):
         for name in ("东一", "东二", "西一"):
             published(name, DAY + timedelta(days=30 * months))

@@ -92,11 +92,11 @@ def things(person):
     )
 
 
-def test_each_cell_of_the_table(things, person):
+def test_calendar_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)
 
 
-def test_an_act_stays_with_whoever_did_it_without_a_role_in_its_unit_until_their_role_ends(person):
+def test_author_of_an_act_keeps_access_until_their_role_ends(person):
     act, jie = act_begun(), person("jie")
     act.by_id = jie.id
     assert verdict("keep_act", jie, act)
@@ -104,7 +104,7 @@ def test_an_act_stays_with_whoever_did_it_without_a_role_in_its_unit_until_their
     assert not verdict("keep_act", person("jie"), act)
 
 
-def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):
+def test_visible_events_agree_with_the_read_event_permission(things, person):
     """Events of the demonstration and of this test, for each of the cast: no link leads to a refusal."""
     keys = list(db.session.scalars(select(Event.id).order_by(Event.id)))
     events = [loaded(key) for key in [*keys[::7], *keys[-30:]]]

@@ -24,7 +24,7 @@ from xiqiao.core.search.registry import Hit
 from xiqiao.resources.models import Place
 
 
-def test_the_first_event_of_a_kind_stands_under_the_theme_that_speaks_of_it(context):
+def test_first_event_of_a_kind_defaults_to_the_theme_that_mentions_the_kind(context):
     db.session.execute(delete(Event))
     one(Theme, name="为群众办实事").until_year = 2029
     for keys, name in {
@@ -43,7 +43,7 @@ def test_the_theme_of_the_last_such_event_is_proposed_while_it_is_in_use(context
     assert [usual_theme([kind_of("party_day")], year).name for year in (2030, 2031)] == ["做红色达人", "主题党日"]
 
 
-def test_a_text_names_its_kinds_by_their_longest_names_in_its_own_order(context):
+def test_kind_finder_matches_the_longest_names_in_text_order(context):
     found = kind_finder(kinds()[1:])("民主评议暨支部委员会换届选举，民主评议党员，上党课，支部大会")
     assert default_title(found) == "民主评议党员、换届选举、党课"
 
@@ -57,7 +57,7 @@ def test_the_office_is_offered_the_units_directly_below_the_town(person):
     )
 
 
-def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what_was_last(app, person):
+def test_event_search_ranks_title_matches_first_then_upcoming_before_past(app, person):
     for days in (-2, 3, -1, 0):
         published(day=soon(days), title=f"修桥{days}")
     published(day=today(), title="义诊", place_words="修桥工地")
@@ -71,7 +71,7 @@ def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what
             assert " ".join(hit.title for hit in events_found(person(login), words)) == titles
 
 
-def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(app, person):
+def test_event_search_matches_place_or_date_and_shows_time_and_unit(app, person):
     one(Theme, name="主题党日").since_year = 2020
     day, place = date(2020, 3, 1), one(Place, name="听音湖广场")
     published(day=day + ONE_DAY, ends="40:00", place=place).is_provisional = True
@@ -93,7 +93,7 @@ def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(a
             assert list(days_found(person("lin"), words)) == hits
 
 
-def test_words_that_name_a_place_on_the_list_are_that_place(context):
+def test_place_called_splits_text_into_a_known_place_and_a_room(context):
     one(Place, name="西樵镇委党校").name = "听音湖"
     for words, place, room in (
         ("听音湖广场", "听音湖广场", ""),

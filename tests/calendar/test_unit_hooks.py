@@ -55,7 +55,7 @@ def obstacle(unit):
     return EventsOnUnits().why_not_end(unit, today())
 
 
-def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, repeat):
+def test_future_events_and_series_block_the_end_of_a_unit(eastern, repeat):
     published("东九", today())
     cancel_event(published("东九", SOON), "停办")
     assert obstacle(eastern) is None
@@ -71,7 +71,7 @@ def test_events_and_series_that_outlast_the_day_stand_in_the_way(eastern, repeat
         assert ("系列" in obstacle(eastern)) is is_named
 
 
-def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told_of_that(eastern, merge):
+def test_merger_hands_upcoming_events_to_the_successor_and_announces_it(eastern, merge):
     past, recent, coming, cancelled = (published("东九", soon(days)) for days in (-2, -1, 0, 1))
     cancel_event(cancelled, "停办")
     visit = plan_event(drawn_up("东二", SOON, audience=["东九"]))
@@ -98,7 +98,7 @@ def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told
     assert [row.unit.short_name for row in feeds] == ["东一", "西一"]
 
 
-def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_one(eastern, repeat, merge):
+def test_merger_hands_series_to_the_successor_and_cancels_duplicate_events(eastern, repeat, merge):
     span = {"since": SOON, "on": soon(-1)}
     both, own = repeat("樵东村", units=["东一", "东二", "东九"], **span), repeat("东九", **span)
     visit = events_of(repeat("东一", audience=["东九"], **span))[0]
@@ -119,7 +119,7 @@ def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_on
     )
 
 
-def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, repeat):
+def test_uses_of_a_place_lecturer_or_route_are_listed_by_their_next_event(app, repeat):
     used = {"place": one(Place, name="机关党员活动室"), "lecturer": one(Lecturer, id=8), "route": one(Route, id=6)}
     first, second = events_of(repeat(since=NOVEMBER, until=YEAR_END, title="党课", **used))
     put_off(first, date(2026, 12, 9))

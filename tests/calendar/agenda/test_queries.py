@@ -58,7 +58,7 @@ def own_ids(name):
 # -- whose
 
 
-def test_each_scope_shows_an_event_to_those_whom_it_concerns(agenda):
+def test_each_scope_shows_an_event_to_the_expected_users(agenda):
     joint = published("东一", DAY, audience=["东一", "西一"], co_holders=[unit("西一")])
     table = (
         (published("东一", march(13)), OF_EAST_ONE, OF_EAST_ONE, OF_EAST, EVERYBODY),
@@ -103,7 +103,7 @@ def test_the_meeting_of_a_party_group_is_for_its_members_and_not_for_its_committ
 
 
 @pytest.mark.both_engines
-def test_what_repeats_and_is_open_to_all_is_ones_own_once_one_has_signed_up_or_speaks(repeat):
+def test_recurring_open_event_is_on_the_own_agenda_after_sign_up_or_as_lecturer(repeat):
     series = repeat(
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
@@ -120,7 +120,7 @@ def test_what_repeats_and_is_open_to_all_is_ones_own_once_one_has_signed_up_or_s
     assert own_ids("何炳坤") == []
 
 
-def test_the_scopes_are_those_to_which_one_belongs_the_usual_one_first(person):
+def test_scopes_offered_are_the_viewers_own_with_the_default_first(person):
     assert scopes_for(viewer_of(person("liang")), Scope.MINE) == [Scope.MINE, Scope.VILLAGE, Scope.TOWN]
     in_group_of_village = _viewer_in([("/1/2/", UnitKind.VILLAGE), ("/1/2/9/", UnitKind.PARTY_GROUP)], kept_paths=())
     assert Scope.VILLAGE in scopes_for(in_group_of_village, Scope.MINE)
@@ -128,7 +128,7 @@ def test_the_scopes_are_those_to_which_one_belongs_the_usual_one_first(person):
     assert scopes_for(viewer_of(person("zhou")), Scope.TOWN) == [Scope.TOWN, Scope.BRANCH, Scope.MINE]
 
 
-def test_a_unit_views_the_calendar_as_part_of_those_above_it_and_keeps_those_below(context):
+def test_unit_viewer_belongs_to_its_ancestors_and_keeps_its_descendants(context):
     assert viewer_of_unit(unit("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
 
 
@@ -136,7 +136,7 @@ def test_a_unit_views_the_calendar_as_part_of_those_above_it_and_keeps_those_bel
 
 
 @pytest.mark.both_engines
-def test_a_series_of_many_branches_is_one_line_in_which_everybody_finds_their_own(repeat, person, agenda):
+def test_series_of_many_branches_is_one_line_with_each_readers_own_event(repeat, person, agenda):
     series = repeat("西樵镇", units=["东一", "东二", "西一"], **TWELFTH)
     events_of(series, "东一")[0].title = "改了名的"
     published("西樵镇", DAY, title="全镇大会", starts="8:00")
@@ -152,7 +152,7 @@ def test_a_series_of_many_branches_is_one_line_in_which_everybody_finds_their_ow
     assert [event.unit.short_name for event in events] == ["西一", "东一", "东二"]
 
 
-def test_ones_own_event_in_a_line_is_the_earliest_of_that_line(agenda):
+def test_own_event_of_a_line_is_the_readers_earliest(agenda):
     _, early, other, _ = (
         published("东一", DAY, title=title, starts=starts)
         for title, starts in (("清塘", "15:00"), ("清塘", "9:00"), ("义诊", "8:00"), ("清塘", "10:00"))
@@ -160,7 +160,7 @@ def test_ones_own_event_in_a_line_is_the_earliest_of_that_line(agenda):
     assert [line.own_event for line in agenda("hebo")] == [other, early]
 
 
-def test_a_line_of_many_says_only_the_hours_and_the_place_that_all_its_events_have(agenda):
+def test_grouped_line_shows_only_the_hours_and_place_common_to_its_events(agenda):
     for day, first, second, text in (
         (1, {}, {}, "14:30 14:30–16:00 东一党群服务站"),
         (2, {}, {"ends": "17:00", "place_words": "祠堂"}, "14:30 14:30起 地点各自定"),
@@ -175,7 +175,7 @@ def test_a_line_of_many_says_only_the_hours_and_the_place_that_all_its_events_ha
         assert f"{line.start_text()} {line.hours_text()} {line.place_label}" == text
 
 
-def test_a_line_is_provisional_if_one_of_its_events_is_and_without_a_day_if_all_are(agenda):
+def test_line_is_provisional_if_any_event_is_and_undated_if_all_are(agenda):
     published("东二", DAY).is_provisional = True
     own = published("东一", DAY)
     (line,) = agenda()
@@ -184,7 +184,7 @@ def test_a_line_is_provisional_if_one_of_its_events_is_and_without_a_day_if_all_
     assert (agenda()[0].start_text(), agenda("feng", Scope.MINE)[0].has_open_day) == ("日子待定", True)
 
 
-def test_everybody_may_know_when_a_team_visits_and_nobody_of_other_invitations(person, agenda):
+def test_outreach_visits_are_visible_to_all_but_other_invitations_are_not(person, agenda):
     """直联 is told to the whole town, and its lines are those of the wall; what it is about stays with the team."""
     for name, kind in (("樵东村", "outreach"), ("樵西村", "themed_outreach"), ("樵东村", "talk")):
         published(name, DAY, title="走访", kinds=(kind,), **invited("罗耀祥"))
@@ -194,7 +194,7 @@ def test_everybody_may_know_when_a_team_visits_and_nobody_of_other_invitations(p
     assert not db.session.scalar(events_of_line(criteria(person("gu")), series_id=None))
 
 
-def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_is_much(repeat, person):
+def test_many_branch_events_on_one_day_are_grouped_by_theme(repeat, person):
     for name, title in (("东一", "清塘"), ("东二", "清塘"), ("西一", "义诊")):
         published(name, DAY, title=title)
     question = criteria(person("zhou"))
@@ -216,7 +216,7 @@ def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_
     assert [event.unit.short_name for event in db.session.scalars(events)] == ["樵西村", "西一", "东一", "东二", "东二"]
 
 
-def test_few_units_or_their_villages_are_named_and_so_are_those_that_cancelled(agenda):
+def test_units_text_names_few_units_or_their_villages_and_cancellations(agenda):
     events = [published("西一", DAY)]
     for name, text in (
         ("西一", "西一"),
@@ -240,7 +240,7 @@ def test_few_units_or_their_villages_are_named_and_so_are_those_that_cancelled(a
 # -- order, days, themes
 
 
-def test_an_event_stands_under_each_of_its_days_but_not_under_the_small_hours(agenda):
+def test_event_is_listed_on_each_of_its_days_unless_it_ends_in_the_small_hours(agenda):
     published("东一", march(10), ends_at=at(march(15), "12:00"))
     published("东一", DAY, ends="25:00")
     published("东一", march(14), ends="30:00")
@@ -252,7 +252,7 @@ def test_an_event_stands_under_each_of_its_days_but_not_under_the_small_hours(ag
 
 
 @pytest.mark.both_engines
-def test_a_list_ends_after_a_whole_day_and_shows_its_first_day_however_full(person):
+def test_limited_agenda_ends_after_a_whole_day_and_always_has_the_first_day(person):
     for day, starts in ((17, "9:00"), (12, "15:00"), (12, "9:00")):
         published("东一", march(day), starts=starts, title=f"{day}日{starts}")
     published("东一", march(1), ends_at=at(march(20)), title="展览")

@@ -47,7 +47,7 @@ def test_the_cache_follows_changes_of_events_units_and_series(cached, repeat):
     assert cached("mai") == ["学习 东一、东九，其中东一已取消"]
 
 
-def test_a_meeting_of_invited_people_is_cached_for_nobody_else_until_it_is_a_visit_of_a_team(cached):
+def test_cached_agenda_hides_invitations_from_others_except_outreach_visits(cached):
     event = published("西一", DAY, title="商量", **invited("何炳坤"))
     assert [len(cached(login)) for login in ("lin", "mai", "hebo", "mai")] == [1, 0, 1, 0]
     loaded(event.id).kinds = [kind_of(OUTREACH)]

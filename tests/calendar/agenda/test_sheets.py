@@ -38,7 +38,7 @@ def jan(day):
     return date(2027, 1, day)
 
 
-def test_below_its_title_a_line_says_weekday_time_unit_and_place_each_once():
+def test_details_text_gives_weekday_time_unit_and_place_without_repetition():
     day = date(2020, 1, 6)
     for line, text in (
         (single("会", day), "周一 14:30　东一　祠堂"),
@@ -48,7 +48,7 @@ def test_below_its_title_a_line_says_weekday_time_unit_and_place_each_once():
         assert line.details_text(line.day) == text
 
 
-def test_the_yearbook_makes_one_entry_of_lines_that_differ_in_their_day_alone():
+def test_year_plan_merges_lines_that_differ_only_in_their_day():
     line, later = series(MONDAY), series(jan(11))
     changes = {
         "title": "党课",
@@ -64,7 +64,7 @@ def test_the_yearbook_makes_one_entry_of_lines_that_differ_in_their_day_alone():
     assert months == [(month, []) for month in range(2, 13)]
 
 
-def test_what_lasts_several_days_is_one_bar_in_each_week_the_earliest_and_longest_on_top():
+def test_multi_day_event_is_one_bar_per_week_earliest_and_longest_on_top():
     spans = {"四": (7, 8), "三": (5, 9), "二": (4, 5), "一": (4, 6), "五": (9, 11), "周日": (17, 17)}
     weeks = month_sheet(MONTH, [single(title, jan(first), jan(last)) for title, (first, last) in spans.items()])
     shown = [
@@ -88,7 +88,7 @@ def test_what_lasts_several_days_is_one_bar_in_each_week_the_earliest_and_longes
     assert [cell.count for week in weeks[1:3] for cell in week] == [2, 3, 2, 2, 2, 2, 1, 1, 0, 0, 0, 0, 0, 1]
 
 
-def test_the_letters_of_a_month_become_smaller_where_much_is_planned():
+def test_month_sheet_uses_smaller_type_when_crowded():
     walks = [single("环西樵山红色研学", week[3], place="西樵山北门集合") for week in MONTH]
     bar, many = single("反诈宣传", MONTH[0][0], jan(31)), [series(week[0]) for week in MONTH]
     months = (walks + many, many * 2, walks * 3, [*walks * 3, bar], walks * 4, walks * 5, walks * 6)
@@ -108,7 +108,7 @@ def rows_of(*found):
     ]
 
 
-def test_a_series_is_one_row_without_the_days_to_which_a_few_of_many_units_have_moved():
+def test_series_is_one_plan_row_omitting_days_that_only_a_few_units_use():
     assert rows_of(
         single("跨年晚会", date(2026, 12, 31), jan(1), hours=("20:00", "00:30")),  # of the old year
         replace(series(jan(10), 31), is_provisional=True),
@@ -122,7 +122,7 @@ def test_a_series_is_one_row_without_the_days_to_which_a_few_of_many_units_have_
     ]
 
 
-def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
+def test_plan_labels_an_event_as_weekly_even_if_a_holiday_moved_some_dates():
     for days, cancelled, cells in (
         ((0, 1, 2), (), "4、5、6|||||||||||"),
         ((0, 1, 2, 3), (), "4 次|||||||||||"),
@@ -138,7 +138,7 @@ def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
         assert rows_of(*found) == [f"值守 东一 14:30–16:00 祠堂|{cells}"], days
 
 
-def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
+def test_events_grouped_by_theme_share_a_plan_row_whatever_their_places():
     lines = [replace(series(jan(day), 2, THEME.name, f"{day}号"), series_id=None) for day in (6, 5)]
     assert rows_of(lines[0]) == ["主题党日 2 个单位 14:30–16:30 6号|6|||||||||||"]
     lines.append(single(THEME.name, date(2026, 12, 30), jan(2), layer=Layer.BRANCH))
@@ -147,7 +147,7 @@ def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
     assert (row.is_own, row.cells[0].rhythm) == (True, "7 次")
 
 
-def test_what_lasts_into_another_month_or_year_has_one_field_and_rows_follow_the_order_of_themes():
+def test_plan_merges_cells_across_months_and_orders_rows_by_theme():
     new_year = single("迎新", date(2027, 12, 30), date(2028, 1, 3))
     new_year.event.is_whole_day = True
     assert rows_of(
@@ -162,14 +162,14 @@ def test_what_lasts_into_another_month_or_year_has_one_field_and_rows_follow_the
     ]
 
 
-def test_an_open_day_is_no_bar_and_no_span():
+def test_undated_event_gets_no_bar_or_date_range():
     line = replace(single("植树", jan(1), jan(31), place=""), has_open_day=True, is_provisional=True)
     weeks = month_sheet(MONTH, [line])
     assert [(cell.day, cell.lanes) for week in weeks for cell in week if cell.lines] == [(jan(31), [])]
     assert rows_of(line) == ["植树 东一 日子待定|待定|||||||||||"]
 
 
-def test_the_plan_sends_nobody_to_another_unit_place_or_hour():
+def test_plan_keeps_separate_rows_for_different_units_places_or_hours():
     line = single("义诊", MONDAY)
     for other, count in (
         (single("义诊", jan(5)), 1),
@@ -199,7 +199,7 @@ def test_rare_events_of_villages_share_a_row_once_the_sheet_is_full():
     ]
 
 
-def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():
+def test_month_text_names_each_day_once_and_lists_undated_events_last():
     open_day = replace(series(jan(1), title="植树"), has_open_day=True)
     agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
     assert month_text(2027, 1, agenda, "全镇").split("\n") == [
@@ -213,6 +213,6 @@ def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():
 
 
 @pytest.mark.parametrize(("people", "spare"), [(0, 5), (9, 5), (10, 4), (12, 2), (13, 5), (14, 5), (40, 5)])
-def test_empty_rows_alone_begin_no_second_sheet(people, spare):
+def test_spare_rows_of_the_sign_in_sheet_never_start_a_second_page(people, spare):
     table = sign_in_paper([("会议", "党员大会")], [("何大",)] * people).blocks[1]
     assert [sum(bool(row[1]) for row in table.rows), len(table.rows)] == [people, people + spare]

@@ -45,7 +45,7 @@ def nobody(visitor):
 # -- the schedule
 
 
-def test_a_card_lists_ninety_days_and_what_is_cancelled_after_tomorrow_only_among_the_changes(card, nobody):
+def test_card_lists_ninety_days_and_later_cancellations_only_under_changes(card, nobody):
     hush()
     for days in (-1, 0, 90, 91):
         published(day=soon(days), title=f"第{days}天")
@@ -62,7 +62,7 @@ def test_a_card_lists_ninety_days_and_what_is_cancelled_after_tomorrow_only_amon
     assert ("原因：台风" in page, "/reply" in page) == (True, False)
 
 
-def test_a_moved_event_stands_once_and_one_without_a_day_last(card, nobody):
+def test_card_lists_a_moved_event_once_and_undated_events_last(card, nobody):
     hush()
     published(day=soon(-1), title="第待定天", **whole_days(30)).is_provisional = True
     for days in (2, 5):
@@ -73,7 +73,7 @@ def test_a_moved_event_stands_once_and_one_without_a_day_last(card, nobody):
     assert re.search("原定[^<]+，台风", page.html)
 
 
-def test_drafts_and_what_is_of_others_are_not_there(card, nobody):
+def test_card_hides_drafts_and_events_of_other_people(card, nobody):
     others = (
         plan_event(drawn_up(title="别人的")),
         published("东二", title="别人的"),
@@ -86,14 +86,14 @@ def test_drafts_and_what_is_of_others_are_not_there(card, nobody):
             nobody.post(f"{card}/events/{key}/{verb}", answer="attend", status=404)
 
 
-def test_a_lecturer_opens_the_lecture_at_another_branch(card, nobody):
+def test_lecturers_card_opens_their_lecture_at_another_branch(card, nobody):
     lecturer = lecturer_named("程晓岚")
     lecturer.member_id = member(HOLDER).id
     key = published("西一", title="村史", lecturer=lecturer).id
     assert "村史" in nobody.open(f"{card}/events/{key}")
 
 
-def test_nothing_of_other_people_stands_on_its_pages(card, nobody):
+def test_card_pages_reveal_nothing_about_other_members(card, nobody):
     meeting, walk = published(wants_reply=True), activity("李丽华", HOLDER)
     excuse(meeting, "黄国权", "住院治疗")
     secrets = ["住院治疗", *db.session.scalars(select(Member.name).where(Member.name != HOLDER))]
@@ -103,7 +103,7 @@ def test_nothing_of_other_people_stands_on_its_pages(card, nobody):
     assert "前面还有 0 人" in page
 
 
-def test_of_an_event_for_invited_people_a_card_shows_only_time_place_and_contact(card, nobody):
+def test_card_shows_only_time_place_and_contact_of_an_invitation_only_event(card, nobody):
     hush()
     words = {"title": "考察谈话", "content": "了解文书人选", "place_words": "三楼小会议室", "contact": "周小敏"}
     talk, cancelled = (published("西樵镇", wants_reply=True, **words, **invited(HOLDER)) for _ in range(2))
@@ -129,7 +129,7 @@ def test_attending_replaces_only_the_buttons_of_the_card_and_can_be_changed_ther
     assert "改为参加 已回复请假" in nobody.open(card).words
 
 
-def test_an_answer_by_card_is_one_tap_and_leaves_who_and_how_and_its_reason_may_follow(card, nobody):
+def test_reply_by_card_takes_one_tap_is_logged_and_may_get_a_reason_later(card, nobody):
     event = published(wants_reply=True, title="党课")
     path = f"{card}/events/{event.id}"
     assert nobody.fill_in(card, f"{path}/reply").location == card
@@ -162,14 +162,14 @@ def test_a_form_without_its_token_is_refused_without_advice_to_sign_in(card, nob
 # -- posters
 
 
-def test_the_page_of_a_poster_tells_what_hangs_on_the_wall_and_asks_nothing(nobody):
+def test_poster_page_shows_the_event_and_has_no_reply_form(nobody):
     uid = published(day=soon(-1), wants_reply=True).uid = f"{UID_PREFIX}{'0' * 30}"  # as an imported one
     page = nobody.open(f"/p/{uid}")
     assert "已结束" in page
     assert not [form for form in page.document.forms if form["action"] != "/appearance"]
 
 
-def test_no_poster_of_a_draft_of_a_meeting_of_invited_people_or_of_nothing(nobody):
+def test_poster_page_is_404_for_drafts_invitations_and_unknown_uids(nobody):
     uids = [plan_event(drawn_up()).uid, published(**invited("谭永福")).uid]
     for uid in [*uids, "0" * 32, "x", "%00", "a%00b", "長" * 40, "'--", "9" * 500]:
         nobody.open(f"/p/{uid}", status=404)
@@ -178,7 +178,7 @@ def test_no_poster_of_a_draft_of_a_meeting_of_invited_people_or_of_nothing(nobod
 # -- old telephones
 
 
-def test_with_thirty_activities_the_page_is_light(card, nobody, statements):
+def test_card_with_thirty_events_needs_few_queries_and_stays_small(card, nobody, statements):
     for number in range(31):
         published(day=soon(number + 1), title=f"第{number}次学习和志愿服务活动", wants_reply=number % 2 == 0)
     for days in (2, 80):  # neither takes a place in the list, nor makes it longer
@@ -191,5 +191,5 @@ def test_with_thirty_activities_the_page_is_light(card, nobody, statements):
     assert_light(nobody, page)
 
 
-def test_a_card_that_is_not_good_says_where_to_get_another(card, nobody):
+def test_invalid_card_url_says_where_to_get_a_new_card(card, nobody):
     assert "请联系支部换发新卡" in nobody.open(f"{card}0", status=404)

@@ -52,7 +52,7 @@ def words_of(event):
     return [line.text for line in Document(io.BytesIO(word_of([notice_paper(event)]))).paragraphs if line.text]
 
 
-def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(context):
+def test_notice_and_message_give_all_details_and_drop_requests_once_cancelled(context):
     route = one(Route, id=1)
     event = published(
         day=DAY,
@@ -107,7 +107,7 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(contex
     ]
 
 
-def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothing(context):
+def test_notice_asks_for_sign_ups_for_open_events_but_not_for_invitations(context):
     paper = words_of(activity(day=DAY, kinds=("talk", "training"), reply_until=at(DAY, "0:00")))
     assert "举行谈心谈话、学习培训，" in paper[2]
     assert (paper[1], paper[-3]) == ("各单位：", f"四、有关要求：请报名，到{short_day(DAY - ONE_DAY)}为止")
@@ -118,7 +118,7 @@ def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothi
     assert words_of(closed)[-3] == "二、原定地点：东一党群服务站", "without a contact"
 
 
-def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypatch, visitor):
+def test_poster_qr_code_links_to_the_public_event_page(app, monkeypatch, visitor):
     monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example/")
     event = published(title="春季党课")
     cancel_event(event, "台风")
@@ -172,7 +172,7 @@ def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_
     assert "月主题：" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
 
 
-def test_the_reminder_the_sheet_and_the_record_name_the_branchs_own_place_too(repeat, visitor, monkeypatch):
+def test_reminder_sign_in_sheet_and_record_name_the_branchs_own_place(repeat, visitor, monkeypatch):
     series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站", wants_reply=True)
     event = events_of(series)[0]
     with monkeypatch.context() as before:
@@ -184,7 +184,7 @@ def test_the_reminder_the_sheet_and_the_record_name_the_branchs_own_place_too(re
     assert planned_place(meeting) == "东一经济社党群服务站"
 
 
-def test_the_text_has_the_posters_address_only_if_the_group_can_open_it(app, monkeypatch, visitor):
+def test_message_includes_the_poster_url_only_if_it_is_publicly_reachable(app, monkeypatch, visitor):
     keys, feng = [published().id, published(**invited("何炳坤")).id], visitor("feng")
 
     def have_addresses():

@@ -89,7 +89,7 @@ def test_the_author_changes_and_withdraws_a_work_until_it_is_chosen(visitor, heb
     ]
 
 
-def test_a_work_after_the_last_day_is_answered_in_place_and_its_words_are_kept(visitor):
+def test_artwork_after_the_deadline_is_refused_and_its_text_is_kept(visitor):
     take_works(0)
     hebo = visitor("hebo")
     page = hebo.open(SEND)
@@ -100,7 +100,7 @@ def test_a_work_after_the_last_day_is_answered_in_place_and_its_words_are_kept(v
     assert SEND not in hebo.open(EVENT)
 
 
-def test_what_is_no_work_is_refused_and_ones_own_can_be_changed(visitor):
+def test_empty_or_invalid_artwork_is_refused_and_an_own_one_can_be_edited(visitor):
     take_works()
     hebo = visitor("hebo")
     assert "请写上作品，或者选一个文件、一张照片。" in hebo.fill_in(SEND, status=422, title="空的")
@@ -114,7 +114,7 @@ def test_what_is_no_work_is_refused_and_ones_own_can_be_changed(visitor):
     assert "现有文件：月色.jpg。" in hebo.fill_in(edit, status=422, title="")
 
 
-def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor):
+def test_holder_can_enter_an_artwork_on_behalf_of_its_author(visitor):
     take_works()
     feng = visitor("feng")
     feng.fill_in(SEND, **POEM, author="关树根")
@@ -127,7 +127,7 @@ def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor):
     feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 
-def test_only_what_is_published_and_may_be_seen_collects_works(person):
+def test_only_published_visible_events_collect_artworks(person):
     event, draft = published(artworks_until=today()), plan_event(drawn_up(artworks_until=today()))
     closed = published("西一", artworks_until=today(), **invited("谭永福"))
     later = published(artworks_until=soon(1))
@@ -142,7 +142,7 @@ def test_only_what_is_published_and_may_be_seen_collects_works(person):
     ]
 
 
-def test_for_a_month_after_the_last_day_the_desk_says_that_one_can_choose(person, todo):
+def test_desk_prompts_to_choose_artworks_for_a_month_after_the_deadline(person, todo):
     hebo, (event, _empty) = person("hebo"), (published(title="诗会", artworks_until=soon(-1)) for _ in range(2))
     first, _ = (send_artwork(event, None, **POEM, by=hebo, at=now(), today=soon(-1)) for _ in range(2))
     line = ("作品征集已截止：诗会", near_day_text(event), f"/calendar/events/{event.id}#artworks", event.day)

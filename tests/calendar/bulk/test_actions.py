@@ -81,7 +81,7 @@ def three(context):
     return [published(unit, DAY, wants_reply=True) for unit in BRANCHES]
 
 
-def test_all_are_moved_and_back_again_as_if_nothing_had_happened(repeat):
+def test_undoing_a_bulk_move_restores_all_events_exactly(repeat):
     dated = published(day=DAY, title="党课", reply_until=at(DAY, "9:00"), artworks_until=DAY)
     dated.day_off = DAY
     of_series = events_of(repeat("东二", since=DAY, until=DAY, shift=Shift.KEEP))[0]
@@ -101,7 +101,7 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(repeat):
     assert logged(about=act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
 
 
-def test_each_other_act_and_its_undoing_are_told_and_leave_a_moved_event_as_it_was(context):
+def test_other_bulk_acts_and_their_undo_are_announced_and_keep_a_moved_state(context):
     event = published(day=DAY, place_words="祠堂")
     shift(event, ONE_DAY)
     before, time = columns_of([event]), event_time_text(event)
@@ -122,7 +122,7 @@ def test_each_other_act_and_its_undoing_are_told_and_leave_a_moved_event_as_it_w
     ]
 
 
-def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(context):
+def test_undoing_a_move_revives_replies_for_the_old_day_only(context):
     event = published(day=DAY, wants_reply=True)
     answer(event, "罗耀祥")
     excuse(event, "李丽华")
@@ -135,7 +135,7 @@ def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(cont
     assert [row.member.name for row in counted.excused] == ["李丽华"]
 
 
-def test_a_sign_up_is_for_one_day_and_the_queue_of_the_old_day_comes_back(context):
+def test_undoing_a_move_restores_the_sign_ups_and_queue_of_the_old_day(context):
     event = activity("罗耀祥", "李丽华", day=DAY)
     act = act_on([event])
     enter(event, "李丽华")
@@ -153,7 +153,7 @@ def test_a_sign_up_is_for_one_day_and_the_queue_of_the_old_day_comes_back(contex
         assert " ".join(row.state.value for row in sign_ups_of(event)) == queue, "a place was added meanwhile"
 
 
-def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, monkeypatch):
+def test_worker_finishes_a_bulk_act_and_skips_events_changed_meanwhile(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act = act_on(three, by=account("lin"), day=str(DAY), day_off=str(DAY))
     assert [(event.day, event.day_off) for event in three] == [(NEXT, None), (DAY, None), (DAY, None)]
@@ -171,7 +171,7 @@ def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, monkeypatch)
     assert units_by_outcome(act) == (["东一", "西一"], ["东二"])
 
 
-def test_what_cannot_follow_is_left_with_the_reason(context):
+def test_bulk_act_and_undo_skip_unchangeable_events_with_a_reason(context):
     hall = hall_of(unit("东一"))
     gone, draft = (plan_event(drawn_up("东二", DAY, place=place)) for place in (None, hall))
     open_day, cancelled, closed = (
@@ -206,7 +206,7 @@ def test_what_cannot_follow_is_left_with_the_reason(context):
     )
 
 
-def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(three, monkeypatch):
+def test_undoing_a_half_done_act_reverts_done_events_and_skips_the_rest(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act, other = act_on(three), act_on(three, ActKind.PUBLISH)
     undo_act(act, by=account("zhou"), at=now())
@@ -217,7 +217,7 @@ def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(th
     assert units_by_outcome(act) == (list(BRANCHES), []), "it is true of all that nothing moves"
 
 
-def test_what_somebody_changed_since_stays_and_is_named(context):
+def test_undo_keeps_and_reports_events_changed_since(context):
     events = moved, off, elsewhere, edited = [
         published(unit, DAY, place_words="礼堂") for unit in ("西一", "西一", "东二", "东一")
     ]
@@ -237,7 +237,7 @@ def test_what_somebody_changed_since_stays_and_is_named(context):
     assert (edited.day, edited.content, units_by_outcome(act)) == (DAY, "带笔记本", (["东一"], ["东二", "西一"]))
 
 
-def test_any_later_change_of_time_place_or_lecturer_is_noticed(context):
+def test_undo_detects_any_later_change_of_time_place_or_lecturer(context):
     for name, value in (("starts_at", at(DAY)), ("ends_at", at(NEXT, "17:00")), ("place_id", 1), ("lecturer_id", 1)):
         act = act_on([event := published(day=DAY)])
         setattr(event, name, value)
@@ -245,7 +245,7 @@ def test_any_later_change_of_time_place_or_lecturer_is_noticed(context):
         assert units_by_outcome(act) == ([], ["东一"]), name
 
 
-def test_drafts_are_published_at_one_moment_but_for_what_lacks_something(context, monkeypatch):
+def test_bulk_publish_uses_one_timestamp_and_skips_incomplete_drafts(context, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     bare, ready = (plan_event(drawn_up(theme=theme)) for theme in ("游红色西樵", "主题党日"))
     act = act_on([ready, bare], ActKind.PUBLISH)
@@ -257,7 +257,7 @@ def test_drafts_are_published_at_one_moment_but_for_what_lacks_something(context
     assert (ready.state, told_of(ready)) == (EventState.DRAFT, [])
 
 
-def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds_another(context):
+def test_bulk_move_clears_a_booked_hall_or_lecturer_and_flags_the_event(context):
     hall, lecturer = hall_of(unit("东一")), lecturer_named("何炳坤")
     roofless, silent = (
         published(day=DAY, place=hall, lecturer=one(Lecturer, id=2)),
@@ -296,7 +296,7 @@ def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds
     assert lacking() == []
 
 
-def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named(context):
+def test_booking_conflict_does_not_name_a_draft_or_invitation_only_event(context):
     hall, lecturer = one(Place, name="西樵镇委党校"), lecturer_named("温家兴")
     published("东二", NEXT, place=hall, **invited("谭永福"))
     plan_event(drawn_up("东二", NEXT, starts="15:00", lecturer=lecturer))
@@ -304,7 +304,7 @@ def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named
     assert lacks == "地点待定：西樵镇委党校那时有别的安排；讲师待定：温家兴那时有别的安排"
 
 
-def test_a_hall_is_kept_beside_campaigns_what_moves_along_and_what_only_touches_its_hours(context):
+def test_bulk_move_keeps_the_hall_despite_campaigns_and_adjacent_or_moved_events(context):
     hall = hall_of(unit("东一"))
     for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
         published("东二", NEXT, place=hall, starts=starts, ends=ends)
@@ -317,7 +317,7 @@ def test_a_hall_is_kept_beside_campaigns_what_moves_along_and_what_only_touches_
     assert late.place is None, "what another act has moved there stays"
 
 
-def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(context):
+def test_reply_stays_valid_after_a_same_day_move_while_the_hours_overlap(context):
     event = published(day=DAY, starts="19:40", ends="21:00", wants_reply=True)
     answer(event, "罗耀祥")
     hours, valid = (
@@ -331,7 +331,7 @@ def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(context):
     assert db.session.scalar(valid) == event.is_answered_by(hours) == 0
 
 
-def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(context):
+def test_undo_restores_events_begun_before_the_act_but_not_those_begun_since(context):
     begun = published("东一", today() - ONE_DAY)
     undo(act_on([begun], ActKind.CANCEL))
     assert begun.state is EventState.PUBLISHED
@@ -342,7 +342,7 @@ def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(con
         assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]
 
 
-def test_an_act_takes_the_states_that_allow_it_and_leaves_what_has_begun_unless_all_have(context):
+def test_bulk_act_selects_eligible_states_and_skips_begun_events_unless_all_are(context):
     for state in EventState:
         for days in (-1, 1):
             event = published(day=today() + days * ONE_DAY, title=f"{state.value}{days:+}", cost="试验")

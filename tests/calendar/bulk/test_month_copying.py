@@ -28,7 +28,7 @@ def copy(person):
     return make
 
 
-def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_said(copy):
+def test_single_events_are_copied_as_drafts_to_the_same_day_of_the_month(copy):
     old = published(
         "西一",
         date(2026, 9, 15),
@@ -48,7 +48,7 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
     assert logged(about=old.unit)[-1].endswith("沿用2026年9月的安排到2026年10月，1 次")
 
 
-def test_a_day_off_is_put_later_but_stays_in_its_month(copy):
+def test_copy_landing_on_a_day_off_is_postponed_within_its_month(copy):
     for day in (31, 1, 10, 17):
         published("西一", date(2026, 3, day))
     assert [event.day.day for event in copy(date(2026, 3, 1))] == [8, 10, 19, 30], (
@@ -57,7 +57,7 @@ def test_a_day_off_is_put_later_but_stays_in_its_month(copy):
     assert copy(date(2026, 3, 1), SEPTEMBER)[-1].day == date(2026, 9, 30)
 
 
-def test_series_and_what_is_cancelled_without_a_day_or_there_already_are_not_copied(copy, repeat):
+def test_series_and_cancelled_undated_or_existing_events_are_not_copied(copy, repeat):
     repeat("西一")
     published("西一", SEPTEMBER, title="日子待定的").is_provisional = True
     cancel_event(published("西一", SEPTEMBER, title="取消的"), "停办")

@@ -34,7 +34,7 @@ def sent(there, elsewhere, state=ActState.UNDONE, parent_id=None, kind=ActKind.M
     return message(act, there, elsewhere, lacking)
 
 
-def test_each_act_and_its_undoing_say_all_that_people_need():
+def test_each_bulk_act_and_its_undo_have_a_complete_message():
     old, new = (f"{short_day(date(2027, 1, day))} 全天" for day in (5, 6))
     as_before, told = f"时间：{old}|地点：祠堂", {"what": "党课", "hours": "全天", "where": "祠堂", "wants_reply": True}
     for kind, done, undone in (
@@ -53,7 +53,7 @@ def test_each_act_and_its_undoing_say_all_that_people_need():
         ]
 
 
-def test_few_units_are_named_and_of_many_those_that_are_left_out():
+def test_message_names_few_units_or_else_the_excluded_ones():
     for there, elsewhere, parent_id, lines in (
         (["东二", "西一"], ["东一"], 1, "单位：东二、西一\n"),
         (["东一"], ["东一"], 1, "单位：东一\n东一的部分活动除外，以本单位的通知为准。\n"),
@@ -65,7 +65,7 @@ def test_few_units_are_named_and_of_many_those_that_are_left_out():
         assert sent(there, elsewhere, parent_id=parent_id).endswith(f"，钟点不变\n地点不变。\n{lines}\n党建办　1月3日")
 
 
-def test_nothing_is_sent_where_nothing_came_back_or_may_still_stay():
+def test_no_message_for_an_empty_or_unfinished_undo_or_mixed_events():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == sent([], [], is_known=False) == ""
     assert sent(["东一"], [], day=None) == sent([], [], ActState.DONE, kind=ActKind.PUBLISH, title="") == "", (
         "events on several days, or with several titles"
@@ -104,6 +104,6 @@ def test_a_selection_says_what_its_events_have_in_common(context):
         assert "|".join(map(str, [*selection.facts.values(), selection.units])) == text
 
 
-def test_a_message_claims_no_hours_and_asks_for_no_reply_that_the_events_do_not_have():
+def test_message_mentions_hours_and_replies_only_if_the_events_have_them():
     assert "，钟点各不相同\n\n" in sent([], [], ActState.DONE, kind=ActKind.PUBLISH)
     assert "，钟点不变\n地点不变。\n\n" in sent([], [], ActState.DONE)

@@ -26,7 +26,7 @@ from xiqiao.resources.models import Lecturer, Place
 DAY = date(2030, 3, 15)
 
 
-def test_a_typed_day_is_said_in_words_with_the_year_that_its_field_would_guess(visitor, monkeypatch):
+def test_date_hint_describes_the_typed_day_with_the_fields_guessed_year(visitor, monkeypatch):
     monkeypatch.setattr(date_views, "today", lambda: date(2026, 12, 23))
     hebo = visitor("hebo")
     for asked, words in (
@@ -54,7 +54,7 @@ def facts(person):
     return read
 
 
-def test_a_day_says_what_the_same_people_have_then(repeat, facts):
+def test_day_details_list_clashing_events_of_the_same_audience(repeat, facts):
     published("西一", DAY, title="别人的")
     published("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
     cancel_event(published("东一", DAY, title="取消的", theme="三会一课"), "停办")
@@ -75,7 +75,7 @@ def test_a_day_says_what_the_same_people_have_then(repeat, facts):
     }
 
 
-def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_people(person, monkeypatch):
+def test_picker_cell_shows_the_day_type_and_prefers_booking_to_audience_clashes(person, monkeypatch):
     monkeypatch.setattr(free_days, "today", lambda: date(2026, 2, 13))
     published("东一", date(2026, 2, 13), ends="40:00")
     published("西一", date(2026, 2, 14), place=one(Place, id=1))
@@ -98,7 +98,7 @@ def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_p
     assert (saturday.is_free, saturday.description) == (False, "周末")
 
 
-def test_the_month_begins_with_this_week_unless_the_day_has_passed_and_turns_to_no_past_month(visitor, monkeypatch):
+def test_picker_starts_at_this_week_and_offers_no_past_month(visitor, monkeypatch):
     monkeypatch.setattr(day_picker, "today", lambda: date(2026, 11, 18))
     feng = visitor("feng")
     for asked, shown in (
@@ -114,7 +114,7 @@ def test_the_month_begins_with_this_week_unless_the_day_has_passed_and_turns_to_
         assert ("没有录入" in page) is ("2030" in asked)
 
 
-def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor):
+def test_picker_checks_clashes_for_the_hall_and_hours_in_the_form(visitor):
     booked = {"place": one(Place, id=1), "lecturer": one(Lecturer, id=1)}
     event = published("东一", DAY, **booked)
     own, itself, other = event.unit_id, event.id, published("西一", DAY).unit_id
@@ -139,7 +139,7 @@ def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visit
     assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
-def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(facts):
+def test_clash_counts_members_invited_elsewhere_and_names_only_visible_events(facts):
     guests = invited("何炳坤", "罗耀祥", "李丽华", "区文杰")
     event = published("樵西村", DAY, title="只请几位", **guests)
     cancel_event(published("樵西村", DAY, **guests), "停办")
@@ -179,7 +179,7 @@ class Form(QueryForm):
     moved = BlankDayField("改到")
 
 
-def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatch):
+def test_day_field_takes_the_typed_or_picked_day_whichever_changed(app, monkeypatch):
     monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
     first, ninth = "2027-03-01", "2027-03-09"
     for name, typed, picked, was, found in (
@@ -199,7 +199,7 @@ def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatc
         assert found in f"{field.data}{field.process_errors}", (name, typed, picked, was)
 
 
-def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(context, monkeypatch):
+def test_unlikely_years_and_upcoming_holidays_need_confirmation(context, monkeypatch):
     monkeypatch.setattr(day_fields, "today", lambda: date(2026, 10, 2))
     for day, text in (
         ("2026-10-02", ""),

@@ -18,12 +18,12 @@ def read(text):
 
 
 @pytest.mark.parametrize("year", [2024, 2025, 2026])
-def test_a_real_notice_gives_exactly_the_days_that_are_known_of_its_year(year):
+def test_real_holiday_notice_parses_to_the_bundled_days(year):
     assert HolidayYear(year).parse(NOTICES[year]) == HOLIDAYS.of(year).first[0].value
 
 
 @pytest.mark.parametrize("year", sorted(NOTICES))
-def test_of_a_real_notice_nothing_is_doubted_but_its_advice(year):
+def test_real_notices_give_warnings_only_for_their_advisory_sentences(year):
     found = read_notice(NOTICES[year], year).doubts
     advice = {2024: ["鼓励各单位结合带薪年休假"], 2025: ["根据2024年11月修订", "据此对放假调休原则"]}.get(year, [])
     assert len(found) == len(advice)
@@ -103,14 +103,14 @@ def test_a_sentence_or_a_list_line_gives_its_days_and_their_names():
     assert read("元旦：1月2日放假。春节：1月2日放假。")[0] == "01-02 休 元旦", "the first name stays"
 
 
-def test_what_does_not_add_up_is_read_and_doubted():
+def test_inconsistent_holiday_notice_is_parsed_with_a_warning():
     for text, sentence in cases(DOUBTS):
         days, doubts = read(text)
         assert days, text
         assert doubts == [sentence]
 
 
-def test_what_cannot_be_is_refused_with_a_sentence():
+def test_impossible_holiday_notice_is_refused_with_a_message():
     for text, sentence in cases(REFUSALS):
         with pytest.raises(ValueError, match=sentence):
             HolidayYear(2027).parse(text)

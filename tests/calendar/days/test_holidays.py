@@ -12,7 +12,7 @@ NOTICE_2028 = """一、元旦：1月1日（周六）至3日（周一）放假，
 PATH = "/rules/office.holidays.2028"
 
 
-def test_the_source_is_the_notice_of_the_year_with_its_number_if_the_text_has_one():
+def test_holiday_source_names_the_notice_and_its_number_if_present():
     kind, source = HolidayYear(2026), "国务院办公厅关于2026年部分节假日安排的通知"
     assert (kind.source_in("国办发明电〔2025〕7号\n各省"), kind.source_in("")) == (
         f"{source}（国办发明电〔2025〕7号）",
@@ -30,14 +30,14 @@ def test_a_year_is_official_once_its_notice_names_all_festivals(context):
     assert 2028 in known_days().official
 
 
-def test_the_notice_of_the_next_year_decides_over_december(context):
+def test_next_years_notice_overrides_days_in_december(context):
     """The notice for 2019 worked a Saturday of 2018."""
     enter_notice(2019, NOTICES[2019])
     enter_notice(2018, "2018-12-29 休 冬休")
     assert known_days().arranged[date(2018, 12, 29)] == Arranged(is_work=True, name="元旦调休")
 
 
-def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visitor):
+def test_office_head_can_paste_preview_and_save_a_holiday_notice(visitor):
     lin = visitor("lin")
     page = lin.open(f"{PATH}/change")
     assert page.form(f"{PATH}/preview")["fields"]["value"] == "尚未公布"
@@ -52,7 +52,7 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     assert ("国办发明电〔2027〕1号" in page, "未录全" in page) == (True, True)
 
 
-def test_the_notice_of_2027_comes_along_and_one_that_the_office_entered_stays(context):
+def test_notice_for_2027_is_bundled_and_an_entered_one_overrides_it(context):
     assert add_working_days(date(2027, 2, 4), 6, known_days()) == Deadline(date(2027, 2, 19), False, "")
     enter_notice(2027, "2027-2-15 休 本镇加放", is_whole=False)
     assert [day for day in known_days().arranged if day.year == 2027] == [date(2027, 2, 15)]

@@ -35,7 +35,7 @@ def take_in(text):
     return taken_in(text.encode(), "放假.csv", "days", YEAR)
 
 
-def test_a_list_changes_and_adds_days_takes_none_away_and_is_rolled_back(person):
+def test_holiday_import_adds_and_changes_days_and_can_be_rolled_back(person):
     enter_notice(2027, "一稿：1月1日放假", is_whole=False)
     old = enter_notice(2027, "元旦：1月1日至3日放假。春节：2月6日至7日放假。", source="旧通知", is_whole=False)
     importer = importers()["days"]
@@ -58,7 +58,7 @@ def test_a_list_changes_and_adds_days_takes_none_away_and_is_rolled_back(person)
     assert (notice.value, notice.source, importer.likely_year(date(2026, 6, 1))) == (old.value, "旧通知", 2026)
 
 
-def test_what_was_changed_since_is_not_rolled_back(context):
+def test_holiday_import_cannot_be_rolled_back_after_a_later_change(context):
     batch = confirmed(take_in("日期,类型\n2027-1-4,休"))
     assert setting_in_force(HOLIDAYS.of(2027)).source.startswith("导入节假日安排")
     enter_notice(2027, "元旦：1月1日放假。")

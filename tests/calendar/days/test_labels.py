@@ -30,7 +30,7 @@ SIGNS = """
 """
 
 
-def test_a_cell_has_a_mark_and_the_weightiest_line(context):
+def test_day_cell_has_a_mark_and_its_most_important_label(context):
     signs = signs_of(date(2025, 12, 31), date(2027, 3, 1))
     for day, *expected in cases(SIGNS):
         sign = signs[date.fromisoformat(day)]

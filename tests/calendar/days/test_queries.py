@@ -10,7 +10,7 @@ from xiqiao.calendar.viewers import viewer_of
 TODAY, NATIONAL_DAY = date(2030, 5, 2), date(2030, 10, 1)
 
 
-def test_coming_events_by_hand_are_listed_by_day_title_and_theme(repeat, person, monkeypatch):
+def test_upcoming_events_on_days_off_are_grouped_by_day_title_and_theme(repeat, person, monkeypatch):
     def listed(login, year=2030):
         groups = days_off.events_on_days_off(year, viewer_of(person(login)))
         return [f"{group.first.title} {group.units_text} {group.next_working_day:%m-%d}" for group in groups]

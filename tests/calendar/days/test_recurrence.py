@@ -37,7 +37,7 @@ NEW_YEARS_EVE = RepeatRule(Repeat.LUNAR, month=12, day=30)
         (THURSDAYS, "2026-11-06", "2026-11-05", ""),
     ],
 )
-def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
+def test_repeat_rule_yields_the_expected_dates(rhythm, since, until, dates):
     found = rhythm.dates(date.fromisoformat(since), date.fromisoformat(until))
     assert [day.isoformat() for day in found] == dates.split()
 
@@ -52,5 +52,5 @@ def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
         (ELDERS_DAY, "每年农历9月9日"),
     ],
 )
-def test_a_rhythm_in_words(rhythm, words):
+def test_repeat_rule_is_described_as_text(rhythm, words):
     assert rhythm.as_text() == words

@@ -29,7 +29,7 @@ def test_dates_come_in_order_once_each_and_within_their_bounds(rule, span):
 
 
 @given(rules, spans, st.integers(0, 1500))
-def test_a_span_in_two_parts_has_the_dates_of_the_whole(rule, span, number):
+def test_splitting_a_date_range_gives_the_same_dates(rule, span, number):
     since, until = span
     cut = min(since + timedelta(days=number), until)
     parts = [*rule.dates(since, cut), *rule.dates(cut + timedelta(days=1), until)]
@@ -37,14 +37,14 @@ def test_a_span_in_two_parts_has_the_dates_of_the_whole(rule, span, number):
 
 
 @given(numbers, st.integers(1990, 2100))
-def test_a_day_of_the_month_comes_twelve_times_a_year_whatever_the_month_has(number, year):
+def test_monthly_day_rule_gives_twelve_dates_clamped_to_month_length(number, year):
     dates = list(RepeatRule(Repeat.MONTHLY_DAY, day=number).dates(date(year, 1, 1), date(year, 12, 31)))
     assert [day.month for day in dates] == list(range(1, 13))
     assert all(day.day == min(number, monthrange(year, day.month)[1]) for day in dates)
 
 
 @given(st.integers(1, 5), weekdays, st.integers(1990, 2100))
-def test_a_weekday_of_the_month_is_that_weekday_in_its_week(week, weekday, year):
+def test_monthly_weekday_rule_gives_the_right_weekday_and_week(week, weekday, year):
     dates = list(
         RepeatRule(Repeat.MONTHLY_WEEKDAY, week=week, weekday=weekday).dates(date(year, 1, 1), date(year, 12, 31))
     )

@@ -45,7 +45,7 @@ def test_a_badge_names_the_weekday_only_in_this_month():
     assert "年" not in date_format.short_day(soon(20))
 
 
-def test_the_time_of_an_event_names_its_last_day_and_a_list_counts_a_night_to_its_evening():
+def test_time_texts_name_the_last_day_and_count_a_night_as_its_evening():
     for starts, ends, time, start, last in cases(TIMES):
         event = event_at(starts, ends)
         assert date_format.time_text_on(event, SATURDAY) == time
@@ -55,7 +55,7 @@ def test_the_time_of_an_event_names_its_last_day_and_a_list_counts_a_night_to_it
         assert date_format.last_evening(event).day == int(last)
 
 
-def test_a_later_day_names_the_first_and_a_series_may_be_provisional():
+def test_start_text_on_a_later_day_names_the_first_day_and_marks_provisional():
     for starts, ends, first_day, until in cases("""
         9:00 | 47:00 | 09:00至12月6日 周日 23:00 | 12月6日 周日 23:00
         0:00 | 48:00 | 至12月6日 周日，全天 | 12月6日 周日
@@ -73,7 +73,7 @@ def test_midnight_is_the_end_of_the_last_day():
     assert date_format.last_day_until(event.ends_at) == date(2020, 12, 6)
 
 
-def test_an_open_day_is_told_by_the_time_in_which_it_can_be():
+def test_undated_event_is_described_by_its_possible_period():
     for *ends, words in cases(PERIODS):
         event = event_at("0:00", "24:00", *(date.fromisoformat(f"2020-{day}") for day in ends), is_provisional=True)
         assert (

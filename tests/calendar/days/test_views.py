@@ -15,7 +15,7 @@ from xiqiao.calendar.days.year_day import YearDay
 from xiqiao.core.dates import ONE_DAY
 
 
-def test_a_year_says_how_far_its_notice_is_known(visitor):
+def test_year_page_shows_whether_its_holiday_notice_is_entered(visitor):
     hebo = visitor("hebo")
     page = hebo.open("/calendar/days/2026")
     assert (
@@ -28,14 +28,14 @@ def test_a_year_says_how_far_its_notice_is_known(visitor):
     visitor("lin").post("/calendar/days/0/kept", status=404)
 
 
-def test_the_year_of_the_next_holidays_is_shown_without_asking_for_one(visitor, monkeypatch):
+def test_holiday_page_defaults_to_next_year_from_december(visitor, monkeypatch):
     for day, year, months_over in (date(2026, 11, 30), 2026, 10), (date(2026, 12, 1), 2027, 0):
         monkeypatch.setattr(holiday_views, "today", lambda day=day: day)
         page = visitor("feng").open("/calendar/days")
         assert (page.document.text("h1"), page.html.count("（已过）")) == (f"{year}年节假日", months_over)
 
 
-def test_a_commemoration_is_tied_to_a_day_a_lunar_day_or_a_term():
+def test_commemoration_day_parses_a_date_lunar_date_or_solar_term():
     texts = ("1/1", "7月1日", "１２．３１", "农历9-30", "清明", "2-29")
     assert [YearDay().parse(text) for text in texts] == ["01-01", "07-01", "12-31", "农历09-30", "清明", "02-29"]
     for text in ("农历十", "农历0-1", "农历13-1", "农历1-31", "1-0", "2-30", "4-31", "立"):
@@ -61,7 +61,7 @@ def test_a_commemoration_finds_its_days_in_each_year():
         assert [str(day) for day in YearDay().days_in(int(year), value)] == days, value
 
 
-def test_the_office_adds_a_day_of_its_own(visitor):
+def test_office_can_add_its_own_commemoration_day(visitor):
     lin = visitor("lin")
     path = "/rules/office.commemorations"
     typed = {

@@ -25,7 +25,7 @@ from xiqiao.calendar.days.working_days import (
 DAYS = days_by_notices(2024, 2025, 2026)
 
 
-def test_without_a_notice_weekends_and_the_law_are_off_and_nothing_is_moved():
+def test_without_a_notice_only_weekends_and_statutory_holidays_are_off():
     year = [*days_between(date(2027, 1, 1), date(2027, 12, 31))]
     holidays = " ".join(f"{day:%m-%d}" for day in year if is_holiday(day, DAYS))
     assert holidays == "01-01 02-05 02-06 02-07 02-08 04-05 05-01 05-02 06-09 09-15 10-01 10-02 10-03"
@@ -71,7 +71,7 @@ SHIFTS = """
 """
 
 
-def test_a_deadline_falls_on_the_day_and_says_whether_it_is_provisional():
+def test_add_working_days_gives_the_deadline_and_its_provisional_flag():
     for start, count, day, reason in cases(DEADLINES):
         assert add_working_days(date.fromisoformat(start), int(count), DAYS) == Deadline(
             date.fromisoformat(day), bool(reason), reason
@@ -80,14 +80,14 @@ def test_a_deadline_falls_on_the_day_and_says_whether_it_is_provisional():
     assert previous_working_day(date(2026, 12, 25), DAYS).is_provisional
 
 
-def test_a_year_says_what_is_known_of_its_notice():
+def test_state_of_year_reports_a_missing_partial_or_complete_notice():
     arranged = dict.fromkeys([date(2027, 12, 24), date(2028, 12, 25)], Arranged(is_work=False, name="放假"))
     days = Days(arranged, frozenset({2024, 2026}))
     states = [state_of_year(year, days).partition("安排")[2] for year in range(2025, 2029)]
     assert states == ["没有录入", "已公布", "没有录全", "没有录入"]
 
 
-def test_a_date_of_a_series_moves_as_the_series_says():
+def test_date_on_a_day_off_is_shifted_by_the_series_rule():
     for day, rule, held, in_month in cases(SHIFTS):
         found = shifted(date.fromisoformat(day), Shift(rule), DAYS)
         assert (found.day, found.is_provisional) == (date.fromisoformat(held), day > "2027" and rule != "keep"), day
@@ -95,6 +95,6 @@ def test_a_date_of_a_series_moves_as_the_series_says():
 
 
 @pytest.mark.parametrize("count", [-1, 10_001])
-def test_a_count_that_makes_no_sense_is_an_error(count):
+def test_negative_or_huge_working_day_count_is_an_error(count):
     with pytest.raises(ValueError, match="working days"):
         add_working_days(date(2026, 11, 25), count, DAYS)

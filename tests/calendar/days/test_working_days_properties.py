@@ -24,7 +24,7 @@ counts = st.integers(0, 40)
 
 
 @given(any_day, counts, calendars)
-def test_what_is_added_is_counted_between(start, count, days):
+def test_working_days_between_inverts_add_working_days(start, count, days):
     assert working_days_between(start, add_working_days(start, count, days).day, days) == count
 
 
@@ -34,14 +34,14 @@ def test_a_deadline_is_a_working_day(start, count, days):
 
 
 @given(any_day, counts, counts, calendars)
-def test_more_working_days_end_later_and_adding_twice_is_adding_the_sum(start, one, two, days):
+def test_adding_working_days_is_monotonic_and_additive(start, one, two, days):
     first, both = add_working_days(start, one, days).day, add_working_days(start, one + two, days).day
     assert first <= both
     assert add_working_days(first, two, days).day == both
 
 
 @given(any_day, st.integers(0, 60), counts, calendars)
-def test_who_begins_later_is_not_due_earlier(start, later, count, days):
+def test_later_start_never_gives_an_earlier_deadline(start, later, count, days):
     other = start + timedelta(days=later)
     assert add_working_days(start, count, days).day <= add_working_days(other, count, days).day or count == 0
 
@@ -66,14 +66,14 @@ def test_a_moved_date_never_lands_on_a_day_off_nor_passes_a_working_day(day, shi
 
 
 @given(any_day, calendars)
-def test_next_and_previous_are_neighbours(day, days):
+def test_next_and_previous_working_day_skip_no_working_day(day, days):
     after, before = next_working_day(day, days).day, previous_working_day(day, days).day
     assert before < day < after
     assert working_days_between(before, after, days) == 1 + is_working_day(day, days)
 
 
 @given(any_day, counts)
-def test_an_answer_is_final_only_when_every_notice_is_in(start, count):
+def test_deadline_is_provisional_unless_all_its_years_have_a_notice(start, count):
     deadline = add_working_days(start, count, DAYS)
     years = {start.year, deadline.day.year, (deadline.day + timedelta(days=7)).year}
     assert deadline.is_provisional is not (years <= DAYS.official)

@@ -72,13 +72,13 @@ def test_a_plan_that_contradicts_itself_is_refused(context):
         edit(event, kinds=[])
 
 
-def test_several_kinds_at_once_are_for_the_widest_circle():
+def test_event_of_several_kinds_gets_the_widest_audience():
     widening = [Whose.COMMITTEE, Whose.GROUP, Whose.MEMBERS, Whose.ANYBODY]
     for count, whose in enumerate(widening, 1):
         assert whose_of([Kind(whose=each) for each in widening[:count]]) is whose
 
 
-def test_the_audience_has_its_words_and_the_layer_of_its_largest_unit(context):
+def test_audience_has_a_text_and_the_layer_of_its_largest_unit(context):
     for plan, text in (
         (
             drawn_up("樵东村", audience=["东一", "东二"], kinds=["committee_meeting", "party_lecture"]),
@@ -98,7 +98,7 @@ def test_the_audience_has_its_words_and_the_layer_of_its_largest_unit(context):
 # -- making it known
 
 
-def test_each_step_is_told_old_and_new_and_logged_with_who_took_it(person):
+def test_each_event_change_is_announced_and_logged_with_its_actor(person):
     feng = person("feng")
     event = plan_event(drawn_up(day=DAY, title="党课", place_words="", audience_kind=Audience.OPEN), by=feng)
     publish_event(event, by=feng)
@@ -137,7 +137,7 @@ def test_each_step_is_told_old_and_new_and_logged_with_who_took_it(person):
     ]
 
 
-def test_a_publication_is_taken_back_for_half_an_hour_unless_somebody_has_responded(context):
+def test_publication_is_revocable_for_half_an_hour_unless_somebody_responded(context):
     fresh, replied, came, painted, cancelled = (published(wants_reply=True) for _ in range(5))
     events = [fresh, replied, came, painted, cancelled, activity("罗耀祥")]
     answer(replied, "罗耀祥")
@@ -152,7 +152,7 @@ def test_a_publication_is_taken_back_for_half_an_hour_unless_somebody_has_respon
     assert logged(about=fresh)[2:] == ["系统撤回了刚发布的活动 十二月主题党日", "系统删除了活动草稿 十二月主题党日"]
 
 
-def test_what_is_not_ready_is_not_published(context):
+def test_incomplete_or_unavailable_plan_cannot_be_published(context):
     hall, route, lecturer = one(Place, id=1), one(Route, id=1), one(Lecturer, id=1)
     hall.opened_on = SUNDAY
     for resource, day in ((hall, SUNDAY), (route, DAY), (lecturer, DAY)):
@@ -166,7 +166,7 @@ def test_what_is_not_ready_is_not_published(context):
         assert sentence in refusal_of(publish_event, plan_event(drawn_up(day=day, **more))), more
 
 
-def test_a_draft_waits_for_the_lecturer_who_was_asked_as_long_as_it_has_one(context):
+def test_draft_cannot_be_published_while_its_lecturer_has_not_answered(context):
     event = plan_event(drawn_up(lecturer=lecturer_named("何炳坤")))
     event.asked_at, event.reason = now(), "不能来"
     assert "在等何炳坤答复" in refusal_of(publish_event, event)
@@ -178,7 +178,7 @@ def test_a_draft_waits_for_the_lecturer_who_was_asked_as_long_as_it_has_one(cont
 # -- changing it
 
 
-def test_all_of_a_plan_is_stored_and_logged_and_people_are_told_what_matters_to_them(context):
+def test_all_edits_are_stored_and_logged_but_only_relevant_ones_announced(context):
     event = published(day=DAY, title="党日", place_words="")
     silent = {name: name for name in ("content", "teaching", "cost", "contact", "guest")}
     silent |= {
@@ -215,7 +215,7 @@ def test_all_of_a_plan_is_stored_and_logged_and_people_are_told_what_matters_to_
     ]
 
 
-def test_a_change_needs_a_reason_for_another_time_and_leaves_the_event_fit_to_publish(context):
+def test_time_change_needs_a_reason_and_edits_must_keep_the_event_publishable(context):
     with pytest.raises(RuleBroken, match="请写明原因"):
         edit(published(day=DAY), ends_at=at(DAY, "17:00"))
     with pytest.raises(RuleBroken, match="请写明原因"):
@@ -226,13 +226,13 @@ def test_a_change_needs_a_reason_for_another_time_and_leaves_the_event_fit_to_pu
     assert refusal_of(cancel_event, published(), "") == "请写明取消的原因。"
 
 
-def test_people_who_signed_up_or_wait_keep_an_event_open(context):
+def test_event_with_sign_ups_cannot_change_its_audience_kind(context):
     event = activity("罗耀祥", "李丽华")
     with pytest.raises(RuleBroken, match="已有 2 人报名，不能改成“单位内的党员”"):
         edit(event, audience=Audience.UNITS, capacity=None)
 
 
-def test_another_guest_in_place_of_one_is_a_change_and_is_told(context):
+def test_replacing_an_invitee_counts_as_a_change_and_is_announced(context):
     guests = [member("何炳坤"), member("麦小苗")]
     event, draft = published(audience_kind=Audience.INVITED, invitees=guests[:1]), plan_event(drawn_up())
     edit(event, invitees=guests[1:])
@@ -252,7 +252,7 @@ def test_deadlines_move_by_whole_days_and_stay_within_the_event(context):
         assert (event.last_day, event.reply_until, event.artworks_until) == (day, at(day, deadline), DAY)
 
 
-def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(context):
+def test_moved_whole_day_event_stays_whole_day_unless_given_hours(context):
     for starts, ends, text in (
         ("0:00", "24:00", "全天"),
         ("0:00", "11:00", "00:00–11:00"),
@@ -266,7 +266,7 @@ def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(context):
 # -- ending it
 
 
-def test_an_open_day_stays_open_through_a_cancellation_unless_the_event_moves(context):
+def test_undated_event_stays_undated_after_cancel_and_restore_until_moved(context):
     event = published(day=DAY, ends="240:00")
     event.is_provisional = True  # as a plan has it: on one of these days
     cancel_event(event, "台风")
@@ -277,7 +277,7 @@ def test_an_open_day_stays_open_through_a_cancellation_unless_the_event_moves(co
     assert (event.state, event.has_open_day) == (EventState.MOVED, False)
 
 
-def test_a_cancelled_event_that_moves_is_told_once_and_its_new_time_is_the_published_one(context):
+def test_moving_a_cancelled_event_restores_it_with_one_announcement(context):
     event = published(day=DAY, place_words="祠堂")
     cancel_event(event, "停电")
     put_off(event, SUNDAY)
@@ -309,7 +309,7 @@ WORKFLOW = {
 }
 
 
-def test_the_workflow_is_this_table(context):
+def test_event_state_transitions_match_the_workflow_table(context):
     for steps, outcomes in WORKFLOW.items():
         for verb, outcome in zip(VERBS, outcomes.split(), strict=True):
             event = plan_event(drawn_up(day=DAY))
@@ -336,7 +336,7 @@ def test_another_place_or_lecturer_of_the_same_name_is_a_change(context):
         assert "修改了活动" in logged(about=event)[-1], name
 
 
-def test_only_a_published_event_is_coming_until_it_begins_and_over_when_it_ends():
+def test_event_is_coming_or_over_by_the_clock_only_if_published():
     for state, shown in zip(
         EventState,
         ("草稿 草稿", "将到 已发布 已结束", "将到 已改期 已结束", "已取消 已取消", "已结束 已结束"),
@@ -347,10 +347,10 @@ def test_only_a_published_event_is_coming_until_it_begins_and_over_when_it_ends(
         assert coming + [event.state_at(at(DAY, clock)).label for clock in ("15:59", "16:00")] == shown.split()
 
 
-def test_an_event_of_a_series_is_provisional_for_the_holidays_and_another_for_its_day():
+def test_provisional_reason_differs_for_series_and_single_events():
     assert [Event(series_id=key).provisional_reason[:4] for key in (1, None)] == ["时间暂定", "具体日子"]
 
 
-def test_a_reply_names_who_entered_it_for_another():
+def test_reply_entered_on_behalf_names_who_entered_it():
     replies = (Reply(member=Member(name="何炳坤"), by_name=name) for name in ("何炳坤", "何炳坤，个人卡", "冯月好"))
     assert [reply.entered_by for reply in replies] == ["", "", "冯月好"]

@@ -24,13 +24,13 @@ def heard(*changes, at=None):
     return [change_sentence(*merged) for merged in merged_changes(changes, at)]
 
 
-def test_a_cancellation_or_return_replaces_all_before_it_and_any_change_the_publication():
+def test_cancel_or_restore_hides_earlier_changes_and_any_change_hides_publishing():
     for newest, count in (("cancelled", 1), ("restored", 1), ("edited", 2)):
         changes = [change(what, event(1)) for what in (newest, "moved", "published")]
         assert heard(*changes) == [f"{newest} 1", "moved 1"][:count]
 
 
-def test_changes_of_one_moment_to_a_series_or_to_the_events_of_a_unit_are_told_by_the_earliest_event():
+def test_simultaneous_changes_are_grouped_under_the_earliest_event():
     events = [
         event(1),
         event(2, "9:00"),
@@ -48,7 +48,7 @@ def test_changes_of_one_moment_to_a_series_or_to_the_events_of_a_unit_are_told_b
         assert "|".join(heard(*changes, change(what, event(7), "8:00"))).replace(what, "#") == texts
 
 
-def test_an_event_that_is_over_is_news_only_until_the_day_from_which_it_was_moved():
+def test_finished_event_is_announced_only_until_the_day_it_was_moved_from():
     changes = [
         change("moved", event(key, series_id=1), old_day=day) for key, day in enumerate((None, DAY - ONE_DAY, DAY))
     ]
@@ -56,7 +56,7 @@ def test_an_event_that_is_over_is_news_only_until_the_day_from_which_it_was_move
         assert heard(*changes, at=at(DAY, clock)) == texts
 
 
-def test_changes_count_after_one_moment_and_up_to_another(person):
+def test_change_window_excludes_its_start_and_includes_its_end(person):
     event = published()
     for clock in ("8:00", "9:00", "10:00", "10:01"):
         tell_change(event, Change.EDITED, clock, by=None, at=at(date(2020, 1, 1), clock))

@@ -80,7 +80,7 @@ def bodies(group):
 # -- quiet hours
 
 
-def test_what_falls_into_the_quiet_hours_leaves_when_they_end():
+def test_message_in_quiet_hours_is_delayed_until_they_end():
     for begins, ends, time, leaves in cases("""
         21 | 7 | 20:59 | 20:59
         21 | 7 | 21:00 | 31:00
@@ -97,7 +97,7 @@ def test_what_falls_into_the_quiet_hours_leaves_when_they_end():
 # -- at once
 
 
-def test_a_cancellation_goes_out_at_once_complete_without_a_link_and_so_does_its_end(group, clock):
+def test_cancellation_and_restoration_are_sent_at_once_without_a_link(group, clock):
     event = town(title="红歌会")
     call_off(event, clock())
     send_all()
@@ -110,7 +110,7 @@ def test_a_cancellation_goes_out_at_once_complete_without_a_link_and_so_does_its
 
 
 @pytest.mark.parametrize(("count", "end"), [(12, "原因：台风"), (13, "另有 1 项，请看日历。")])
-def test_many_at_a_time_are_one_message_with_the_earliest_events(group, clock, count, end):
+def test_many_changes_become_one_message_listing_the_earliest_events(group, clock, count, end):
     for number in range(count)[::-1]:
         call_off(town(soon(9 + number), title=f"活动{number}"), clock())
     send_all()
@@ -119,7 +119,7 @@ def test_many_at_a_time_are_one_message_with_the_earliest_events(group, clock, c
     assert body.endswith(end)
 
 
-def test_at_night_it_waits_and_what_follows_waits_with_it(group, clock):
+def test_urgent_changes_at_night_are_sent_together_in_the_morning(group, clock):
     first, second = town(title="先"), town(soon(10), title="后")
     call_off(first, clock.set(22))
     call_off(second, clock.set(23))
@@ -144,14 +144,14 @@ def test_no_change_is_in_two_messages(group, clock):
     assert [re.findall("先|后", body) for body in bodies(group)] == [["先"], ["后"]]
 
 
-def test_what_the_worker_reaches_only_at_night_waits_for_the_morning(group, clock):
+def test_message_processed_in_quiet_hours_is_due_the_next_morning(group, clock):
     call_off(town(), clock())
     clock.set(22)
     run_jobs()
     assert one(Outbox).due_at == at(soon(1), "7:00")
 
 
-def test_what_waits_for_a_channel_that_was_removed_is_dropped(app, group, clock, monkeypatch):
+def test_pending_message_for_a_removed_channel_is_dropped(app, group, clock, monkeypatch):
     call_off(town(), clock())
     monkeypatch.setitem(app.config, "CHANNEL_URLS", "")
     run_jobs()
@@ -159,7 +159,7 @@ def test_what_waits_for_a_channel_that_was_removed_is_dropped(app, group, clock,
 
 
 @pytest.mark.parametrize(("planned", "moved_to", "is_told"), [(0, 2, True), (2, 0, True), (2, 3, False)])
-def test_a_move_goes_out_at_once_if_it_touches_the_very_day(group, clock, planned, moved_to, is_told):
+def test_move_from_or_to_today_is_sent_at_once(group, clock, planned, moved_to, is_told):
     event = town(soon(planned), starts="17:00", ends="18:00")
     put_off(event, soon(moved_to), at=clock())
     send_all()
@@ -171,7 +171,7 @@ def test_a_move_goes_out_at_once_if_it_touches_the_very_day(group, clock, planne
     assert "取消：" in bodies(group)[-1], "although the change has the id of a deleted one"
 
 
-def test_what_does_not_concern_the_whole_town_or_is_for_invited_people_stays_inside(group, clock):
+def test_only_town_wide_events_without_invitations_go_to_channels(group, clock):
     for unit, more in (("东一", {}), ("樵东村", {}), ("西樵镇", invited("何炳坤") | {"audience": ["西樵镇"]})):
         published(unit, soon(1), **more)
         call_off(published(unit, soon(9), **more), clock())
@@ -179,14 +179,14 @@ def test_what_does_not_concern_the_whole_town_or_is_for_invited_people_stays_ins
     assert (jobs(AT_ONCE), digest_text(today(), clock())) == ([], "")
 
 
-def test_nothing_is_sent_where_all_that_waited_is_past(group, clock):
+def test_nothing_is_sent_if_all_pending_events_are_over(group, clock):
     call_off(town(soon(1)), clock())
     clock.set(10, days=2)
     send_all()
     assert (group.sent, len(jobs(AT_ONCE, JobState.DONE))) == ([], 1)
 
 
-def test_after_a_standstill_nobody_is_told_of_what_is_past(group, clock):
+def test_message_after_worker_downtime_omits_past_events(group, clock):
     call_off(town(soon(1), title="过去的"), clock())
     call_off(town(soon(1), title="两天的", ends="40:00"), clock())
     put_off(town(soon(2), title="提前的"), today(), at=clock())
@@ -198,7 +198,7 @@ def test_after_a_standstill_nobody_is_told_of_what_is_past(group, clock):
 # -- once a day
 
 
-def test_the_digest_tells_tomorrows_events_and_yesterdays_changes(group, clock):
+def test_digest_lists_tomorrows_events_and_yesterdays_changes(group, clock):
     town(soon(1), title="晚会", starts="19:00", ends="20:00")
     town(soon(1), title="动员大会")
     town(today(), title="今天开始的", ends="40:00")
@@ -222,7 +222,7 @@ def test_the_digest_tells_tomorrows_events_and_yesterdays_changes(group, clock):
     assert re.findall("(.+)（西樵镇）", changes) == ["改期：零点的", "改期：党课"]
 
 
-def test_there_is_one_a_day_however_often_the_worker_starts(group, clock):
+def test_one_digest_is_sent_per_day_however_often_the_worker_starts(group, clock):
     for days in (2, 3):
         town(soon(days))
         ensure_digest()
@@ -234,7 +234,7 @@ def test_there_is_one_a_day_however_often_the_worker_starts(group, clock):
     assert [subject for _, subject, _ in group.sent] == [f"西樵镇活动安排 {short_day(soon(days))}" for days in (1, 2)]
 
 
-def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, clock):
+def test_no_digest_is_sent_before_its_hour_or_in_quiet_hours(group, clock):
     set_rule(DIGEST_HOUR, 11, soon(-9))
     town(soon(1))
     ensure_digest()
@@ -246,7 +246,7 @@ def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, clock):
 
 
 @pytest.mark.parametrize("kind", CHANNEL_RULES)
-def test_each_kind_can_be_kept_inside(group, clock, kind):
+def test_each_notice_kind_can_be_switched_off_for_channels(group, clock, kind):
     set_rule(CHANNEL_RULES[kind], False, soon(-9))
     moment = at(soon(-1), "15:00")
     town(soon(1), title="明天的")
@@ -266,7 +266,7 @@ def test_each_kind_can_be_kept_inside(group, clock, kind):
     assert values == {each: each is not kind for each in values}
 
 
-def test_without_a_channel_nothing_is_even_asked_for(context, clock):
+def test_no_job_or_message_is_queued_without_a_channel(context, clock):
     town(soon(1))
     call_off(town(), clock())
     digest.send_digest()

@@ -87,7 +87,7 @@ def in_batches(monkeypatch):
 # -- change
 
 
-def test_what_people_know_keeps_its_identity_and_is_told_old_and_new(repeat, change):
+def test_series_change_keeps_event_uids_and_announces_old_and_new_times(repeat, change):
     series = repeat(window_days=5)
     known = [event.uid for event in events_of(series)]
     following = change(series, date(2026, 11, 5), rhythm=TWELFTH, starts="19:30", ends="21:00", window_days=1)
@@ -132,7 +132,7 @@ def test_each_month_keeps_its_own_event_whatever_day_the_change_begins(repeat, d
     assert days(second, third).startswith("01-28 02-26 03-29 04-02 05-28 06-28 07-05 08-05 09-06 10-08 11-05 12-06 01")
 
 
-def test_weeks_and_quarters_get_no_second_event_and_lose_none(repeat, change):
+def test_weekly_or_quarterly_change_neither_duplicates_nor_loses_an_event(repeat, change):
     for repeat_by, old, new, since, expected in (
         (Repeat.WEEKLY, {"weekday": 0}, {"weekday": 2}, date(2026, 12, 15), "12-07 12-14 | 12-23 12-30"),
         (Repeat.WEEKLY, {"weekday": 4}, {"weekday": 0}, date(2026, 12, 16), "12-04 12-11 | 12-18 12-21 12-28"),
@@ -145,7 +145,7 @@ def test_weeks_and_quarters_get_no_second_event_and_lose_none(repeat, change):
         assert " | ".join(days) == expected
 
 
-def test_a_last_month_that_ends_before_the_new_day_keeps_its_event(repeat, change):
+def test_last_month_keeps_its_event_if_the_series_ends_before_the_new_day(repeat, change):
     following = change(repeat(), rhythm=TWELFTH, until=date(2026, 12, 10))
     assert dates_of(following) == "11-12已改期 12-07已发布"
 
@@ -155,12 +155,12 @@ def test_a_change_without_a_difference_announces_nothing(repeat, change):
     assert (event.version, told_of(event), event.window_since, event.window_until) == (1, [], None, None)
 
 
-def test_an_audience_of_several_units_that_nobody_changed_follows(repeat, change):
+def test_series_change_updates_an_unedited_audience_of_several_units(repeat, change):
     following = change(repeat(audience=["东一", "机关一支部"]), audience=["东二"])
     assert audience_text(events_of(following)[0]) == "东二党员"
 
 
-def test_what_was_changed_by_hand_or_cancelled_stays_and_the_rest_follows(repeat, change):
+def test_series_change_keeps_manual_edits_and_cancellations(repeat, change):
     """A day that was put off keeps its day and gets the new place; a place of its own stays where it is."""
     series = repeat(since=date(2026, 12, 1), until=date(2027, 3, 31))
     own_place, own_day, off, _ = events_of(series)
@@ -186,14 +186,14 @@ def test_what_was_changed_by_hand_or_cancelled_stays_and_the_rest_follows(repeat
     assert own_place.reply_until == at(date(2026, 12, 13))
 
 
-def test_surplus_is_cancelled_where_it_was_known_and_deleted_where_it_was_not(repeat, change):
+def test_surplus_events_are_cancelled_if_published_and_deleted_if_drafts(repeat, change):
     for is_published, left in ((True, "11-12已取消 11-19已取消 11-26已取消"), (False, "")):
         series = repeat(rhythm=THURSDAYS, since=NOVEMBER, until=date(2026, 11, 30), is_published=is_published)
         change(series)
         assert dates_of(series) == left
 
 
-def test_more_dates_than_before_and_drafts_that_are_now_published_are_told_once(repeat, change):
+def test_added_dates_and_newly_published_drafts_are_announced_once(repeat, change):
     for is_published, told in ((True, "共 7 次，第一次2026年11月12日"), (False, "共 9 次，第一次2026年11月5日")):
         events = events_of(change(repeat(is_published=is_published), rhythm=THURSDAYS))
         assert [event.nominal.day for event in events] == [5, 12, 19, 26, 3, 10, 17, 24, 31]
@@ -217,7 +217,7 @@ def test_a_change_or_end_needs_a_reason_and_a_coming_day_within_the_series(repea
 # -- end
 
 
-def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat):
+def test_ending_a_series_cancels_later_published_events_and_keeps_earlier_ones(repeat):
     """The Monday is that of Saturday the fifth."""
     series, monday = repeat("樵东村", units=["东一"], until=None), date(2026, 12, 7)
     act = end(series, monday)
@@ -235,7 +235,7 @@ def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat):
     assert series.planned_until == date(2027, 9, 1)
 
 
-def test_what_was_moved_by_hand_before_the_day_outlasts_an_end_or_the_leaving_of_its_unit(repeat, change):
+def test_event_moved_earlier_by_hand_survives_the_series_end_or_its_unit_leaving(repeat, change):
     last_day = date(2026, 11, 5)
     for action in (end, partial(change, unit="西一")):
         series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
@@ -248,7 +248,7 @@ def test_what_was_moved_by_hand_before_the_day_outlasts_an_end_or_the_leaving_of
     assert "涉及 1 次" in one(Entry, act="series.ended").sentence
 
 
-def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, monkeypatch):
+def test_ending_a_series_in_batches_reports_waiting_units_and_skips_begun_events(repeat, monkeypatch):
     series, other = repeat(), repeat()
     monkeypatch.setattr(acts, "PORTION", 1)
     monkeypatch.setattr(acts, "now", lambda: at(date(2026, 11, 5)))
@@ -261,7 +261,7 @@ def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, 
     assert (units_waiting(series), series.until) == (1, date(2026, 9, 19)), "it was ended again since"
 
 
-def test_an_undoing_in_portions_counts_the_units_that_are_left(repeat, monkeypatch):
+def test_batched_undo_counts_the_remaining_units(repeat, monkeypatch):
     series = repeat(**BOTH)
     act = end(series, date(2026, 12, 1))
     monkeypatch.setattr(acts, "PORTION", 1)
@@ -269,7 +269,7 @@ def test_an_undoing_in_portions_counts_the_units_that_are_left(repeat, monkeypat
     assert units_waiting(series) == 1
 
 
-def test_a_job_that_an_earlier_release_queued_to_end_a_series_is_done(repeat, in_batches):
+def test_legacy_job_to_end_a_series_still_runs(repeat, in_batches):
     series = repeat(is_published=False, **BOTH)
     run_next_job()
     continue_rewriting(None, series.id, str(NOVEMBER), str(YEAR_END), "停办", None, [unit.id for unit in series.units])
@@ -277,7 +277,7 @@ def test_a_job_that_an_earlier_release_queued_to_end_a_series_is_done(repeat, in
     assert dates_of(series) == "09-07草稿 10-08草稿 09-07草稿 10-08草稿"
 
 
-def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat):
+def test_ending_a_just_published_series_deletes_its_unanswered_events(repeat):
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
     answer(events[-1], "罗耀祥", at=moment)
@@ -289,7 +289,7 @@ def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat)
     assert (list(map(texts_of, events_of(series))), dates_of(series)) == before, "ended by mistake, it runs on"
 
 
-def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change, in_batches):
+def test_worker_plans_the_remaining_units_in_the_background(repeat, change, in_batches):
     series = repeat("樵东村", units=["东一", "东二", "西一"])
     assert (units_waiting(series), units_waiting(repeat()), dates_of(series, "东二")) == (2, 0, "")
     assert "还没有全部办完" in refusal_of(change, series)
@@ -304,7 +304,7 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
     assert re.fullmatch("周小敏.*原因：场地调整", told_of(events_of(following)[-1])[-1])
 
 
-def test_an_event_that_refuses_the_change_stops_the_person_but_not_the_worker(repeat, change, in_batches):
+def test_unchangeable_event_fails_the_request_but_is_skipped_by_the_worker(repeat, change, in_batches):
     series = repeat(audience_kind=Audience.OPEN)
     enter(events_of(series)[2], "罗耀祥", at=LATE)
     db.session.commit()
@@ -321,7 +321,7 @@ def test_an_event_that_refuses_the_change_stops_the_person_but_not_the_worker(re
     assert refusing_events(following, AUGUST) == []
 
 
-def test_a_series_can_begin_earlier_but_what_takes_place_today_stays(repeat, change):
+def test_series_can_be_changed_to_begin_earlier_but_todays_event_is_kept(repeat, change):
     series = repeat(since=NOVEMBER)
     put_off(events_of(series)[0], AUGUST, "19:00", "20:00")
     events = events_of(change(series, SEPTEMBER, place_words="礼堂"))

@@ -23,7 +23,7 @@ def block(content):
 
 
 @given(st.text(st.characters(), max_size=120))
-def test_any_text_leaves_as_folded_utf_8_lines_that_end_in_crlf(text):
+def test_any_text_is_rendered_as_folded_utf_8_lines_ending_in_crlf(text):
     content = feed(event(title=text, place=text, description=text, contact=text, categories=(text,)))
     assert content.endswith(b"END:VCALENDAR\r\n")
     for line in content.removesuffix(b"\r\n").split(b"\r\n"):
@@ -32,7 +32,7 @@ def test_any_text_leaves_as_folded_utf_8_lines_that_end_in_crlf(text):
         assert not set(line) & {*range(32), 127}, "a control character"
 
 
-def test_a_title_loses_line_breaks_and_characters_that_are_no_text():
+def test_title_is_stripped_of_line_breaks_and_control_characters():
     content = feed(event(title="党\ud800\ufeff课\x07\uffff\r\nATTENDEE:x\u2028甲\t乙", description="丙\x0b丁\t戊"))
     assert block(content)[-2:] == ["SUMMARY:党课 ATTENDEE:x 甲 乙", r"DESCRIPTION:丙\n丁 戊"]
 
@@ -49,17 +49,17 @@ def test_a_title_loses_line_breaks_and_characters_that_are_no_text():
         "１３８００００１２３４",
     ],
 )
-def test_no_mobile_number_leaves_in_a_feed(typed):
+def test_mobile_numbers_are_masked_in_feeds(typed):
     content = feed(event(title=typed, place=typed, description=typed, contact=typed, categories=(typed,)))
     assert content.decode().count("138****1234") == 5
 
 
-def test_the_number_of_an_office_and_other_figures_stay():
+def test_landline_numbers_and_other_digits_are_not_masked():
     typed = "0757-88880000，2026年11月25日，编号 113800001234567"
     assert f"DESCRIPTION:{typed}" in block(feed(event(description=typed)))
 
 
-def test_the_calendar_says_what_it_is_called_and_how_often_to_look_again():
+def test_feed_header_has_its_name_and_refresh_interval():
     assert unfolded(feed())[:8] == [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
@@ -86,7 +86,7 @@ def test_the_same_events_in_any_order_are_the_same_bytes():
     assert feed(*EVENTS[::-1]) == feed()
 
 
-def test_an_event_is_told_on_the_townships_clock_and_its_stamps_in_utc():
+def test_event_times_are_local_and_its_timestamps_are_utc():
     later = datetime(2026, 11, 3, 1, 2, 3, 456, tzinfo=UTC)
     made = replace(PARTY_DAY, changed_at=later, starts=datetime(2026, 11, 25, 7, tzinfo=UTC))
     made = replace(made, title="党课", place="祠堂", description="带笔\r\n带纸", contact="冯", url="/p/1")
@@ -108,13 +108,13 @@ def test_an_event_is_told_on_the_townships_clock_and_its_stamps_in_utc():
     ]
 
 
-def test_a_cancelled_event_stays_and_says_so_twice():
+def test_cancelled_event_is_marked_in_status_and_summary():
     lines = block(feed(CANCELLED))
     assert {"STATUS:CANCELLED", "SUMMARY:【已取消】党课🎉"} <= set(lines)
     assert lines[-1].startswith("SUMMARY"), "what is not set is left out"
 
 
-def test_another_name_or_event_is_another_version():
+def test_feed_version_changes_with_its_name_or_events():
     feeds = (
         (NAME, event()),
         ("别的", event()),
@@ -124,7 +124,7 @@ def test_another_name_or_event_is_another_version():
     assert len({version_of(name, [entry]) for name, entry in feeds}) == 4
 
 
-def test_our_own_feeds_have_no_fault():
+def test_our_own_feeds_pass_check_feed():
     for content in (
         feed(),
         render_feed(NAME, []),
@@ -150,15 +150,15 @@ def test_our_own_feeds_have_no_fault():
         (lambda _: b"", "读不懂"),
     ],
 )
-def test_a_fault_is_named(change, sentence):
+def test_check_feed_reports_each_format_error(change, sentence):
     assert sentence in "".join(said for _, said in check_feed(change(feed())))
 
 
-def test_events_without_a_uid_do_not_share_one():
+def test_missing_uids_are_not_reported_as_duplicates():
     assert "相同" not in str(list(check_feed(feed().replace(b"UID:", b"X-UID:"))))
 
 
 @pytest.mark.parametrize(("name", "code", "said"), [("00_good", 0, "没有毛病"), ("01_lf_only", 1, "第 1 行")])
-def test_the_command_names_the_faults_of_a_file(app, name, code, said):
+def test_check_feed_command_reports_the_errors_of_a_file(app, name, code, said):
     done = app.test_cli_runner().invoke(args=["check-feed", str(SEEDED / f"{name}.ics")])
     assert (done.exit_code, said in done.output) == (code, True)

@@ -28,7 +28,7 @@ def test_vobject_validates_the_feed_and_sees_its_events():
     assert seen == SEEN | {(WHOLE_DAY.title, WHOLE_DAY.starts, WHOLE_DAY.ends)}
 
 
-def test_ics_sees_the_events():
+def test_ics_library_reads_the_feeds_events():
     events = ics.Calendar(CONTENT).events
     assert {(each.name, each.begin.datetime, each.end.datetime) for each in events if not each.all_day} == SEEN
 

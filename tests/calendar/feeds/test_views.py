@@ -27,7 +27,7 @@ def alarms_of(event, answer):
     return [entry.dtstart.value + alarm.trigger.value for alarm in entry.contents.get("valarm", ())]
 
 
-def test_a_card_gives_its_event_with_an_alarm_and_tells_wechat_how_to_go_on(visitor, app):
+def test_card_offers_an_ics_file_with_an_alarm_and_instructions_for_wechat(visitor, app):
     event, code = published(day=date(2031, 1, 1)), card_code()
     path = f"/c/{code}/events/{event.id}"
     (link,) = links_on(visitor().open(path), f"{path}/event.ics")
@@ -46,7 +46,7 @@ def test_the_card_of_an_asked_lecturer_gives_no_file_of_the_draft(visitor):
     visitor().open(f"/c/{code}/events/{draft.id}/event.ics", status=404)
 
 
-def test_the_file_has_neither_the_code_nor_what_the_card_hides(visitor):
+def test_ics_file_omits_the_card_code_and_details_hidden_on_the_card(visitor):
     code = card_code()
     for audience, shown in (({}, ["谈话", "群众反映", "主题党日"]), (invited("罗耀祥"), [])):
         event = published(title="谈话", content="群众反映", cost="党费", **audience)
@@ -54,7 +54,7 @@ def test_the_file_has_neither_the_code_nor_what_the_card_hides(visitor):
         assert [word for word in ("谈话", "群众反映", "主题党日", "党费", code, "http") if word in text] == shown
 
 
-def test_only_the_personal_feed_rings_and_not_for_a_cancelled_event(visitor):
+def test_only_the_personal_feed_has_alarms_and_none_for_cancelled_events(visitor):
     event, cancelled = published(day=soon(7), starts="19:30", ends="21:00"), published()
     cancel_event(cancelled, "台风")
     for kind, owner, alarms in ((FeedKind.PERSONAL, None, [at(soon(6), "19:00")]), (FeedKind.BRANCH, unit("东一"), [])):

@@ -43,7 +43,7 @@ def guide(context):
     return made
 
 
-def test_the_office_is_told_in_time_of_a_month_that_has_none(guide, todo, monkeypatch):
+def test_office_desk_reminds_of_an_unpublished_monthly_guide(guide, todo, monkeypatch):
     june = write(2029, 6)
     assert [month_without_guide(date(2029, *day)) for day in ((5, 24), (6, 23), (6, 24))] == [
         None,
@@ -59,7 +59,7 @@ def test_the_office_is_told_in_time_of_a_month_that_has_none(guide, todo, monkey
     assert todo("zhou", "指引") == []
 
 
-def test_a_guide_is_taken_once_and_stands_below_the_content_of_the_event(guide, person):
+def test_guide_is_appended_to_the_event_content_only_once(guide, person):
     event = plan_event(drawn_up(content="先点名"))
     take_guide(event, guide, by=person("feng"), at=now())
     parts = "规定动作：\n1. 重温入党誓词\n2. 交纳党费\n学习内容：\n1. 上级印发的材料\n议程：\n1. 传达学习\n2. 民主议事"
@@ -78,7 +78,7 @@ def test_a_guide_is_taken_once_and_stands_below_the_content_of_the_event(guide, 
     assert re.findall("本月主题：(.+)", event.content) == ["学党史、办实事", "庆七一"]
 
 
-def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor):
+def test_new_guide_is_prefilled_with_the_recurring_parts_of_the_last_one(visitor):
     write(2029, 3, acts="三月的")
     write(2030, 5, acts="以后的")
     write(2028, 12, acts="去年的")
@@ -102,7 +102,7 @@ def test_the_office_is_offered_the_coming_months_that_it_has_not_begun(visitor, 
     assert re.findall(r"编写(\d+)月", visitor("zhou").open("/calendar/guides").words) == ["11", "1", "2"]
 
 
-def test_a_guide_is_written_published_and_taken_with_one_tap(visitor):
+def test_guide_is_written_published_and_applied_to_an_event(visitor):
     event = plan_event(drawn_up("东一", date(2029, 5, 31), ends="40:00"))
     zhou, feng, path = visitor("zhou"), visitor("feng"), "/calendar/guides/2029/5"
     assert "还没有编写" in zhou.post(f"{path}/publication")

@@ -40,7 +40,7 @@ def new_events(batch):
     return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == batch.id)).all()]
 
 
-def test_rows_without_a_day_fill_the_events_of_their_months_once_and_can_be_taken_back(repeat):
+def test_undated_rows_fill_the_content_of_their_months_events_reversibly(repeat):
     months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
     keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
 
@@ -55,13 +55,13 @@ def test_rows_without_a_day_fill_the_events_of_their_months_once_and_can_be_take
     assert (contents(), new_events(batch)) == ([""] * 4, [])
 
 
-def test_a_row_with_the_events_day_fills_it_and_one_with_another_day_is_new(repeat):
+def test_row_on_an_events_day_updates_it_and_another_day_creates_a_new_one(repeat):
     (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
     batch = plan_of_clerk(f"标题,日期,内容\n主题党日,{event.day},学党章\n主题党日,{YEAR}-1-20,植树")
     assert actions(batch) == [Action.UPDATE, Action.NEW]
 
 
-def test_the_preview_names_hour_and_place_of_a_row_that_its_event_does_not_take(repeat, visitor):
+def test_preview_notes_that_time_and_place_of_a_matched_row_are_ignored(repeat, visitor):
     (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
     day = event.day
     for content in ("学党章", ""):
@@ -70,7 +70,7 @@ def test_the_preview_names_hour_and_place_of_a_row_that_its_event_does_not_take(
         assert "表里的时间“08:15”、地点“祠堂”不导入" in visitor("feng").open(f"/imports/batches/{key}"), content
 
 
-def test_nobody_is_asked_to_reply_before_there_is_a_day():
+def test_undated_event_asks_for_no_reply():
     (event,) = new_events(confirmed(plan_of_clerk(f"标题,日期\n党课,{YEAR}年6月")))
     publish_event(event, by=None, at=now())
     assert (event.unit, event.wants_reply, own_reply(event, member("李丽华"), now())) == (unit("东一"), True, None)
@@ -85,7 +85,7 @@ def test_a_clerk_writes_and_sees_only_the_plans_of_her_branch():
     assert counts == {"feng": 1, "jie": 0, "lin": 2}
 
 
-def test_an_agenda_is_no_title_but_still_finds_the_event_that_has_it_as_one():
+def test_agenda_in_the_title_column_becomes_content_and_matches_on_reimport():
     plan = f"标题,日期,主题\n1.第一议题 2.研究党费,{YEAR}-3-10,支委会\n2.研究换届,{YEAR}-4-10,支委会"
     event, other = sorted(new_events(confirmed(plan_of_clerk(plan))), key=lambda event: event.day)
     assert (event.title, event.content, other.title) == ("支委会", "1.第一议题 2.研究党费", "2.研究换届")

@@ -103,7 +103,7 @@ def days_of(cell):
     ]
 
 
-def test_an_open_day_takes_the_time_in_which_it_can_be():
+def test_vague_date_is_read_as_its_possible_period():
     for cell, *days in cases(PLANNED):
         assert all(map(is_yearless, split_days(cell))), "so that the title says it"
         assert days_of(cell) == days, cell
@@ -111,18 +111,18 @@ def test_an_open_day_takes_the_time_in_which_it_can_be():
     assert [split_days(cell) for cell in ("5日、6日", "3月5日、待定")] == [["5日、6日"], ["3月5日、待定"]]
 
 
-def test_a_day_that_is_not_exact_has_a_remark_and_keeps_the_words_that_say_more():
+def test_vague_date_gets_a_remark_and_keeps_its_extra_words():
     for cell, days, words, advice in cases(REMARKS):
         found = planned_days(with_year(cell, 2027))
         assert (*found.partition(OWN_WORDS)[::2], found.remark) == (days, words, f"表里只写“{cell}”，{advice}")
 
 
 @pytest.mark.parametrize("cell", ["2027-4", "2027.4", "2027年4月份", 2027.4, {"d": "2027-04-01", "dayless": True}])
-def test_a_month_is_open_however_the_workbook_keeps_it(cell):
+def test_month_cell_is_read_as_the_whole_month_in_any_format(cell):
     assert planned_days(cell) == "2027-04-01..2027-04-30"
 
 
-def test_what_is_no_day_says_where_it_belongs():
+def test_text_that_is_not_a_date_is_refused_with_advice():
     for cell, way in cases(REFUSALS):
         with pytest.raises(ValueError, match=way):
             days_of(cell)
@@ -130,11 +130,11 @@ def test_what_is_no_day_says_where_it_belongs():
         planned_days("2127年春节前")
 
 
-def test_each_feast_that_the_reader_knows_has_its_day():
+def test_each_known_festival_name_resolves_to_its_date():
     found = {f"{name}{part_of_year(f'2027年{name}')[0]:%m-%d}" for name in FEASTS.split("|")}
     assert found == set(FEAST_DAYS.split())
 
 
-def test_a_part_of_a_year_may_be_a_deadline_but_has_no_other_words():
+def test_part_of_year_accepts_a_deadline_suffix_but_no_other_words():
     assert part_of_year("2027年5月前") == part_of_year("2027年 5月之前") == (date(2027, 5, 1), date(2027, 5, 31))
     assert part_of_year("2027年5月起") is None

@@ -45,7 +45,7 @@ def answered(batch, *answers):
     return read_now(batch)
 
 
-def test_the_towns_themes_show_on_the_party_days_and_replace_a_guide_only_on_request(repeat):
+def test_imported_town_themes_become_guides_and_replace_one_only_on_request(repeat):
     db.session.execute(delete(MonthlyGuide))
     series = repeat(since=date(2027, 1, 1), until=date(2027, 3, 31))
     save_guide(2027, 1, {"topic": "旧主题", "readings": "党章"}, drawn_from=None, by=account("zhou"))
@@ -63,7 +63,7 @@ def test_the_towns_themes_show_on_the_party_days_and_replace_a_guide_only_on_req
     assert (january.topic, january.acts, january.published_at, guide_of(2027, 2)) == ("旧主题", "", None, None)
 
 
-def test_rows_with_a_day_or_of_a_month_without_a_party_day_stay_events():
+def test_dated_rows_and_months_without_a_party_day_are_imported_as_events():
     batch = plan("2022年主题党日计划\n月份,活动主题\n3月,学雷锋")
     assert "时间" in staged_rows(batch)[0].changed
     batch = confirmed(
@@ -104,7 +104,7 @@ def test_rows_that_repeat_are_offered_as_series_until_they_are_planned(visitor):
     lin.open(offers[0], status=303)
 
 
-def test_a_rhythm_is_filled_in_as_far_as_it_is_read():
+def test_repeat_wording_prefills_the_series_form_as_far_as_understood():
     for wording, values in cases("""
         每月12日下午 | monthly_day 12
         每月的第二个星期五 | monthly_weekday 2 4
@@ -115,7 +115,7 @@ def test_a_rhythm_is_filled_in_as_far_as_it_is_read():
         assert " ".join(map(str, rhythm_values(wording).values())) == values
 
 
-def test_an_afternoon_stays_an_afternoon_also_through_our_own_download(person):
+def test_time_of_day_words_survive_import_and_reimport_of_the_export(person):
     confirmed(
         plan(f"""{YEAR}年计划
 标题,日期,开始时间
@@ -142,7 +142,7 @@ def test_the_preview_shows_a_holiday_and_asks_about_a_wording_that_it_does_not_u
     assert one(Event, title="走访").day == date(year, 12, 20)
 
 
-def test_a_row_without_a_contact_gets_the_importer_as_the_form_would():
+def test_row_without_a_contact_defaults_to_the_importing_user():
     text = f"{YEAR}年计划\n标题,日期,负责人\n义诊,3月8日,\n植树,3月12日,冯月好"
     confirmed(plan(text))
     event = one(Event, title="义诊")
@@ -150,7 +150,7 @@ def test_a_row_without_a_contact_gets_the_importer_as_the_form_would():
     assert actions(plan(text)) == [Action.SAME] * 2
 
 
-def test_the_heading_of_the_towns_plan_counts_with_a_second_year_word_behind_it(repeat):
+def test_town_plan_heading_is_recognised_with_a_second_word_for_year(repeat):
     repeat(since=date(2027, 1, 1), until=date(2027, 3, 31))
     confirmed(plan("西樵镇2027年“主题党日”年度安排\n月份,主题,主要内容\n2月,新春第一课,集中学习\n"))
     assert guide_of(2027, 2).topic == "新春第一课"

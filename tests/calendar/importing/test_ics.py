@@ -23,7 +23,7 @@ def calendar(*events):
     return "\r\n".join([*lines, "END:VCALENDAR", ""]).encode()
 
 
-def test_faults_of_form_do_not_keep_a_plan_from_being_read():
+def test_calendar_with_format_errors_is_still_read():
     for path in SEEDED.glob("*.ics"):
         if path.stem not in ("12_dtend_before", "21_rrule_exdate", "08_raw_newline"):
             rows, _ = read_calendar(path.read_bytes())
@@ -33,14 +33,14 @@ def test_faults_of_form_do_not_keep_a_plan_from_being_read():
             assert rows[3].values["title"] == "每月固定党日", path.stem
 
 
-def test_texts_are_cut_to_their_columns_and_several_contacts_are_one_text():
+def test_ics_texts_are_truncated_and_multiple_contacts_joined():
     lines = ["CONTACT:冯月好", "CONTACT:何炳坤", f"LOCATION:{'远' * 201}", "DESCRIPTION: 带笔", "STATUS:canceled"]
     (_, row), _ = read_calendar(calendar(LESSON, LESSON + lines).decode().encode("gb18030"))
     values = [row.values[key] for key in ("contact", "content", "state", "theme")]
     assert (row.number, len(row.values["place"]), values) == (2, 200, ["冯月好、何炳坤", "带笔", "cancelled", None])
 
 
-def test_what_our_own_feed_tells_comes_back():
+def test_our_own_feed_is_read_back_correctly():
     rows, findings = read_calendar(feed())
     assert [row.values["title"] for row in rows] == [each.title for each in EVENTS], "without the mark of cancelling"
     assert [row.values.get("state") for row in rows] == [None, "cancelled", None, None]
@@ -79,14 +79,14 @@ TIMES = """
 """
 
 
-def test_what_cannot_be_read_is_an_error_of_its_event():
+def test_unreadable_event_gets_an_error_without_affecting_others():
     for sentence, *lines in cases(ERRORS):
         (wrong, sound), _ = read_calendar(calendar(lines, LESSON))
         assert (wrong.is_sound, sound.is_sound) == (False, True), lines
         assert sentence in wrong.findings[0].sentence, lines
 
 
-def test_times_of_any_kind_are_read_on_the_townships_clock():
+def test_all_time_formats_are_converted_to_local_time():
     for found, *lines in cases(TIMES):
         (row,), _ = read_calendar(calendar(["SUMMARY:党课", *lines]))
         assert " ".join(filter(None, map(row.values.get, ("day", "start", "last_day", "end")))) == found
@@ -106,7 +106,7 @@ def test_a_zone_that_only_the_file_defines_is_read_by_its_offset_or_refused():
     assert read("+0100", "+0200") == read() == "读不出时区"
 
 
-def test_a_calendar_that_cancels_cancels_all_of_its_events():
+def test_calendar_with_method_cancel_cancels_all_its_events():
     content = calendar(LESSON, LESSON).replace(b"PRODID:x", b"METHOD:CANCEL")
     assert [row.values["state"] for row in read_calendar(content)[0]] == ["cancelled"] * 2
 
@@ -122,7 +122,7 @@ def test_a_calendar_that_cancels_cancels_all_of_its_events():
     ],
     ids=["broken characters", "page", "empty", "large", "many"],
 )
-def test_what_is_no_plan_is_refused_with_what_to_do(content, sentence):
+def test_invalid_calendar_file_is_refused_with_advice(content, sentence):
     with pytest.raises(RuleBroken, match=sentence):
         read_calendar(content)
 
@@ -132,7 +132,7 @@ def test_a_calendar_may_have_2_mb_and_5000_events():
 
 
 @given(st.binary(max_size=400), st.integers(0, 2000), st.integers(0, 60))
-def test_whatever_the_bytes_there_is_an_answer(junk, place, cut):
+def test_corrupted_calendar_is_read_or_refused_but_never_crashes(junk, place, cut):
     """Rows that are sound are events; all others and whole files say why not."""
     content = feed()
     place %= len(content)
@@ -142,7 +142,7 @@ def test_whatever_the_bytes_there_is_an_answer(junk, place, cut):
     assert all(times_of(row.values) if row.is_sound else row.findings[0].sentence.endswith("。") for row in rows)
 
 
-def test_a_calendar_is_known_by_its_first_words_or_by_its_name():
+def test_calendar_file_is_detected_by_content_or_extension():
     assert is_calendar(b"\xef\xbb\xbfbegin:vcalendar", "plan.txt")
     assert is_calendar(b"<html>", "plan.ICS")
     assert not is_calendar(b"PK\x03\x04", "plan.xlsx")

@@ -88,7 +88,7 @@ ROWS = f"""
 """
 
 
-def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content():
+def test_rows_become_drafts_with_extra_columns_appended_to_the_content():
     old_ids = db.session.scalars(select(Event.id)).all()
     batch = previewed(ROWS, plan)
     assert list(batch.questions) == ["榕树头"]
@@ -102,13 +102,13 @@ def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content
     assert db.session.scalars(select(Event.id)).all() == old_ids
 
 
-def test_a_row_without_a_unit_belongs_to_that_of_the_title_or_of_the_sheet():
+def test_row_without_a_unit_takes_it_from_the_title_or_sheet_name():
     for title, sheet, short in (("东二党支部计划", "西一", "东二"), ("活动计划", "西一", "西一")):
         (row,) = staged_rows(take_in(book([[title], ["标题", "日期"], ["义诊", "2027-3-5"]], sheet=sheet)))
         assert row.changed["承办"][1] == short
 
 
-def test_the_address_of_a_poster_does_not_follow_from_the_plan_alone(app, monkeypatch):
+def test_poster_uid_of_an_imported_event_depends_on_the_secret_key(app, monkeypatch):
     uids = set()
     for secret in ("one", "another"):
         monkeypatch.setitem(app.config, "SECRET_KEY", secret)
@@ -119,7 +119,7 @@ def test_the_address_of_a_poster_does_not_follow_from_the_plan_alone(app, monkey
 
 
 @pytest.mark.parametrize("is_of_earlier_release", [False, True])
-def test_a_renamed_draft_is_found_again_and_keeps_the_address_of_its_poster(is_of_earlier_release):
+def test_reimport_matches_a_renamed_draft_and_keeps_its_uid(is_of_earlier_release):
     confirmed(plan(TALK))
     talk = event_called("专题学习会")
     if is_of_earlier_release:
@@ -151,7 +151,7 @@ MENDED = """
 """
 
 
-def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_taken_back():
+def test_revised_plan_updates_only_the_given_fields_and_can_be_rolled_back():
     def drafts():
         return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == first.id))]
 
@@ -174,7 +174,7 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
     rolled_back(first)
 
 
-def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batch_back():
+def test_event_changed_since_import_conflicts_and_blocks_the_rollback():
     importer, lin = importers()["events"], account("lin")
     batch = confirmed(plan(f"{TALK}\n义诊,2027-3-9,9:00"))
     talk, doctors = event_called("专题学习会"), event_called("义诊")
@@ -200,7 +200,7 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
 
 
-def test_a_plan_that_was_published_is_taken_back_after_its_publication():
+def test_import_can_be_rolled_back_once_its_publication_is_undone():
     batch, lin = confirmed(plan(TALK)), account("lin")
     talk = event_called("专题学习会")
     act = store_act(ActKind.PUBLISH, [(talk.id, talk.unit_id)], title="计划", by=lin, at=now(), asked={})
@@ -241,7 +241,7 @@ REVISED = """
 """
 
 
-def test_the_nearest_row_of_a_revised_plan_moves_its_event_and_what_is_left_out_is_named():
+def test_revised_plan_moves_the_nearest_event_and_reports_missing_ones():
     confirmed(plan(YEAR))
     batch = confirmed(previewed(REVISED, plan))
     assert event_called("夜校").day == date(2027, 5, 2)
@@ -251,7 +251,7 @@ def test_the_nearest_row_of_a_revised_plan_moves_its_event_and_what_is_left_out_
     assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
 
 
-def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near():
+def test_different_plan_updates_an_event_of_the_same_title_only_if_near_in_date():
     confirmed(plan(YEAR))
     published("西樵镇", date(2027, 6, 1), title="手排的")
     published("西樵镇", date(2027, 6, 2), title="同时的")
@@ -270,7 +270,7 @@ def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near():
     assert actions(plan(f"标题,日期\n夜校,2027-3-3{sessions}"))[0] is Action.NEW, "they all mean one event"
 
 
-def test_of_two_events_at_one_time_a_row_takes_that_of_its_kind():
+def test_row_matches_the_event_of_its_kind_among_simultaneous_ones():
     table = "标题,日期,类别\n甲,2027-1-4,\n学习,2027-3-{0},{1}\n学习,2027-3-{0},{2}"
     confirmed(plan(table.format(5, "党课", "支委会")))
     assert [list(row.changed) for row in staged_rows(plan(table.format(6, "支委会", "党课")))] == [
@@ -286,7 +286,7 @@ def test_a_row_takes_the_nearer_event_even_if_that_has_another_kind():
     assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
 
 
-def test_a_revised_row_changes_the_kind_that_it_names_by_an_alias_but_not_one_that_is_guessed():
+def test_revised_row_changes_the_kind_if_named_by_alias_but_not_if_guessed():
     table = "标题,日期,主题\n学习,2027-3-5,{}"
     confirmed(plan(table.format("党课")))
     assert actions(plan(table.format(""))) == actions(plan(table.format("别的"))) == [Action.SAME]
@@ -294,7 +294,7 @@ def test_a_revised_row_changes_the_kind_that_it_names_by_an_alias_but_not_one_th
     assert (row.action, row.changed) == (Action.UPDATE, {"类别": ["党课", "支部党员大会"]})
 
 
-def test_the_heading_of_a_list_tells_the_kind_if_it_names_one_and_the_title_none():
+def test_list_heading_gives_the_default_kind_if_it_names_exactly_one():
     for heading, kind in (("支部委员会2027年党课", "党课"), ("2027年党课和主题党日", "群众性活动")):
         batch = plan(f"{heading}计划\n标题,日期,类别\n学习,3月5日,\n学习,3月5日,支委会\n主题党日,3月6日,")
         assert [row.changed["类别"][1] for row in staged_rows(batch)] == [kind, "支委会", "主题党日"]
@@ -318,7 +318,7 @@ DOWNLOAD = """标题,日期,结束时间,结束日期,地点,主题,承办单位
 明年,2030-1-1,,,,,,,"""
 
 
-def test_the_download_has_the_years_single_events_of_the_town_and_what_was_imported(repeat, person):
+def test_plan_export_has_the_towns_single_events_and_imported_ones(repeat, person):
     confirmed(plan(DOWNLOAD))
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
@@ -357,7 +357,7 @@ def test_the_next_step_counts_the_drafts_of_its_batch(app):
         assert not list(drafts_to_publish(other))
 
 
-def test_a_day_that_is_over_or_far_off_is_to_be_checked():
+def test_past_or_far_future_date_is_flagged_for_checking():
     yesterday, year = soon(-1), today().year
     batch = plan(f"标题,日期\n甲,{yesterday}\n乙,{today()}\n丙,{year + 1}-12-31\n丁,{year + 2}-1-2")
     doubts = [row.changed.get("请核对") for row in staged_rows(batch)]
@@ -380,7 +380,7 @@ DAYS = ["2027年3月5日（周五）全天", "2027年7月1日（周四）09:00�
         "2027年10月1日（周五）至10月3日 周日，全天"]  # fmt: skip
 
 
-def test_a_years_plan_has_its_year_in_the_title_and_days_under_the_time():
+def test_yearly_plan_takes_its_year_from_the_title_or_file_name():
     for rows, name in (([["西樵镇2027年党建工作活动计划表"], *YEARLY], "计划.xlsx"), (YEARLY, "2027年计划.xlsx")):
         read = staged_rows(take_in(rows, name))
         assert [row.changed["时间"][1] for row in read] == DAYS
@@ -415,7 +415,7 @@ def test_days_beside_their_months_and_deadlines_are_read():
         assert event.has_open_day, title
 
 
-def test_the_year_is_asked_once_where_nothing_says_it():
+def test_import_asks_once_for_a_missing_year():
     batch = take_in(YEARLY)
     assert (actions(batch).count(Action.ERROR), list(batch.questions)) == (3, [WHICH_YEAR])
     read_with_answers(batch, {}, {WHICH_YEAR: "2027年"}, at=now())
@@ -429,7 +429,7 @@ def test_two_sessions_of_a_day_are_two_events_in_any_order():
     assert actions(plan(f"标题,日期{early}{late}")) == [Action.SAME] * 2
 
 
-def test_two_events_of_another_calendar_that_say_the_same_stay_two():
+def test_identical_ics_events_with_different_uids_stay_separate():
     twins = render_feed("别处", [event(1, title="值守"), event(2, title="值守")])
     confirmed(take_in(twins, "计划.ics"))
     assert outcomes(take_in(twins, "计划.ics")) == [("值守", Action.SAME)] * 2
@@ -438,7 +438,7 @@ def test_two_events_of_another_calendar_that_say_the_same_stay_two():
     assert "已取消，没有导入" in reasons(take_in(render_feed("别处", [CANCELLED]), "计划.ics"))
 
 
-def test_our_own_calendar_comes_back_as_nothing_new():
+def test_reimporting_our_own_feed_changes_nothing():
     events = (
         db.session.scalars(select(Event).options(*WHOLE_EVENTS).where(Event.state != EventState.DRAFT)).unique().all()
     )
@@ -456,7 +456,7 @@ OPEN = [
 ]
 
 
-def test_a_day_that_a_plan_leaves_open_stays_open_also_through_our_own_download(person):
+def test_undated_event_stays_undated_after_export_and_reimport(person):
     batch = take_in(OPEN)
     rows = staged_rows(batch)
     assert rows[0].changed["时间"][1] == "2027年4月1日至7日（日子待定）"
@@ -475,7 +475,7 @@ def test_a_day_that_a_plan_leaves_open_stays_open_also_through_our_own_download(
     )
 
 
-def test_only_the_remark_on_the_day_goes_once_another_column_has_the_day():
+def test_vague_date_warning_is_dropped_when_another_column_gives_the_day():
     findings = [RowFinding(WARNING, "计划", label=label) for label in ("日期", "结束日期", "地点")]
     row = Row("计划", 2, {"title": "夜校", "day": "2027-06-01..2027-06-30", "start": "3日"}, findings)
     PlanRegister().outcome(row, today())

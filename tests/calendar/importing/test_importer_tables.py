@@ -85,17 +85,17 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(("reader", "cell", "value"), READ)
-def test_what_plans_write_is_read(reader, cell, value):
+def test_usual_cell_formats_of_plans_are_parsed(reader, cell, value):
     assert reader(cell) == value
 
 
 @pytest.mark.parametrize(("reader", "cell", "sentence"), REFUSED)
-def test_what_cannot_be_read_for_certain_is_refused_with_what_to_do(reader, cell, sentence):
+def test_ambiguous_cell_is_refused_with_advice(reader, cell, sentence):
     with pytest.raises(ValueError, match=sentence):
         reader(cell)
 
 
-def test_the_year_is_the_only_one_that_a_title_names():
+def test_year_in_finds_the_year_only_if_the_title_names_exactly_one():
     for title, year in {
         "西樵镇2027年党建工作活动计划表": 2027,
         "二〇二五年度台账": 2025,
@@ -132,7 +132,7 @@ def test_a_day_that_excel_shows_without_its_year_is_of_the_year_in_the_title(row
         assert [row.values["day"] for row in read] == [f"{year}-03-0{day}" for day, year in enumerate(years, 5)]
 
 
-def test_a_day_in_the_format_of_a_chinese_excel_is_one(rows_in):
+def test_chinese_excel_date_format_is_read_as_a_date(rows_in):
     content = book([["2027年计划"], ["标题", "日期"], ["党课", date(2026, 3, 5)]])
     with ZipFile(io.BytesIO(content)) as old, ZipFile(changed := io.BytesIO(), "w") as new:
         for name in old.namelist():
@@ -142,7 +142,7 @@ def test_a_day_in_the_format_of_a_chinese_excel_is_one(rows_in):
     assert [row.values["day"] for row in read] == ["2027-03-05"]
 
 
-def test_what_excel_shows_as_a_month_is_one(rows_in):
+def test_excel_date_formatted_as_a_month_is_read_as_the_whole_month(rows_in):
     """Typed as 2027年4月 it is kept as the first of April."""
 
     def show_months(page):
@@ -194,16 +194,16 @@ MEETINGS = """
 """
 
 
-def test_only_a_cell_of_names_of_meetings_is_split():
+def test_cell_is_split_only_if_it_lists_meeting_names():
     for cell, *titles in cases(MEETINGS):
         assert split_meetings(cell) == (titles or [cell])
 
 
-def test_from_october_on_a_plan_is_taken_for_next_years():
+def test_from_october_a_plan_defaults_to_next_year():
     assert [EventsImporter().likely_year(date(2026, month, 30)) for month in (9, 10)] == [2026, 2027]
 
 
-def test_a_state_that_denies_a_cancellation_is_none():
+def test_negated_cancellation_is_not_read_as_cancelled():
     cancelled = ["已取消", "取消", "因场地不可用取消"]
     others = ["未取消", "不取消", "没有取消", "暂不予取消", "已完成", None]
     assert [cell for cell in cancelled + others if read_state(cell)] == cancelled

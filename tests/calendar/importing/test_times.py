@@ -64,7 +64,7 @@ def normalised(title="培训", **cells):
     return texts
 
 
-def test_columns_complete_each_other():
+def test_date_start_and_end_columns_are_combined():
     for day, start, end, expected in cases(TIMES):
         texts = normalised(day=day, start=start, end=end)
         moments = [f"{local(moment):%m-%d %H:%M}" for moment in times_of(texts)[:2]]
@@ -83,12 +83,12 @@ def test_columns_that_contradict_each_other_are_refused():
         normalised(day=MAY, title="32日", theme="支委会")
 
 
-def test_a_tick_or_a_day_in_the_column_of_a_kind_is_named_by_the_kind():
+def test_tick_or_day_in_a_kind_column_gives_an_event_titled_by_the_kind():
     for day, title, theme, expected in cases(TITLES):
         assert "{day} {title}".format_map(normalised(title, day=day, theme=theme)) == expected
 
 
-def test_a_cell_of_hours_keeps_its_day_and_its_words_but_no_other_number():
+def test_time_cell_accepts_dates_and_words_but_refuses_invalid_numbers():
     cells = ["2027-4-25 17:00", {"d": "2027-04-25", "t": "17:00"}, "9点", "“七一” 前"]
     assert [*map(hours_or_words, cells)] == ["2027-04-25 17:00", "2027-04-25 17:00", "09:00", "七一前"]
     for cell in ("25:00", 7):

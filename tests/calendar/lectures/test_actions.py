@@ -81,7 +81,7 @@ def asked(**more):
     return f"/calendar/events/{lecture_asked(**more).id}"
 
 
-def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor):
+def test_lecture_request_needs_only_lecturer_day_and_hour(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     ask(jie, status=200, **{"turn-to": f"{DAY:%Y-%m}"})
     event = ask(jie, contact_phone="13800000001", guest="西樵中学")
@@ -98,7 +98,7 @@ def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor):
     assert ("更换时间或讲师" in page, "撤回邀请" in page, f"{event}/publication" in page) == (True, True, False)
 
 
-def test_a_holiday_is_asked_about_once_for_each_day(visitor):
+def test_lecture_on_a_holiday_needs_confirmation_only_once(visitor):
     jie, day_off = visitor("jie"), coming_day_off()
     event = asked(**whole_days())
     edit = lecture_path(event, "edit")
@@ -114,7 +114,7 @@ def test_a_holiday_is_asked_about_once_for_each_day(visitor):
     )
 
 
-def test_the_list_has_the_lectures_that_one_may_see_from_a_day_on(visitor):
+def test_lecture_list_shows_visible_lectures_from_the_given_day(visitor):
     for day, ends in ((3, "16:00"), (1, "16:00"), (1, "40:00")):
         published(day=date(2030, 3, day), ends=ends, title=f"第{day}课", lecturer=speaker())
     published(day=date(2030, 3, 2), title="第2课")
@@ -132,7 +132,7 @@ def test_many_bookings_of_the_place_do_not_hide_that_of_the_lecturer():
         asked(place=hall)
 
 
-def test_an_accepted_lecture_stands_in_the_calendar_of_both(visitor):
+def test_accepted_lecture_appears_in_the_calendars_of_planner_and_lecturer(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked()
     hebo.fill_in(event, lecture_path(event, "acceptance"))
@@ -156,13 +156,13 @@ def test_a_change_keeps_an_online_place_and_makes_older_pages_stale(visitor):
     assert (behind(event).place_label, time_text(behind(event))) == ("祠堂，线上", "09:00–11:00")
 
 
-def test_asking_a_lecturer_keeps_a_branch_within_the_days_that_its_village_gave(visitor, repeat):
+def test_lecture_request_must_stay_in_the_villages_date_window(visitor, repeat):
     draft = events_of(repeat("樵东村", units=["东一"], since=DAY, window_days=2, is_published=False))[0]
     answers = {"topic": CHENG, "day": draft.window_until + ONE_DAY, "is_off": "y"}
     assert "之间的日子" in visitor("feng").fill_in(f"/calendar/lectures/{draft.id}/edit", **answers, status=422)
 
 
-def test_after_a_refusal_the_planner_is_told_and_asks_somebody_else_with_the_same_words(visitor):
+def test_planner_sees_a_declined_request_and_can_ask_another_lecturer(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = ask(jie, content="有投影", unit_id=unit("西一").id)
     decline = lecture_path(event, "refusal")
@@ -181,7 +181,7 @@ def test_after_a_refusal_the_planner_is_told_and_asks_somebody_else_with_the_sam
     assert (made.unit.short_name, made.content, made.teaching) == ("西一", "有投影", "对照党章议一议")
 
 
-def test_a_lecturer_who_cannot_come_after_all_tells_those_who_asked_and_may_come_again(visitor):
+def test_lecturers_later_excuse_is_shown_only_to_planners_and_can_be_reversed(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = f"/calendar/events/{published('樵西村', DAY, title='村里的变化', lecturer=speaker(), reply_until=now()).id}"
     hebo.fill_in(event, f"{event}/reply", answer="excused", reason="那天住院")
@@ -193,7 +193,7 @@ def test_a_lecturer_who_cannot_come_after_all_tells_those_who_asked_and_may_come
     assert "不能来" not in jie.open("/")
 
 
-def test_a_lecturer_who_is_taken_is_refused_naming_the_hours_but_not_who_asked(visitor):
+def test_request_for_a_booked_lecturer_is_refused_without_naming_the_other_unit(visitor):
     wen, event = visitor("wen"), asked()
     plan_event(drawn_up("东二", DAY, ends="20:00", lecturer=speaker()))  # binds nobody
     refusal = ask(wen, starts="16:30", place_words="东一祠堂", status=422)
@@ -207,7 +207,7 @@ def test_a_lecturer_who_is_taken_is_refused_naming_the_hours_but_not_who_asked(v
     ask(wen)
 
 
-def test_the_office_asks_a_lecturer_for_a_guest_that_it_must_name(visitor):
+def test_office_must_name_the_guest_when_requesting_a_lecture(visitor):
     zhou = visitor("zhou")
     assert zhou.open(NEW).form(NEW)["fields"]["place_words"] == "", "the office has no hall"
     assert "请写明是哪个单位请的。" in ask(zhou, CHENG, place_words="礼堂", status=422)
@@ -216,7 +216,7 @@ def test_the_office_asks_a_lecturer_for_a_guest_that_it_must_name(visitor):
     assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
 
 
-def test_a_lecture_for_a_guest_has_its_papers_and_stands_in_no_members_calendar(visitor):
+def test_guest_lecture_has_its_papers_but_is_in_no_members_calendar(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     zhou.fill_in(event, lecture_path(event, "acceptance"))
@@ -228,7 +228,7 @@ def test_a_lecture_for_a_guest_has_its_papers_and_stands_in_no_members_calendar(
     assert "读懂党章" not in visitor("mai").open(f"/calendar?day={DAY}"), "an edit makes it nobody else's"
 
 
-def test_a_chosen_unit_listens_and_the_guest_is_named_as_who_asks(visitor):
+def test_lecture_for_a_chosen_unit_names_the_guest_as_requester(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, unit_id=unit("樵西村").id, guest="西樵中学", place_words="礼堂")
     assert audience_text(behind(event)) == "樵西村党员"
@@ -241,7 +241,7 @@ def test_a_lecture_for_a_guest_offers_no_record(visitor):
         assert ("开始记录" in visitor("zhou").open(f"/calendar/events/{key}")) is begins, guest
 
 
-def test_what_cannot_be_is_answered_beside_its_field(visitor):
+def test_invalid_lecture_input_shows_errors_at_its_fields(visitor):
     jie, past = visitor("jie"), soon(-3)
     for said in (
         {"topic": "1:没有这课", "starts": "25:00", "place_words": "", "contact_phone": "打我手机"},
@@ -253,7 +253,7 @@ def test_what_cannot_be_is_answered_beside_its_field(visitor):
         assert [name for name in said if f'id="{name}-error"' not in refusal] == [], said
 
 
-def test_a_lecture_has_a_theme_of_its_year_and_lies_ahead(person):
+def test_lecture_gets_a_theme_valid_in_its_year_and_must_be_in_the_future(person):
     one(Theme, name="听红色党课").until_year = 2029
     start = at(date(2030, 1, 1), "7:00")
     plan = blank_lecture(None, guest="西樵中学", starts_at=start, ends_at=start + ONE_DAY)
@@ -262,13 +262,13 @@ def test_a_lecture_has_a_theme_of_its_year_and_lies_ahead(person):
         ask_lecturer(replace(plan, title="村史", lecturer=speaker()), drawn_from=None, by=person("lin"), at=start)
 
 
-def test_a_lecturer_accepts_no_second_booking_that_was_planned_meanwhile(visitor):
+def test_lecturer_cannot_accept_if_booked_elsewhere_meanwhile(visitor):
     event = asked()
     published("东一", DAY, starts="16:00", ends="17:00", lecturer=speaker())
     assert "16:00–17:00已有安排（东一" in visitor("hebo").post(lecture_path(event, "acceptance"), status=409)
 
 
-def test_the_desks_say_what_a_lecture_waits_for_until_its_last_day(person, todo):
+def test_desks_show_pending_or_declined_lectures_until_their_last_day(person, todo):
     event = lecture_asked(title="村史")
 
     def told(days=0):
@@ -285,7 +285,7 @@ def test_the_desks_say_what_a_lecture_waits_for_until_its_last_day(person, todo)
     assert (told(), told(-1), event.version) == (["jie 讲师不能来：村史"], [], 2)
 
 
-def test_several_lectures_are_one_line_of_the_desk_that_leads_to_the_earliest(todo):
+def test_several_lectures_share_one_desk_line_linking_to_the_earliest(todo):
     for days, title in ((9, "村史"), (8, "党章"), (7, "村史")):
         event = lecture_asked(soon(days), "程晓岚", title=title)
     earliest = ("村史、党章", f"/calendar/events/{event.id}", soon(7))

@@ -48,7 +48,7 @@ def undo(zhou, act_url):
     run_jobs()
 
 
-def test_a_move_of_many_is_found_from_the_calendar_until_it_is_undone(visitor, party_day):
+def test_calendar_links_to_a_bulk_move_until_it_is_undone(visitor, party_day):
     zhou, event = visitor("zhou"), loaded(party_day[0])
     old_day, form = event.day, move_form(zhou, event)
     act_url = move_all(zhou, event)
@@ -61,7 +61,7 @@ def test_a_move_of_many_is_found_from_the_calendar_until_it_is_undone(visitor, p
     assert act_url not in zhou.open("/calendar/month")
 
 
-def test_a_move_of_many_and_its_undoing_reach_phones(visitor, party_day):
+def test_bulk_move_and_its_undo_update_the_feed(visitor, party_day):
     zhou, event = visitor("zhou"), loaded(party_day[0])
     feed, uid = f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics", event.uid
 
@@ -78,7 +78,7 @@ def test_a_move_of_many_and_its_undoing_reach_phones(visitor, party_day):
     assert sequences(back) > sequences(moved) > sequences(before)
 
 
-def test_who_replied_is_asked_again_after_a_move_of_many_and_no_more_after_its_undoing(visitor, party_day):
+def test_bulk_move_invalidates_replies_and_its_undo_restores_them(visitor, party_day):
     zhou, hebo, path = visitor("zhou"), visitor("hebo"), f"/calendar/events/{party_day[0]}"
 
     def is_counted():
@@ -95,7 +95,7 @@ def test_who_replied_is_asked_again_after_a_move_of_many_and_no_more_after_its_u
     assert (is_counted(), reminders()) == (True, ["恢复"])
 
 
-def test_events_give_way_to_holidays_again_once_their_move_is_undone(visitor, party_day):
+def test_events_shift_for_holidays_again_once_their_move_is_undone(visitor, party_day):
     zhou, event = visitor("zhou"), loaded(party_day[0])
     day = event.day
     undo(zhou, move_all(zhou, event))
@@ -108,7 +108,7 @@ def sequences(calendar):
     return sum(int(number) for name, number in VERSION.findall(calendar) if name == "SEQUENCE")
 
 
-def test_a_place_closes_after_what_is_planned_there_has_moved(visitor):
+def test_place_can_be_closed_only_after_its_events_have_moved(visitor):
     hall, other = (hall_of(unit(name)) for name in ("东一", "樵东村"))
     event, path, lin = published("东一", SOON, place=hall), f"/places/{hall.id}/close", visitor("lin")
     refusal = lin.fill_in(path, status=422, reason="危房")
@@ -118,7 +118,7 @@ def test_a_place_closes_after_what_is_planned_there_has_moved(visitor):
     lin.fill_in(path, reason="危房")
 
 
-def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers_ones_last_for_a_day(visitor):
+def test_acts_are_visible_to_their_planners_and_the_last_own_is_linked_for_a_day(visitor):
     people = {login: visitor(login) for login in ("lin", "wen", "feng", "jie")}
     for login, branch in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
         people[login].fill_in(f"/calendar/acts/new/cancel?chosen={published(branch, SOON).id}")
@@ -132,7 +132,7 @@ def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers
     people["jie"].open("/calendar/acts/1", status=403)
 
 
-def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_not_come_back(visitor):
+def test_act_page_lists_skipped_incomplete_and_unrestored_events(visitor):
     hall, lin = hall_of(unit("东一")), visitor("lin")
     events = roofless, edited, _, open_day = [
         published(short_name, SOON) for short_name in ("东一", "东二", "东二", "西一")

@@ -45,7 +45,7 @@ def listed(page):
     return "|".join(map(" ".join, re.findall(r"<span><b>(.+)</b><small>.+?　(.+)</small>", page.html)))
 
 
-def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, monkeypatch):
+def test_manage_list_filters_own_events_by_day_theme_place_and_words(visitor, monkeypatch):
     day = date(2029, 12, 23)
     monkeypatch.setattr(act_choice, "today", lambda: day)
     published("东二", date(2030, 8, 1), title="晚会", ends="64:00", place=one(Place, id=1))
@@ -71,7 +71,7 @@ def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, monkeypat
     assert listed(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
-def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor, repeat):
+def test_series_is_one_row_and_ticking_it_selects_its_next_days_events(visitor, repeat):
     span = {"units": ["东一", "东二", "西一"], "since": date(2030, 3, 1), "until": date(2030, 4, 30)}
     series, other = (repeat("西樵镇", title=title, **span) for title in ("党日", "学习"))
     first, _, second, _, cancelled, _ = events_of(series)
@@ -92,7 +92,7 @@ def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor,
     )
 
 
-def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corrected(visitor, monkeypatch):
+def test_invalid_date_filter_is_kept_and_blocks_selection(visitor, monkeypatch):
     """A typhoon, and 12.24晚 for the day: not all that is to come may be called off."""
     monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 2))
     feng, path = visitor("feng"), "/calendar/manage?until=12.24晚"
@@ -102,7 +102,7 @@ def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corre
     assert "到哪天：请写成 2026-7-1 这样的日期。更正后再勾选。" in feng.post(path, act="cancel", everything="4")
 
 
-def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor):
+def test_selected_events_are_cancelled_and_restored_together(visitor):
     feng, events = visitor("feng"), two()
     printed = feng.post("/calendar/manage", act="print", chosen=events[1])
     assert ("第0项" in printed, "第1项" in printed) == (False, True)
@@ -120,7 +120,7 @@ def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor
     assert told_of(loaded(events[1]))[-1].endswith("。雨停了")
 
 
-def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor):
+def test_legacy_bulk_forms_redirect_with_their_typed_values(visitor):
     feng, events = visitor("feng"), two()
     for path, typed in (
         ("putting-off", {"days": 7}),
@@ -145,7 +145,7 @@ def test_events_of_others_cannot_be_ticked(visitor):
     feng.open("/calendar/acts/new/end", status=404)
 
 
-def test_all_pages_of_a_list_are_moved_at_once(visitor, repeat, monkeypatch):
+def test_select_all_moves_the_events_of_every_page(visitor, repeat, monkeypatch):
     """A typhoon: every branch's party day of one day, and no other day's. What is cancelled keeps none from moving."""
     monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 1))
     to, rhythm = SOON + 4 * ONE_DAY, RepeatRule(Repeat.MONTHLY_DAY, day=SOON.day)
@@ -180,7 +180,7 @@ def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(
         assert f"{first} {last} {proposed}" == shown
 
 
-def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor):
+def test_bulk_move_takes_a_picked_or_typed_day_and_confirms_holidays(visitor):
     events, feng, holiday = two(), visitor("feng"), coming_day_off()
     act_url = ticked(feng, "put_off", events)
     done = feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
@@ -195,7 +195,7 @@ def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor):
     assert {(loaded(key).day, loaded(key).day_off) for key in events} == {(holiday,) * 2}, "it is meant"
 
 
-def test_an_old_page_moves_nothing_that_somebody_else_has_moved_unasked(visitor):
+def test_stale_bulk_move_needs_confirmation_after_somebody_elses_move(visitor):
     events, feng, wen = two(), visitor("feng"), visitor("wen")
     act_url = ticked(feng, "put_off", events)
     page, new = feng.open(act_url), SOON + 3 * ONE_DAY
@@ -207,7 +207,7 @@ def test_an_old_page_moves_nothing_that_somebody_else_has_moved_unasked(visitor)
     assert {loaded(key).day for key in events} == {SOON + ONE_DAY}
 
 
-def test_the_places_of_many_are_asked_on_one_page(visitor):
+def test_bulk_place_form_sets_the_place_of_all_selected_events(visitor):
     events, feng = two(place_words="", online="腾讯会议", **whole_days()), visitor("feng")
     act_url = ticked(feng, "place", events)
     assert "请选阵地" in feng.fill_in(act_url, status=422, place_id="0")

@@ -53,7 +53,7 @@ def event_at(answer):
     return loaded(int(answer.location.removesuffix("/text").rsplit("/")[-1]))
 
 
-def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all(visitor, ids):
+def test_event_is_visible_to_planners_as_a_draft_and_to_all_once_published(visitor, ids):
     feng, hebo = visitor("feng"), visitor("hebo")
     path = feng.fill_in(NEW.format(ids["east"]), **event_said(ids)).location
     hebo.open(path, status=404)
@@ -66,7 +66,7 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
     feng.open(draft, status=404)
 
 
-def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids):
+def test_new_event_form_defaults_to_the_unit_its_planner_and_next_week(visitor, ids):
     days = (today() + count * ONE_DAY for count in range(7, 30))
     working_day = next(day for day in days if is_working_day(day, known_days()))
     for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", "y", "3 4 5", "6")):
@@ -81,7 +81,7 @@ def test_a_new_event_begins_with_the_unit_its_planner_and_next_week(visitor, ids
         assert page.document.all("optgroup")[0]["label"] == "樵东村", "own places first"
 
 
-def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
+def test_event_form_stores_all_fields_and_preserves_them_on_resave(visitor, ids):
     feng = visitor("feng")
     texts = {name: name for name in ("online", "content", "teaching", "cost", "contact")}
     texts |= {"contact_phone": "13800000001", "capacity": 9, "artworks_until": SOON, "lecturer_id": 2, "route_id": 3}
@@ -110,7 +110,7 @@ def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
     assert (event.capacity, event.is_whole_day) == (None, True)
 
 
-def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
+def test_saving_an_unchanged_event_form_changes_nothing(visitor):
     feng, west, gone = visitor("feng"), unit("西一"), member("周外来")
     gone.standing = Standing.MOVED_OUT
     closed = {"place": one(Place, id=1), "route": one(Route, id=1), "lecturer": one(Lecturer, id=1)}
@@ -141,14 +141,14 @@ def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
     assert audience_text(event_at(saved)) == "东一、西一党员"
 
 
-def test_an_event_on_a_route_is_planned_from_its_page_and_takes_over_what_is_taught_there(visitor, ids):
+def test_event_planned_from_a_route_page_takes_its_title_and_teaching(visitor, ids):
     feng, new = visitor("feng"), "/calendar/events/new?route=1"
     assert new in feng.open("/routes/1")
     event = event_at(feng.fill_in(new, NEW.format(ids["east"]), kinds=ids["kinds"], day=SOON, starts="9:00"))
     assert (event.title, event.route_id, "重温入党誓词" in event.teaching) == ("初心如磐·红色岁月线", 1, True)
 
 
-def test_a_kind_gives_name_and_theme_and_an_event_lasts_two_hours(visitor, ids):
+def test_title_and_theme_default_from_the_kind_and_duration_to_two_hours(visitor, ids):
     event = event_at(visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, title="", theme_id=0, ends="")))
     assert (event.title, event.theme.name, time_text(event)) == ("主题党日", "主题党日", "14:30–16:30")
     talk = visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, kinds=9, theme_id=0))
@@ -176,7 +176,7 @@ BAD = [
 ]
 
 
-def test_bad_input_is_answered_in_place(visitor, ids):
+def test_invalid_event_form_shows_validation_errors(visitor, ids):
     feng, path = visitor("feng"), NEW.format(ids["east"])
     page = feng.open(path)
     for number, (more, sentences) in enumerate(BAD):
@@ -184,7 +184,7 @@ def test_bad_input_is_answered_in_place(visitor, ids):
         assert [sentence for sentence in sentences.split() if sentence not in answer] == [], more
 
 
-def test_one_plans_for_ones_own_units_only(visitor, ids):
+def test_planner_can_create_events_only_for_own_units(visitor, ids):
     feng, wen = visitor("feng"), visitor("wen")
     feng.open(NEW.format(ids["village"]), status=403)
     feng.open(NEW.format("999999"), status=404)
@@ -204,7 +204,7 @@ def test_a_past_day_has_to_be_confirmed(visitor, ids):
     feng.submit(refusal, path, status=303, is_past="y")
 
 
-def test_a_holiday_is_asked_about_once_and_a_free_day_is_offered(visitor, ids):
+def test_event_on_a_holiday_needs_one_confirmation_and_a_free_day_is_offered(visitor, ids):
     feng, path, holiday = visitor("feng"), NEW.format(ids["east"]), coming_day_off()
     published("东一", holiday + ONE_DAY)
     refusal = feng.fill_in(path, status=422, **event_said(ids, day=holiday))
@@ -220,7 +220,7 @@ def test_a_holiday_is_asked_about_once_and_a_free_day_is_offered(visitor, ids):
         assert event_at(saved).day_off == holiday
 
 
-def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visitor, ids, stored):
+def test_month_picker_pages_without_javascript_and_keeps_the_form_unsaved(visitor, ids, stored):
     feng = visitor("feng")
     for path in (NEW.format(ids["east"]), f"/calendar/events/{stored}/edit", f"/calendar/events/{stored}/move"):
         page = feng.fill_in(path, status=200, **event_said(ids, starts="8:00", reason="场地"), **{"turn-to": "2030-03"})
@@ -228,7 +228,7 @@ def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visit
         assert ('value="2030-03-16"' in page, page.form(path)["fields"]["starts"]) == (True, "8:00")
 
 
-def test_an_event_can_be_recorded_from_an_hour_before_and_is_worth_telling_until_it_is_over(visitor, monkeypatch):
+def test_event_page_offers_recording_an_hour_before_and_sharing_until_the_end(visitor, monkeypatch):
     feng = visitor("feng")
     for clock, shown in (
         ("13:29", "复制到微信群"),
@@ -264,7 +264,7 @@ def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_c
     assert re.search("，听音湖广场，东侧。台风已过.*取消。原因：台风", feng.open(path).words)
 
 
-def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, stored):
+def test_moving_a_published_event_needs_a_reason_and_shows_old_and_new_time(visitor, stored):
     feng, path = visitor("feng"), f"/calendar/events/{stored}/move"
     refusal = feng.fill_in(path, status=422, day="", starts="")
     assert re.search("请填写日期.*请填写开始时间.*请写明原因", refusal.words)
@@ -296,7 +296,7 @@ def test_a_move_keeps_the_length_unless_it_names_the_end(visitor):
     assert ("结束时间应在开始时间之后" in refusal, "最后一天" in refusal) == (True, False)
 
 
-def test_fixing_an_open_day_needs_no_reason_and_drops_its_period(visitor):
+def test_dating_an_undated_event_needs_no_reason_and_drops_its_period(visitor):
     feng, day = visitor("feng"), SOON + ONE_DAY
     for page, said, text in (
         ("move", {"starts": "15:00"}, "15:00–17:00"),
@@ -339,7 +339,7 @@ def test_a_stale_form_whose_day_nobody_touched_does_not_move_the_event_back(visi
         assert loaded(stored).day == kept
 
 
-def test_what_was_published_too_early_is_a_draft_again_also_after_it_was_moved(visitor, stored):
+def test_unpublishing_returns_an_event_to_draft_even_after_a_move(visitor, stored):
     feng, path = visitor("feng"), f"/calendar/events/{stored}"
     feng.fill_in(f"{path}/move", starts="9:00", reason="场地")
     sequence = loaded(stored).sequence
@@ -352,7 +352,7 @@ def test_what_was_published_too_early_is_a_draft_again_also_after_it_was_moved(v
     assert event.sequence == sequence > 0, "calendar programs take no older one"
 
 
-def test_who_moves_or_cancels_on_an_old_page_first_sees_what_somebody_else_moved_it_to(visitor):
+def test_stale_move_or_cancel_form_first_warns_of_the_other_users_move(visitor):
     feng, wen = visitor("feng"), visitor("wen")
     for action, starts, ends in (("move", "14:00", "16:00"), ("cancellation", "14:30", "17:00")):
         event = f"/calendar/events/{published('东一', SOON).id}"
@@ -363,7 +363,7 @@ def test_who_moves_or_cancels_on_an_old_page_first_sees_what_somebody_else_moved
         wen.submit(warning, f"{event}/{action}", status=303)
 
 
-def test_an_old_page_neither_moves_a_cancelled_event_nor_restores_a_moved_one_unasked(visitor, stored):
+def test_stale_form_warns_before_moving_a_cancelled_or_restoring_a_moved_event(visitor, stored):
     feng, wen = visitor("feng"), visitor("wen")
     event = f"/calendar/events/{stored}"
     old = wen.open(f"{event}/move")
@@ -390,7 +390,7 @@ def test_a_guest_of_an_invited_meeting_sees_it_and_others_do_not(visitor):
     assert "谈心谈话" not in visitor("mai").open(f"/calendar?day={SOON}&scope=town")
 
 
-def test_an_event_on_a_route_shows_its_sketch_and_tells_the_lecturer_who_speaks(visitor):
+def test_event_page_shows_the_route_sketch_and_a_note_for_its_lecturer(visitor):
     key = published(route=one(Route, id=1), lecturer=lecturer_named("何炳坤")).id
     page = visitor("hebo").open(f"/calendar/events/{key}")
     assert "sketch" in [each.get("class") for each in page.document.all("ol")]
@@ -398,7 +398,7 @@ def test_an_event_on_a_route_shows_its_sketch_and_tells_the_lecturer_who_speaks(
     assert "这次由您主讲。" not in visitor("feng").open(f"/calendar/events/{key}")
 
 
-def test_another_place_replaces_the_old_words_and_words_that_name_a_place_choose_it(visitor, stored):
+def test_choosing_a_place_clears_old_place_text_and_typed_names_select_a_place(visitor, stored):
     feng = visitor("feng")
     for typed, place in (
         ({"place_id": 2}, (2, "")),

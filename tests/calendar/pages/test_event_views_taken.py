@@ -10,7 +10,7 @@ from tests.days import soon
 from xiqiao.resources.models import Lecturer, Place
 
 
-def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_those_who_may_read_it(visitor):
+def test_double_booking_warning_names_the_other_event_only_if_readable(visitor):
     hall, lecturer = one(Place, name="机关党员活动室"), lecturer_named("温家兴")
     event = published("东一", SOON, place=hall, lecturer=lecturer)
     unpublished = plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))

@@ -44,7 +44,7 @@ def test_a_line_of_one_branch_names_its_station(party_day, visitor):
         assert (OWN in words, EACH in words) == (True, False), path
 
 
-def test_a_line_of_many_branches_names_the_station_of_the_reader_beside_the_words_of_the_series(party_day, visitor):
+def test_grouped_line_names_the_readers_station_beside_the_series_place_text(party_day, visitor):
     assert f"{EACH} 我的 东一，{OWN}" in visitor("hebo").open("/calendar?scope=town").words
 
 

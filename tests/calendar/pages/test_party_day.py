@@ -34,7 +34,7 @@ def red_buttons(page):
     return re.findall(r'class="button primary"[^>]*>([^<]+)', page.html.partition('id="main"')[2])
 
 
-def test_the_offices_party_day_is_proposed_for_all_branches_and_asks_for_replies(visitor):
+def test_town_party_day_series_defaults_to_all_branches_and_asks_for_replies(visitor):
     office, path = visitor("zhou"), f"/calendar/series/new?unit={town().id}"
     values = {"kinds": kind_of("party_day").id, "starts": "14:30", "title": "党日", "until": str(soon(40))}
     page = office.fill_in(path, status=200, **values)
@@ -47,7 +47,7 @@ def test_the_offices_party_day_is_proposed_for_all_branches_and_asks_for_replies
     assert f"由{town().short_name}举行；不请大家回复" in page.words
 
 
-def test_one_press_lets_the_coming_events_of_a_silent_series_ask(visitor, repeat):
+def test_replies_can_be_switched_on_for_all_upcoming_events_of_a_series(visitor, repeat):
     key = repeat(since=soon(1), until=soon(70)).id
     office, path = visitor("zhou"), f"/calendar/series/{key}"
     office.fill_in(path, f"{path}/replies")
@@ -65,7 +65,7 @@ def test_only_the_step_that_is_due_has_a_red_button(visitor):
     assert red_buttons(feng.open(f"/calendar/events/{published(day=ago(1)).id}")) == ["开始记录"]
 
 
-def test_a_members_one_row_has_the_reply_and_then_the_arrival(visitor):
+def test_reply_list_shows_a_members_reply_and_arrival_in_one_row(visitor):
     event = published(day=today(), wants_reply=True)
     excuse(event, "李丽华", "住院", is_on_behalf=True, is_copied=True)
     key, feng = event.id, visitor("feng")
@@ -74,7 +74,7 @@ def test_a_members_one_row_has_the_reply_and_then_the_arrival(visitor):
     assert "李丽华 请假（住院），已到" in feng.open(f"/calendar/events/{key}/replies").words
 
 
-def test_a_change_ends_on_the_notice_and_is_marked(visitor):
+def test_change_is_marked_on_desk_and_notice_and_redirects_to_the_message(visitor):
     event = published()
     key = event.id
     edit(event, place_words="祠堂")
@@ -88,7 +88,7 @@ def test_a_change_ends_on_the_notice_and_is_marked(visitor):
     assert answer.location == f"/calendar/events/{key}/text"
 
 
-def test_names_and_places_are_refused_under_an_audience_that_would_drop_them(visitor):
+def test_invitees_and_capacity_are_refused_for_an_audience_that_ignores_them(visitor):
     path = f"/calendar/events/new?unit={unit('东一').id}"
     values = {"kinds": kind_of("talk").id, "day": str(week_without_holiday(7)), "starts": "9:00"}
     page = visitor("feng").fill_in(path, status=422, invitees="李丽华", capacity="1", **values)
@@ -102,7 +102,7 @@ def test_the_clerks_desk_marks_a_place_that_she_changed_herself(visitor):
     assert "祠堂 地点已改" in feng.open("/").words
 
 
-def test_the_theme_by_kind_follows_neither_a_draft_nor_another_branch(visitor):
+def test_default_theme_of_a_kind_ignores_drafts_and_other_branches(visitor):
     published("东二", theme="做红色达人")
     plan_event(drawn_up(theme="传红色经典"))
     db.session.commit()

@@ -36,7 +36,7 @@ def series_said(ids, **more):
     }
 
 
-def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goes_beyond(visitor, repeat):
+def test_branch_must_stay_in_the_villages_date_window_but_the_village_need_not(visitor, repeat):
     event = events_of(repeat("樵东村", units=["东一"], window_days=3, since=today() + 9 * ONE_DAY))[0]
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{event.id}"
     said, far = {"reason": "出差", "is_off": "y"}, event.window_until + ONE_DAY
@@ -55,7 +55,7 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     assert ("查看系列活动" in feng.open(path), "查看系列活动" in wen.open(path)) == (False, True)
 
 
-def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, monkeypatch):
+def test_series_preview_shows_dates_shifted_by_holidays_before_saving(visitor, ids, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series.rewriting.BATCH_SIZE", 1)
     published("东一", date(2026, 9, 20))
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
@@ -77,7 +77,7 @@ def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(vis
     )
 
 
-def test_other_dates_units_or_ends_than_those_that_were_seen_are_shown_again(visitor, ids):
+def test_series_is_previewed_again_if_dates_units_or_end_changed(visitor, ids):
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
     page = wen.fill_in(path, status=200, **series_said(ids, repeat="weekly", weekday=3))
     assert "最近 12 次： 2026年9月3日" in page.words
@@ -87,7 +87,7 @@ def test_other_dates_units_or_ends_than_those_that_were_seen_are_shown_again(vis
     assert one(Series, title="每月学习").rhythm_text == "每周五 23:00–24:00"
 
 
-def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
+def test_invalid_series_form_shows_validation_errors(visitor, ids):
     feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
     page = feng.open(path)
     for more, sentences in (
@@ -106,7 +106,7 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
         assert [sentence for sentence in sentences.split("|") if sentence not in answer] == [], more
 
 
-def test_a_unit_offers_all_its_branches_at_once_and_each_by_name_if_they_are_few(visitor, ids, monkeypatch):
+def test_series_form_offers_all_branches_and_lists_them_singly_if_few(visitor, ids, monkeypatch):
     for unit_key, most, units, audience in (
         ("village", 2, "0 3 4 5", "3 4 5"),
         ("village", 1, "0 3", "3 4 5"),
@@ -130,7 +130,7 @@ def test_the_end_of_a_series_that_deleted_its_events_is_undone(visitor, repeat, 
     )
 
 
-def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visitor, repeat):
+def test_changing_following_events_shows_a_preview_and_creates_a_new_series(visitor, repeat):
     series, tomorrow = repeat("东一", on=today(), since=today()), today() + ONE_DAY
     feng, path = visitor("feng"), f"/calendar/series/{series.id}/change"
     assert "请写明原因" in feng.fill_in(path, status=422)
@@ -149,7 +149,7 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
     assert f"停办，{short_day(tomorrow)}起结束" in feng.open(feng.fill_in(f"{saved}/end", reason="停办").location)
 
 
-def test_the_form_of_a_change_holds_the_series_as_it_is_also_for_many_branches(visitor, repeat, monkeypatch):
+def test_series_change_form_is_prefilled_with_the_current_values(visitor, repeat, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series.forms.MOST_NAMED", 1)
     wen = visitor("wen")
     for rhythm, more in (

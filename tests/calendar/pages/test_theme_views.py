@@ -6,7 +6,7 @@ from xiqiao.calendar.models import Kind, Theme, Whose
 from xiqiao.calendar.themes.queries import kinds, kinds_by_ids, themes
 
 
-def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
+def test_theme_can_be_added_and_edited_but_not_duplicated(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/new"
     values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": 5, "since_year": 2026}
     refusal = zhou.fill_in(path, status=422, **values | {"palette": None, "sign": "学榜样"})

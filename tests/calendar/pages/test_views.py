@@ -15,7 +15,7 @@ from xiqiao.core.clock import today
 VIEWS = ("", "/month", "/week", "/year")
 
 
-def test_the_office_begins_with_the_month_of_the_town_and_a_branch_with_its_own_next_days(visitor):
+def test_calendar_defaults_to_the_town_month_for_the_office_else_own_events(visitor):
     published("东二", today(), title="别的支部的会")
     assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
     assert "别的支部的会" in visitor("lin").open("/calendar/month")
@@ -50,7 +50,7 @@ NONSENSE = (
 )
 
 
-def test_nonsense_in_a_query_is_as_if_nothing_was_asked(visitor):
+def test_invalid_query_parameters_are_ignored(visitor):
     feng = visitor("feng")
     for path in (*VIEWS, "/day/2026/11/5", "/month/2026/11/text", "/manage", "/events/new"):
         for query in NONSENSE:
@@ -70,7 +70,7 @@ def days_in(html):
     return " ".join(re.findall(r"第([\d.]+)项", html))
 
 
-def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones(visitor, spring, monkeypatch):
+def test_month_view_counts_its_own_days_and_lists_the_chosen_or_upcoming_ones(visitor, spring, monkeypatch):
     hebo = visitor("hebo")
     for on, query, days in (
         ((2, 20), "", "2.28 3.1 3.31"),
@@ -90,7 +90,7 @@ def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones
     assert re.findall(r'"turn-to" href="/calendar/month/2030/(\d)\?scope=village&amp;theme=1', page.html) == ["2", "4"]
 
 
-def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_it_ended(visitor, spring, monkeypatch):
+def test_list_shows_up_to_sixty_days_and_paging_continues_where_it_ended(visitor, spring, monkeypatch):
     for most, days, next_day in ((30, "2.25 2.28 3.1 3.31", "04-01"), (2, "2.25 2.28", "03-01")):
         monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", most)
         page = visitor("hebo").open("/calendar?day=2030-1-30")
@@ -98,7 +98,7 @@ def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_i
         assert re.findall(r"day=([\d-]+)[^>]*>(?:更早|以后)", page.html) == ["2029-12-01", f"2030-{next_day}"]
 
 
-def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for_group_chats(visitor):
+def test_invitation_appears_only_in_the_own_plan_and_not_in_group_chat_text(visitor):
     published("东一", date(2030, 12, 31), title="第1项", **invited("何炳坤"))
     published("东一", date(2030, 12, 31), title="第2项")
     hebo = visitor("hebo")
@@ -112,7 +112,7 @@ def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for
     )
 
 
-def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, repeat):
+def test_bulk_act_started_from_a_line_covers_only_that_lines_events(visitor, repeat):
     """Under one theme, two branches plan alike, a third something else, three invite people, and one has a series."""
     day = date(2030, 3, 5)
     repeat("西樵镇", units=["东一"], since=day, until=day, starts="15:30")
@@ -132,7 +132,7 @@ def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, repeat):
     ]
 
 
-def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor):
+def test_cancelled_branch_event_is_struck_out_in_the_town_views(visitor):
     day, seen = date(2030, 3, 12), "/calendar/month/2030/3"  # the demonstration has nothing then
     cancel_event(published("东二", day, title="取消的清塘"), "台风")
     published("西樵镇", day)
@@ -142,7 +142,7 @@ def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor):
     assert '<span class="sign">已取消</span>' in page
 
 
-def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor, repeat):
+def test_dates_awaiting_a_holiday_notice_are_marked_provisional_in_every_view(visitor, repeat):
     day = date(2030, 3, 5)
     series = repeat("西樵镇", units=["东一", "东二"], since=day, until=day)
     own, feng = events_of(series, "东一")[0], visitor("feng")
@@ -151,14 +151,14 @@ def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor
         assert "（暂定）" in feng.open(f"/calendar{path}"), path
 
 
-def test_who_only_waits_for_a_place_sees_it_in_the_own_list(visitor):
+def test_waitlisted_member_sees_a_badge_in_their_own_list(visitor):
     activity("麦小苗", "何炳坤", day=SOON)
     for login, waits in (("mai", False), ("hebo", True)):
         page = visitor(login).open(f"/calendar?scope=mine&day={SOON}")
         assert ('<span class="badge warn">候补</span>' in page) is waits, login
 
 
-def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):
+def test_no_link_leads_beyond_the_first_or_last_calendar_year(visitor):
     hebo = visitor("hebo")
     for path, beyond in (
         ("/calendar/month/2100/12", "/month/2101/"),
@@ -170,7 +170,7 @@ def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):
         assert beyond not in hebo.open(path).html
 
 
-def test_the_list_with_thirty_events_is_light(visitor):
+def test_list_with_thirty_events_stays_within_the_page_size_budget(visitor):
     for number in range(30):
         published(day=date(2030, 3, 1 + number // 2), starts=f"{8 + number % 10}:00", ends="21:00")
     hebo = visitor("hebo")

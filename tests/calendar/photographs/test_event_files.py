@@ -26,7 +26,7 @@ def send(person, *pictures, htmx=False):
     return person.fill_in(EVENT, f"{EVENT}/photographs", htmx=htmx, status=None, photograph=files or None)
 
 
-def test_a_recorder_sends_pictures_and_whoever_sees_the_event_sees_them(visitor):
+def test_uploaded_photographs_are_visible_to_everyone_who_sees_the_event(visitor):
     feng, hebo = visitor("feng"), visitor("hebo")
     assert send(feng, LARGE, photograph("blue"), LARGE).status == 303
     small, _ = pictures_on(hebo.open(EVENT))
@@ -34,7 +34,7 @@ def test_a_recorder_sends_pictures_and_whoever_sees_the_event_sees_them(visitor)
     hebo.open(small.replace("/events/1/", "/events/2/"), status=404)
 
 
-def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor, monkeypatch):
+def test_non_image_upload_is_refused_and_a_duplicate_is_stored_once(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.photographs.actions.MOST_PHOTOGRAPHS", 1)
     feng = visitor("feng")
     answers = [send(feng, photograph("red"), htmx=True) for _ in range(2)]
@@ -44,7 +44,7 @@ def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor, m
         assert (answer.status, why in answer) == (409, True)
 
 
-def test_a_secrecy_marking_in_the_name_of_a_picture_is_warned_of(visitor):
+def test_secrecy_marking_in_a_photographs_file_name_gives_a_warning(visitor):
     feng, path = visitor("feng"), f"{EVENT}/photographs"
     assert "出现密级字样" in feng.fill_in(
         EVENT, path, htmx=True, status=201, photograph=(io.BytesIO(LARGE), "机密.jpg")
@@ -53,7 +53,7 @@ def test_a_secrecy_marking_in_the_name_of_a_picture_is_warned_of(visitor):
     assert "出现密级字样" in feng.open(EVENT)
 
 
-def test_only_what_its_recorder_ticked_is_shown_outside(visitor):
+def test_poster_page_shows_only_photographs_marked_as_public(visitor):
     feng, outside, poster = visitor("feng"), visitor(), f"/p/{loaded(1).uid}"
     send(feng, LARGE, photograph("blue"))
     feng.fill_in(f"{EVENT}/photographs/edit", **{f"p{photographs_of(loaded(1))[0].id}-may_go_out": "y"})
@@ -63,7 +63,7 @@ def test_only_what_its_recorder_ticked_is_shown_outside(visitor):
     outside.open(unticked.replace(EVENT, poster), status=404)
 
 
-def test_an_old_page_saves_only_what_was_changed_on_it(visitor):
+def test_stale_photograph_form_saves_only_its_changed_fields(visitor):
     feng, path = visitor("feng"), f"{EVENT}/photographs/edit"
     send(feng, photograph("red"), photograph("green"))
     first, second = [f"p{each.id}-" for each in photographs_of(loaded(1))]
@@ -91,9 +91,7 @@ def pictured(*args, **more):
     return photographs_of(event)[0]
 
 
-def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_of_no_closed_meeting(
-    person, visitor, monkeypatch
-):
+def test_latest_photographs_take_the_first_of_each_event_except_invitations(person, visitor, monkeypatch):
     own = [pictured("东一", date(2030, 3, day), title=f"第{day}项") for day in (7, 6, 5, 4, 3, 2)]
     neighbours = pictured("东二", date(2030, 3, 8))
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
@@ -108,7 +106,7 @@ def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_
     assert "的照片" not in visitor("hebo").open("/calendar/month/2030/2")
 
 
-def test_a_paper_is_added_read_by_those_who_come_and_taken_away_again(visitor):
+def test_attachment_can_be_added_read_by_participants_and_removed(visitor):
     feng, hebo = visitor("feng"), visitor("hebo")
     feng.fill_in(EVENT, f"{EVENT}/files", file=(io.BytesIO(LARGE), "座位图.jpg"))
     path = re.search(rf'href="({EVENT}/files/[0-9a-f]{{16}})"', hebo.open(EVENT).html)[1]  # a number would count files
@@ -118,7 +116,7 @@ def test_a_paper_is_added_read_by_those_who_come_and_taken_away_again(visitor):
     hebo.open(path, status=404)
 
 
-def test_only_new_papers_are_announced_as_added_also_beside_a_warning(visitor):
+def test_upload_message_separates_new_from_duplicate_files_despite_a_warning(visitor):
     feng = visitor("feng")
     feng.post(f"{EVENT}/files", file=(io.BytesIO(b"%PDF-1"), "通知.pdf"))
     feng.open(EVENT)

@@ -42,7 +42,7 @@ def kinds(found):
 # -- what was made known
 
 
-def test_news_reaches_down_from_the_unit_that_is_meant(bell):
+def test_new_event_notifies_its_audience_unit_and_all_units_below(bell):
     for unit in ("东一", "樵东村", "西樵镇"):
         published(unit, soon())
     # 温家兴 is a member of 东一, 梁彩霞 keeps the village
@@ -50,7 +50,7 @@ def test_news_reaches_down_from_the_unit_that_is_meant(bell):
     assert {login: len(bell(login)) for login in counts} == counts
 
 
-def test_another_place_and_a_restoration_are_changes(bell):
+def test_place_change_and_restoration_give_change_notices(bell):
     edit(event := published(), place_words="村委会二楼")
     (notice,) = bell()
     assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "地点已改", True)
@@ -60,7 +60,7 @@ def test_another_place_and_a_restoration_are_changes(bell):
     assert kinds(bell()) == [NoticeKind.CHANGED]
 
 
-def test_what_one_did_oneself_is_no_news(bell, person):
+def test_own_actions_give_no_notice(bell, person):
     event = plan_event(drawn_up())
     publish_event(event, by=person("feng"))
     assert bell("feng") == []
@@ -69,7 +69,7 @@ def test_what_one_did_oneself_is_no_news(bell, person):
     assert bell("hebo") == []  # nor is what was true before it
 
 
-def test_what_was_published_together_stays_news_beside_the_reminder_of_its_first_event(bell):
+def test_notice_of_jointly_published_events_stays_beside_the_first_reminder(bell):
     moment = now()
     for days in (1, 9):
         publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
@@ -84,21 +84,21 @@ def test_a_cancellation_stands_on_top_for_three_days(bell):
     assert kinds(bell(moment=moment + 3 * ONE_DAY)) == [NoticeKind.PUBLISHED, NoticeKind.CANCELLED]
 
 
-def test_old_news_goes(bell):
+def test_notices_expire_after_thirty_days(bell):
     published(day=soon(60))
     told = one(EventChange).at
     assert kinds(bell(moment=told + 30 * ONE_DAY - SECOND)) == [NoticeKind.PUBLISHED]
     assert bell(moment=told + 30 * ONE_DAY) == []
 
 
-def test_the_correction_of_a_past_event_is_news_only_if_it_was_still_to_come(bell):
+def test_change_to_a_past_event_is_notified_only_if_it_was_still_upcoming(bell):
     cancel_event(published(day=soon(-1), title="没有开成的"), "台风")
     put_off(published(day=soon(-1), title="日子写错的"), soon(-2))
     put_off(published(day=today(), title="提前开了的"), soon(-1))
     assert [notice.event.title for notice in bell()] == ["提前开了的"]
 
 
-def test_an_open_series_is_news_when_it_begins_and_then_to_those_who_signed_up(repeat, bell):
+def test_open_series_notifies_all_at_first_and_then_only_those_signed_up(repeat, bell):
     series = repeat(audience_kind=Audience.OPEN, since=soon(), until=soon(100), on=soon(-1))
     assert kinds(bell("hebo")) == kinds(bell("mai")) == [NoticeKind.PUBLISHED]
     event = events_of(series)[1]
@@ -111,7 +111,7 @@ def test_an_open_series_is_news_when_it_begins_and_then_to_those_who_signed_up(r
 # -- what is to come
 
 
-def test_tomorrow_is_told_all_the_day_before_if_the_day_is_fixed(bell):
+def test_tomorrow_reminder_shows_all_the_day_before_unless_provisional(bell):
     event, begins = published(day=soon(40)), start_of_day(soon(39))
     assert bell(moment=begins - SECOND) == bell(moment=begins + ONE_DAY) == []
     (notice,) = bell(moment=begins + SECOND)
@@ -122,7 +122,7 @@ def test_tomorrow_is_told_all_the_day_before_if_the_day_is_fixed(bell):
     assert bell(moment=begins) == []
 
 
-def test_whoever_asked_for_leave_is_not_reminded_of_the_day(bell):
+def test_excused_member_gets_no_tomorrow_reminder(bell):
     event = published(day=soon(1), wants_reply=True)
     excuse(event, "何炳坤")
     answer(event, "冯月好")
@@ -135,7 +135,7 @@ def test_whoever_asked_for_leave_is_not_reminded_of_the_day(bell):
     assert kinds(bell("mai")) == [NoticeKind.CANCELLED], "neither tomorrow nor to be answered"
 
 
-def test_a_missing_reply_is_reminded_of_in_the_week_before_the_close(bell):
+def test_missing_reply_gives_a_reminder_in_the_week_before_the_deadline(bell):
     since, until = at(soon(41), "18:00"), at(soon(48), "18:00")
     event = published(day=soon(50), wants_reply=True, reply_until=until)
     answer(published(day=soon(50), wants_reply=True), "何炳坤")
@@ -151,7 +151,7 @@ def test_a_missing_reply_is_reminded_of_in_the_week_before_the_close(bell):
 # -- what befell one person alone
 
 
-def test_a_place_that_came_free_is_news_to_whoever_got_it_for_a_month(bell):
+def test_promotion_from_the_waiting_list_is_notified_for_a_month(bell):
     event = activity("何炳坤", "麦小苗", day=soon(40))
     leave(event, "何炳坤", at=(freed := at(soon(5))))
     assert [(notice.heading, notice.at) for notice in bell("mai", at(soon(34)))] == [("已递补", freed)]
@@ -163,7 +163,7 @@ def test_a_place_that_came_free_is_news_to_whoever_got_it_for_a_month(bell):
     ] * 2
 
 
-def test_tomorrow_tells_who_has_no_place_since_a_move_or_in_the_queue(bell):
+def test_tomorrow_reminder_warns_if_waitlisted_or_not_signed_up_since_a_move(bell):
     event = activity("何炳坤", "麦小苗", "冯月好")
     put_off(event, soon(1))
     for name in ("何炳坤", "麦小苗"):
@@ -179,7 +179,7 @@ def test_tomorrow_tells_who_has_no_place_since_a_move_or_in_the_queue(bell):
 # -- what was seen, and what is not wanted
 
 
-def test_a_lecturer_hears_of_the_lecture_and_is_asked_for_no_reply(bell):
+def test_lecturer_is_reminded_of_the_lecture_but_not_asked_to_reply(bell):
     published("西一", soon(1), lecturer=lecturer_named("何炳坤"), wants_reply=True)
     assert kinds(bell("hebo")) == [NoticeKind.TOMORROW]
 
@@ -194,7 +194,7 @@ def test_a_request_to_speak_is_the_only_reminder_of_its_event_until_the_start(be
     assert bell(moment=event.starts_at) == []
 
 
-def test_a_page_that_was_drawn_earlier_takes_nothing_back(context):
+def test_marking_seen_from_an_older_page_does_not_make_notices_unread(context):
     hebo, late = account("hebo").id, now()
     see_all(hebo, late)
     see_all(hebo, late - SECOND)
@@ -203,7 +203,7 @@ def test_a_page_that_was_drawn_earlier_takes_nothing_back(context):
     assert reminder_state(hebo)[0] is None, "a wrong clock hides no news"
 
 
-def test_each_kind_can_be_turned_off(bell, person):
+def test_each_notice_kind_can_be_turned_off(bell, person):
     published(day=soon(1), wants_reply=True)
     published(day=soon(1))
     published()
@@ -220,7 +220,7 @@ def test_each_kind_can_be_turned_off(bell, person):
     assert bell("mai") == []
 
 
-def test_a_card_tells_moves_and_cancellations_for_two_weeks_each_under_its_next_day(bell):
+def test_card_lists_moves_and_cancellations_for_two_weeks_by_their_next_day(bell):
     cancel_event(published(day=soon(30)), "台风")
     published(day=soon())
     for first, *days in ((25, 40, 50), (40, 27), (13, 35), (12, 36)):

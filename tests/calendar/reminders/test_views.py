@@ -23,7 +23,7 @@ def no_other_reminders(context):
     hush()
 
 
-def test_one_button_marks_as_seen_what_the_page_showed_and_every_page_has_the_last_count(visitor, statements):
+def test_mark_seen_covers_only_the_shown_notices_and_pages_reuse_the_count(visitor, statements):
     moment = now()
     for days in (8, 9):  # published together, they count as one
         publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
@@ -42,7 +42,7 @@ def test_one_button_marks_as_seen_what_the_page_showed_and_every_page_has_the_la
     assert "3 条未读" in visitor("mai").open("/calendar/bell")
 
 
-def test_nonsense_for_the_moment_marks_all_up_to_now(visitor):
+def test_invalid_timestamp_marks_all_notices_up_to_now_as_seen(visitor):
     person = visitor("hebo")
     for drawn_at in ("x", "2026-01-01T00:00:00", "9999-12-31T23:59:59+00:00"):
         published()
@@ -50,7 +50,7 @@ def test_nonsense_for_the_moment_marks_all_up_to_now(visitor):
         assert "条未读" not in person.open("/calendar/bell"), drawn_at
 
 
-def test_kinds_are_turned_off_and_on_again_by_ticks(visitor):
+def test_bell_settings_turn_off_unticked_notice_kinds(visitor):
     person = visitor("hebo")
     person.post("/calendar/bell/kinds", kind=["cancelled", "changed", "nonsense"])
     assert reminder_state(account("hebo").id)[1] == set(NoticeKind) - {NoticeKind.CANCELLED, NoticeKind.CHANGED}
@@ -60,7 +60,7 @@ def test_kinds_are_turned_off_and_on_again_by_ticks(visitor):
 # -- the desk
 
 
-def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(visitor):
+def test_member_replies_to_the_next_event_on_the_desk_with_links_to_the_rest(visitor):
     for days, title in ((5, "后答的"), (6, "最后答的"), (4, "不用答的")):
         published(day=soon(days), wants_reply=days != 4, title=title)
     cancel_event(published(day=soon(2), title="取消的"), "台风")
@@ -93,7 +93,7 @@ def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(vis
     assert person.open("/").words.count("已回复") == 1, "the answer stands in place, without a notice"
 
 
-def test_the_desk_says_what_was_called_off_or_moved_today(visitor, monkeypatch):
+def test_desk_lists_events_cancelled_or_moved_today(visitor, monkeypatch):
     cancel_event(published(day=soon(), title="取消的"), "台风")
     twice = published(day=soon(), title="改期的")
     put_off(twice, soon(24))
@@ -110,7 +110,7 @@ def test_the_desk_says_what_was_called_off_or_moved_today(visitor, monkeypatch):
     assert "今天有" not in visitor("feng").open("/")
 
 
-def test_of_much_that_was_moved_the_soonest_stands_on_desk_and_card_and_the_rest_behind_a_link(visitor, person):
+def test_desk_and_card_show_the_soonest_changes_and_link_to_the_rest(visitor, person):
     code = issue_card(member("何炳坤"), by=person("feng"), at=now()).code
     published(day=soon(1), title="照常的")
     cancel_event(published(day=soon(2), title="后天的"), "台风")

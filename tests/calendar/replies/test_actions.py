@@ -37,7 +37,7 @@ def note(name, kind, **values):
 # -- answering
 
 
-def test_a_reply_keeps_its_last_reason_and_moment_and_the_log_no_reason(meeting):
+def test_reply_keeps_its_latest_reason_and_time_and_the_log_omits_the_reason(meeting):
     for reason, days in (("住院", 1), ("外出", 2), ("外出", 3)):
         row = excuse(meeting, "罗耀祥", reason, at=at(soon(days)))
     assert (row.reason, row.at) == ("外出", at(soon(2))), "said twice it is one"
@@ -45,7 +45,7 @@ def test_a_reply_keeps_its_last_reason_and_moment_and_the_log_no_reason(meeting)
     assert answer(meeting, "罗耀祥", reason="住院").reason == ""
 
 
-def test_after_a_move_the_list_has_the_answers_for_the_new_time_and_the_last_of_the_others(meeting):
+def test_after_a_move_the_summary_separates_valid_from_outdated_replies(meeting):
     people = [member(name) for name in ("罗耀祥", "李丽华", "黄国权")]
     answer(published(wants_reply=True), "黄国权")
     first = answer(meeting, "罗耀祥")
@@ -93,7 +93,7 @@ def test_a_meeting_of_the_committee_is_answered_by_its_members(context):
     assert {"谭永福", "罗耀祥"} <= set(names(expected_people(joint)))
 
 
-def test_those_who_were_invited_answer_and_nobody_else_and_nobody_waits_for_the_dead(context):
+def test_only_living_invitees_are_expected_to_reply(context):
     event = published(**invited("谭永福", "罗耀祥"), wants_reply=True)
     assert names(expected_people(event)) == ["罗耀祥", "谭永福"]
     assert [may_answer(event, member(name)) for name in ("谭永福", "李丽华")] == [True, False]
@@ -102,14 +102,14 @@ def test_those_who_were_invited_answer_and_nobody_else_and_nobody_waits_for_the_
     assert (names(expected_people(event)), may_answer(event, member("谭永福"))) == (["罗耀祥"], False)
 
 
-def test_a_guest_is_asked_too_and_nobody_where_no_answer_is_wanted(meeting):
+def test_guest_member_is_asked_to_reply_only_to_own_events_that_want_replies(meeting):
     guest = member("周外来")
     assert own_reply(meeting, guest, now())
     for event in (published(), plan_event(drawn_up(wants_reply=True)), published("东二", wants_reply=True)):
         assert own_reply(event, guest, now()) is None
 
 
-def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeting, visitor):
+def test_exempt_members_are_not_expected_but_may_still_reply(meeting, visitor):
     person = member("潘秀珍")
     note(
         "潘秀珍",

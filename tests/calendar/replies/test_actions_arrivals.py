@@ -52,7 +52,7 @@ def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_it_is_moved_ba
     )
 
 
-def test_people_arrive_anew_on_the_new_day(context):
+def test_only_arrivals_on_the_new_day_count_after_a_move(context):
     event = published(day=today())
     for name in ("罗耀祥", "何炳坤"):
         arrive(event, member(name), by=None, at=at(today(), "23:59"))
@@ -68,7 +68,7 @@ def door(event):
     return f"/calendar/events/{event.id}/door/{door_code(event)}"
 
 
-def test_the_code_says_who_came_on_the_day(visitor):
+def test_scanning_the_door_code_records_one_arrival(visitor):
     event = published(day=today())
     hebo, path = visitor("hebo"), door(event)
     page = hebo.open(path)
@@ -80,7 +80,7 @@ def test_the_code_says_who_came_on_the_day(visitor):
     assert qr_code(f"http://localhost{path}") in pictures_on(page)
 
 
-def test_a_wrong_code_that_of_another_event_or_of_another_day_is_not_found(visitor):
+def test_door_code_is_404_if_wrong_or_for_another_event_or_day(visitor):
     hebo, event = visitor("hebo"), published(day=soon(1))
     old_code = door_code(event)
     put_off(event, today())

@@ -23,7 +23,7 @@ def full(context):
     return activity(*FOUR, capacity=2)
 
 
-def test_after_the_deadline_nobody_signs_up_but_places_are_given_back(context):
+def test_after_the_deadline_sign_up_is_refused_but_withdrawal_works(context):
     event = activity("罗耀祥", "李丽华", reply_until=at(soon(3)))
     assert refusal_of(enter, event, "黄国权", event.reply_until) == "报名已经截止。"
     own = own_reply(event, member("罗耀祥"), event.reply_until)
@@ -33,7 +33,7 @@ def test_after_the_deadline_nobody_signs_up_but_places_are_given_back(context):
     assert own_reply(event, member("罗耀祥"), event.reply_until).why_not == "报名已经截止。"
 
 
-def test_nobody_signs_up_for_what_is_cancelled_not_open_or_for_others(context):
+def test_sign_up_is_refused_for_cancelled_non_open_or_other_units_events(context):
     event = activity()
     assert "不在您的报名范围内" in refusal_of(enter, event, "谭永福")
     cancel_event(event, "台风")
@@ -41,7 +41,7 @@ def test_nobody_signs_up_for_what_is_cancelled_not_open_or_for_others(context):
     assert "不用报名" in refusal_of(enter, published(), "罗耀祥")
 
 
-def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_changes_nothing(full):
+def test_rejoining_goes_to_the_end_of_the_queue_and_repeats_change_nothing(full):
     assert enter(activity(), "李丽华").number == 1
     enter(full, "李丽华")
     leave(full, "罗耀祥")
@@ -59,7 +59,7 @@ def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_chang
     assert [row.member.name for row in sign_ups_of(full)] == ["郭美玲", "黄国权", "罗耀祥", "李丽华"]
 
 
-def test_after_a_move_people_sign_up_anew_and_a_move_back_overbooks_rather_than_promotes(full):
+def test_move_resets_sign_ups_and_moving_back_may_overbook_but_promotes_nobody(full):
 
     leave(full, "郭美玲")
     put_off(full, soon(7), "19:00", "21:00")
@@ -74,7 +74,7 @@ def test_after_a_move_people_sign_up_anew_and_a_move_back_overbooks_rather_than_
     assert (count_taken(full.id), promote(full, now())) == (3, [])
 
 
-def test_a_free_place_goes_to_the_queue_and_not_to_a_newcomer_and_only_until_the_start(full):
+def test_free_place_goes_to_the_queue_before_newcomers_until_the_start(full):
     full.capacity += 1
     enter(full, "温家兴")
     assert promote(full, full.starts_at) == []
@@ -90,7 +90,7 @@ def test_a_place_given_back_during_a_cancellation_is_filled_on_restoring(full):
     assert states(full)["黄国权"] == "confirmed"
 
 
-def test_fewer_places_than_were_given_are_refused(full):
+def test_capacity_cannot_drop_below_the_confirmed_sign_ups(full):
     with pytest.raises(RuleBroken, match="已有 2 人报名，名额不能少于 2") as refusal:
         edit(full, capacity=1)
     assert refusal.value.field == "capacity"

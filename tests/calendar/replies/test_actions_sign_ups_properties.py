@@ -21,7 +21,7 @@ any_step = st.one_of(
 @settings(max_examples=settings().max_examples // 2, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(any_step, max_size=14))
 @example([("leave", NAMES[0]), ("capacity", 3)])
-def test_never_more_than_the_places_and_nobody_waits_beside_a_free_one(context, steps):
+def test_capacity_is_never_exceeded_and_nobody_waits_while_a_place_is_free(context, steps):
     db.session.rollback()  # all examples share one database
     event = activity(*NAMES[:4], capacity=2)
     for step, value in steps:

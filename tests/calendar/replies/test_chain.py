@@ -48,7 +48,7 @@ def proposed(text):
     )
 
 
-def test_no_name_attends_below_any_heading_but_that_of_a_group_or_of_those_who_come():
+def test_names_count_as_attending_only_below_group_or_attendance_headings():
     for heading, answer in (
         ("病假：", None),
         ("❌：", None),
@@ -60,7 +60,7 @@ def test_no_name_attends_below_any_heading_but_that_of_a_group_or_of_those_who_c
         assert (line.answer and line.answer.label, line.is_doubtful) == (answer, answer is None), heading
 
 
-def test_the_person_to_ask_for_leave_gets_no_leave():
+def test_contact_named_for_leave_requests_is_not_read_as_excused():
     assert read_chain("主题党日，如需请假请联系王芳\n1. 李明", ROLL)[0].answer is None
 
 
@@ -76,7 +76,7 @@ def replies(key):
     return {row.member.name: row.answer.label + row.reason for row in (*summary.attending, *summary.excused)}
 
 
-def test_one_press_enters_the_chain_but_no_change_of_an_own_reply_and_can_be_taken_back(visitor):
+def test_chain_is_entered_without_overwriting_own_replies_and_can_be_undone(visitor):
     event = published(wants_reply=True, contact="冯月好", content="1. 何炳坤")
     excuse(event, "黄国权", "住院")
     key, feng = event.id, visitor("feng")
@@ -90,7 +90,7 @@ def test_one_press_enters_the_chain_but_no_change_of_an_own_reply_and_can_be_tak
     assert replies(key) == {"黄国权": "请假住院"}
 
 
-def test_a_reply_that_came_meanwhile_is_named_before_it_is_changed(visitor):
+def test_chain_warns_before_overwriting_a_reply_that_came_meanwhile(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     assert "还没有人接龙" in feng.post(f"{path}/chain", status=422, text=event_text(loaded(key)))
@@ -102,7 +102,7 @@ def test_a_reply_that_came_meanwhile_is_named_before_it_is_changed(visitor):
     assert replies(key) == {"罗耀祥": "参加", "李丽华": "参加"}
 
 
-def test_namesakes_whom_the_chain_leaves_are_told_apart_where_they_are_ticked(visitor):
+def test_namesakes_are_distinguished_by_birth_month_on_reply_and_arrival_lists(visitor):
     older = enrol("何健", short="东一", birth="1966-01-05").id
     enrol("何健", short="东一", birth="1991-02-05")
     path, feng = f"/calendar/events/{published(wants_reply=True).id}", visitor("feng")
@@ -129,7 +129,7 @@ def test_nothing_is_proposed_as_attending_below_a_heading_about_leave():
         assert proposed(f"{sentence}\n1. 王芳") == " 5参加", sentence
 
 
-def test_another_time_in_the_text_is_noticed():
+def test_chain_text_with_a_different_event_time_is_detected():
     day, hours = date(2027, 1, 5), (14 * 60 + 30, 16 * 60 + 30)
     others = ("时间：2027年2月14日（周日）14:30–16:30", "时间：2027年1月5日（周二）19:00–20:00", "时间：2026-01-05")
     touching = ("时间：1月5日 16:30–18:00", "时间：1月5日 13:00–14:30")
@@ -140,7 +140,7 @@ def test_another_time_in_the_text_is_noticed():
         assert other_time_line(text, day, hours) == "", text
 
 
-def test_one_button_sets_the_other_named_lines_but_none_in_doubt_also_after_the_event(visitor):
+def test_rest_button_marks_remaining_undoubted_lines_as_attending(visitor):
     key, feng = published(day=ago(1), wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
@@ -156,7 +156,7 @@ def test_one_button_sets_the_other_named_lines_but_none_in_doubt_also_after_the_
     assert "没有要登记的回复" in feng.submit(page, f"{path}/chain", status=422, act=None)
 
 
-def test_a_second_chain_proposes_leave_over_what_the_branch_entered_and_lists_the_open_lines(visitor):
+def test_second_chain_proposes_leave_over_clerk_entries_and_lists_open_lines(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     reply_herself(loaded(key), "罗耀祥")
     path = f"/calendar/events/{key}/chain"

@@ -27,7 +27,7 @@ def ticks(*names):
 # -- one's own, on the page of the event; plain forms, as a browser without scripts sends them
 
 
-def test_an_answer_on_an_old_page_is_asked_again_where_the_event_has_moved(visitor):
+def test_reply_from_a_stale_page_needs_confirmation_after_a_move(visitor):
     """To another day, or to another hour of the same one."""
     meeting, walk, hebo = published(wants_reply=True), activity(), visitor("hebo")
     for event, act, days in ((meeting, "reply", 11), (walk, "sign-up", 7), (walk, "withdrawal", 12)):
@@ -39,7 +39,7 @@ def test_an_answer_on_an_old_page_is_asked_again_where_the_event_has_moved(visit
             hebo.submit(asked, path_of(event, act), status=303)
 
 
-def test_a_reason_typed_on_an_old_page_stays_when_the_event_has_moved_and_is_not_asked_when_it_is_cancelled(visitor):
+def test_stale_reply_keeps_its_reason_after_a_move_and_is_refused_if_cancelled(visitor):
     event, hebo = published(wants_reply=True), visitor("hebo")
     old = hebo.open(path_of(event))
     put_off(event, soon(11))
@@ -51,7 +51,7 @@ def test_a_reason_typed_on_an_old_page_stays_when_the_event_has_moved_and_is_not
     assert ("活动已取消，不能再回复。" in asked, "活动改到了" in asked) == (True, False)
 
 
-def test_what_is_no_answer_or_comes_too_late_or_to_the_wrong_event_is_refused_in_place(visitor):
+def test_invalid_late_or_unwanted_reply_is_refused_with_a_message(visitor):
     hebo, meeting = visitor("hebo"), published(wants_reply=True)
     for event, fields, sentence in (
         (meeting, {"answer": "excused", "reason": "长" * 101}, "最多 100 个字"),
@@ -64,7 +64,7 @@ def test_what_is_no_answer_or_comes_too_late_or_to_the_wrong_event_is_refused_in
         assert sentence in hebo.post(path_of(event, "reply"), status=422, **{"answer": "attend"} | fields)
 
 
-def test_somebody_signs_up_waits_withdraws_and_is_told_each_time(visitor):
+def test_event_page_shows_the_state_after_sign_up_waitlisting_and_withdrawal(visitor):
     event = activity()
     hebo, feng = visitor("hebo"), visitor("feng")
     for person, button in ((hebo, "报名"), (feng, "排候补")):
@@ -78,7 +78,7 @@ def test_somebody_signs_up_waits_withdraws_and_is_told_each_time(visitor):
     assert logged(about=event)[4] == "何炳坤活动 十二月主题党日：何炳坤 退出报名（何炳坤）"
 
 
-def test_an_account_of_no_member_has_nothing_to_answer(visitor):
+def test_account_without_a_member_cannot_reply(visitor):
     event = published("西樵镇", wants_reply=True)
     assert path_of(event, "reply") not in visitor("gu").open(path_of(event))
     assert "没有和党员对上" in visitor("gu").post(path_of(event, "reply"), status=422, answer="attend")
@@ -98,7 +98,7 @@ def test_the_recorder_answers_for_people_after_the_close_and_sees_who_has_not_an
     assert "罗耀祥 请假（年事已高，冯月好代回复）" in words
 
 
-def test_the_recorder_sees_what_was_answered_since_the_page_was_drawn_before_writing_over_it(visitor):
+def test_recorder_is_warned_before_overwriting_a_newer_reply(visitor):
     event, feng = published(wants_reply=True), visitor("feng")
     path = path_of(event, "replies")
     hebo, pan = ticks("何炳坤", "潘秀珍")
@@ -119,7 +119,7 @@ def test_the_recorder_sees_what_was_answered_since_the_page_was_drawn_before_wri
     assert "活动改到了" in feng.submit(page, path, status=422, **values)
 
 
-def test_an_old_list_signs_nobody_up_or_out_after_a_move(visitor):
+def test_stale_list_cannot_sign_people_up_or_out_after_a_move(visitor):
     event, feng = activity(), visitor("feng")
     path, (hebo,) = path_of(event, "sign-ups"), ticks("何炳坤")
     out = f"{path}/{hebo}/withdrawal"
@@ -134,7 +134,7 @@ def test_an_old_list_signs_nobody_up_or_out_after_a_move(visitor):
     assert "活动改到了" in feng.submit(page, out)
 
 
-def test_what_the_recorder_cannot_enter_is_said_on_the_list(visitor):
+def test_recorders_invalid_selection_or_action_is_refused(visitor):
     feng, path = visitor("feng"), path_of(published(wants_reply=True), "replies")
     assert "没有勾选人。" in feng.post(
         path, status=422, act="attend", chosen=["999999", "x", "-1", "9" * 40, "", *ticks("谭永福")]
@@ -142,7 +142,7 @@ def test_what_the_recorder_cannot_enter_is_said_on_the_list(visitor):
     feng.post(path, status=422, act="perhaps", chosen=ticks("何炳坤"))
 
 
-def test_the_telephones_of_the_silent_are_shown_once_asked_for_and_leave_a_trace(visitor):
+def test_phones_of_members_who_have_not_replied_are_shown_on_request_and_logged(visitor):
     event, feng = published(wants_reply=True), visitor("feng")
     member("罗耀祥").phone = "13900003333"
     answer(event, "罗耀祥")
@@ -167,7 +167,7 @@ def shared(context):
     )
 
 
-def test_the_recorder_of_each_branch_has_its_own_people_on_every_list(visitor, shared):
+def test_recorder_sees_only_own_branch_members_on_every_list(visitor, shared):
     member("谭永福").phone = "13900004444"
     feng = visitor("feng")
     assert path_of(shared, "replies") in feng.open(path_of(shared))
@@ -200,7 +200,7 @@ def test_a_meeting_of_invited_people_does_not_exist_for_another_village(visitor)
 # -- an open activity, as its planner sees it
 
 
-def test_the_recorder_keeps_the_sign_ups_for_people_also_after_the_deadline(visitor):
+def test_recorder_manages_sign_ups_for_members_even_after_the_deadline(visitor):
     event, feng = activity(reply_until=now()), visitor("feng")
     path, listed = path_of(event, "sign-ups"), path_of(event, "replies")
     feng.fill_in(listed, path, names="罗耀祥、李丽华、黄国权")
@@ -223,7 +223,7 @@ def test_the_recorder_keeps_the_sign_ups_for_people_also_after_the_deadline(visi
     assert ("代为报名" in page, "代为报名" in feng.open(listed)) == (True, False)
 
 
-def test_a_joint_holder_signs_up_and_takes_out_its_own_people_only(visitor):
+def test_co_holder_manages_sign_ups_only_for_its_own_members(visitor):
     event = activity("谭永福", capacity=None, unit="东二", audience=["东一", "东二"], co_holders=[unit("东一")])
     feng, path = visitor("feng"), path_of(event, "sign-ups")
     assert "谭永福" not in feng.open(path_of(event, "replies"))
@@ -254,7 +254,7 @@ def take_back(clerk, path):
     clerk.fill_in(re.findall(r"/undo/\d+", clerk.open(path).html)[-1])
 
 
-def test_replies_for_many_keep_reasons_or_can_be_taken_back(visitor):
+def test_bulk_replies_keep_existing_reasons_and_can_be_undone(visitor):
     event, feng = published(wants_reply=True), visitor("feng")
     excuse(event, "何炳坤", "去医院复查")
     path, before = path_of(event, "replies"), replies(event)
@@ -266,7 +266,7 @@ def test_replies_for_many_keep_reasons_or_can_be_taken_back(visitor):
     assert replies(event) == before | {member("潘秀珍").id: (Answer.EXCUSED, "")}
 
 
-def test_at_the_door_a_leave_is_overruled_only_by_name_and_entered_only_for_one(visitor):
+def test_arrival_overrides_a_leave_only_explicitly_and_leave_is_entered_singly(visitor):
     event, feng = published(day=today(), starts="23:58", ends="23:59", wants_reply=True), visitor("feng")
     path, leave = path_of(event, "replies"), path_of(event, "leave")
     page = feng.open(path)

@@ -50,7 +50,7 @@ from xiqiao.operations.nightly import nightly
 # -- the dates
 
 
-def test_days_off_move_a_date_unless_another_has_that_day_or_week(draw_series):
+def test_date_on_a_day_off_shifts_unless_that_day_or_week_is_taken(draw_series):
     mondays, saturdays = (RepeatRule(Repeat.WEEKLY, weekday=day) for day in (0, 5))
     for rhythm, shift, period, days in (
         (FIFTH, Shift.LATER, "09-01 12-31", "09-07 10-08 11-05 12-07"),
@@ -69,7 +69,7 @@ def test_days_off_move_a_date_unless_another_has_that_day_or_week(draw_series):
 # -- planning
 
 
-def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
+def test_each_unit_of_a_series_gets_its_own_events_and_one_announcement(repeat):
     series = repeat("樵东村", units=["樵东村", "东一"], audience=["西一"], until=YEAR_END, window_days=2)
     for name in ("樵东村", "东一"):
         events = events_of(series, name)
@@ -96,7 +96,7 @@ def test_each_unit_has_events_for_its_own_people_and_is_told_once(repeat):
     assert coming_days(series, date(2026, 11, 5)) == [(events[3], 1), (events[0], 1)]
 
 
-def test_one_unit_holds_its_series_for_the_chosen_audience_and_tells_nobody_of_drafts(repeat):
+def test_single_unit_series_uses_the_chosen_audience_and_announces_no_drafts(repeat):
     for holder, audience in (("樵东村", "西一党员"), ("东一", "东一党员")):
         event = events_of(repeat("樵东村", units=[holder], audience=["西一"], is_published=False))[0]
         assert (audience_text(event), event.state, told_of(event)) == (audience, EventState.DRAFT, [])
@@ -117,7 +117,7 @@ def test_a_series_that_contradicts_itself_or_is_too_large_is_refused(draw_series
         assert sentence in refusal_of(preview_of, drawn, AUGUST)
 
 
-def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_days(draw_series, repeat):
+def test_preview_lists_similar_events_in_the_same_months_or_on_the_same_days(draw_series, repeat):
     span = {"since": date(2030, 3, 2), "until": date(2030, 4, 20), "units": ["东一", "东二"]}
     for title, short_name, day in (
         ("上月", "东一", "02-28"),
@@ -144,7 +144,7 @@ def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_da
 # -- going on
 
 
-def test_a_series_goes_on_up_to_a_year_ahead_for_the_units_that_are_left_and_nobody_is_told(repeat):
+def test_series_is_silently_extended_a_year_ahead_for_the_remaining_units(repeat):
     series, on = repeat("樵东村", units=["东一", "东二", "西一"]), date(2026, 10, 20)
     assert [series.id in due_series(date(2026, 10, day)) for day in (2, 3)] == [False, True]
     dissolve("东二", on)
@@ -160,7 +160,7 @@ def test_a_series_goes_on_up_to_a_year_ahead_for_the_units_that_are_left_and_nob
     )
 
 
-def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_event(repeat):
+def test_series_uses_its_last_events_place_after_its_own_place_closes(repeat):
     hall = hall_of(unit("东一"))
     series = repeat("樵东村", units=["东一", "东二"], place=hall, place_words="")
     repeat(since=date(2028, 1, 1))
@@ -236,7 +236,7 @@ def misplaced_in(series, today=AUGUST):
     return {key: day for key, day in days_after_holiday_notice(today).items() if key in own}
 
 
-def test_a_notice_moves_what_was_provisional_says_so_and_makes_the_rest_certain(late_notice, monkeypatch):
+def test_holiday_notice_moves_or_confirms_provisional_events(late_notice, monkeypatch):
     assert [event.is_provisional for event in events_of(late_notice, "东一")] == [False] * 4 + [True] * 8
     monkeypatch.setattr(series_upkeep, "today", lambda: AUGUST)
     monkeypatch.setattr(series_upkeep, "BATCH_SIZE", 1)
@@ -256,7 +256,7 @@ def test_a_notice_moves_what_was_provisional_says_so_and_makes_the_rest_certain(
     assert (misplaced_in(late_notice), provisional_corrections(AUGUST)) == ({}, {False: [], True: []})
 
 
-def test_a_day_that_was_chosen_by_hand_or_has_come_is_certain(without_2027, repeat):
+def test_manually_chosen_or_past_date_is_no_longer_provisional(without_2027, repeat):
     day = date(2027, 1, 5)
     event, open_day = events_of(repeat(since=day))[0], published(day=day, ends="40:00")
     for clock, is_own_way in (("9:00", True), ("14:30", False)):
@@ -269,7 +269,7 @@ def test_a_day_that_was_chosen_by_hand_or_has_come_is_certain(without_2027, repe
     assert event.id in provisional_corrections(AUGUST)[True]
 
 
-def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(without_2027, repeat):
+def test_holiday_notice_does_not_move_edited_cancelled_or_held_events(without_2027, repeat):
     series = repeat("西樵镇", units=["东一", "东二", "西一"])
     by_hand, off, held = (event for event in events_of(series) if event.nominal == date(2027, 2, 5))
     mark_held(held)
@@ -280,14 +280,14 @@ def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(without_2027, r
     assert realign({by_hand.id: None, off.id: None}, AUGUST, now()) == 0, "also if that was done meanwhile"
 
 
-def test_what_has_passed_is_not_moved_any_more(late_notice):
+def test_holiday_notice_does_not_move_past_events(late_notice):
     assert misplaced_in(late_notice, date(2027, 2, 8))
     assert misplaced_in(late_notice, date(2027, 2, 9)) == {}
     enter_notice(2027, "元旦：1月1日放假。")  # 2月5日 is worked after all
     assert [bool(misplaced_in(late_notice, date(2027, 2, day))) for day in (4, 5)] == [True, False]
 
 
-def test_a_day_is_taken_by_the_units_own_event_unless_that_is_cancelled(late_notice):
+def test_realignment_avoids_a_day_with_the_units_own_uncancelled_event(late_notice):
     day, march = date(2027, 2, 12), events_of(late_notice, "东一")[6]
     put_off(march, day)
     assert list(misplaced_in(late_notice).values()) == [None, day]
@@ -295,7 +295,7 @@ def test_a_day_is_taken_by_the_units_own_event_unless_that_is_cancelled(late_not
     assert list(misplaced_in(late_notice).values()) == [day, day]
 
 
-def test_an_event_that_would_share_day_or_week_with_another_of_its_series_is_given_up(without_2027, repeat):
+def test_event_shifted_onto_the_day_or_week_of_another_is_cancelled(without_2027, repeat):
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     for last, days in ((10, [None]), (13, [None]), (14, [date(2027, 1, 15), None])):
         enter_notice(2027, f"元旦：1月1日放假。春节：1月7日至{last}日放假。")
@@ -305,14 +305,14 @@ def test_an_event_that_would_share_day_or_week_with_another_of_its_series_is_giv
     assert (first.state, second.state, second.reason) == (EventState.MOVED, EventState.CANCELLED, DUPLICATE_REASON)
 
 
-def test_an_event_that_is_given_up_leaves_the_day_to_the_one_that_returns_to_it(repeat):
+def test_dropped_event_frees_its_day_for_the_event_that_moves_back(repeat):
     enter_notice(2027, "元旦：1月1日放假。春节：1月14日放假。")
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     enter_notice(2027, "元旦：1月1日放假。春节：1月7日至13日放假。")
     assert list(misplaced_in(series).values()) == [None, date(2027, 1, 14)]
 
 
-def test_the_nightly_round_asks_for_it_once_and_the_worker_does_it(repeat):
+def test_nightly_job_queues_series_upkeep_once_and_the_worker_runs_it(repeat):
     series = repeat(since=date(2025, 1, 1), on=date(2025, 1, 1))
     nightly()
     nightly()  # it is tried again after a failure

@@ -45,7 +45,7 @@ def has_the_coming_days(name):
 
 
 @pytest.mark.both_engines
-def test_an_imported_branch_gets_the_coming_days_and_loses_them_with_the_import(office, in_db):
+def test_imported_branch_gets_upcoming_party_days_and_loses_them_on_rollback(office, in_db):
     path = uploaded(office, roster("龙启明 柳塘新村党支部|万秀珍 樵东村东九经济社党支部"))
     preview = answered_page(office, path)
     assert (f"“{TITLE}”以后的活动" in preview, "起启用" in preview) == (True, True)
@@ -57,7 +57,7 @@ def test_an_imported_branch_gets_the_coming_days_and_loses_them_with_the_import(
     assert in_db(places_of_party_days).keys().isdisjoint({"柳塘新村", "东九"})
 
 
-def test_a_reply_keeps_the_whole_import(office, in_db):
+def test_reply_to_a_new_branchs_event_blocks_the_import_rollback(office, in_db):
     path = bring(office, roster("龙启明 柳塘新村党支部"))
     with in_db:
         excuse(coming("柳塘新村")[-1], "龙启明", "住院", is_on_behalf=True)
@@ -66,7 +66,7 @@ def test_a_reply_keeps_the_whole_import(office, in_db):
     assert in_db(lambda: has_the_coming_days("柳塘新村"))
 
 
-def test_many_listed_branches_join_by_a_job_with_the_changes_that_all_others_share(office, in_db, monkeypatch):
+def test_many_imported_branches_join_by_a_job_and_get_the_shared_changes(office, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series.holders.BATCH_SIZE", 1)
     with in_db:
         *_, moved_day, cancelled_day = (event.day for event in coming("东一"))
@@ -87,7 +87,7 @@ def test_many_listed_branches_join_by_a_job_with_the_changes_that_all_others_sha
     assert in_db(lambda: party_days("卫生院")) == []
 
 
-def test_a_founded_branch_joins_and_can_be_dissolved_and_brought_back(office, in_db):
+def test_new_branch_joins_the_series_leaves_on_dissolution_and_rejoins_on_undo(office, in_db):
     path = f"/units/{in_db(lambda: unit('樵东村').id)}/units/new"
     office.fill_in(path, kind="cooperative_branch", form="branch", name="东九党支部", short_name="东九")
     assert in_db(lambda: has_the_coming_days("东九"))
@@ -120,7 +120,7 @@ def test_a_new_branch_gets_no_date_after_the_end_of_the_series(office, in_db):
     assert in_db(lambda: [event.day for event in party_days("柳塘新村")]) == [first_day]
 
 
-def test_a_village_of_one_branch_splits_and_is_one_branch_again_after_the_roll_back(office, in_db):
+def test_party_days_follow_a_village_split_and_its_rollback(office, in_db):
     bring(office, roster("龙启明 岩门村党支部|万秀珍 岩门村党支部|孔令军 岩门村党支部"))
     path = uploaded(office, roster("龙启明 岩门村第一党支部|万秀珍 岩门村第二党支部"))
     assert "由党支部改为党总支" in office.open(path)
@@ -156,7 +156,7 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     assert "地点：祠堂" in office.open(f"{path}/text")
 
 
-def test_a_listed_place_instead_of_the_own_hall_is_announced_as_one_change(office, in_db):
+def test_replacing_the_own_hall_by_a_listed_place_is_announced_as_one_change(office, in_db):
     bring(office, stations("岩门村 桥头党群服务站|柳塘新村 河口党群服务站"), "places")
     bring(office, roster("龙启明 岩门村第一党支部"))
     with in_db:
@@ -176,7 +176,7 @@ def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
     assert "月还没有的：柳塘新村" in office.open("/")
 
 
-def test_a_branch_that_came_after_bulk_changes_follows_their_undo(office, in_db):
+def test_branch_added_after_bulk_changes_follows_their_undo(office, in_db):
     def plan(name):
         event = party_days(name)[-1]
         return event.starts_at, event.place_words, event.state.label

@@ -11,7 +11,7 @@ from xiqiao.calendar.feeds.actions import Feed, FeedKind, feed_by_code, revoke_f
 from xiqiao.core.clock import now
 
 
-def test_the_same_person_asking_again_gets_the_same_address_and_others_another(context):
+def test_feed_url_is_stable_per_user_and_kind_until_revoked(context):
     first = subscribed(FeedKind.TOWN)
     assert subscribed(FeedKind.TOWN).code == first.code
     assert subscribed(FeedKind.TOWN, "mai").code != first.code
@@ -22,7 +22,7 @@ def test_the_same_person_asking_again_gets_the_same_address_and_others_another(c
     assert subscribed(FeedKind.TOWN).code != first.code
 
 
-def test_revoked_altered_and_invented_addresses_answer_with_the_same_bytes(context):
+def test_revoked_altered_and_invented_feed_urls_give_the_same_404(context):
     revoked, disabled = subscribed(FeedKind.TOWN), subscribed(FeedKind.TOWN, "mai")
     revoke_feed(revoked, by=account(LOGIN), at=now())
     disabled.account.disabled_at, disabled.account.disabled_reason = now(), "试验"
@@ -38,7 +38,7 @@ def test_revoked_altered_and_invented_addresses_answer_with_the_same_bytes(conte
     assert not [each for each in answers if "Set-Cookie" in each.headers or "ETag" in each.headers]
 
 
-def test_a_code_of_a_card_is_no_feeds(context):
+def test_card_and_feed_codes_are_not_interchangeable(context):
     card = issue_card(member(NAME), by=account("lin"), at=now())
     made = subscribed(FeedKind.PERSONAL)
     proof = card.code.partition("-")[2]
@@ -46,7 +46,7 @@ def test_a_code_of_a_card_is_no_feeds(context):
     assert card_of(f"{card.id}-{made.code.partition('-')[2]}") is None
 
 
-def test_revoking_is_done_by_its_owner_on_the_page(visitor):
+def test_only_its_owner_can_revoke_a_feed(visitor):
     hebo = visitor("hebo")
     hebo.fill_in("/calendar/feeds", kind="personal")
     feed = one(Feed)
@@ -69,7 +69,7 @@ def test_revoking_is_done_by_its_owner_on_the_page(visitor):
     ]
 
 
-def test_what_one_cannot_subscribe_to_is_refused(visitor):
+def test_unavailable_feed_kind_is_refused(visitor):
     gu = visitor("gu")
     for kind in ["", "theme", "theme-999", "theme-x", "personal", "branch"]:
         gu.post("/calendar/feeds", status=422, kind=kind)

@@ -45,7 +45,7 @@ def planned(repeat):
     return {event.title for event in made}
 
 
-def test_each_kind_holds_what_it_says(planned):
+def test_each_feed_kind_contains_the_expected_events(planned):
     town = {"全镇的会", "全镇书记会", "全镇研学"}
     for kind, unit, about, expected in [
         (FeedKind.PERSONAL, None, None, {"东一的会", "樵东村的会", "全镇的会", "约何炳坤谈话"}),
@@ -59,7 +59,7 @@ def test_each_kind_holds_what_it_says(planned):
         assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
-def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its_lecturer(context):
+def test_open_event_is_in_the_personal_feed_only_if_confirmed_or_lecturing(context):
     event, other = activity(NAME, title="研学"), activity("麦小苗", NAME, title="义诊")
     mine = subscribed(FeedKind.PERSONAL)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
@@ -82,7 +82,7 @@ def test_a_feed_follows_its_account_to_another_member(context):
     assert "约何炳坤谈话" not in titles(mine)
 
 
-def test_two_months_back_and_a_year_ahead(context):
+def test_feed_covers_two_months_back_and_400_days_ahead(context):
     for days in (-90, -61, -60, 400, 401):
         published(day=soon(days), title=f"第{days}天", ends="999:00" if days in (-90, 400) else "16:00")
     assert {title for title in titles(subscribed(FeedKind.PERSONAL)) if title.endswith("天")} == {
@@ -92,7 +92,7 @@ def test_two_months_back_and_a_year_ahead(context):
     }
 
 
-def test_an_event_is_told_with_all_its_facts_and_stays_when_it_is_cancelled(context):
+def test_feed_event_has_all_details_and_stays_when_cancelled(context):
     route, lecturer = one(Route, id=1), lecturer_named(NAME)
     event = published(route=route, lecturer=lecturer, kinds=("training",), online="直播", contact="冯", content="带笔")
     assert as_feed_event(event).status is FeedStatus.CONFIRMED
@@ -115,7 +115,7 @@ def test_an_event_is_told_with_all_its_facts_and_stays_when_it_is_cancelled(cont
     )
 
 
-def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(context):
+def test_undated_event_is_one_feed_entry_on_its_last_possible_day(context):
     event = published(title="灯会", day=soon(1), **whole_days(3))
     assert (as_feed_event(event).starts, as_feed_event(event).ends) == (soon(1), soon(4))
     event.is_provisional = True
@@ -139,7 +139,7 @@ def test_an_events_own_file_says_the_same_as_the_feed(address, kept, visitor):
     assert (alone.get("NAME"), among["NAME"]) == (None, "西樵党建：我的活动")
 
 
-def test_no_telephone_and_nobody_who_answered_stands_in_it(address, kept):
+def test_feed_contains_no_phone_number_and_no_replies(address, kept):
     answer(loaded(kept), "罗耀祥")
     assert not re.search("13800001012|罗耀祥", read(address).text.replace("\r\n ", ""))
 

@@ -16,7 +16,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
 
-def test_a_program_gets_a_calendar_without_cookie_redirect_or_last_modified(address):
+def test_feed_response_has_no_cookie_redirect_or_last_modified(address):
     got = read(address)
     assert (got.status_code, got.content_type) == (200, "text/calendar; charset=utf-8")
     assert got.data.startswith(b"BEGIN:VCALENDAR\r\n")
@@ -26,7 +26,7 @@ def test_a_program_gets_a_calendar_without_cookie_redirect_or_last_modified(addr
         assert absent not in got.headers
 
 
-def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(address, monkeypatch):
+def test_matching_etag_gives_304_without_rendering(address, monkeypatch):
     tag = read(address).headers["ETag"]
     monkeypatch.setattr(feed_views, "render_feed", None)
     for form in ("{}", "W/{}"):
@@ -37,7 +37,7 @@ def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(address, m
         assert not {"Set-Cookie", "Last-Modified", "Content-Type"} & set(again.headers.keys()), form
 
 
-def test_a_reply_a_draft_or_an_event_of_others_changes_no_byte(address, kept):
+def test_replies_drafts_and_other_units_events_leave_the_feed_unchanged(address, kept):
     before = read(address)
     answer(loaded(kept), "罗耀祥")
     plan_event(drawn_up())
@@ -46,7 +46,7 @@ def test_a_reply_a_draft_or_an_event_of_others_changes_no_byte(address, kept):
     assert (after.data, after.headers["ETag"]) == (before.data, before.headers["ETag"])
 
 
-def test_a_day_further_on_an_event_that_grew_too_old_is_another_version(context, monkeypatch):
+def test_etag_changes_when_an_event_ages_out_of_the_feed(context, monkeypatch):
     path = f"/feeds/{subscribed(FeedKind.BRANCH, unit='东一').code}.ics"
     published(day=soon(-DAYS_BACK))
     before = read(path).headers["ETag"]
@@ -60,7 +60,7 @@ def url(app, address):
         yield f"{server}{address}"
 
 
-def test_a_sync_client_copies_what_changed_deletes_what_is_gone_and_does_nothing_else(url, tmp_path, kept):
+def test_sync_client_transfers_only_changed_and_deleted_events(url, tmp_path, kept):
     gone, program = published(title="排错了"), SyncClient(url, tmp_path)
     count = len(events_in(one(Feed), today()))
     db.session.commit()
