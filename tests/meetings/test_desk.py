@@ -52,7 +52,7 @@ def lines(account, action):
     return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
 
 
-def test_a_duty_stands_on_the_desk_of_its_village_alone_in_the_last_days_of_its_month(on, visitor):
+def test_monthly_duty_is_on_its_villages_desk_only_in_the_last_ten_days(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((10, True), (11, False)):
         on(LAST - timedelta(days=days))
@@ -63,7 +63,7 @@ def test_a_duty_stands_on_the_desk_of_its_village_alone_in_the_last_days_of_its_
         assert "支部</th>" not in visitor(login).open("/")
 
 
-def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days_and_one_of_the_year_in_sixty(context):
+def test_quarterly_duty_is_urgent_for_twenty_days_and_a_yearly_one_for_sixty(context):
     enable("东一")
     for days, months in ((20, {3, 12}), (21, {12}), (60, {12}), (61, set())):
         urgent = urgent_duties(board(), WHOLE.until - timedelta(days))
@@ -87,7 +87,7 @@ def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on,
 YESTERDAY = ago(1)
 
 
-def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded_into_one_line(as_recorder, person):
+def test_missing_records_are_on_the_recorders_desk_only_and_folded_if_many(as_recorder, person):
     bare()
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
         published("东一", soon(days), title="不用记的", kinds=(kind,))
@@ -101,7 +101,7 @@ def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded
     assert [lines(person(login), "查看明细") for login in ("jie", "hebo", "zhou")] == [[]] * 3
 
 
-def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, on, visitor):
+def test_branch_desk_shows_its_quarter_with_links_to_start_missing_records(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", date(LAST.year, 4, 5), "party_day"))
     page = visitor("feng").open("/")
@@ -115,7 +115,7 @@ def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, o
 
 
 @pytest.mark.both_engines
-def test_the_office_sees_how_much_of_what_is_due_this_month_was_held(in_db, on, visitor):
+def test_office_desk_counts_branches_that_held_all_of_this_months_meetings(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", LAST, "party_day"))
     assert "1 / 2 个支部6月已开齐" in visitor("lin").open("/").words
@@ -141,7 +141,7 @@ def test_no_page_gives_the_hour_of_a_provisional_event(in_db, visitor):
 
 
 @pytest.mark.both_engines
-def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visitor):
+def test_desk_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor):
     with in_db:
         bare()
         enable("东一", on=ago(800))
@@ -159,7 +159,7 @@ def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visit
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
 
 
-def test_a_reopened_record_stands_there_with_its_last_reason_and_other_drafts_in_one_line(as_recorder, person):
+def test_desk_shows_a_reopened_record_with_its_reason_and_other_drafts_in_one_line(as_recorder, person):
     thursday, tuesday = date(2025, 3, 6), date(2025, 3, 11)
     meeting = loaded(final("东一", thursday, source=Source.WORKBOOK).id)
     reopen(meeting, "日期抄错")
@@ -184,7 +184,7 @@ def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_re
     assert lines(person("lin"), "报送手册") == [(title, "东一、西一", "/meetings/books", due)]
 
 
-def test_a_task_is_on_the_desk_of_its_owner_a_week_ahead_or_of_the_branch_if_all_owners_are_gone(as_recorder, person):
+def test_task_is_on_its_owners_desk_a_week_ahead_or_the_branchs_if_ownerless(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
         give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=soon(days)))

@@ -28,7 +28,7 @@ def upgrade_again(since="0090"):
         step(str(MIGRATIONS), revision)
 
 
-def test_unanswered_criticism_is_closed_and_keeps_its_writer(context):
+def test_migration_restricts_unanswered_criticism_and_keeps_its_writer(context):
     liang = account("liang")
     for text, answers in (("提出批评。", []), ("提出批评。", ["criticism"]), ("修路。", []), ("", [])):
         meeting = started("东一", headings=[MINUTES])
@@ -45,7 +45,7 @@ def test_unanswered_criticism_is_closed_and_keeps_its_writer(context):
     assert (items[0].writer_id, list(meeting_differences())) == (writer_id, [])
 
 
-def test_an_unanswered_draft_with_a_text_and_files_is_closed(context):
+def test_migration_restricts_an_unanswered_draft_with_text_and_files(context):
     for answers, caption in (([], None), (["votes"], ""), (["criticism"], ""), (None, "")):
         meeting = with_pages(started("东一", headings=[MINUTES]), "记录本.jpg")
         item = meeting.sitting.minutes
@@ -58,7 +58,7 @@ def test_an_unanswered_draft_with_a_text_and_files_is_closed(context):
     assert (closed, list(meeting_differences())) == ([True, True, False, False], [])
 
 
-def test_records_keep_the_numbers_that_were_counted_for_them(context):
+def test_migration_stores_the_previously_computed_record_numbers(context):
     def held(month, *kinds, short="东一", **more):
         return final(short, date(2025, month, 1), *kinds, **more)
 

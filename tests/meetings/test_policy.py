@@ -106,7 +106,7 @@ def whole_task(key):
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().one()
 
 
-def test_each_cell_of_the_table(things, person):
+def test_meeting_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)
 
 
@@ -162,12 +162,12 @@ def test_the_secretary_of_the_branch_itself_confirms_criticism(context):
 
 
 @pytest.mark.parametrize(("text", "is_meant"), [("互相批评：李丽华批评黄国权…", True), ("学习通报批评两起", False)])
-def test_criticism_is_known_by_the_words_of_an_item(text, is_meant):
+def test_criticism_is_detected_by_keywords_in_an_item(text, is_meant):
     item = AgendaItem(title="", text=text, points="", decision="")
     assert bool(criticism_in(item)) is is_meant
 
 
-def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):
+def test_visible_meetings_and_tasks_agree_with_the_read_permissions(things, person):
     (draft,), (final,), (task,) = (things[name]() for name in ("draft", "final", "hebos"))
     for character in CAST:
         somebody = person(character.login)

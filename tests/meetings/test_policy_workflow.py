@@ -45,5 +45,5 @@ def things(context):
     return {name: (lambda key=meeting.id: (loaded(key),)) for name, meeting in made.items()}
 
 
-def test_each_cell_of_the_table(things, person):
+def test_workflow_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)

@@ -40,7 +40,7 @@ def sat_together(key):
     return list(db.session.scalars(found))
 
 
-def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visitor, in_db):
+def test_starting_a_record_from_an_event_twice_leads_to_the_same_record(visitor, in_db):
     event_id = in_db(lambda: past_event(online="腾讯会议"))
     feng = visitor("feng")
     page = feng.open(f"/calendar/events/{event_id}")
@@ -61,7 +61,7 @@ def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visito
 @pytest.mark.parametrize(
     ("short_name", "more"), [("东二", {"co_holders": ["东一"]}), ("樵东村", {"audience": ["东一", "东二"]})]
 )
-def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_db, short_name, more):
+def test_each_branch_begins_its_own_record_of_a_joint_event(visitor, in_db, short_name, more):
     with in_db:
         holders = [unit(short) for short in more.get("co_holders", ())]
         event_id = published(
@@ -136,7 +136,7 @@ def test_the_list_is_filtered_by_words_unit_kind_state_and_year(visitor, in_db):
         assert "".join(re.findall(r'href="/meetings/(\d)"', zhou.open(f"/meetings?{query}").html)) == found, query
 
 
-def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(visitor, in_db):
+def test_group_meeting_begun_at_the_branch_asks_for_the_group(visitor, in_db):
     unit, kind, group = unit_id(in_db, "东一"), kind_id(in_db, "group_meeting"), unit_id(in_db, "第一小组")
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
     page, assembly = feng.open(action), kind_id(in_db, "members_meeting")
@@ -154,7 +154,7 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
             assert {each.unit_id for each in sat_together(key)} == holders
 
 
-def test_a_meeting_of_a_group_that_is_begun_from_its_event_is_asked_whose_it_is(visitor, in_db):
+def test_group_meeting_begun_from_an_event_asks_for_the_group(visitor, in_db):
     feng = visitor("feng")
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
@@ -173,12 +173,12 @@ def test_the_only_group_of_a_branch_need_not_be_chosen(visitor, in_db):
     assert in_db(lambda: loaded(key_in(begun)).unit_id) == unit_id(in_db, "第一小组")
 
 
-def test_a_meeting_of_a_group_that_stands_under_its_branch_says_that_it_does_not_count(visitor, begin):
+def test_group_meeting_recorded_under_its_branch_warns_that_it_does_not_count(visitor, begin):
     key = begin("东一", kinds=("group_meeting",))
     assert "记在东一名下不计入应开会议" in visitor("feng").open(f"/meetings/{key}/minutes")
 
 
-def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visitor, in_db):
+def test_second_record_of_the_same_day_and_kind_needs_confirmation(visitor, in_db):
     with in_db:
         unit, other = (started(name, day=YESTERDAY, title=f"{name}先记的").unit_id for name in ("东一", "东二"))
         kind = kinds_of("members_meeting")[0].id

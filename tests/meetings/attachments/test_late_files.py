@@ -15,7 +15,7 @@ def page(colour="red"):
     return [(BytesIO(photograph(colour)), "互评.jpg")]
 
 
-def test_each_new_or_restored_page_is_closed_until_she_answers_again(visitor):
+def test_new_or_restored_file_is_restricted_until_criticism_is_answered_again(visitor):
     feng, ji = begun(visitor, "").press("都没有"), visitor("ji")
     feng.visitor.post("/meetings/1/files", status=303, file=page())
     ji.open("/meetings/1/files/1", 403)
@@ -29,14 +29,14 @@ def test_each_new_or_restored_page_is_closed_until_she_answers_again(visitor):
     ji.open("/meetings/1/files/2", 403)
 
 
-def test_a_page_that_was_drawn_before_an_attachment_came_cannot_open_it(visitor):
+def test_stale_criticism_answer_does_not_release_a_newer_attachment(visitor):
     feng = begun(visitor, file=page())
     feng.visitor.post("/meetings/1/files", status=303, file=page("green"))
     assert "刚刚改过" in feng.press("没有", "criticism").page
     visitor("ji").open("/meetings/1/files/2", 403)
 
 
-def test_files_close_alone_where_another_branch_has_finalised_the_text(visitor, in_db):
+def test_only_files_are_restricted_if_another_branch_has_finalised_the_text(visitor, in_db):
     in_db(lambda: confirm(ready("东一", "东二", headings=[MINUTES])))
     zhou, ji = visitor("zhou"), visitor("ji")
     zhou.post("/meetings/2/files", status=303, file=page())

@@ -56,14 +56,14 @@ def watched(page):
     return next(div["hx-get"] for div in page.document.all("div") if div.get("class") == "watch")
 
 
-def test_the_phone_sees_what_the_record_is_called_and_nothing_of_what_it_says(phone, code):
+def test_phone_page_shows_the_record_title_but_none_of_its_content(phone, code):
     page = phone().open(code)
     assert "十一月党员大会" in page
     for words in ("修缮", "罗耀祥", "李丽华", "温家兴", "冯月好", "东一", "应到", "主导航", "登录", 'href="/meetings'):
         assert words not in page
 
 
-def test_pages_come_in_their_order_and_the_recorder_sees_them_at_once(visitor, code, phone, in_db):
+def test_phone_uploads_keep_their_order_and_appear_at_once_for_the_recorder(visitor, code, phone, in_db):
     feng, hand = visitor("feng"), phone()
     watch = watched(feng.open(FILES))
     feng.open(watch, status=204, htmx=True)
@@ -78,7 +78,7 @@ def test_pages_come_in_their_order_and_the_recorder_sees_them_at_once(visitor, c
     assert "<h1" in hand.client.get(code, headers={**HTMX, "HX-Target": "main"}).text
 
 
-def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(code, phone):
+def test_upload_code_is_bound_to_the_first_phone_that_uses_it(code, phone):
     first, other = phone(), phone()
     form = other.open(code)
     send(first, code, photograph("red"))
@@ -88,7 +88,7 @@ def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(
     send(first, code, photograph("green"))
 
 
-def test_the_phone_closes_its_code_and_counts_anew_with_the_next(code, phone, in_db):
+def test_finishing_on_the_phone_closes_the_code_and_a_new_code_counts_anew(code, phone, in_db):
     hand = phone()
     form = send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
@@ -120,7 +120,7 @@ def remove_role():
 
 
 @pytest.mark.parametrize("end", [expire, finalise, disable_issuer, remove_role])
-def test_a_code_that_is_over_is_not_found_and_says_nothing_of_why(code, phone, in_db, end):
+def test_ended_upload_code_gives_the_same_404_as_a_wrong_one(code, phone, in_db, end):
     hand = phone()
     form = hand.open(code)
     in_db(end)
@@ -129,7 +129,7 @@ def test_a_code_that_is_over_is_not_found_and_says_nothing_of_why(code, phone, i
     hand.submit(form, code, status=404)
 
 
-def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, code, phone, in_db):
+def test_upload_code_ends_when_replaced_or_closed_by_the_recorder(visitor, code, phone, in_db):
     feng = visitor("feng")
     page = feng.open(FILES)
     feng.submit(page, "/meetings/1/phone")
@@ -163,7 +163,7 @@ def test_the_code_opens_no_other_page(code, phone):
         hand.post(f"/meetings/1/{path}", status=401)
 
 
-def test_the_code_stands_in_no_table_and_in_no_line_of_the_log(code, phone, in_db):
+def test_upload_code_is_stored_in_no_table_or_log_entry(code, phone, in_db):
     send(phone(), code, photograph("red"))
     proof = code.rpartition("-")[2]
     with in_db:

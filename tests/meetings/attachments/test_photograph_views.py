@@ -33,7 +33,7 @@ def add(feng, *colours, key=1):
     feng.post(f"/meetings/{key}/photographs", photo=photos)
 
 
-def test_photographs_stand_with_their_captions_on_the_page_in_print_and_in_word(feng):
+def test_photographs_and_captions_appear_in_print_and_word(feng):
     add(feng, "red", "green")
     fields = feng.open(MINUTES).form(WORDS)["fields"]
     by_itself = {**feng.headers(htmx=True), "X-Saves-Itself": "1"}
@@ -46,7 +46,7 @@ def test_photographs_stand_with_their_captions_on_the_page_in_print_and_in_word(
     assert (len(Document(BytesIO(content)).inline_shapes), "清理水圳" in words_of(content)) == (2, True)
 
 
-def test_the_sheet_takes_six_and_none_twice(feng, in_db):
+def test_photograph_sheet_takes_at_most_six_without_duplicates(feng, in_db):
     feng.post(FILES, file=(BytesIO(photograph("cyan")), "签到表.jpg"))
     for colours in ("red red green", "blue black white grey", "pink"):
         add(feng, *colours.split())
@@ -54,7 +54,7 @@ def test_the_sheet_takes_six_and_none_twice(feng, in_db):
     assert in_db(lambda: [file.words for file in loaded(1).files]) == [None, *[""] * 6, None]
 
 
-def test_the_upload_script_is_told_why_nothing_was_taken_and_typed_captions_stay(feng):
+def test_htmx_upload_reports_refusals_and_preserves_typed_captions(feng):
     answer = feng.post(PHOTOGRAPHS, True, 201, photo=(BytesIO(photograph()), "合影.jpg"))
     assert ("hx-preserve" in answer, answer.response.headers["HX-Retarget"]) == (True, "#photographs-sent")
     assert "讲稿.pdf：" in feng.post(PHOTOGRAPHS, True, 422, photo=(BytesIO(pdf()), "讲稿.pdf"))
@@ -62,7 +62,7 @@ def test_the_upload_script_is_told_why_nothing_was_taken_and_typed_captions_stay
     assert "请先选照片" not in feng.open(MINUTES)
 
 
-def test_a_photograph_is_for_those_who_read_one_of_its_records(feng, visitor, begin):
+def test_photograph_is_visible_to_readers_of_any_record_that_has_it(feng, visitor, begin):
     add(feng, "red", key=begin(kinds=("life_meeting",), day=ago(1)))
     add(feng, "red", "green")
     addresses = re.findall(r"/meetings/photographs/\w+", feng.open(PRINT).html)

@@ -42,7 +42,7 @@ def file_links(page):
     return [link for link in links_on(page) if "/files/" in link]
 
 
-def test_papers_are_added_shown_small_and_opened(feng, in_db):
+def test_attachments_are_uploaded_thumbnailed_and_downloaded(feng, in_db):
     upload(feng, ("第一页.jpg", photograph(size=(1500, 2000))), ("扫描.pdf", pdf()))
     picture, paper = file_links(feng.open(RECORD))
     assert len(feng.client.get(f"{picture}?small=y").data) < len(feng.client.get(picture).data)
@@ -63,7 +63,7 @@ def test_16_bit_grey_scan_keeps_its_grey_in_word(feng, in_db):
     assert in_db(in_word).getpixel((0, 0)) == (64, 64, 64)
 
 
-def test_uploading_the_original_again_mends_a_lost_file(feng, in_db):
+def test_uploading_the_original_again_restores_a_lost_file(feng, in_db):
     upload(feng, ("第一页.jpg", photograph()))
     (link,) = file_links(feng.open(RECORD))
     in_db(lambda: path_of(loaded(1).files[0].file.digest).unlink())
@@ -73,7 +73,7 @@ def test_uploading_the_original_again_mends_a_lost_file(feng, in_db):
     assert ("收到 1 个附件" in page, file_links(page), feng.client.get(link).status_code) == (True, [link], 200)
 
 
-def test_one_spoilt_file_keeps_no_other_out_and_is_named(feng, monkeypatch):
+def test_invalid_file_is_named_and_does_not_block_the_other_uploads(feng, monkeypatch):
     upload(feng, ("坏的.jpg", b"\xff\xd8\xff\xe0 no picture"), ("绝密.jpg", photograph()), ("程序.exe", b"MZ"))
     page = feng.open(FILES)
     for words in ("收到 1 个附件", "坏的.jpg：图片已损坏", "程序.exe：只能上传", MARKED):
@@ -88,7 +88,7 @@ def test_one_spoilt_file_keeps_no_other_out_and_is_named(feng, monkeypatch):
         assert words in feng.post(FILES, True, status, file=(io.BytesIO(photograph(colour)), name))
 
 
-def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in_db, begin):
+def test_attachments_can_be_reordered_removed_and_the_last_removal_undone(feng, in_db, begin):
     in_db(lambda: with_pages(loaded(1), "一.jpg", "二.jpg", "三.jpg"))
     other = begin("东二")
     page = feng.open(FILES)
@@ -107,7 +107,7 @@ def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(feng, in
     ]
 
 
-def test_who_may_read_the_record_opens_its_papers_and_nobody_else(visitor, feng, in_db):
+def test_only_readers_of_the_record_can_open_its_attachments(visitor, feng, in_db):
     upload(feng, ("一.jpg", photograph()))
     (path,) = file_links(feng.open(RECORD))
     visitor("ji").open(path, 403)
@@ -143,7 +143,7 @@ def test_papers_of_a_record_with_criticism_are_for_the_branch_and_the_office(vis
         assert statuses == [200, 403], "the version that was finalised keeps what it withheld"
 
 
-def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_taken_off(visitor, feng, in_db):
+def test_final_version_keeps_an_attachment_removed_after_reopening(visitor, feng, in_db):
     with in_db:
         meeting = with_pages(loaded(1), "一.jpg", "二.jpg")
         confirm(meeting)
@@ -163,7 +163,7 @@ def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_ta
     visitor("liang").open(second, status=403)  # criticism that is marked later counts too
 
 
-def test_the_check_against_the_paper_says_who_and_when_and_can_be_taken_back(visitor, feng, in_db):
+def test_paper_check_records_who_checked_and_can_be_undone(visitor, feng, in_db):
     wen = visitor("wen")
     assert feng.fill_in(FILES, CHECKING).location == RECORD
     assert "已与纸质记录核对：冯月好" in wen.open(RECORD)

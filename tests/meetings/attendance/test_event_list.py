@@ -49,7 +49,7 @@ def test_one_press_stores_exactly_the_ticked_arrivals_as_present(visitor, in_db)
     assert f"实到 {count} 人，缺席 2 人" in feng.open(f"/meetings/{key}/minutes").words
 
 
-def test_scans_at_the_door_say_nothing_of_the_others_but_a_late_leave_does(context):
+def test_event_list_ignores_door_scans_but_includes_a_late_leave(context):
     event = published("东一", ago(1), wants_reply=True)
     arrive(event, member("冯月好"), by=account("feng"), at=now())
     event_id, meeting = event.id, begun(event)
@@ -67,7 +67,7 @@ def tick(clerk, in_db, key, act, *names):
     return clerk.open(clerk.post(f"/calendar/events/{event_id}/replies", status=303, chosen=ids, act=act).location)
 
 
-def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in_db):
+def test_open_record_follows_later_changes_to_the_events_arrivals(visitor, in_db):
     key, count = in_db(record_with_ticked_arrivals)
     feng, before = visitor("feng"), in_db(lambda: marks_of(key))
     assert f"现在是实到 {count} 人" in tick(feng, in_db, key, "arrive", "李丽华")
@@ -76,7 +76,7 @@ def test_an_open_record_follows_ticks_that_change_after_it_was_begun(visitor, in
     assert in_db(lambda: marks_of(key)) == before | {"潘秀珍": {"presence": Presence.ABSENT}}
 
 
-def test_a_tick_changes_the_record_only_for_somebody_who_may_keep_it(person):
+def test_arrival_changes_the_record_only_if_the_user_may_edit_it(person):
     key, _ = record_with_ticked_arrivals()
     event, latecomer = loaded(loaded_record(key).sitting.event_id), member("李丽华")
     arrive(event, latecomer, by=account("feng"), at=now())
@@ -86,14 +86,14 @@ def test_a_tick_changes_the_record_only_for_somebody_who_may_keep_it(person):
         assert (marks_of(key), "没有跟着改" in sentence) == (before | changes, not changes), login
 
 
-def test_a_tick_confirms_the_late_scan_of_somebody_on_leave(visitor, in_db):
+def test_recorders_arrival_tick_marks_an_excused_member_who_scanned_as_present(visitor, in_db):
     key, _ = in_db(record_with_ticked_arrivals)
     in_db(lambda: arrive(loaded(loaded_record(key).sitting.event_id), member("李丽华"), by=None, at=now()))
     tick(visitor("feng"), in_db, key, "arrive", "李丽华")
     assert in_db(lambda: marks_of(key))["李丽华"] == {"presence": Presence.PRESENT}
 
 
-def test_a_tick_changes_neither_a_final_record_nor_marks_that_it_cannot_restore(visitor, in_db):
+def test_arrival_changes_neither_a_final_record_nor_detailed_attendance_marks(visitor, in_db):
     def final_record():
         key = finalised("东一", absent=1).id
         event_id = published("东一", ago(2)).id
@@ -116,7 +116,7 @@ def test_a_tick_changes_neither_a_final_record_nor_marks_that_it_cannot_restore(
         assert in_db(partial(marks_of, key)) == before
 
 
-def test_a_record_begun_without_its_event_takes_the_list_of_the_one_that_fits(visitor, in_db):
+def test_record_begun_without_an_event_takes_the_matching_events_arrivals(visitor, in_db):
     day, feng = ago(500), visitor("feng")
 
     def party_days():
@@ -138,7 +138,7 @@ def test_a_record_begun_without_its_event_takes_the_list_of_the_one_that_fits(vi
     assert begin("party_day", f"{day} 14:30") == (event_id, True)
 
 
-def test_a_tick_is_taken_back_with_its_marks_but_not_from_a_final_record(visitor, in_db):
+def test_undoing_an_arrival_reverts_attendance_unless_the_record_is_final(visitor, in_db):
     key, _ = in_db(record_with_ticked_arrivals)
     feng, before = visitor("feng"), in_db(lambda: marks_of(key))
     feng.fill_in(re.search(r"/undo/\d+", tick(feng, in_db, key, "arrive", "李丽华").html)[0])
@@ -149,7 +149,7 @@ def test_a_tick_is_taken_back_with_its_marks_but_not_from_a_final_record(visitor
     assert "不能撤回" in feng.fill_in(undo, status=422)
 
 
-def test_ticks_from_which_a_record_was_begun_are_not_taken_back(visitor, in_db):
+def test_arrivals_cannot_be_undone_once_a_record_was_begun_from_them(visitor, in_db):
     event_id, member_id = in_db(lambda: (published("东一", ago(1)).id, member("潘秀珍").id))
     feng = visitor("feng")
     page = feng.open(feng.fill_in(f"/calendar/events/{event_id}/replies", chosen=member_id, act="arrive").location)

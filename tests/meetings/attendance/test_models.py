@@ -28,7 +28,7 @@ def line(presence, expected=True, entitled=True, elects=True, **marks):
         ({"minute": 660}, 3, 5, 2),
     ],
 )
-def test_figures(options, present, entitled, entitled_present):
+def test_counts_respect_online_election_and_time_options(options, present, entitled, entitled_present):
     guests = [line(presence, False, False, False) for presence in (HERE, AWAY, None)]
     lines = [line(HERE, arrived_minute=600, left_minute=660), line(ONLINE), line(AWAY), line(None), *guests]
     lines += line(HERE, elects=False), line(HERE, entitled=False, elects=False)

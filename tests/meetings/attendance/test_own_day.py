@@ -54,7 +54,7 @@ def figures():
     return {line.name: (line.is_expected, line.is_entitled) for line in started("东一", day=DAY).attendance}
 
 
-def test_a_meeting_works_with_the_rights_before_its_own_decisions():
+def test_roll_uses_the_rights_held_before_the_meetings_own_decisions():
     for number, (_, dates, kind, since, details, *_) in enumerate(DECISIONS):
         enter(enrol(f"党员{number}", short="东一", **dates), kind, str(since), **details)
     roll = figures()
@@ -95,7 +95,7 @@ def holder(kind=PostKind.ORGANISATION_OFFICER):
         (K.AWAY, EVE, True, "组织关系 stays"),
     ],
 )
-def test_the_committee_is_those_who_can_act_on_that_day(kind, since, is_seated, source):
+def test_committee_roll_excludes_members_unable_to_act_on_that_day(kind, since, is_seated, source):
     before, member = seated(), holder()
     enter(member, kind, str(since))
     assert before - seated() == (set() if is_seated else {member.name}), source
@@ -119,7 +119,7 @@ def test_on_the_day_of_the_election_the_new_committee_meets(last):
         assert started("东一", day=DAY).chair_name == secretary.name
 
 
-def test_a_group_is_chaired_by_its_leader_and_a_record_has_the_name_that_its_unit_had():
+def test_group_record_has_its_leader_as_chair_and_the_units_name_at_the_time():
     group, leader = unit("第一小组"), holder()
     db.session.execute(delete(Post))
     db.session.add(Post(unit=group, member=leader, kind=PostKind.GROUP_LEADER, since=DAY, basis="推选"))
@@ -138,7 +138,7 @@ def followed(meeting):
     return [task["text"] + task["state"] for item in content_of(meeting)["agenda"] for task in item["followed"]]
 
 
-def test_a_record_of_an_earlier_day_knows_nothing_of_later_tasks_and_outcomes(person):
+def test_backdated_record_excludes_later_tasks_and_outcomes(person):
     task = task_given("东一", day=DAY)
     assert followed(started("东一", day=ago(40))) == []
     between = started("东一", day=ago(7))

@@ -36,7 +36,7 @@ from xiqiao.members.models import Post, PostKind
 from xiqiao.members.rolls import RollStanding
 
 
-def test_only_签到_and_leave_for_this_event_as_it_was_held_mark_the_unmarked(context):
+def test_roll_refresh_fills_only_unmarked_lines_from_this_events_arrivals_and_leave(context):
     other, event = (published("东一", ago(days), wants_reply=True) for days in (1, 2))
     arrive(event, member("黄国权"), by=None, at=now())  # before the record is begun
     meeting = committed(start_record(outline_of(event, [event.unit]), event=event)[0])
@@ -66,7 +66,7 @@ def test_only_签到_and_leave_for_this_event_as_it_was_held_mark_the_unmarked(c
     }
 
 
-def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
+def test_attendance_marks_are_restored_when_people_return_to_the_roll(start, person):
     meeting = start("第一小组")
     marks = [
         AttendanceMark(member("冯月好").id, Presence.ONLINE, None, "在广州", 0, 1230),
@@ -87,7 +87,7 @@ def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
     assert (meeting.version, meeting.marks_before) == (4, None)
 
 
-def test_changed_rights_are_announced_and_refreshed_but_a_talk_is_not_checked(start):
+def test_changed_voting_rights_are_reported_and_refreshed_except_for_talks(start):
     meeting = start("东一", day=date(2026, 6, 1))
     enrol("后来的", short="东一", since="2026-06-02")
     newcomer = probationer("麦小禾", "2025-05-01", short="东一")
@@ -105,7 +105,7 @@ def test_changed_rights_are_announced_and_refreshed_but_a_talk_is_not_checked(st
     assert not line_of(meeting, "麦小禾").is_entitled, "转正 was approved only after the meeting"
 
 
-def test_a_committee_is_called_with_the_secretary_first_and_each_member_once(start):
+def test_committee_roll_lists_the_secretary_first_and_each_member_once(start):
     post = one(Post, member_id=member("温家兴").id, unit_id=unit("东一").id)
     second = {"kind": PostKind.COMMITTEE_MEMBER, "since": post.since, "basis": "兼任"}
     db.session.add(Post(member_id=post.member_id, unit_id=post.unit_id, **second))
@@ -122,7 +122,7 @@ def test_a_committee_is_called_with_the_secretary_first_and_each_member_once(sta
         assert [group.short_name for group in groups_that_meet([meeting.unit, unit("樵东村")], kinds)] == groups
 
 
-def test_a_roll_has_somebody_and_not_too_many_and_nobody_who_died(context, monkeypatch):
+def test_roll_must_be_neither_empty_nor_too_long_and_omits_deceased_members(context, monkeypatch):
     assert "没有在册的人员" in field_refusal(call_roll, unit("东一"), [], date(1930, 1, 1))
     monkeypatch.setattr("xiqiao.meetings.attendance.rolls.LONGEST_ROLL", 10)
     assert "在册 11 人" in field_refusal(call_roll, unit("东一"), [], today())
@@ -145,6 +145,6 @@ def test_a_name_is_found_only_if_one_person_has_it(start):
     assert wen not in dict(members_beside_roll(committee))
 
 
-def test_a_sitting_is_a_talk_among_a_few_only_if_it_is_nothing_else(context):
+def test_sitting_counts_as_a_talk_only_if_it_has_no_other_kind(context):
     sittings = [Sitting(kinds=kinds_of("talk", other)) for other in ("talk", "members_meeting")]
     assert [(sitting.is_talk, sitting.is_for_some) for sitting in sittings] == [(True, True), (False, False)]

@@ -32,7 +32,7 @@ def absences(key):
 
 
 @pytest.mark.parametrize(("states_day", "clicks"), [(True, 9), (False, 10)])
-def test_the_clicks_of_a_second_meeting_of_fifty_with_the_same_twelve_absent(visitor, in_db, states_day, clicks):
+def test_repeating_last_meetings_twelve_absences_takes_at_most_ten_clicks(visitor, in_db, states_day, clicks):
     names = [
         f"{family}{given}"
         for family in "赵钱孙吴郑"
@@ -53,7 +53,7 @@ def test_the_clicks_of_a_second_meeting_of_fifty_with_the_same_twelve_absent(vis
     assert in_db(lambda: absences(2)) == absent
 
 
-def test_only_standing_reasons_of_the_last_meeting_of_these_people_are_offered(visitor, in_db):
+def test_only_lasting_absence_reasons_of_the_last_such_meeting_are_offered(visitor, in_db):
     with in_db:
         last_meeting({"何炳坤": AbsenceReason.AGE}, 60)
         last_meeting(USUAL | {"潘秀珍": AbsenceReason.ILLNESS})
@@ -65,7 +65,7 @@ def test_only_standing_reasons_of_the_last_meeting_of_these_people_are_offered(v
     assert in_db(lambda: absences(6)) == USUAL | {"郭美玲": AbsenceReason.DUTY}
 
 
-def test_the_list_of_the_event_counts_before_the_last_meeting(visitor, in_db):
+def test_event_arrivals_take_precedence_over_last_meetings_absences(visitor, in_db):
     with in_db:
         last_meeting(USUAL)
         event_id = published("东一", ago(1), kinds=("members_meeting",)).id
@@ -76,7 +76,7 @@ def test_the_list_of_the_event_counts_before_the_last_meeting(visitor, in_db):
     assert feng.open("/meetings/2/minutes").offers("attendance")[0].startswith("同上次：缺席 1 人 外出务工：罗耀祥。")
 
 
-def test_members_who_are_away_by_the_register_stand_first(visitor, in_db):
+def test_members_registered_as_away_are_suggested_as_absent(visitor, in_db):
     in_db(lambda: enter(member("郭美玲"), FactKind.AWAY, str(ago(40))))
     labels = begun(visitor, "关树根因病请假。").tree.find_class("suggested")
     assert labels[-1].text_content() == "关树根 因病"

@@ -65,7 +65,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(feng, marks, 
     assert (len(stored), stored[LI], stored[GUAN][:2], stored[HE][:2]) == (10, "到会，带了孙女", "缺席", "线上")
 
 
-def test_an_impossible_mark_is_refused_beside_the_person_and_nothing_is_lost(feng, marks):
+def test_invalid_attendance_mark_is_refused_and_typed_values_are_kept(feng, marks):
     for fields, words in [
         (of(HE, presence="absent", arrived_minute="19:40"), "何炳坤，迟到：到场时间：何炳坤没有记为到会"),
         (of(HE, presence="absent", made_up_on=ago(4)), "会议以后"),
@@ -80,7 +80,7 @@ def test_an_impossible_mark_is_refused_beside_the_person_and_nothing_is_lost(fen
     assert marks() == {}
 
 
-def test_a_second_recorder_sees_both_versions_and_decides(feng, visitor, marks):
+def test_concurrent_attendance_edit_shows_both_versions_to_choose_from(feng, visitor, marks):
     feng.fill_in(SHEET, act="save", **of(LI, presence="present"))
     page, mine, theirs = feng.open(SHEET), of(HE, presence="present"), of(HE, presence="absent", note="住院")
     visitor("wen").fill_in(SHEET, act="save", **theirs, **of(LI, presence="online"))
@@ -98,14 +98,14 @@ def test_a_second_recorder_sees_both_versions_and_decides(feng, visitor, marks):
     assert marks() == {LI: "线上"}
 
 
-def test_an_old_page_leaves_the_ticks_of_another_recorder(feng, visitor, marks):
+def test_stale_page_keeps_another_recorders_absence_ticks(feng, visitor, marks):
     page = feng.open(MINUTES)
     visitor("wen").fill_in(MINUTES, ABSENCES, act="rest", ticked=HE)
     feng.submit(page, ABSENCES, status=303, ticked=GUEST)
     assert (marks()[HE], marks()[GUEST]) == ("缺席", "到会")
 
 
-def test_ticks_save_themselves_and_one_button_says_that_the_others_came(feng, marks):
+def test_absence_ticks_autosave_and_one_button_marks_the_rest_present(feng, marks):
     page, away = feng.open(MINUTES), of(GUAN, absence="illness") | of(HE, note="孙女摆酒")
     assert "m19-note" not in page, "a guest is ticked for coming, and needs no reason"
     answer = feng.submit(page, ABSENCES, htmx=True, status=200, ticked=[GUAN, HE, GUEST], **away)
@@ -122,7 +122,7 @@ def test_ticks_save_themselves_and_one_button_says_that_the_others_came(feng, ma
     assert list(marks().values()) == ["到会"] * 10, "who is not ticked any more came too"
 
 
-def test_of_a_talk_those_who_took_part_are_ticked(visitor, begin, marks):
+def test_talk_record_ticks_participants_instead_of_absentees(visitor, begin, marks):
     begin("东一", kinds=("talk",))
     feng = visitor("feng")
     page = feng.open(MINUTES)

@@ -17,9 +17,7 @@ def states(in_db):
     return lambda keys: in_db(lambda: [db.session.get(Meeting, key).state for key in keys])
 
 
-def test_of_three_ticked_records_two_are_confirmed_and_the_one_that_changed_is_shown_again(
-    visitor, hold, in_db, states
-):
+def test_bulk_confirmation_skips_a_changed_record_and_shows_it_again(visitor, hold, in_db, states):
     keys = [hold(awaiting, "东一", title=title, chair="何炳坤") for title in ("甲会", "乙会", "丙会")]
     in_db(lambda: db.session.add(a_vote(meeting_id=keys[0])))
     hebo = visitor("hebo")
@@ -34,7 +32,7 @@ def test_of_three_ticked_records_two_are_confirmed_and_the_one_that_changed_is_s
     assert in_db(lambda: loaded(keys[0]).versions[0].confirmation.name) == "CHAIR"
 
 
-def test_a_draft_is_not_archived_and_holds_up_no_other(visitor, hold, states):
+def test_bulk_archive_skips_a_draft_and_archives_the_rest(visitor, hold, states):
     keys = [hold(ready, "东一", title="没定稿的"), hold(finalised, "东一", title="定稿的")]
     feng = visitor("feng")
     page = feng.fill_in("/meetings", MANY, status=200, act="archive", chosen=keys)
@@ -55,7 +53,7 @@ def test_up_to_fifty_ticked_records_are_printed_together_and_only_drafts_are_mar
         feng.post("/meetings/documents/print", status=status, chosen=list(range(1, count + 1)))
 
 
-def test_other_branches_do_nothing_with_them_and_the_secretary_confirms_for_the_chair(visitor, hold):
+def test_bulk_actions_refuse_other_branches_and_let_the_secretary_confirm(visitor, hold):
     keys = [hold(awaiting, "东一", chair="何炳坤"), hold(finalised, "东一", title="定稿的")]
     for path in (MANY, f"{MANY}/confirmation", f"{MANY}/archive"):
         visitor("jie").post(path, status=409, chosen=keys)

@@ -30,14 +30,12 @@ def stored(**more) -> int:
     return meeting.id
 
 
-def test_a_settled_record_without_kind_and_version_has_the_built_in_form(visitor, hold):
+def test_final_record_without_kind_or_version_uses_the_built_in_layout(visitor, hold):
     key = hold(final, "东一", today(), "none")
     assert "主持人（签字）" in words_of(visitor("feng").client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
-def test_a_stored_document_is_served_for_its_version_unless_it_has_criticism_that_the_reader_may_not_read(
-    visitor, in_db
-):
+def test_stored_document_is_served_unless_it_has_criticism_hidden_from_the_reader(visitor, in_db):
     plain, criticism = in_db(stored), in_db(lambda: stored(kinds=("life_meeting",), headings=["对照检查"]))
     for login, key, is_stored in (("liang", plain, True), ("feng", criticism, True), ("liang", criticism, False)):
         answer = visitor(login).client.get(f"/meetings/{key}/documents/record.docx")

@@ -45,13 +45,13 @@ def void(fact):
     fact.superseded_at, fact.superseded_reason = now(), "记错了"
 
 
-def test_a_committee_goes_on_with_a_vacancy_but_one_person_in_two_posts_is_none():
+def test_committee_survives_a_vacancy_but_needs_distinct_people():
     year, spring = (WHOLE.since, WHOLE.until), (WHOLE.since, DAY)
     assert committee_spans([(1, year), (2, year), (3, spring)]) == [year]
     assert committee_spans([(1, year), (1, year), (3, spring)]) == [spring]
 
 
-def test_the_size_counts_people_and_on_the_day_of_换届_only_the_new_ones(branch):
+def test_committee_size_counts_only_new_members_on_election_day(branch):
     db.session.execute(update(Post).values(until=DAY))
     before, on, after = ((branch.id, DAY + timedelta(later)) for later in (-1, 0, 1))
     assert list(seated_on([on, after, (unit("东一").id, DAY)]).values()) == [3, 0, 2]
@@ -87,7 +87,7 @@ def test_a_branch_has_a_committee_while_it_has_seven_full_members(branch):
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize(("name", "size", "has_seat"), [("东二委员1", 8, True), ("东二党员0", 7, False)])
-def test_a_committee_ends_with_its_second_seat_or_with_the_seventh_member(branch, name, size, has_seat):
+def test_committee_ends_below_two_seats_or_seven_full_members(branch, name, size, has_seat):
     """Nobody entered that the post was left (纪律处分条例: 留党察看 ends it, and it does not come back afterwards)."""
     grow(size)
     db.session.execute(delete(Post).filter_by(member_id=member("东二委员2").id))
@@ -117,13 +117,13 @@ def test_a_committee_ends_with_its_second_seat_or_with_the_seventh_member(branch
             trial.rollback()
 
 
-def test_another_rule_of_the_office_holds_from_the_next_month_on(branch):
+def test_changed_committee_threshold_applies_from_the_next_month(branch):
     grow(7)
     rule_changed(COMMITTEE_FROM, 8, DAY)
     assert committee_days() == "0101-0630"
 
 
-def test_a_branch_with_a_vacancy_is_told_to_fill_it_and_not_to_found_a_committee(visitor, in_db):
+def test_branch_with_a_vacancy_is_advised_to_fill_it_not_to_found_a_committee(visitor, in_db):
     with in_db:
         bare()
         sit_on_committee("东二")

@@ -47,7 +47,7 @@ def test_the_list_of_records_has_a_row_for_each_record_that_the_filter_finds(vis
     assert in_db(lambda: logged("access."))[-1] == "冯月好导出了会议记录列表，1 份（状态=已定稿）"
 
 
-def test_only_what_a_person_may_read_is_in_the_list(visitor, begin):
+def test_exported_list_has_only_records_the_user_may_read(visitor, begin):
     begin("东一", title="东一的草稿")
     begin("西一", title="西一的草稿")
     for login, titles in (("feng", ["东一的草稿"]), ("jie", ["西一的草稿"]), ("hebo", []), ("gu", [])):
@@ -55,7 +55,7 @@ def test_only_what_a_person_may_read_is_in_the_list(visitor, begin):
         assert [row[2] for row in rows] == titles, login
 
 
-def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, in_db):
+def test_task_export_follows_the_pages_filter(visitor, in_db):
     with in_db:
         task_given("东一", day=HELD, due=DUE, problem="账目不清")
         close_task(task_given("东一", day=HELD, owner="冯月好"), "每月公开一次")

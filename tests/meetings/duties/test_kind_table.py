@@ -24,7 +24,7 @@ TABLE = DutyTable(lambda: NAMES)
         ("", []),
     ],
 )  # fmt: skip
-def test_what_is_typed_is_understood(typed, rows):
+def test_frequency_table_parses_typed_lines(typed, rows):
     assert TABLE.parse(typed) == rows
 
 
@@ -40,7 +40,7 @@ def test_what_is_typed_is_understood(typed, rows):
         ("党课，每月，1，所有支部，甲\n" * (MOST_LINES + 1), f"最多 {MOST_LINES} 行，现有 {MOST_LINES + 1} 行"),
     ],
 )
-def test_what_is_refused_names_its_line(typed, sentence):
+def test_frequency_table_error_names_the_invalid_line(typed, sentence):
     with pytest.raises(ValueError, match=sentence):
         TABLE.parse(typed)
 
@@ -50,7 +50,7 @@ def test_the_hint_names_the_columns_and_their_choices():
     assert LEAST_PRESENT.kind.hint().endswith("依据。")
 
 
-def test_the_first_values_are_those_of_the_regulations_each_with_its_source(context):
+def test_default_frequencies_follow_the_regulations_and_cite_their_sources(context):
     shown = FREQUENCIES.kind.show(in_force(FREQUENCIES))
     assert "支部党员大会，每季度，1 次，所有支部，《中国共产党支部工作条例（试行）》（2018年）第十一条" in shown
     assert FREQUENCIES.kind.parse(shown) == in_force(FREQUENCIES)

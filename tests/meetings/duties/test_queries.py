@@ -49,7 +49,7 @@ def counted(found, key, short="东一"):
     ]
 
 
-def test_before_the_first_day_of_use_a_record_counts_but_none_is_asked_for():
+def test_before_the_first_day_of_use_records_count_but_none_is_required():
     enable("东一")
     begin(date(YEAR, 11, 12))
     final("东一", date(YEAR, 3, 5), "party_day", source=Source.WORKBOOK)
@@ -62,7 +62,7 @@ def test_before_the_first_day_of_use_a_record_counts_but_none_is_asked_for():
     assert completion_by_unit(PARTY_DAY, [branch], WHOLE.since, WHOLE.until)[branch.id][:2] == (1, 3)
 
 
-def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branchs_board():
+def test_group_owes_meetings_once_its_branch_is_enabled_and_is_on_its_board():
     create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit("东一"), founded_on=date(YEAR, 2, 1))
     assert counted(board(), "group_meeting", "东一新小组") == []
     assert branches_not_enabled(unit("东一新小组")) == ["东一"]
@@ -93,7 +93,7 @@ def test_functional_branches_and_villages_owe_nothing():
 
 
 @pytest.mark.both_engines
-def test_a_committee_of_which_less_than_half_came_did_not_meet():
+def test_committee_meeting_with_under_half_present_does_not_count():
     """Nobody says so of records without figures, nor where all members were expected."""
     enable("东一")
     sit_on_committee("东一")
@@ -135,7 +135,7 @@ def test_the_board_of_the_town_takes_few_reads_and_is_cached_until_one_of_its_ta
     assert reads() == cached, "a new version alone changes no duty"
 
 
-def test_a_branch_that_ended_owes_until_it_ended():
+def test_ended_branch_has_duties_only_until_its_end():
     enable("东一")
     branch = unit("东一")
     branch.ended_on, branch.ending, branch.ending_basis = date(YEAR, 7, 15), Ending.DISSOLVED, "撤销"
@@ -147,7 +147,7 @@ def test_a_branch_that_ended_owes_until_it_ended():
     assert branch.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
 
 
-def test_meetings_are_asked_for_from_the_first_enabled_unit_on_and_always_for_the_last_quarter():
+def test_asked_period_starts_at_the_first_enabled_unit_and_covers_last_quarter():
     enable("东二", on=date(YEAR, 4, 1))
     for enabled_on, since, months in (
         (None, date(YEAR, 1, 1), 6),

@@ -106,7 +106,7 @@ def test_a_final_record_of_the_unit_and_kind_satisfies_the_duty_of_its_day(recor
     assert [str(duty.period.since.month) for duty in settled if duty.is_met] == met.split()
 
 
-def test_no_record_is_asked_for_a_period_that_ended_before_the_first_day_of_use_or_after_the_unit():
+def test_no_record_is_required_before_first_use_or_after_the_unit_ended():
     for last_day, first_day_of_use, months in (("06-30", "03-31", [1, 4]), ("06-29", "04-01", [])):
         stood = (LONG_AGO, day("02-10")), (day("02-11"), day(last_day))
         duties = duties_of(branch(stood=stood), ASSEMBLY)
@@ -141,13 +141,13 @@ def test_a_duty_is_coming_open_or_late_until_it_is_met():
         (held("04-01"), branch(is_group=True), "党员大会由党支部承担，这个单位的记录不计。"),
     ],
 )
-def test_a_record_that_satisfies_nothing_says_why(record, debtor, sentence):
+def test_uncounted_record_gets_a_reason(record, debtor, sentence):
     settled = settle(owed([debtor], RULES, {}), [held("05-01", key=5), record])
     [finding] = findings(record, settled, RULES, NAMES)
     assert (finding.duty, finding.why_not) == (None, sentence)
 
 
-def test_a_rule_that_began_within_the_quarter_is_no_duty_of_that_quarter():
+def test_rule_starting_mid_quarter_creates_no_duty_for_that_quarter():
     rules = {period: ([] if day("04-01") in period else ALL) for period in RULES}
     record = held("05-10")
     settled = settle(owed([branch()], rules, {}), [record])
@@ -197,7 +197,7 @@ def test_a_board_sums_up_each_duty_and_knows_the_records_that_do_not_count_yet(b
     assert {duty.period.label for duty in board.within(Period(FIRST, 1))} == {"2026年5月", "2026年第2季度", "2026年"}
 
 
-def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
+def test_branch_rows_include_their_groups_and_follow_tree_order(board):
     lacking = board.lacking(SPRING.until)
     rows = branch_rows(board, lacking, SPRING.until, reminded=[duty.key for duty in lacking[:-1]])
     assert [astuple(row) for row in rows] == [
@@ -206,7 +206,7 @@ def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
     ]
 
 
-def test_a_cell_shows_the_last_meeting_of_the_groups_or_the_first_group_without_one(board, as_recorder):
+def test_group_cell_shows_the_last_meeting_or_the_first_group_without_one(board, as_recorder):
     shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
     assert [(field.text, field.url, field.months) for _, fields in shown.rows for field in fields] == [
         ("不计", "", 1),

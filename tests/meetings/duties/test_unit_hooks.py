@@ -63,7 +63,7 @@ def test_the_successor_follows_up_the_tasks_and_late_duties_of_the_old_branch(vi
         assert "东一" in {duty.debtor.name for duty in hidden}
 
 
-def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db, hold):
+def test_successors_clerk_can_finish_the_merged_branchs_drafts(visitor, in_db, hold):
     draft, settled = hold(ready, "东一"), hold(finalised, "东一", title="以前的会")
     in_db(merge_east_one)
     feng = visitor("feng")

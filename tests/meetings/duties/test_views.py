@@ -35,7 +35,7 @@ def branch(in_db):
         return unit("东一").id
 
 
-def test_the_entry_leads_a_recorder_to_the_branch_a_secretary_to_the_village_and_the_office_to_the_town(visitor, in_db):
+def test_duties_url_redirects_each_role_to_its_branch_village_or_town(visitor, in_db):
     for login, short in (("feng", "东一"), ("wen", "樵东村"), ("zhou", "西樵镇")):
         answer = visitor(login).open("/duties", status=303)
         assert answer.location == f"/duties/{unit_id(in_db, short)}"
@@ -53,11 +53,11 @@ def test_a_whole_year_is_folded_by_quarter_and_the_present_one_is_open(visitor, 
     assert 'class="fold"' not in feng.open(f"/duties/{branch}?{QUARTER}")
 
 
-def test_a_branch_that_is_not_enabled_is_told_so_once(visitor, branch, in_db):
+def test_board_of_a_branch_that_is_not_enabled_says_so_once(visitor, branch, in_db):
     assert visitor("jie").open(f"/duties/{unit_id(in_db, '西一')}").words.count("不计。") == 1
 
 
-def test_a_record_says_that_it_is_not_counted_only_while_a_duty_waits_for_it(visitor, branch, in_db):
+def test_record_shows_not_counted_only_while_a_duty_needs_it(visitor, branch, in_db):
     with in_db:
         unneeded = final("东一", NINTH, "training").id
         awaited = final("东一", NINTH, "life_meeting", state=MeetingState.DRAFT).id
@@ -91,7 +91,7 @@ def test_village_and_town_see_what_each_branch_lacks(visitor, branch, in_db, mon
     assert ">樵东村</small>" in page
 
 
-def test_the_office_reminds_a_branch_or_a_village_of_all_that_it_lacks_and_takes_it_back(visitor, branch, in_db):
+def test_office_can_send_and_withdraw_reminders_to_a_branch_or_village(visitor, branch, in_db):
     town, zhou, feng = f"/duties/{unit_id(in_db, '西樵镇')}", visitor("zhou"), visitor("feng")
     board, reminder = f"{town}?{QUARTER}", f"{town}/below/{branch}/reminder?{QUARTER}"
     assert zhou.fill_in(board, reminder).location == board
@@ -110,12 +110,12 @@ def test_the_office_reminds_a_branch_or_a_village_of_all_that_it_lacks_and_takes
     assert page.html.count("撤回提醒：东") == 2, "all other reminders stay"
 
 
-def test_a_reader_of_the_town_who_records_for_a_branch_reminds_no_village(visitor, branch, in_db):
+def test_town_reader_with_a_branch_recorder_role_cannot_remind_a_village(visitor, branch, in_db):
     in_db(lambda: grant("chen", Role.RECORDER, "东一"))
     visitor("chen").post(f"/duties/{branch}/below/{unit_id(in_db, '樵东村')}/reminder", status=403)
 
 
-def test_an_address_that_names_no_duty_is_not_found(visitor, branch, in_db):
+def test_url_of_an_unknown_duty_is_404(visitor, branch, in_db):
     zhou = visitor("zhou")
     for unknown in (f"members_meeting/{BEFORE}/5", f"party_day/{BEFORE}/13", "party_day/0/1"):
         zhou.open(f"/duties/{branch}/{unknown}", status=404)
@@ -158,7 +158,7 @@ def test_the_office_waives_many_late_duties_at_once(visitor, branch, in_db):
     assert [f"{BEFORE}年{month}月主题党日" in page for month in (1, 2, 3)] == [False, True, True]
 
 
-def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, branch, in_db):
+def test_typed_attendance_is_checked_against_the_registered_committee_size(visitor, branch, in_db):
     with in_db:
         sit_on_committee("东一", since=date(BEFORE, 1, 1))
         typed = {"source": Source.BRIEF, "kept_at": "档案柜"}
@@ -175,7 +175,7 @@ def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, b
     assert in_db(lambda: shortfalls(started(kinds=("committee_meeting",)))) == [], "nobody is marked yet"
 
 
-def test_those_who_lack_a_meeting_are_named_by_village_in_one_text(visitor, branch, in_db):
+def test_duty_page_lists_branches_without_the_meeting_by_village(visitor, branch, in_db):
     with in_db:
         enable("西一", on=NINTH.replace(day=1))
         final("东二", NINTH, "party_day")
@@ -186,7 +186,7 @@ def test_those_who_lack_a_meeting_are_named_by_village_in_one_text(visitor, bran
     assert ("前完成" in late, "前完成" in due) == (False, True)
 
 
-def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, branch, in_db):
+def test_reminder_stays_on_the_desk_until_the_meeting_is_held(visitor, branch, in_db):
     address = f"/duties/{unit_id(in_db, '西樵镇')}/party_day/{MONTH}"
     zhou, feng = visitor("zhou"), visitor("feng")
     for _ in range(2):  # the second takes the place of the first
@@ -200,7 +200,7 @@ def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, branch
     assert "下面 2 个单位" in visitor("ashen").open("/log")
 
 
-def test_the_reminder_of_a_group_stands_on_the_desk_of_its_branch_before_it_is_late(visitor, in_db):
+def test_reminder_to_a_group_appears_on_its_branchs_desk_before_the_deadline(visitor, in_db):
     with in_db:
         bare()
         enable("东一", on=today().replace(day=1))

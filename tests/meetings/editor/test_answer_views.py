@@ -28,7 +28,7 @@ def is_read_outside(visitor, words):
     return words in visitor("ji").open("/meetings/1")
 
 
-def test_a_planned_event_takes_seven_clicks_and_its_place_is_only_offered(visitor, in_db):
+def test_recording_a_planned_event_takes_seven_clicks_and_only_suggests_its_place(visitor, in_db):
     event = in_db(lambda: published("东一", ago(1), kinds=("members_meeting",), place_words="祠堂").id)
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
     assert (feng.offers("place")[0], feng.offers("chair")[0]) == ("祠堂 默认：活动安排的地点", "温家兴 默认：书记")
@@ -43,7 +43,7 @@ def test_hours_are_optional_but_an_end_needs_a_start(visitor, in_db):
     assert in_db(lambda: record_of(loaded(1), reads_criticism=True).time_text).endswith("）")
 
 
-def test_the_number_of_the_absent_has_to_fit_the_ticks(visitor, in_db):
+def test_absent_count_must_match_the_ticked_members(visitor, in_db):
     feng = begun(visitor).absent("关树根", "因病").press("2 人")
     assert "现在勾选了 1 人缺席" in feng.page
     assert in_db(lambda: {line.presence for line in loaded(1).attendance}) == {None}
@@ -51,7 +51,7 @@ def test_the_number_of_the_absent_has_to_fit_the_ticks(visitor, in_db):
     assert "应到 10 人，实到 9 人，缺席 1 人" in feng.page
 
 
-def test_criticism_is_closed_until_she_answers_and_again_by_a_new_sentence(visitor):
+def test_criticism_is_restricted_until_answered_and_again_after_a_new_sentence(visitor):
     feng = begun(visitor, CRITICISM)
     assert not is_read_outside(visitor, "不够大胆")
     liang = Clerk(visitor("liang"), PAGE)
@@ -67,12 +67,12 @@ def test_criticism_is_closed_until_she_answers_and_again_by_a_new_sentence(visit
     assert not is_read_outside(visitor, "不够大胆")
 
 
-def test_she_closes_a_text_in_other_words_herself(visitor):
+def test_recorder_can_mark_undetected_criticism_by_hand(visitor):
     begun(visitor, "何炳坤太懒。").press("有对个人的批评意见")
     assert not is_read_outside(visitor, "太懒")
 
 
-def test_a_life_meeting_stays_closed_whatever_is_answered(visitor):
+def test_life_meeting_stays_restricted_whatever_the_answer(visitor):
     feng = begun(visitor, "何炳坤太懒。", "组织生活会")
     for question in ("criticism", "neither"):
         feng.visitor.post("/meetings/1/answers", status=303, question=question, value="no")
@@ -80,13 +80,13 @@ def test_a_life_meeting_stays_closed_whatever_is_answered(visitor):
     assert not is_read_outside(visitor, "太懒")
 
 
-def test_differences_in_closed_text_are_quoted_to_its_readers_alone(visitor):
+def test_differences_quote_restricted_text_only_to_its_readers(visitor):
     answered(begun(visitor, f"关树根住院请假。{CRITICISM}")).press("有 ", "criticism").press("没有表决")
     liang = Clerk(visitor("liang"), PAGE).press("提交主持人确认")
     assert (liang.differences, "住院" in liang.page, "记录无误" in liang.offers()) == (["1. 出席情况"], False, False)
 
 
-def test_photographs_of_the_book_are_the_content_and_begin_closed(visitor, in_db):
+def test_photographed_minutes_serve_as_content_and_start_restricted(visitor, in_db):
     pages = [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in ("red", "green")]
     feng = begun(visitor, "", file=pages)
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -134,12 +134,12 @@ def test_a_word_file_becomes_the_text_with_its_tables_and_numbers(visitor):
 
 
 @pytest.mark.parametrize("name", ["记录.doc", "记录.wps"])
-def test_an_older_file_gets_one_sentence_and_the_text_stays(name, visitor):
+def test_legacy_word_file_is_refused_with_advice_and_the_text_is_kept(name, visitor):
     feng = begun(visitor, "已写的", file=[(BytesIO(b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" * 9), name)])
     assert (feng.page.status, "另存为 .docx" in feng.page, "已写的" in feng.page) == (422, True, True)
 
 
-def test_the_lecturer_is_offered_and_compared_but_never_printed_unasked(visitor, in_db):
+def test_lecturer_is_checked_against_the_text_and_can_be_corrected(visitor, in_db):
     feng = (
         answered(begun(visitor, "主讲人：党校王老师。", "党课"))
         .press("温家兴", "lecturer")
@@ -163,7 +163,7 @@ def test_papers_of_earlier_layouts_stay_as_they_were_signed(visitor, in_db):
     assert ("实到4人" in before, "授课人：王老师" in before) == (False, True)
 
 
-def test_a_record_that_waited_at_the_upgrade_is_compared_only_after_it_was_given_back(visitor, in_db):
+def test_record_awaiting_at_the_upgrade_is_checked_only_after_being_returned(visitor, in_db):
     with in_db:
         meeting = awaiting("东一")
         meeting.sitting.items[-1].text = "何炳坤请假。"

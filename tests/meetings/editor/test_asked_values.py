@@ -21,7 +21,7 @@ def head(clerk):
     return {cell.text_content(): " ".join(cell.getnext().text_content().split()) for cell in cells}
 
 
-def test_labels_with_spaces_are_read_and_the_recorder_is_asked(visitor):
+def test_spaced_out_labels_are_read_as_suggestions_and_checked(visitor):
     feng = begun(visitor, "地　　点：文化室\n主 持 人：罗耀祥\n记 录 人：郭美玲\n缺　席：潘秀珍\n一、清淤。")
     firsts = [feng.offers(question)[0].split()[0] for question in ("place", "chair", "recorder")]
     assert (firsts, "记录人" in feng.open_questions) == (["文化室", "罗耀祥", "郭美玲"], True)
@@ -29,7 +29,7 @@ def test_labels_with_spaces_are_read_and_the_recorder_is_asked(visitor):
     assert [line.split("|")[0].split()[1] for line in feng.differences] == ["地点", "主持人", "记录人", "出席情况"]
 
 
-def test_whoever_chairs_for_another_is_offered_first(visitor):
+def test_person_chairing_on_anothers_behalf_is_suggested_first(visitor):
     for chair, other in (("罗耀祥", "温家兴"), ("温家兴", "罗耀祥")):
         assert begun(visitor, f"{chair}受{other}委托主持。", is_another="y").offers("chair")[0].startswith(chair)
 
@@ -41,7 +41,7 @@ def test_lecturer_and_title_are_asked_and_printed(visitor):
     assert (head(feng)["授课人"], head(feng)["题目"]) == ("何炳坤", "《桑基鱼塘的来历》")
 
 
-def test_headings_are_only_offered_and_are_closed_with_their_text(visitor):
+def test_headings_are_only_suggested_as_subjects_and_restricted_with_the_text(visitor):
     feng = begun(visitor, HEADINGS)
     assert "议题" not in head(feng)
     assert head(feng.press("学习《党章》第一章；商量修路", "subjects"))["议题"] == "学习《党章》第一章 商量修路"
@@ -51,21 +51,21 @@ def test_headings_are_only_offered_and_are_closed_with_their_text(visitor):
     visitor("liang").post("/meetings/1/answers", status=409, question="subjects", value="别的")
 
 
-def test_a_card_asks_for_the_subject_of_its_vote(visitor, in_db):
+def test_vote_proposal_requires_a_subject(visitor, in_db):
     feng = answered(begun(visitor, "讨论过程及表决结果：举手表决，赞成9票。")).press("记为党员大会决议")
     assert ("请先填写“表决事项”" in feng.page, in_db(lambda: loaded(1).votes)) == (True, [])
     feng.open("/meetings/1/minutes").press("记为党员大会决议", subject="修路方案")
     assert head(feng)["议题"] == "修路方案"
 
 
-def test_each_vote_without_figures_leaves_with_its_own_form(visitor):
+def test_each_vote_proposal_without_figures_disappears_once_its_form_is_saved(visitor):
     feng = answered(begun(visitor, f"讨论修路，一致通过。{'大家又谈了很久。' * 5}讨论装灯，一致通过。"))
     for left, subject in ((1, "道路"), (0, "路灯")):
         feng.press("填写党员大会决议").press("保存表决", subject=subject, method="hands", in_favour="9")
         assert len(feng.tree.xpath("//*[@class='ask vote']")) == left
 
 
-def test_the_first_forms_with_questions_still_lead_to_a_final_record(visitor, in_db):
+def test_legacy_question_forms_still_lead_to_a_final_record(visitor, in_db):
     feng = visitor("feng")
     values = in_db(lambda: {"units": unit("东一").id, "kinds": kinds_of("party_lecture")[0].id})
     feng.post("/meetings/new", status=303, **values, asked="y", begin="", day="昨天", text="学习党章。")
@@ -92,12 +92,12 @@ def test_the_draft_for_signing_has_the_accepted_differences(visitor):
     assert "记录无误" not in feng.visitor.open(PAPER)
 
 
-def test_the_summary_of_pasted_minutes_is_reached_through_its_sentences(visitor):
+def test_summary_of_pasted_minutes_starts_with_choosing_sentences(visitor):
     feng = begun(visitor, "会议决定，请老人吃饭。").open("/meetings/1/documents").press("会议纪要（Word）")
     assert ("写入纪要的句子" in feng.page, feng.offers("summary")) == (True, [])
 
 
-def test_the_address_of_an_empty_summary_leads_to_the_sentences_or_says_that_there_are_none(visitor):
+def test_empty_summary_url_shows_the_sentence_choice_or_says_there_are_none(visitor):
     feng = begun(visitor).open("/meetings/1/documents/minutes.docx")
     assert "写入纪要的句子" in feng.page
     feng.open("/meetings/1/minutes").press("有对个人的批评意见")
@@ -124,7 +124,7 @@ def test_lecturer_and_title_are_offered_from_labels_with_spaces(visitor):
     assert feng.offers("lecture_title")[0] == "把好作风带到田间地头"
 
 
-def test_speakers_are_not_objected_to_as_absent(visitor):
+def test_speakers_are_not_mistaken_for_absentees(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").paste(minutes("speakers")).tick("支部党员大会").press("开始记录")
     answered(feng).choose("place", "东一文化室").press("都没有").press("提交主持人确认")
     assert (feng.differences, "待主持人确认" in feng.page) == ([], True)

@@ -36,7 +36,7 @@ def files(in_db):
     return in_db(lambda: [(file.file.name, file.words) for file in loaded(1).files])
 
 
-def test_pictures_outlast_reading_and_a_refusal_and_one_that_cannot_be_taken_is_named(visitor, in_db):
+def test_chosen_pictures_survive_form_errors_and_an_unreadable_one_is_named(visitor, in_db):
     file = word("见下图。", photograph("red"), bitmap(), photograph("green"))
     feng = Clerk(visitor("feng"), "/meetings/new").press("读取原文", file=file)
     assert "第 2 张图片读不出来" in feng.page
@@ -46,13 +46,13 @@ def test_pictures_outlast_reading_and_a_refusal_and_one_that_cannot_be_taken_is_
     assert len(paper.inline_shapes) == 2
 
 
-def test_a_file_of_pictures_alone_is_the_paper_book_and_begins_closed(visitor, in_db):
+def test_word_file_with_only_pictures_is_attached_as_restricted_pages(visitor, in_db):
     begun(visitor, "", file=word("", photograph("red")))
     assert files(in_db) == [("党日 图1.jpg", None)]
     visitor("ji").open("/meetings/1/files/1", 403)
 
 
-def test_the_pictures_of_an_abandoned_form_are_deleted_and_a_late_form_is_told(visitor, in_db):
+def test_pictures_of_an_abandoned_form_are_swept_and_a_late_submit_says_so(visitor, in_db):
     def stored():
         return {path for path in waiting_folder().parent.rglob("*") if path.is_file()}
 
@@ -66,7 +66,7 @@ def test_the_pictures_of_an_abandoned_form_are_deleted_and_a_late_form_is_told(v
     assert ("第 1 张图片：时间太久，没有留住" in feng.page, files(in_db)) == (True, [])
 
 
-def test_a_word_file_that_is_attached_later_is_closed_until_the_answer(visitor):
+def test_later_word_attachment_is_restricted_until_criticism_is_answered(visitor):
     feng = begun(visitor)
     feng.visitor.post("/meetings/1/files", status=303, file=word("对何炳坤提出批评。"))
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -81,7 +81,7 @@ def test_the_pictures_of_another_account_are_not_taken(visitor, in_db):
 
 
 @pytest.mark.parametrize("sentence", ["超过 100000 个字", "最多 60 张照片"])
-def test_too_much_is_refused_before_it_is_read(sentence, visitor, monkeypatch):
+def test_oversized_text_or_too_many_photographs_are_refused_before_parsing(sentence, visitor, monkeypatch):
     file = word("修" * 100_001) if "字" in sentence else [(BytesIO(photograph("red")), "页.jpg") for _ in range(61)]
     monkeypatch.delattr(word_file, "Document")
     monkeypatch.delattr(uploads, "clean_image")
@@ -106,7 +106,7 @@ def test_a_second_word_file_replaces_the_first_but_no_typed_words(visitor, in_db
     assert files(in_db) == []
 
 
-def test_a_scan_outlasts_the_choice_of_a_day_is_closed_until_the_answer_and_is_the_content(visitor):
+def test_scan_survives_the_day_choice_starts_restricted_and_serves_as_content(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
     answered(feng.press(feng.offers("days")[0], file=[(BytesIO(pdf()), "记录本.pdf")]).press("开始记录"))
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -120,7 +120,7 @@ def test_a_scan_beside_a_text_is_an_attachment_and_no_photograph(visitor, in_db)
     assert files(in_db) == [("签到表.pdf", None), ("会场.jpg", "")]
 
 
-def test_ticked_pages_stay_when_more_are_chosen_and_one_chosen_twice_comes_once(visitor, in_db):
+def test_chosen_pages_accumulate_without_duplicates(visitor, in_db):
     def pages(*colours):
         return [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in colours]
 

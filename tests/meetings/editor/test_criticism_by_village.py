@@ -31,7 +31,7 @@ def reads(person):
 
 
 @pytest.mark.both_engines
-def test_she_finishes_it_after_yes_and_reads_it_no_more_once_it_was_final(by_village, visitor):
+def test_village_writer_can_finish_criticism_but_loses_access_once_final(by_village, visitor):
     liang = by_village()
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     answered(liang).press("有 ", "criticism").press("没有表决")
@@ -41,7 +41,7 @@ def test_she_finishes_it_after_yes_and_reads_it_no_more_once_it_was_final(by_vil
     assert (reads(visitor("feng")), reads(liang.visitor)) == (True, False)
 
 
-def test_she_finishes_a_life_meeting(by_village, visitor, in_db):
+def test_village_writer_can_finish_a_life_meeting(by_village, visitor, in_db):
     liang = by_village(kind="组织生活会")
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     liang.visitor.post("/meetings/1/answers", question="year", value=in_db(lambda: loaded(1).day.year))
@@ -49,13 +49,13 @@ def test_she_finishes_a_life_meeting(by_village, visitor, in_db):
     assert in_db(lambda: loaded(1).is_settled)
 
 
-def test_her_photographs_of_the_book_are_closed_to_others(by_village, visitor):
+def test_village_writers_photographed_pages_are_hidden_from_others(by_village, visitor):
     liang = by_village("", file=[(BytesIO(photograph("red")), "记录本.jpg")])
     visitor("ji").open("/meetings/1/files/1", 403)
     liang.press("有对个人的批评意见").visitor.open("/meetings/1/files/1")
 
 
-def test_photographs_beside_a_text_are_printed_and_closed_until_the_answer(by_village, visitor, in_db):
+def test_photographs_beside_a_text_are_restricted_until_criticism_is_answered(by_village, visitor, in_db):
     liang = by_village("支部党员大会记录，见照片", file=[(BytesIO(photograph("red")), "记录本.jpg")])
     assert in_db(lambda: [file.words for file in loaded(1).files]) == [""]
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -64,7 +64,7 @@ def test_photographs_beside_a_text_are_printed_and_closed_until_the_answer(by_vi
 
 
 @pytest.mark.parametrize("addition", ["text", "file", "problem"])
-def test_closed_words_of_somebody_else_end_her_reading(addition, by_village, visitor, in_db):
+def test_village_writer_loses_access_when_somebody_else_adds_criticism(addition, by_village, visitor, in_db):
     liang = by_village()
     if addition == "text":
         Clerk(visitor("feng"), PAGE).press("保存", "items", **{"item1-text": f"{CRITICISM}还有别的。"})
@@ -78,7 +78,7 @@ def test_closed_words_of_somebody_else_end_her_reading(addition, by_village, vis
     assert not reads(liang.visitor)
 
 
-def test_neither_the_field_recorder_nor_a_change_before_it_is_closed_makes_a_writer(visitor, in_db):
+def test_being_named_recorder_or_editing_earlier_gives_no_access_to_criticism(visitor, in_db):
     feng = begun(visitor, "租金迟了两个月才入账。")
     liang = Clerk(visitor("liang"), PAGE).press("保存", "items", **{"item1-text": "租金迟了三个月才入账。"})
     liang.choose("recorder", in_db(lambda: account("liang").name))

@@ -24,7 +24,7 @@ from xiqiao.meetings.editor.event_records import (
 from xiqiao.meetings.models import MeetingState, Source
 
 
-def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen_for_them(as_recorder):
+def test_record_covers_and_is_offered_for_events_of_its_unit_kind_and_week(as_recorder):
     bare()
     held = ago(30)
     event = published("东一", held, kinds=("party_day", "talk"))
@@ -84,7 +84,7 @@ def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_anothe
     assert [("50天前的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
 
 
-def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_one_is_none(as_recorder):
+def test_linked_record_is_doubtful_if_day_or_title_differs_and_ignored_if_void(as_recorder):
     event = published("东一", ago(3), title="会议")
     for short, state in (("东一", MeetingState.VOID), ("西一", MeetingState.FINAL)):
         loaded(final(short, today(), state=state).id).sitting.event_id = event.id

@@ -39,7 +39,7 @@ def sign(recorder, path=PAPER):
         ("讨论修路，赞成9票。", "/meetings/1/check", "draft"),
     ],
 )
-def test_the_forms_of_earlier_releases_count_as_answers(text, then, state, visitor, in_db):
+def test_legacy_form_values_count_as_answers(text, then, state, visitor, in_db):
     feng = visitor("feng")
     values = in_db(lambda: {"units": unit("东一").id, "kinds": kinds_of("members_meeting")[0].id})
     feng.post("/meetings/new", status=303, **values, day="昨天", starts="19:30", ends="21:00", place="祠堂", text=text)
@@ -51,7 +51,7 @@ def test_the_forms_of_earlier_releases_count_as_answers(text, then, state, visit
         assert meeting.sitting.minutes.is_criticism is (text == CRITICISM)
 
 
-def test_the_former_way_from_an_event_takes_its_place_and_the_secretary(visitor, in_db):
+def test_legacy_start_from_an_event_takes_its_place_and_the_secretary_as_chair(visitor, in_db):
     event = in_db(an_event)
     feng = visitor("feng")
     feng.post(f"/meetings/start/{event}", status=303)
@@ -74,7 +74,7 @@ def test_event_roll_and_signature_on_paper_lead_to_a_final_record(text, visitor,
         assert meeting.sitting.minutes.is_criticism is (text == CRITICISM)
 
 
-def test_the_former_button_of_the_roll_counts_as_answers_and_an_objection_leads_to_the_check(visitor, in_db):
+def test_legacy_roll_button_counts_as_answers_and_a_difference_leads_to_the_check(visitor, in_db):
     feng = Clerk(visitor("feng"), f"/calendar/events/{in_db(an_event)}").press("开始记录").visitor
     write(feng, "何炳坤主持。商量修路。")
     feng.post("/meetings/1/attendance", status=303, act="rest", shown="")
@@ -106,7 +106,7 @@ def test_each_branch_of_a_joint_meeting_can_sign(visitor, in_db):
         ("支部党员大会记录\n时间：{day}\n地点：榕树下\n主持人：何炳坤", ["1. 地点", "2. 主持人"]),
     ],
 )
-def test_what_the_former_form_only_guessed_is_asked_before_the_record_is_final(text, questions, visitor, in_db):
+def test_values_guessed_by_the_legacy_form_need_confirmation_before_finalising(text, questions, visitor, in_db):
     branch = in_db(lambda: unit("东一").id)
     feng, text = visitor("feng"), text.format(day=f"{ago(9).month}月{ago(9).day}日")
     feng.post("/meetings/new", status=303, units=branch, day="", starts="19:30", place="祠堂", text=text)

@@ -30,7 +30,7 @@ def typed(number=1, **fields):
     return {f"item{number}-{name}": value for name, value in fields.items()}
 
 
-def test_an_item_is_saved_by_itself_and_answers_when(feng, stored):
+def test_agenda_item_autosaves_and_returns_its_new_version(feng, stored):
     values = {"title": "公报", "presenter": "何站长", "points": "甲：好。", "decision": "同意。", "is_unfinished": True}
     answer = feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(text="领学。\r\n讨论。", **values))
     for words in ("已保存", 'name="item1-version" value="2"', 'data-draft-key="meeting:item:1"'):
@@ -41,7 +41,7 @@ def test_an_item_is_saved_by_itself_and_answers_when(feng, stored):
         assert stored(name)[0] == value
 
 
-def test_hints_are_drawn_anew_for_new_words_after_another_writer_and_once_a_minute(visitor, feng, in_db):
+def test_hints_refresh_on_new_words_after_another_writer_and_once_a_minute(visitor, feng, in_db):
     def saved(person, **fields):
         person.client.environ_base["HTTP_HX_CURRENT_URL"] = MINUTES
         return person.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(**fields))
@@ -61,7 +61,7 @@ def test_hints_are_drawn_anew_for_new_words_after_another_writer_and_once_a_minu
 
 
 @pytest.mark.parametrize("htmx", [True, False])
-def test_in_the_same_item_the_second_sees_both_versions_and_decides(visitor, feng, stored, htmx):
+def test_concurrent_edit_of_an_item_shows_both_versions_to_choose_from(visitor, feng, stored, htmx):
     page, mine = feng.open(MINUTES), typed(text="冯月好所写")
     visitor("wen").fill_in(MINUTES, FIRST, **typed(text="文书记所写"))
     both = feng.submit(page, FIRST, htmx=htmx, status=409, **mine)
@@ -83,7 +83,7 @@ def test_a_too_long_or_missing_text_is_refused_in_place_and_nothing_typed_is_los
     assert stored("version") == [1, 1]
 
 
-def test_items_are_added_moved_and_removed_and_an_old_page_writes_into_no_other(feng, stored, in_db):
+def test_items_can_be_added_moved_and_removed_and_a_stale_save_is_refused(feng, stored, in_db):
     page = feng.open(MINUTES)
     added = feng.submit(page, ITEMS, htmx=True, title="其他")
     assert (added.form(f"{ITEMS}/3")["fields"]["item3-title"], added.form(ITEMS)["fields"]["title"]) == ("其他", "")
@@ -98,7 +98,7 @@ def test_items_are_added_moved_and_removed_and_an_old_page_writes_into_no_other(
     feng.open("/meetings/1/changes", 204)
 
 
-def test_criticism_is_written_and_read_by_few(visitor, feng):
+def test_criticism_items_are_hidden_and_locked_for_the_village(visitor, feng):
     liang = visitor("liang")
     answer = feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(text="何某推诿", is_criticism="y"))
     assert "已勾选" not in answer
@@ -131,7 +131,7 @@ def test_a_change_to_a_life_meeting_marks_all_items_as_criticism_and_outdates_th
     assert stored("is_criticism") == [True, True, True]
 
 
-def test_of_a_joint_sitting_with_a_settled_record_only_the_own_people_are_changed(visitor, begin, in_db):
+def test_final_sibling_record_locks_the_shared_parts_of_a_joint_sitting(visitor, begin, in_db):
     begin("东一", "东二", headings=["修路"])
     with in_db:
         second = loaded(2)

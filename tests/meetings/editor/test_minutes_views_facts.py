@@ -31,7 +31,7 @@ def shown(person):
         ({"day": "2026-1-1", "kinds": None}, ">日期、类别还没有"),
     ],
 )
-def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(feng, typed, words):
+def test_place_autosaves_but_date_and_kind_need_the_save_button(feng, typed, words):
     before = shown(feng)
     answer = feng.fill_in(MINUTES, FACTS, htmx=True, status=200, place="祠堂", **typed)
     assert (words in answer, 'data-behaviour="draft-saved"' in answer) == (True, not typed)
@@ -40,7 +40,7 @@ def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(
     assert (after["place"], after["day"], after["kinds"]) == ("祠堂", before["day"], before["kinds"])
 
 
-def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_db):
+def test_facts_can_be_corrected_and_a_new_kind_refreshes_the_roll(feng, in_db):
     assert feng.open(FACTS, 303).location == f"{MINUTES}#facts", "the former address"
     assert "会议还没有开" in feng.fill_in(MINUTES, FACTS, status=422, day=soon(2))
     assert "请选择会议类别" in feng.fill_in(MINUTES, FACTS, status=422, kinds=None)
@@ -64,7 +64,7 @@ def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_d
     assert shown(feng)["title"] == "商量修路"
 
 
-def test_who_comes_second_sees_both_versions_and_the_button_saves_all_that_was_typed(visitor, feng):
+def test_concurrent_facts_edit_shows_both_versions_and_then_saves_all_values(visitor, feng):
     page, earlier = feng.open(MINUTES), str(ago(10))
     visitor("wen").fill_in(MINUTES, FACTS, place="新祠堂")
     both = feng.submit(page, FACTS, htmx=True, status=409, place="旧祠堂")
@@ -74,7 +74,7 @@ def test_who_comes_second_sees_both_versions_and_the_button_saves_all_that_was_t
     assert shown(feng).items() >= {("place", "旧祠堂"), ("day", earlier)}
 
 
-def test_a_page_that_missed_an_answer_goes_on_saving(feng):
+def test_autosave_continues_after_a_lost_response(feng):
     page = feng.open(MINUTES)
     for attempt, place in (("1", "祠"), ("2", "祠堂")):
         feng.client.environ_base["HTTP_X_ATTEMPT"] = attempt

@@ -135,7 +135,7 @@ def answer_votes(clerk, vote):
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_clerk_who_answers_by_her_text_reaches_the_right_record(name, has_patterns, visitor, in_db):
+def test_answering_according_to_the_pasted_text_gives_the_right_record(name, has_patterns, visitor, in_db):
     case = CASES[name]
     in_db(lambda: enable("东一"))
     feng = begun(visitor, name, case.day, case.kind)
@@ -171,7 +171,7 @@ def test_a_clerk_who_answers_by_her_text_reaches_the_right_record(name, has_patt
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_nothing_is_stored_unasked_and_the_red_button_alone_submits_nothing(name, visitor, in_db):
+def test_unconfirmed_values_are_not_stored_and_submission_is_refused(name, visitor, in_db):
     feng = begun(visitor, name, CASES[name].day, CASES[name].kind)
     feng.visitor.post("/meetings/1/confirmation/request", form_edition="2")
     feng.visitor.post("/meetings/1/confirmation/paper", signed_on="今天")
@@ -198,7 +198,7 @@ def test_nothing_is_stored_unasked_and_the_red_button_alone_submits_nothing(name
         ("word-table", ["时间", "地点", "主持人", "记录人", "出席情况", "出席情况", "表决"]),
     ],
 )
-def test_answers_of_habit_lead_to_the_check(name, labels, visitor):
+def test_default_answers_that_contradict_the_text_lead_to_the_check(name, labels, visitor):
     feng = (
         Clerk(visitor("feng"), "/meetings/new")
         .paste(minutes(name))
@@ -213,7 +213,7 @@ def test_answers_of_habit_lead_to_the_check(name, labels, visitor):
         assert feng.red_buttons == []
 
 
-def test_a_text_that_is_corrected_later_raises_both_differences_and_the_chair_sees_what_was_accepted(visitor, in_db):
+def test_corrected_text_raises_new_differences_and_the_chair_sees_accepted_ones(visitor, in_db):
     feng = begun(visitor, "text-corrected", "2026年8月14日").choose("place", "东一祠堂").choose("chair", "温家兴")
     mark_absent(feng.choose("recorder", "冯月好"), {"关树根": "因病"})
     text = minutes("text-corrected").replace("关树根", "潘秀珍").replace("14日", "15日")
@@ -271,7 +271,7 @@ def test_the_summary_prints_the_sentences_that_are_ticked(visitor):
     assert feng.visitor.open(feng.tree.xpath("//*[@id='summary']//a/@href")[0]).response.data[:2] == b"PK"
 
 
-def test_at_a_quarterly_joint_meeting_she_ticks_who_came(visitor, in_db):
+def test_quarterly_joint_meeting_records_the_ticked_participants(visitor, in_db):
     village = in_db(lambda: unit("樵东村").id)
     wen = Clerk(visitor("wen"), f"/meetings/new?unit={village}").paste(minutes("joint-meeting")).tick("季度联席会议")
     wen.press("开始记录").press("这 3 人参加").press("陈立民、周小敏", "guests")

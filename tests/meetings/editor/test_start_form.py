@@ -25,7 +25,7 @@ def test_only_a_day_that_the_text_states_is_proposed():
         assert proposed_day(text, None, date(2025, 12, 27)) == proposal, text
 
 
-def test_a_proposal_follows_the_text_until_a_day_is_chosen_or_typed(visitor, in_db):
+def test_proposed_day_follows_the_text_until_one_is_chosen_or_typed(visitor, in_db):
     feng = Clerk(visitor("feng"), "/meetings/new")
     assert (when(feng), feng.red_buttons) == (["", "", ""], ["开始记录"])
     assert when(feng.paste(f"时间：{ago(9)} 19:30-21:00")) == [str(ago(9)), "19:30", "21:00"]
@@ -36,7 +36,7 @@ def test_a_proposal_follows_the_text_until_a_day_is_chosen_or_typed(visitor, in_
     assert in_db(lambda: loaded(1).day) == ago(2)
 
 
-def test_the_released_button_of_a_day_begins_the_record_but_keeps_a_typed_day(visitor, in_db):
+def test_legacy_day_button_begins_the_record_but_a_typed_day_wins(visitor, in_db):
     for typed in ("", "前天"):
         visitor("feng").fill_in("/meetings/new?unit=4", kinds="1", day=typed, begin=f"{ago(5)} 09:00")
     assert in_db(lambda: [loaded(key).day for key in (1, 2)]) == [ago(5), ago(2)]

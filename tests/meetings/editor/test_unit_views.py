@@ -17,7 +17,7 @@ from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.records.corrections import move_to_unit
 
 
-def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visitor, in_db):
+def test_moving_a_record_to_another_unit_keeps_its_text_and_replaces_the_roll(visitor, in_db):
     with in_db:
         task_given("东一")
         meeting = started("樵东村", headings=[MINUTES])

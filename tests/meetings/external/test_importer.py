@@ -42,7 +42,7 @@ def records():
     return [loaded(key) for key in db.session.scalars(select(Meeting.id).order_by(Meeting.id))]
 
 
-def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in, person):
+def test_each_imported_line_becomes_a_final_record_with_its_source(take_in, person):
     batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党日、党课", "", "", "党课", ""])
     assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW), ("党课", Action.CONFLICT)]
     assert [new for _, new in staged_rows(batch)[0].changed.values()] == [
@@ -67,7 +67,7 @@ def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in,
     assert (records(), count_of(Sitting)) == ([], 0)
 
 
-def test_the_register_that_goes_out_has_the_final_records_of_its_year(context, person):
+def test_exported_register_has_the_final_records_of_its_year(context, person):
     final("东一", ON, title="归档", state=MeetingState.ARCHIVED)
     final("东一", ON, title="已录", on_platform_at=now())
     final("东一", ON, title="平台", source=Source.PLATFORM)
@@ -78,7 +78,7 @@ def test_the_register_that_goes_out_has_the_final_records_of_its_year(context, p
     assert [RegisterImporter(source).likely_year(date(2026, month, 1)) for month in (6, 7)] == [2025, 2026]
 
 
-def test_a_record_that_is_here_already_is_marked_as_a_double(take_in):
+def test_existing_record_is_reported_as_a_duplicate(take_in):
     final("东一", ON, "party_lecture", state=MeetingState.DRAFT, title="自己记的")
     batch = take_in(ASSEMBLY, kind="meetings_workbook")
     assert outcomes(batch) == [("第二季度党员大会", Action.SAME)]
@@ -110,19 +110,19 @@ def test_two_figures_in_one_cell_are_not_guessed():
             read(cell)
 
 
-def test_a_meeting_of_several_days_is_dated_by_the_first():
+def test_multi_day_meeting_is_dated_by_its_first_day():
     for written in ("2025.5.8-9", "2025.5.8-5.9", "2025年5月8日至9日", "2025.05.08～05.09"):
         assert read_day(written) == Mended("2025-05-08", "表里写到2025-05-09，按第一天登记"), written
 
 
-def test_a_figure_is_read_without_its_words_and_an_unreadable_one_does_not_cost_the_record(take_in):
+def test_head_count_ignores_extra_words_and_an_unreadable_one_only_warns(take_in):
     assert [read_people(cell) for cell in ("5000", "约12人", "12.0", "共12名", "12人左右")] == [5000, 12, 12, 12, 12]
     for written in ("全体", "5001"):
         (row,) = staged_rows(take_in([*ASSEMBLY[:3], written, *ASSEMBLY[4:]]))
         assert (row.action, row.cells["expected"], len(row.row_findings)) == (Action.NEW, None, 1), written
 
 
-def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknown_kind(context):
+def test_register_without_years_is_read_as_last_year_and_asks_about_unknown_kinds(context):
     rows = [
         [f"东一党支部{ON.year}年度组织生活登记表"],
         ["时间", "会议类型", "应到/实到"],
@@ -163,7 +163,7 @@ def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-def test_the_platform_ticks_records_that_are_here_and_only_its_own_ticks_go_back(take_in):
+def test_platform_import_ticks_existing_records_and_rolls_back_only_its_ticks(take_in):
     final("东一", ON, "party_lecture", title="由这一批勾选", state=MeetingState.DRAFT)
     final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
     batch = take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]])
@@ -175,7 +175,7 @@ def test_the_platform_ticks_records_that_are_here_and_only_its_own_ticks_go_back
     assert ticks() == [("由这一批勾选", False, ""), ("以前勾选", True, "文书")]
 
 
-def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
+def test_rollback_keeps_a_platform_tick_renewed_by_hand(take_in):
     kept = final("东一", ON, "party_lecture", title="自己记的", source=Source.WORKBOOK)
     batch = confirmed(take_in(ASSEMBLY))
     kept.on_platform_at = now()

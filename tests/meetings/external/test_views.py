@@ -39,7 +39,7 @@ def fields(in_db):
     }
 
 
-def test_another_kind_unit_or_day_or_a_void_record_is_no_double(in_db, visitor, path, fields):
+def test_other_kind_unit_or_day_or_a_void_record_is_not_a_duplicate(in_db, visitor, path, fields):
     with in_db:
         for other in (("东一", ON, "party_lecture"), ("东二", ON), ("东一", ON.replace(day=10))):
             final(*other)
@@ -47,7 +47,7 @@ def test_another_kind_unit_or_day_or_a_void_record_is_no_double(in_db, visitor, 
     visitor("feng").fill_in(path, **fields | {"present": "12"})
 
 
-def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visitor, path, fields):
+def test_brief_record_is_entered_on_one_page_and_shows_what_it_counts_for(in_db, visitor, path, fields):
     in_db(lambda: enable("东一", on=date(ON.year, 1, 1)))
     feng = visitor("feng")
     assert re.findall(r'briefs/new\?unit=\d+">(\w+)', feng.open("/meetings/briefs/new").html) == [
@@ -71,7 +71,7 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
         visitor(login).open(answer.location, status)  # nobody knows which members were there
 
 
-def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visitor, path, fields):
+def test_expected_count_defaults_to_the_roll_unless_typed(in_db, visitor, path, fields):
     by_roll = in_db(lambda: expected_by_roll(unit("东一"), kinds_of("members_meeting"), ON))
     feng, fields["present"] = visitor("feng"), "1"
     del fields["expected"]
@@ -92,7 +92,7 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     assert "请核对" not in feng.open(feng.fill_in(path, expected="3", **fields).location)
 
 
-def test_each_mistake_is_answered_at_its_field(in_db, visitor, path, fields):
+def test_invalid_brief_form_shows_an_error_for_each_mistake(in_db, visitor, path, fields):
     feng = visitor("feng")
     page = feng.open(path)
     groups = [unit_id(in_db, "第一小组"), unit_id(in_db, "第二小组")]
@@ -120,7 +120,7 @@ def test_a_line_of_a_register_gets_its_first_version_when_it_is_reopened(context
     assert (version.frozen_at, version.confirmed_by_name) == (finalised_at, "冯月好")
 
 
-def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_db, path, fields):
+def test_brief_record_is_corrected_on_one_page_and_versions_show_the_changes(visitor, in_db, path, fields):
     feng, entry = visitor("feng"), "/meetings/1/entry"
     feng.fill_in(path, title="春季大会", starts="14:30", **fields)
     feng.fill_in("/meetings/1/reopening", reason="抄错")
@@ -139,9 +139,7 @@ def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_
     assert in_db(lambda: attrgetter("sitting.title", "day")(loaded(1))) == ("春季大会", ON.replace(day=2))
 
 
-def test_briefs_and_full_records_are_corrected_each_on_their_own_page_while_they_are_open(
-    visitor, in_db, begin, path, fields
-):
+def test_brief_and_full_records_are_editable_only_on_their_own_page_while_open(visitor, in_db, begin, path, fields):
     feng = visitor("feng")
     feng.fill_in(path, **fields)
     feng.open("/meetings/1/entry", status=409)
@@ -154,7 +152,7 @@ def test_briefs_and_full_records_are_corrected_each_on_their_own_page_while_they
     assert feng.open(f"{full}/entry", 303).location == f"{full}/minutes"
 
 
-def test_the_second_to_correct_it_is_told_and_overwrites_nothing(visitor, in_db, path, fields):
+def test_stale_correction_of_a_brief_conflicts_and_overwrites_nothing(visitor, in_db, path, fields):
     feng, entry = visitor("feng"), "/meetings/1/entry"
     feng.fill_in(path, **fields)
     feng.fill_in("/meetings/1/reopening", reason="抄错")
@@ -176,7 +174,7 @@ def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):
     visitor("feng").fill_in(f"/meetings/{key}/entry", is_another="y")
 
 
-def test_a_组织生活会_of_the_first_quarter_can_count_for_the_year_before(visitor, in_db, path, fields):
+def test_first_quarter_life_meeting_can_count_for_the_previous_year(visitor, in_db, path, fields):
     in_db(lambda: enable("东一", on=date(ON.year - 1, 1, 1)))
     feng, entry = visitor("feng"), "/meetings/1/entry"
     fields |= {"kinds": kind_id(in_db, "life_meeting"), "is_for_last_year": "y"}

@@ -35,7 +35,7 @@ def with_votes_and_grades():
     return meeting
 
 
-def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own_until_the_office_ends_that(context):
+def test_lecture_within_a_members_meeting_has_its_own_sheet_while_the_rule_is_on(context):
     meeting = started("东一", kinds=("members_meeting", "party_lecture"))
     meeting.number = 2
     record = record_of(meeting, reads_criticism=True)
@@ -68,7 +68,7 @@ def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold,
     assert "东一党群服务站" in words_of(feng.client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
-def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(visitor, hold, in_db):
+def test_documents_page_links_every_document_and_grade_exports_are_logged(visitor, hold, in_db):
     address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
     page, documents = feng.open(address), []
     for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{address}/")):
@@ -109,7 +109,7 @@ def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(vi
     ]
 
 
-def test_ballots_and_papers_of_a_vote_are_found_by_their_addresses(visitor, hold):
+def test_ballots_and_vote_papers_are_served_at_their_urls(visitor, hold):
     address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
     assert [">李某<" in feng.open(f"{address}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
     assert ["沿虚线" in feng.open(f"{address}/{key}") for key in ("votes/2/ballot", "votes/2")] == [True, False]
@@ -119,7 +119,7 @@ def test_ballots_and_papers_of_a_vote_are_found_by_their_addresses(visitor, hold
     assert 'id="vote-2"' in feng.open("/meetings/1")
 
 
-def test_a_record_without_grades_has_no_summary_and_leaves_no_trace(visitor, begin, in_db):
+def test_record_without_grades_has_no_assessment_summary_and_logs_no_export(visitor, begin, in_db):
     address, feng = f"/meetings/{begin()}/documents", visitor("feng")
     assert "没有登记民主测评" in feng.open(f"{address}/assessment-summary", status=409)
     assert re.match("草稿，.+ 冯月好打印", words_of(feng.client.get(f"{address}/record.docx").data))
@@ -127,7 +127,7 @@ def test_a_record_without_grades_has_no_summary_and_leaves_no_trace(visitor, beg
 
 
 @pytest.mark.parametrize("kind", ["life_meeting", "member_review"])
-def test_minutes_pasted_where_members_criticise_are_criticism_though_nobody_ticked_it(visitor, begin, kind):
+def test_items_of_life_and_review_meetings_are_criticism_by_default(visitor, begin, kind):
     key = begin("东一", kinds=(kind,))
     feng = visitor("feng")
     feng.post(f"/meetings/{key}/items", title="会议内容")
@@ -138,7 +138,7 @@ def test_minutes_pasted_where_members_criticise_are_criticism_though_nobody_tick
         assert "1. 会议内容" in asked.open(f"/meetings/{key}"), "what an item is called is no secret"
 
 
-def test_criticism_stands_in_the_record_alone_and_there_for_the_branch_and_the_office(visitor, hold, in_db):
+def test_criticism_is_printed_only_in_the_record_for_the_branch_and_the_office(visitor, hold, in_db):
     key = hold(criticised)
     in_db(lambda: confirm(loaded(key)))
     assert "不写入本件" in visitor("zhou").open(f"/meetings/documents/print?chosen={key}"), "the office passes them on"

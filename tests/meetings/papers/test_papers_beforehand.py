@@ -35,7 +35,7 @@ def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, hold):
     feng.open(f"/meetings/planned/{key}/record", status=404)
 
 
-def test_the_assessment_sheet_has_the_roll_and_the_name_of_the_day_of_its_event(visitor, hold, in_db):
+def test_assessment_sheet_uses_the_roll_and_unit_name_of_the_events_day(visitor, hold, in_db):
     key, feng = hold(published, "东一", DAY, kinds=("member_review",)), visitor("feng")
     replies = feng.open(f"/calendar/events/{key}/replies")
     assert (f'href="/meetings/planned/{key}/assessment"' in replies, "打印选票" in replies) == (True, False)

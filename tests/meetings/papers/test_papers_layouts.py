@@ -204,7 +204,7 @@ def test_the_sign_in_sheet_has_the_roll_and_the_guests():
     )
 
 
-def test_the_upper_platform_gets_the_whole_text_with_nothing_twice():
+def test_upper_platform_text_is_complete_without_repetition():
     record = awkward()
     record.content.update(votes=[], tasks=[])
     assert (
@@ -260,7 +260,7 @@ def test_the_first_six_photographs_have_a_sheet_of_their_own():
     assert record_papers(varied(files=files, kinds=WITH_LECTURE))[-1].title == "活动照片"
 
 
-def test_two_tables_never_touch_since_word_would_make_one_of_them():
+def test_adjacent_word_tables_are_separated_by_a_paragraph():
     file = WordFile()
     file.add(Facts([("甲", "乙")]))
     file.add(Table(("甲",), [["乙"]], (30,)))

@@ -26,7 +26,7 @@ def in_characters(length):
     return round(length.pt / CHARACTER, 1) if length else 0
 
 
-def test_the_page_is_a4_with_37_mm_above_28_mm_to_be_bound_and_156_by_225_for_text(minutes):
+def test_page_is_a4_with_the_standard_margins(minutes):
     """§5.1, §5.2.1"""
     (page,) = minutes.sections
     lengths = (
@@ -79,5 +79,5 @@ def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():
         "缺席：李四（住院）",
     ],
 )
-def test_in_earlier_layouts_pasted_minutes_lose_their_head_and_no_line_of_their_text(head, line):
+def test_earlier_layouts_strip_only_the_header_of_pasted_minutes(head, line):
     assert [block.text for block in without_head(blocks_of(head + line), "温家兴\n冯月好")] == [line]

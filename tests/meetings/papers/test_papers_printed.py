@@ -79,7 +79,7 @@ def sheets_of(pdf: bytes) -> list[str]:
     return ["".join(sheet.split()) for sheet in text_of(pdf).split("\f")[:-1]]
 
 
-def test_every_document_of_a_record_is_printed_with_what_it_is_for(printed):
+def test_every_document_is_printed_with_its_expected_text(printed):
     for name, (_, expected) in DOCUMENTS.items():
         text = "".join(sheets_of(printed[f"{name}.docx"]))
         assert [words for words in expected if words not in text] == [], name
@@ -93,7 +93,7 @@ def test_the_record_of_every_kind_is_printed_with_its_items_votes_and_tasks(prin
         assert [words for words in [*expected, "（签字）"] if "".join(words.split()) not in text] == [], kind
 
 
-def test_two_ballots_stand_on_one_sheet_and_none_bears_a_number(printed):
+def test_two_ballots_fit_on_one_sheet_without_page_numbers(printed):
     """选票不得编号; one with more candidates stands alone."""
     sheets = sheets_of(printed["ballots.docx"])
     assert [sheet.count("本票不署名") for sheet in sheets] == [2, 2, 1]
@@ -107,7 +107,7 @@ def test_signatures_never_stand_alone_on_a_sheet(printed):
     assert [sheet for sheet in signed if "修路" not in sheet] == []
 
 
-def test_a_short_record_is_signed_on_its_only_sheet_which_has_its_number(printed):
+def test_short_record_fits_on_one_numbered_sheet(printed):
     (sheet,) = sheets_of(printed["short.docx"])
     assert sheet.endswith("—1—")
 

@@ -54,12 +54,12 @@ def test_each_election_and_each_vote_on_a_person_has_its_ballot():
         ("甲乙丙丁戊己庚", "选举", "选　　票", 1),
     ],
 )
-def test_one_typed_name_is_voted_on_for_a_membership_and_short_ballots_share_a_sheet(names, subject, title, copies):
+def test_typed_ballot_is_a_vote_for_one_membership_and_short_ones_share_a_sheet(names, subject, title, copies):
     paper = typed_ballot("东一", date(2026, 7, 1), [*names], subject=subject, seats=None)
     assert (paper.title, paper.copies, subject in read(paper)) == (title, copies, True)
 
 
-def test_candidates_are_typed_with_any_numbers_and_commas():
+def test_typed_candidates_ignore_numbering_and_accept_any_separator():
     assert (
         " ".join(typed_candidates("一、罗某\n\n2. 李 某同志，何某；张某、冯某,梁某;温某"))
         == "罗某 李某 何某 张某 冯某 梁某 温某"
@@ -105,7 +105,7 @@ Signatures(roles=('监票人', '计票人'), has_seal=False)"""
     )
 
 
-def test_an_admission_is_written_down_and_sent_to_the_committee_as_it_was_called_then(context):
+def test_admission_resolution_and_request_use_the_committees_name_at_the_time(context):
     edit_unit(town(), name="改了名的党委", since=today(), basis="批复", drawn_from=town().version, by=account("lin"))
     record = awkward(**ADMITTED)
     assert (
@@ -153,7 +153,7 @@ def test_a_record_that_was_final_under_the_rules_of_2014_keeps_their_wording(con
         assert ("培养教育考察材料" in text, "考察登记表" in text) == (is_old, not is_old)
 
 
-def test_only_a_vote_on_a_person_that_passed_is_written_down_and_sent():
+def test_only_a_passed_vote_on_a_person_gets_a_resolution_and_a_request():
     for changes, keys in (
         ({}, "report ballot resolution request"),
         ({"outcome": "未通过"}, "report ballot"),

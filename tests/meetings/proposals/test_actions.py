@@ -46,7 +46,7 @@ def taken(text):
     return loaded(1)
 
 
-def test_votes_and_tasks_are_entered_once_also_if_two_have_the_same_words(meeting):
+def test_each_proposed_vote_and_task_is_entered_once_even_with_identical_text(meeting):
     mark(meeting)
     text = VOTE + "停车线由罗耀祥、李丽华负责，明天前。"
     due_on = meeting.day + timedelta(days=1)
@@ -64,7 +64,7 @@ def stored_key(identity):
     return blake2b(identity.encode(), digest_size=16).hexdigest()
 
 
-def test_answers_of_all_earlier_releases_hold(meeting):
+def test_proposal_answers_stored_by_earlier_releases_still_apply(meeting):
     for text, identity in (
         (TASK, "TaskReading\n停车线由罗耀祥负责重画"),
         (TASK, "Given\n停车线由罗耀祥负责重画"),
@@ -80,7 +80,7 @@ def test_answers_of_all_earlier_releases_hold(meeting):
         db.session.delete(answer)
 
 
-def test_what_was_refused_stays_away_while_its_words_stand(meeting):
+def test_refused_proposal_stays_hidden_while_its_text_is_unchanged(meeting):
     proposals = written(TASK * 2)
     assert list(proposals.mentions) == [stored_key(f"task\n{TASK[:-1]}{number}") for number in ("", "\n1")]
     proposals.refuse(key := proposals.open[0].key)
@@ -94,19 +94,19 @@ def test_what_was_refused_stays_away_while_its_words_stand(meeting):
     assert (written(TASK).all, len(loaded(1).tasks)) == ([], 1), "it can be entered after all"
 
 
-def test_what_cannot_be_entered_whole_is_refused(meeting):
+def test_proposal_that_cannot_be_entered_completely_is_refused(meeting):
     owners = "，".join(f"由{line.name}负责" for line in meeting.attendance)
     for text, words in ((VOTE, "才能记录表决，请打开表决填写。"), (owners, "责任人太多")):
         assert words in field_refusal(taken, text)
 
 
-def test_members_outside_a_committee_get_tasks_and_it_elects_no_members(start):
+def test_committee_minutes_propose_tasks_for_any_member_but_no_election(start):
     start("东一", kinds=("committee_meeting",), headings=[MINUTES])
     text = "何炳坤、温家兴都到了。冯月好记录。由何炳坤负责。选举委员，罗耀祥3票。"
     assert shown(text) == ["任务|何炳坤|没有读出期限，请记入后补填"]
 
 
-def test_a_vote_on_a_person_is_begun_as_such(meeting):
+def test_vote_on_a_person_prefills_its_decision_subject_and_member(meeting):
     for words, key, subject, member_id in (
         ("讨论麦小苗转正", "confirmation", "麦小苗转为正式党员", 4),
         ("延长麦小苗的预备期", "extension", "延长麦小苗的预备期", 4),
@@ -118,7 +118,7 @@ def test_a_vote_on_a_person_is_begun_as_such(meeting):
         assert (vote.decision_key, vote.subject, vote.member_id, task) == (f"voting.{key}", subject, member_id, None)
 
 
-def test_an_election_is_entered_with_what_each_got(meeting):
+def test_proposed_election_is_entered_with_each_candidates_votes(meeting):
     mark(meeting)
     text = "选举委员，应选2名。发出8张，收回8张。温家兴8票，冯月好7票，罗耀祥1票。冯月好、温家兴当选。"
     assert shown(text) == ["表决|温家兴 8，冯月好 7，罗耀祥 1|应选 2 人，通过"]
@@ -126,7 +126,7 @@ def test_an_election_is_entered_with_what_each_got(meeting):
     assert list(written(text.replace("7票", "6票")).conflicts_with_votes())
 
 
-def test_what_was_typed_by_hand_or_in_other_words_is_not_proposed(meeting):
+def test_already_entered_vote_or_reworded_task_is_not_proposed_again(meeting):
     taken(TASK)
     proposals = written(VOTE + TASK.replace("重画", "重新画"))
     (vote,) = proposals.open
@@ -145,12 +145,12 @@ def test_what_was_typed_by_hand_or_in_other_words_is_not_proposed(meeting):
         ("罗耀祥负责买", "罗耀祥", False),
     ],
 )
-def test_a_task_is_known_again_by_its_owner_and_more_than_a_third_of_its_words(meeting, text, owner, is_same):
+def test_existing_task_is_matched_by_owner_and_over_a_third_of_its_words(meeting, text, owner, is_same):
     give_task(meeting, None, Task(text=text, owner_name=owner))
     assert bool(shown(TASK)) is not is_same
 
 
-def test_speeches_bare_titles_and_criticism_propose_nothing(start):
+def test_speeches_bare_titles_and_criticism_give_no_proposals(start):
     meeting = start("东一", headings=[TASK, "修路", "由何炳坤负责"])
     _, speeches, item = meeting.sitting.items
     speeches.points, item.decision = TASK, "[粗]同意[/粗]。"

@@ -18,7 +18,7 @@ def write(person, text, **more):
     return list(dict.fromkeys(re.findall(r"/meetings/1/proposals/\w+", person.open(PAGE).html)))
 
 
-def test_a_record_is_final_after_a_press_for_each_thing_and_one_question_on_an_early_转正(visitor, begin, in_db):
+def test_record_with_proposals_is_finalised_after_confirming_early_full_membership(visitor, begin, in_db):
     begin("东一", headings=[MINUTES])
     in_db(still_on_probation)
     feng = visitor("feng")
@@ -38,7 +38,7 @@ def test_a_record_is_final_after_a_press_for_each_thing_and_one_question_on_an_e
     assert in_db(lambda: (loaded(1).is_settled, logged_facts("meeting.attendance"))) == (True, [("冯月好", 10)])
 
 
-def test_a_card_updates_the_tasks_and_leaves_the_forms_that_save_themselves(visitor, begin):
+def test_accepting_a_proposal_refreshes_tasks_but_not_the_autosaving_forms(visitor, begin):
     begin("东一", headings=[MINUTES])
     feng = visitor("feng")
     (task,) = write(feng, "停车线由罗耀祥负责重画。")

@@ -15,14 +15,14 @@ def stored(in_db):
         return votes, retention_of(loaded(1))
 
 
-def test_a_confirmation_that_no_pattern_knows_is_entered_with_one_press(visitor, in_db):
+def test_unrecognised_full_membership_vote_is_entered_with_one_press(visitor, in_db):
     in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
     feng = answered(begun(visitor, BY_STEPS.replace("麦小苗", "刘新苗"))).press("记为预备党员转正（刘新苗）")
     assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
     assert "记为" not in "".join(feng.offers("voting"))
 
 
-def test_a_kind_that_needs_more_opens_its_form_with_the_figures_and_the_typed_subject(visitor, in_db):
+def test_vote_kind_needing_more_details_opens_its_prefilled_form(visitor, in_db):
     feng = answered(begun(visitor, BY_STEPS)).press("记为接收预备党员", subject="发展张青")
     assert ("还没有记入：没有写明是谁" in feng.page, stored(in_db)) == (True, ([], "10年"))
     feng.press("保存表决", person_name="张青")
@@ -46,7 +46,7 @@ def test_a_show_of_hands_becomes_a_secret_ballot_only_through_the_form(visitor, 
     assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
 
 
-def test_a_method_that_differs_from_the_text_is_objected_to_before_submission(visitor):
+def test_vote_method_differing_from_the_text_is_flagged_before_submission(visitor):
     text = "一、讨论装灯，举手表决，赞成7票，反对2票。\n二、讨论张青的事，举手表决，赞成9票，反对0票。"
     feng = answered(begun(visitor, text)).press("记为接收预备党员：赞成 9").press("保存表决", person_name="张青")
     feng.press("记为党员大会决议", subject="装灯").press("此外都没有").press("提交主持人确认")
@@ -54,7 +54,7 @@ def test_a_method_that_differs_from_the_text_is_objected_to_before_submission(vi
     assert "已提交" in feng.press("记录无误").press("提交主持人确认").page
 
 
-def test_an_admission_whose_method_was_not_read_is_entered_through_a_form_that_shows_the_method(visitor, in_db):
+def test_admission_with_an_unread_method_goes_through_the_vote_form(visitor, in_db):
     feng = answered(begun(visitor, "讨论接收张青为预备党员。赞成9票，反对0票，是举手表决的。"))
     assert "没有读出表决方法，请核对是不是无记名投票" in feng.page
     feng.press("填写接收预备党员")

@@ -52,7 +52,7 @@ def test_paragraphs_bold_words_lists_and_tables_keep_their_form():
         "主持人：温家兴　　　记录人：冯月好",
     ],
 )
-def test_what_somebody_typed_is_never_taken_for_a_sign(typed):
+def test_typed_text_is_never_mistaken_for_markup(typed):
     assert blocks_of(typed) == [Text(runs(line)) for line in typed.split("\n")]
     assert without_marks(typed) == typed
 
@@ -63,7 +63,7 @@ def test_the_depth_in_a_list_counts_from_its_outermost_item():
     assert entries.text == "　" + "\n".join(lines)
 
 
-def test_a_table_is_divided_by_tabs_where_it_was_pasted_as_plain_text_and_short_rows_are_filled():
+def test_table_rows_split_at_tabs_and_short_rows_are_padded():
     assert cells(" [表格]\n项目\t金额｜元\t备注\n \n合计\n[/表格] ") == [["项目", "金额｜元", "备注"], ["合计", "", ""]]
     assert cells("[表格]\n支出\n水泥｜两吨\n[/表格]") == [["支出", ""], ["水泥", "两吨"]]
     assert cells(f"[表格]\n{'｜' * 59}\n[/表格]") == [[""] * 60]
@@ -85,12 +85,12 @@ def test_cells_are_joined_to_the_left_and_above_unless_that_would_cover_a_text(r
     assert " ".join(f"{cell.across}x{cell.down}" if cell else "-" for row in grid.rows for cell in row) == spans
 
 
-def test_no_sign_is_left_in_a_cell():
+def test_no_markup_is_left_in_a_table_cell():
     assert cells("[表格]\n[并上]｜[并左]｜水泥 [换行][粗]两吨[/粗]\n[并左]\n[/表格]") == [
         ["", None, "水泥 两吨"],
         ["", "", ""],
     ]
 
 
-def test_where_there_is_only_plain_text_the_signs_are_left_out():
+def test_without_marks_strips_all_markup():
     assert without_marks(f"[粗]合计[/粗]如下\n{TABLE}") == "合计如下\n项目\t金额\n合计\t6168"

@@ -16,7 +16,7 @@ def expected(sign):
     ]
 
 
-def test_everybody_whom_usual_minutes_call_absent_is_noticed():
+def test_all_absentees_in_the_example_minutes_are_detected():
     missed = {
         name: absent
         for name, sentences, line in expected("缺")
@@ -47,7 +47,7 @@ def test_chair_and_recorder_of_usual_minutes_are_offered():
         ("13月2日，3.5万，1.5米，12月30日前", []),
     ],
 )
-def test_each_day_is_offered_with_its_hours_and_without_a_year_it_is_in_the_past(text, days):
+def test_days_are_read_with_their_hours_and_yearless_ones_lie_in_the_past(text, days):
     assert [(str(mark.day), mark.starts, mark.ends) for mark in marks.days_in(marks.sentences_in(text), HELD)] == days
 
 
@@ -68,7 +68,7 @@ def test_each_day_is_offered_with_its_hours_and_without_a_year_it_is_in_the_past
         ("缺席人员：\n关永泉：在广州住院治疗，已请假\n讨论\n陈志明：外出务工的人很多", {"关永泉": "因病"}),
     ],
 )
-def test_the_absent_are_offered_with_their_reasons(text, away):
+def test_absentees_are_read_with_their_reasons(text, away):
     found = marks.away_in(marks.sentences_in(text), NAMES)
     assert {name: mark.reason and mark.reason.label for name, mark in found.items()} == away
 

@@ -9,7 +9,7 @@ from xiqiao.meetings.reading.text import Minutes, RollName
 
 
 @pytest.mark.parametrize(("text", "wanted"), [pytest.param(text, wanted, id=name) for name, text, wanted in examples()])
-def test_usual_minutes_say_so_much_and_no_more(text, wanted):
+def test_example_minutes_give_exactly_the_expected_votes_and_tasks(text, wanted):
     assert in_lines(read(text)) == [line for line in wanted if line[0] in "票事"]
 
 
@@ -18,7 +18,7 @@ def test_nothing_is_read_out_of_rules_questions_opinions_and_other_days():
     assert {line: said for line in lines if (said := in_lines(read(line)))} == {}
 
 
-def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
+def test_ambiguous_or_partial_names_give_no_task():
     people = map(RollName, range(5), ("黄建华（1960-03生）", "黄建华（1988-11生）", "李少", "欧阳明", "欧阳明华"))
     text = "黄建华请假。由黄建华、欧阳明负责除草。请李少芬明天前买灯。由李少负责修门。由欧阳明华和李少负责。"
     assert in_lines(read(text, tuple(people))) == [
@@ -28,7 +28,7 @@ def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_lon
 
 
 @pytest.mark.parametrize("row", ["李少芬、", "赞成6票，反对1票。", "李少芬6票，", "一致通过", "由李少芬负责修路，"])
-def test_a_long_row_keeps_nobody_waiting(row):
+def test_long_repetitive_text_is_parsed_quickly(row):
     """With quadratic patterns each of these takes minutes."""
     assert len(read(row * (100_000 // len(row))).votes) <= 100
 
@@ -43,11 +43,11 @@ def test_a_long_row_keeps_nobody_waiting(row):
         ("陈志明主持并请党校老师讲党课。", ("", "")),
     ],
 )
-def test_a_lecture_is_known_by_its_title_and_who_gave_it(text, told):
+def test_lecture_title_and_lecturer_are_read_from_the_minutes(text, told):
     assert read_lecture(Minutes(text, PEOPLE, HELD)) == told
 
 
-def test_numbered_headings_name_the_items_unless_they_are_formal():
+def test_numbered_headings_become_item_titles_except_formalities():
     text = (
         "一、会议时间：晚上\n二、[粗]修水渠[/粗] ，先量\n　【议题3】其他村的经验\n四、：\n见五、\n十一、其他\n议题六："
         + "长" * 101
@@ -55,10 +55,10 @@ def test_numbered_headings_name_the_items_unless_they_are_formal():
     assert headings_in(text) == ["修水渠", "其他村的经验", "长" * 99 + "…"]
 
 
-def test_all_who_are_elected_are_read_without_commas():
+def test_all_elected_names_are_read_from_text_without_commas():
     (vote,) = read("换届选举，应选2名，陈志明8票梁惠芳7票何伟强3票陈志明、梁惠芳当选。").votes
     assert vote.elected == ("陈志明", "梁惠芳")
 
 
-def test_private_use_characters_of_the_text_are_no_name():
+def test_private_use_characters_are_not_read_as_a_name():
     assert in_lines(read("由\uf06c\ue000负责。由李少芬负责修门。")) == ["事 李少芬 - 由李少芬负责修门"]

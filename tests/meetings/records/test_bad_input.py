@@ -38,7 +38,7 @@ def stored():
     return digest_now(meeting), meeting.state, len(meeting.versions), count_of(Entry)
 
 
-def test_every_address_of_a_record_that_takes_a_post_is_tried(context):
+def test_bad_input_tests_cover_every_post_route_of_a_record(context):
     endpoints = {
         rule.endpoint
         for rule in current_app.url_map.iter_rules()
@@ -79,7 +79,7 @@ def test_a_settled_record_refuses_each_form_and_post_with_a_sentence(wen, in_db,
     assert in_db(stored) == before
 
 
-def test_who_is_not_on_the_roll_is_marked_by_nobody(wen, in_db):
+def test_attendance_is_refused_for_people_not_on_the_roll(wen, in_db):
     before, unlisted = in_db(stored), in_db(lambda: member("黄示例").id)
     path, fields = in_db(lambda: sound_post("attendance.sheet"))
     for number in (unlisted, 999_999_999_999):

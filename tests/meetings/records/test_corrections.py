@@ -20,7 +20,7 @@ def correct(meeting, by, **facts):
     change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=by, at=now())
 
 
-def test_who_may_not_read_criticism_changes_neither_unit_nor_kind_nor_day(start, person):
+def test_user_without_access_to_criticism_cannot_change_unit_kind_or_day(start, person):
     life_meeting = start("东二", kinds=("life_meeting",))
     closed = start("东二", kinds=("party_day",), headings=[MINUTES])
     closed.sitting.items[0].is_criticism = True
@@ -33,7 +33,7 @@ def test_who_may_not_read_criticism_changes_neither_unit_nor_kind_nor_day(start,
         assert (meeting.sitting.place, meeting.sitting.kinds) == ("祠堂", kinds_of("members_meeting"))
 
 
-def test_nor_the_kind_of_a_record_that_is_kept_elsewhere(person):
+def test_user_without_access_to_criticism_cannot_change_an_external_records_kind(person):
     outline = outlined("东二", kinds=("life_meeting",), expected=5, present=5, kept_at="档案柜")
     db.session.add(meeting := new_external_record(outline, Source.BRIEF, by=person("zhou"), at=now()))
     db.session.flush()

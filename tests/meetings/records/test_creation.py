@@ -62,7 +62,7 @@ def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start):
     assert len(start("东一", "东二").sitting.items[0].followed) == 2, "those of both"
 
 
-def test_the_monthly_guide_stands_beside_the_record_and_not_in_it(person):
+def test_monthly_guide_is_shown_beside_the_record_but_not_copied_into_it(person):
     """A party day without an event has the guide of its month."""
     texts = {
         "topic": "学党史",
@@ -84,7 +84,7 @@ def test_the_monthly_guide_stands_beside_the_record_and_not_in_it(person):
     assert [guide_lines(sitting), *map(guide_lines, others)] == [lines, lines, []]
 
 
-def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
+def test_branch_can_record_meetings_up_to_its_end_date(context):
     """That it ends may have been decided there."""
     branch = unit("东一")
     branch.ended_on, branch.ending = ago(2), Ending.DISSOLVED
@@ -93,7 +93,7 @@ def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
     assert "后已经不在" in field_refusal(move_to_unit, started("东二", day=ago(1)), branch, by=None, at=now())
 
 
-def test_another_year_takes_along_the_records_of_all_units_and_keeps_their_numbers(context):
+def test_changing_the_year_moves_all_joint_records_and_keeps_their_numbers(context):
     meeting = started("东一", "东二")
     (sibling,) = sibling_records(meeting)
     sibling.number, earlier = 3, ago(400)

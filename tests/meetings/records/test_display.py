@@ -8,18 +8,18 @@ from xiqiao.meetings.records.snapshot import FORMATTED, UNEXCUSED
 from xiqiao.meetings.templates.filling import example_record
 
 
-def test_the_time_names_an_end_on_the_next_day_and_a_brief_may_have_none():
+def test_time_text_handles_an_end_on_the_next_day_or_none():
     late = {"starts_at": "2026-05-09T23:00", "ends_at": "2026-05-10T00:30"}
     assert varied(**late).time_text == "2026年5月9日（周六）23:00至5月10日00:30"
     assert varied(source="简录", ends_at=None).time_text == "2026年1月15日（周四）19:30起"
 
 
-def test_a_signature_on_paper_is_told_with_its_day_and_who_entered_it():
+def test_paper_signature_text_gives_its_date_and_who_entered_it():
     signed = {"how": "纸质签字", "signed_on": "2026-01-16", "by": "何某"}
     assert varied(confirmation=signed).confirmation == "纸质签字（2026年1月16日），何某登记"
 
 
-def test_the_name_of_a_guest_is_divided_from_the_rest():
+def test_guest_name_is_split_from_the_description():
     record = varied(observers=["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："])
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
 
@@ -30,11 +30,11 @@ def test_a_heading_of_pasted_minutes_ends_at_its_first_comma_outside_titles_and_
     assert headings_in("一、会议时间:19:30") == []
 
 
-def test_the_first_layout_with_formatting_reads_its_marks():
+def test_first_formatted_layout_parses_markup():
     assert varied(layout=FORMATTED).blocks("[粗]好[/粗]")[0].text == "好"
 
 
-def test_a_task_does_not_repeat_the_owner_and_the_day_that_its_text_names():
+def test_task_text_does_not_repeat_an_owner_or_date_it_already_names():
     task = {"text": "何大6月1日前量路", "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": ""}
     assert varied().task_text(task) == Record.followed_text(task) == task["text"]
 
@@ -61,7 +61,7 @@ def test_an_election_that_filled_some_seats_has_their_number_as_its_result():
     assert record.votes[0]["result"] == "当选 1 人"
 
 
-def test_a_record_without_kinds_is_a_kind_of_its_own():
+def test_record_without_kinds_still_gets_one_sheet():
     assert varied(kinds=[]).sheet_kinds == [("", "样例样例")]
 
 

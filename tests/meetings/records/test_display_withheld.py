@@ -78,7 +78,7 @@ def test_the_village_reads_no_outcome_or_dissent_in_the_forms_of_a_draft(visitor
     liang.post(f"/meetings/{voted}/votes/{vote}/edit", status=403, subject="x")
 
 
-def test_a_joint_sitting_tells_no_other_branch_what_came_of_criticism(context, monkeypatch):
+def test_joint_sitting_hides_criticism_outcomes_from_other_branches(context, monkeypatch):
     meeting = followed_up("东一", "东二")
     (beside,) = sibling_records(meeting)
     other = loaded(beside.id)
@@ -104,7 +104,7 @@ def test_old_versions_that_do_not_mark_tasks_from_criticism_withhold_all_outcome
         ({"kinds": [{"key": "party_day", "name": ""}, {"key": "life_meeting", "name": ""}]}, [False, False, True]),
     ],
 )
-def test_only_problems_and_dissent_of_criticism_are_hidden_but_all_files(changes, hidden):
+def test_without_criticism_hides_related_problems_and_dissent_and_all_files(changes, hidden):
     """The rows are of the first item, of the second, and of none."""
     rows = [
         {"item_id": key, "problem": "迟到", "dissent": "太贵", "name": "何某", "words": "检讨"} for key in (1, 2, None)

@@ -24,7 +24,7 @@ from xiqiao.meetings.records.items import add_item, criticism_in, only_item, rem
         ({"text": "通报批评，批评教育"}, False),
     ],
 )
-def test_criticism_is_known_by_its_words(values, is_criticism):
+def test_criticism_is_detected_by_keywords(values, is_criticism):
     empty = dict.fromkeys(("title", "text", "points", "decision"), "")
     assert bool(criticism_in(AgendaItem(**empty | values))) is is_criticism
 
@@ -53,14 +53,14 @@ def test_only_an_empty_item_is_removed_and_an_agenda_has_a_limit(context):
     assert add_item(meeting, "其他", by=None, at=now()).position == 61
 
 
-def test_the_item_that_follows_up_tasks_is_not_counted(start):
+def test_only_item_ignores_the_task_follow_up_item(start):
     assert only_item(start("东二", headings=["修路", "学习"])) is None
     task_given("东一", day=ago(9))
     meeting = start("东一", headings=["学习"])
     assert (len(meeting.sitting.items), only_item(meeting).title) == (2, "学习")
 
 
-def test_a_task_knows_who_had_it_when_and_names_nobody_twice():
+def test_task_tracks_its_owners_over_time_and_does_not_repeat_the_name():
     task = Task(text="何大量路", owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
     assert task.text_with_owner(task.first_owner) == "何大量路"
     assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1), (7, 1))] == ["何大", "何二", "何三"]

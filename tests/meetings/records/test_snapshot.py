@@ -24,7 +24,7 @@ from xiqiao.meetings.templates.filling import example_record
 from xiqiao.operations.doctor import examine
 
 
-def test_a_content_has_one_spelling():
+def test_canonical_json_has_sorted_keys_and_no_whitespace():
     assert canonical({"title": "会", "roll": [1, None]}) == '{"roll":[1,null],"title":"会"}'
 
 
@@ -60,7 +60,7 @@ def test_doctor_verifies_every_version(context):
     assert re.match("bad: .*meeting_version_no_update", after["日志保护"])
 
 
-def test_two_versions_differ_in_the_words_of_the_page():
+def test_version_differences_use_the_labels_of_the_page():
     old, new = (example_record("党课").content for _ in range(2))
     new |= {"ends_at": None, "checked": {"by": "何某", "at": "2026-01-20T10:00+08:00"}, "files": [], "observers": []}
     new["chair"]["name"], new["figures"]["present"], new["tasks"][0]["id"] = "何某", 3, 9

@@ -63,7 +63,7 @@ def run(app, command: str):
     return answer
 
 
-def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app, monkeypatch):
+def test_verify_reports_index_differences_and_rebuild_fixes_them(start, person, app, monkeypatch):
     monkeypatch.setattr("xiqiao.meetings.search.repair.BATCH", 1)
     start("东二", title="……", place="")
     meeting = start("东一")

@@ -22,7 +22,7 @@ from xiqiao.meetings.search.terms import terms_of, token_rows, tokens
         ("a" * 70, "a" * 61),
     ],
 )
-def test_tokens(text, expected):
+def test_text_is_tokenised_into_bigrams_and_normalised_words(text, expected):
     assert " ".join(tokens(text)) == expected
 
 
@@ -37,7 +37,7 @@ def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
     assert (list(term.tokens), term.is_prefix) == (expected, is_prefix)
 
 
-def test_a_row_ends_after_4000_tokens_or_250_repeats_and_the_next_overlaps_it_by_the_longest_term():
+def test_long_text_is_split_into_overlapping_index_rows():
     for text, lengths in ((" ".join(map(str, range(4001))), [4000, 61]), ("党。" * 501, [250, 250, 121]), ("。", [])):
         assert [len(row.split()) for row in token_rows(text)] == lengths
 

@@ -19,7 +19,7 @@ def address(**query) -> str:
     return f"/search?{urlencode(query)}"
 
 
-def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_item(visitor, in_db):
+def test_hit_shows_a_highlighted_escaped_excerpt_and_links_to_the_item(visitor, in_db):
     in_db(lambda: written(started("东一"), "审议<b>党费</b>收缴情况，ＡＥＤ已到位"))
     page = visitor("feng").open(address(words="党费 aed"))
     assert "审议&lt;b&gt;<mark>党费</mark>&lt;/b&gt;收缴情况，<mark>ＡＥＤ</mark>已到位" in page
@@ -45,12 +45,12 @@ def test_the_filters_of_the_list_narrow_what_is_found(visitor, in_db):
         assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == keys, filters
 
 
-def test_the_one_search_field_finds_minutes_after_what_is_called_by_the_words(visitor, begin):
+def test_global_search_lists_minutes_after_title_matches(visitor, begin):
     begin(headings=["村口路灯"])
     assert re.search("反映一件事.*十一月党员大会", visitor("feng").open("/find?words=路灯").words)
 
 
-def test_a_note_leads_to_its_task_and_words_that_stand_apart_to_their_records(visitor, in_db):
+def test_note_hit_links_to_its_task_and_scattered_words_link_to_their_records(visitor, in_db):
     with in_db:
         note_progress(
             give_task(started(title="青石板"), None, Task(text="把路量好", owner_name="何某")),
@@ -69,7 +69,7 @@ def test_a_note_leads_to_its_task_and_words_that_stand_apart_to_their_records(vi
     assert 'href="/meetings/1"' in feng.open(beside)
 
 
-def test_pages_keep_the_question(visitor, in_db):
+def test_pagination_keeps_the_search_query(visitor, in_db):
     with in_db:
         written(started("东一"), *["修路"] * (HITS_PER_PAGE + 1))
     page = visitor("feng").open(address(words="修路", state="draft"))

@@ -38,7 +38,7 @@ def test_every_query_finds_exactly_the_texts_it_should(context, person):
         assert numbers == row["expected_ids"].split(), row["why"]
 
 
-def test_the_newest_comes_first(context, person):
+def test_newest_meeting_comes_first_in_search_results(context, person):
     for day in (9, 8, 9):
         written(final("东一", date(2025, 5, day)), "修路", "修路")
     assert items_found(person("feng"), "修路") == [5, 6, 1, 2, 3, 4]
@@ -67,7 +67,7 @@ def three_records(context):
     written(final("东一", date(2025, 5, 8), title="丙会", state=MeetingState.VOID), "修路")
 
 
-def test_each_word_of_the_filter_may_name_the_text_the_unit_or_the_day(three_records, person):
+def test_each_filter_word_may_match_the_text_unit_or_date(three_records, person):
     for words, keys in {
         "修路": "123",
         "修路 西一": "2",
@@ -80,7 +80,7 @@ def test_each_word_of_the_filter_may_name_the_text_the_unit_or_the_day(three_rec
         assert {*db.session.scalars(with_words(select(Meeting.id), person("lin"), words))} == {*map(int, keys)}, words
 
 
-def test_the_one_search_field_finds_records_by_their_heads_and_passages_by_their_text(app, three_records, person):
+def test_global_search_finds_records_by_title_unit_or_date_and_passages_by_text(app, three_records, person):
     with app.test_request_context():
         for find, words, titles in (
             (find_records, "会 东一", ["甲会"]),

@@ -41,7 +41,7 @@ def finders(words: str, person) -> set[str]:
     return everywhere
 
 
-def test_a_note_is_found_by_those_alone_who_may_open_its_task(start, person):
+def test_task_note_is_found_only_by_users_who_may_open_the_task(start, person):
     meeting = start("东一")
     task = give_task(meeting, None, Task(text="把路量好", owner_name="何炳坤"))
     note_progress(task, "余下二百米", by=person("feng"), at=now())
@@ -50,7 +50,7 @@ def test_a_note_is_found_by_those_alone_who_may_open_its_task(start, person):
     assert finders("把路量好", person) == READERS | {"hebo", "mai"}, "mai stands on the roll and reads the record"
 
 
-def test_a_draft_is_found_by_its_keepers_a_final_record_by_its_roll_too_and_a_void_one_by_nobody(start, person):
+def test_search_shows_drafts_to_staff_final_records_to_the_roll_and_void_to_none(start, person):
     meeting = start("东一", kinds=("life_meeting",))
     (item,) = written(meeting, "青石板")
     for item_id in (None, item.id):
@@ -95,7 +95,7 @@ def test_unreadable_passages_change_neither_the_count_nor_the_pages(context, per
 
 
 @pytest.mark.both_engines
-def test_a_sitting_of_two_branches_is_one_hit_and_each_reads_it_in_their_own_record(context, person):
+def test_joint_sitting_gives_one_hit_in_the_readers_own_record(context, person):
     first, second = start_record(outlined("东一", "东二"))
     db.session.commit()
     written(first, "青石板")

@@ -48,7 +48,7 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     assert in_db(lambda: (one(Task).item_id, one(TaskOwner).member_id) == (1, member("何炳坤").id))
 
 
-def test_a_task_that_is_given_in_place_is_answered_in_the_list_of_tasks(visitor, begin):
+def test_task_added_by_htmx_is_rendered_into_the_task_list(visitor, begin):
     feng, address = visitor("feng"), f"/meetings/{begin('东一', headings=['修路'])}/tasks/new?item=1"
     page = feng.open(address)
     for text, status in (("", 422), ("买灯", 200)):
@@ -121,7 +121,7 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db,
     assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}")
 
 
-def test_a_task_is_put_off_with_the_reason(visitor, given, in_db):
+def test_task_can_be_postponed_with_a_reason(visitor, given, in_db):
     feng, notes = visitor("feng"), f"/tasks/{given}/notes"
     due = soon(30)
     visitor("hebo").post(notes, status=403, text="下雨", due_on=str(due))
@@ -192,7 +192,7 @@ def test_a_task_is_withdrawn_unless_a_later_meeting_has_followed_it_up(visitor, 
     assert in_db(lambda: (one(Task).id, logged("task.withdrawn"))) == (task, ["冯月好撤销了任务 买灯"])
 
 
-def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_old_name(visitor, in_db):
+def test_task_of_a_final_record_can_be_reassigned_and_papers_keep_the_old_owner(visitor, in_db):
     """The new one came after the meeting and stands on no roll of it."""
     with in_db:
         task = task_given("东一", owner="温家兴", day=HELD)

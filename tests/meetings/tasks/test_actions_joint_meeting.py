@@ -16,7 +16,7 @@ def owner_ids(task):
     return {owner.member_id for owner in task.owners}
 
 
-def test_a_task_reaches_a_cadre_of_another_branch_and_the_recorder_is_told_which(visitor, in_db, begin):
+def test_task_can_go_to_a_cadre_of_another_branch_and_the_message_names_it(visitor, in_db, begin):
     wen, address = visitor("wen"), f"/meetings/{begin('樵东村', kinds=JOINT)}/tasks/new"
     given = wen.fill_in(address, text="协调改造公交站", owner_name="陈立民")
     branch = in_db(lambda: member("陈立民").branch.short_name)
@@ -26,7 +26,7 @@ def test_a_task_reaches_a_cadre_of_another_branch_and_the_recorder_is_told_which
     assert in_db(lambda: owner_ids(one(Task)) == {member(name).id for name in ("陈立民", "周小敏", "何炳坤")})
 
 
-def test_namesakes_criticism_and_meetings_of_a_branch_do_not_reach_out(context):
+def test_outside_owners_are_not_matched_for_namesakes_criticism_or_branch_meetings(context):
     assert not owner_ids(task_given("东一", owner="陈立民"))
     meeting = started("樵东村", kinds=JOINT, headings=["批评"])
     meeting.sitting.items[-1].is_criticism = True
@@ -37,14 +37,14 @@ def test_namesakes_criticism_and_meetings_of_a_branch_do_not_reach_out(context):
     assert owner_ids(task) == {line.member_id for line in meeting.attendance if line.name == "何炳坤"}
 
 
-def test_the_text_proposes_the_task_of_a_cadre(context):
+def test_minutes_propose_a_task_for_a_cadre_of_another_branch(context):
     meeting = started("樵东村", kinds=JOINT, headings=["公交站"])
     meeting.sitting.items[0].text = "会议决定：由陈立民负责协调镇交通办改造村口公交站。"
     facts = [mention.fact for mention in mentions_in(meeting)]
     assert [fact.owners for fact in facts if isinstance(fact, TaskReading)] == [("陈立民",)]
 
 
-def test_the_next_one_asks_about_its_own_tasks_and_not_about_those_of_party_meetings(context):
+def test_next_joint_meeting_follows_up_only_joint_meeting_tasks(context):
     task_given("樵东村", day=ago(100))
     task = task_given("樵东村", kinds=JOINT, day=ago(90))
     assert [each.id for each in started("樵东村", kinds=JOINT).sitting.items[0].followed] == [task.id]

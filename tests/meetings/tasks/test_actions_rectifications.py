@@ -35,7 +35,7 @@ def found_wanting(is_criticism=False, has_item=True, **more):
     return committed(meeting)
 
 
-def test_a_row_says_when_its_task_is_late_and_withholds_problem_and_outcome_of_criticism(context):
+def test_rectification_row_flags_lateness_and_withholds_criticism_details(context):
     meeting = found_wanting(is_criticism=True)
     for late, state in ((0, "未完成"), (1, "未完成（已过时限）")):
         meeting.tasks[0].due_on = ago(late)
@@ -46,7 +46,7 @@ def test_a_row_says_when_its_task_is_late_and_withholds_problem_and_outcome_of_c
 
 
 @pytest.mark.parametrize("has_item", [True, False])
-def test_a_task_from_criticism_is_withheld_on_all_pages_also_if_it_hangs_on_no_item(visitor, in_db, has_item):
+def test_criticism_task_is_withheld_on_all_pages_even_without_an_agenda_item(visitor, in_db, has_item):
     """The form at the foot of the page gives it to the meeting as a whole."""
     with in_db:
         meeting = found_wanting(is_criticism=has_item, has_item=has_item)
@@ -74,7 +74,7 @@ def test_a_task_from_criticism_is_withheld_on_all_pages_also_if_it_hangs_on_no_i
     assert "不及时" in visitor("hebo").open(f"/tasks/{task}"), "an owner reads it"
 
 
-def test_the_form_promises_few_readers_only_for_a_task_that_is_withheld(visitor, hold):
+def test_task_form_promises_restricted_readers_only_for_withheld_tasks(visitor, hold):
     address, feng = (
         f"/meetings/{hold(found_wanting, is_criticism=True, kinds=('members_meeting',))}/tasks/new",
         visitor("feng"),
@@ -99,7 +99,7 @@ def test_only_a_reader_of_the_criticism_is_offered_to_hand_its_task_on(visitor, 
     assert ["变更责任人" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
 
 
-def test_the_list_of_a_record_is_printed_and_withholds_nothing_but_criticism(visitor, hold):
+def test_rectification_list_of_a_record_is_printed_and_withholds_only_criticism(visitor, hold):
     address = f"/meetings/{hold(found_wanting)}/documents/rectification"
     liang = visitor("liang")
     assert "公开不及时" in liang.open("/tasks/1")
@@ -108,7 +108,7 @@ def test_the_list_of_a_record_is_printed_and_withholds_nothing_but_criticism(vis
             assert words in text
 
 
-def test_the_list_of_a_year_has_each_problem_with_its_state_but_none_of_a_void_record(visitor, in_db):
+def test_yearly_rectification_list_has_each_problem_except_from_void_records(visitor, in_db):
     year = today().year - 2
     with in_db:
         found_wanting(day=date(year - 1, 12, 31))
@@ -137,7 +137,7 @@ def test_the_list_of_a_year_has_each_problem_with_its_state_but_none_of_a_void_r
     ]
 
 
-def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(context):
+def test_audit_log_contains_no_text_of_a_criticism_task(context):
     """Nothing can be taken out of the log again, and who reads it belongs to no branch."""
     meeting = found_wanting(is_criticism=True)
     task = meeting.tasks[0]

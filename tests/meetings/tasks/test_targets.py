@@ -37,7 +37,7 @@ def stored_target():
     return one(Task).target
 
 
-def test_the_recorder_says_which_matter_it_became(visitor, in_db):
+def test_recorder_can_link_a_task_to_a_matter(visitor, in_db):
     feng = visitor("feng")
     page = feng.open(PAGE)
     assert "重要事项：村道路灯" in page
@@ -58,7 +58,7 @@ def test_the_recorder_says_which_matter_it_became(visitor, in_db):
     ]
 
 
-def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told(visitor, in_db, monkeypatch):
+def test_target_no_longer_offered_can_be_kept_and_a_stale_save_conflicts(visitor, in_db, monkeypatch):
     feng, wen = visitor("feng"), visitor("wen")
     theirs = wen.open(PAGE)
     feng.fill_in(PAGE, TARGET, target="matter:7")

@@ -36,7 +36,7 @@ def record_words(visitor, key: int, query="", path="documents/record") -> str:
     return words_of(visitor("feng").client.get(f"/meetings/{key}/{path}.docx{query}").data)
 
 
-def test_a_starter_can_be_used_as_it_is(visitor):
+def test_starter_templates_work_unchanged(visitor):
     for document, title in zip(DocumentKind, ("党课记录", "样例党课纪要", "签"), strict=True):
         answer = visitor("zhou").client.get(f"/meetings/templates/starters/{document.value}.docx")
         words = words_of(try_template(answer.data, "党课")).replace("\n", "")
@@ -54,7 +54,7 @@ def listed(values, path=""):
             yield from listed(rows[0], "  " + path)
 
 
-def test_each_field_has_its_own_value():
+def test_template_fields_have_the_expected_values():
     record = awkward(candidates=LOST, sentence="票数如下。", dissent=" 太贵\n\n　太急")
     record.kinds.append("党课")
     values = values_of(SheetSource(record, "党课"))
@@ -168,7 +168,7 @@ def test_each_field_has_its_own_value():
     assert dict(field_descriptions())["议程.表决.候选人"].endswith("（列表）")
 
 
-def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold, in_db):
+def test_uploaded_template_is_inactive_until_the_clerk_activates_it(visitor, hold, in_db):
     key, clerk, version = hold(started, "东一"), visitor("zhou"), "/meetings/templates/versions/1"
     content = word("机密★表样：{{ 会议名称 }}{% for 项 in 议程 %}{{ 项.序号 }}{% endfor %}")
     clerk.fill_in(PAGE, file=(io.BytesIO(content), "表样.docx"), note="三月版")
@@ -235,7 +235,7 @@ sign-in.docx?form=plain 签到表（Word，通用格式）"""
     assert record_words(visitor, of_two_kinds, path="documents/sign-in").strip() == "请签到：支部党员大会"
 
 
-def test_a_settled_record_of_two_kinds_follows_the_chosen_template_also_of_a_retired_kind(visitor, of_two_kinds, in_db):
+def test_final_record_uses_the_chosen_kinds_template_even_if_it_is_retired(visitor, of_two_kinds, in_db):
     with in_db:
         confirm(loaded(of_two_kinds))
         kind = kinds_of("party_day")[0]
@@ -255,7 +255,7 @@ def test_bold_words_keep_their_form_in_a_template(name):
     assert [(run.text[-1], run.bold) for run in runs[-3:]] == [("先", False), ("修", True), ("路", False)]
 
 
-def test_whole_marks_of_a_table_become_one_as_wide_as_its_place():
+def test_complete_table_markup_becomes_a_table_as_wide_as_its_container():
     lines = ["决议：[表格]", "\t金额", "路\t100", "[/表格]", "[表格]", "[/表格]", "[表格]", "没有结尾"]
     document = Document(io.BytesIO(word(*lines, rows=[["", ""]])))
     for line in ("[表格]", "甲｜乙", "[/表格]", "[表格]"):
@@ -282,7 +282,7 @@ def test_a_hostile_file_is_refused_in_the_form_and_nothing_is_kept(visitor, in_d
     visitor("zhou").open("/meetings/templates/1/other", status=404)
 
 
-def test_a_settled_record_keeps_its_form_until_it_is_opened_again(visitor, hold, in_db):
+def test_final_record_keeps_its_template_until_reopened(visitor, hold, in_db):
     key = hold(finalised, "东一")
     hold(template_added, "新表样：{{ 会议名称 }}", is_used=True)
     assert "新表样" not in record_words(visitor, key)
@@ -298,7 +298,7 @@ def test_a_settled_record_keeps_its_form_until_it_is_opened_again(visitor, hold,
     assert "新表样" not in record_words(visitor, key, "?form=plain")
 
 
-def test_no_template_is_given_criticism_for_outsiders_or_for_minutes(visitor, hold):
+def test_templates_get_no_criticism_for_outsiders_or_for_the_summary(visitor, hold):
     key = hold(criticised)
     loop = "表样：{% for 项 in 议程 %}{{ 项.发言 }}{{ 项.决议 }}{% endfor %}"
     for document in DocumentKind:
@@ -308,7 +308,7 @@ def test_no_template_is_given_criticism_for_outsiders_or_for_minutes(visitor, ho
         assert ("表样：" in words, "先修屋顶" in words, "十二月动工" in words) == (True, reads, reads), (login, name)
 
 
-def test_a_template_whose_file_is_lost_is_said_and_the_plain_form_can_still_be_had(visitor, hold, in_db):
+def test_lost_template_file_is_reported_and_the_plain_form_still_works(visitor, hold, in_db):
     key = hold(started, "东一")
     with in_db:
         path_of(template_added(is_used=True).file.digest).unlink()

@@ -7,7 +7,7 @@ from tests.meetings.votes.helpers import versions
 ADDRESS = "/meetings/1/assessments"
 
 
-def test_tallies_of_all_members_are_typed_at_once_and_others_are_合格_if_the_recorder_says_so(recorder_of, in_db):
+def test_assessment_form_saves_all_tallies_and_can_grade_the_rest_as_qualified(recorder_of, in_db):
     feng = recorder_of(kinds=("member_review",), absent=["关树根"])
     page = feng.open(ADDRESS)
     for words in ("到会填测评票的 9 人，评定等次的正式党员 9 人", "预备党员 麦小苗：参加测评，不评定等次。"):
@@ -24,7 +24,7 @@ def test_tallies_of_all_members_are_typed_at_once_and_others_are_合格_if_the_r
     assert "麦小苗：参加测评，不评定等次" in feng.open("/meetings/1")
 
 
-def test_the_second_to_save_the_assessment_sees_both_and_decides(visitor, feng, in_db):
+def test_concurrent_assessment_edit_shows_both_versions_to_choose_from(visitor, feng, in_db):
     feng.fill_in(ADDRESS, excellent_2="3", basic_5="1")
     page = feng.open(ADDRESS)
     visitor("wen").fill_in(ADDRESS, grade_2="excellent")

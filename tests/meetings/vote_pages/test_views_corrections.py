@@ -13,7 +13,7 @@ def vote(feng):
     take(feng, method="hands", in_favour=9, dissent="张某总是迟到")
 
 
-def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, feng, votes, in_db):
+def test_correcting_or_withdrawing_a_vote_requires_its_latest_version(visitor, feng, votes, in_db):
     page, withdrawal, (old,) = feng.open(EDIT), "/meetings/1/votes/1/withdrawal", votes("sentence")
     visitor("wen").fill_in(EDIT, subject="修桥")
     refused = feng.submit(page, EDIT, status=409, in_favour=8, against=1)
@@ -32,7 +32,7 @@ def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, 
     ]
 
 
-def test_a_vote_after_which_the_attendance_was_changed_is_counted_anew_with_one_press(feng, in_db):
+def test_vote_can_be_recounted_after_attendance_changed(feng, in_db):
     in_db(lambda: mark(loaded(1), present=8))
     assert "到会情况在表决后改过" in feng.open("/meetings/1")
     assert "以后到会情况改过" in feng.post("/meetings/1/confirmation/request", status=409)

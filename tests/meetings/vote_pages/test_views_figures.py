@@ -7,7 +7,7 @@ from xiqiao.meetings.records.retention import retention_of
 from xiqiao.meetings.records.snapshot import content_of
 
 
-def test_the_time_is_asked_for_at_its_field_as_soon_as_somebody_came_late(feng, in_db):
+def test_vote_time_is_required_once_somebody_arrived_late(feng, in_db):
     assert "应到有表决权 9 人，实到 9 人，达到半数。" in feng.open(url())
     assert "应到党员 10 人，实到 10 人" in feng.open(url("village_members"))
     with in_db:
@@ -43,7 +43,7 @@ def test_every_figure_of_a_ballot_is_kept_and_shown_again(feng, in_db):
     assert fields_of(feng.open(EDIT))["issued"] == "", "it follows from the other figures"
 
 
-def test_an_election_is_typed_a_candidate_a_line(feng, in_db):
+def test_election_form_takes_one_candidate_per_line(feng, in_db):
     for candidates, words in (
         ("梁甲 1\n梁乙", "第 2 行请写成：姓名 赞成 反对 弃权"),
         ("梁甲" + " " * 78 + "1", "第 1 行请写成"),
@@ -73,7 +73,7 @@ def test_an_election_is_typed_a_candidate_a_line(feng, in_db):
         assert retention_of(loaded(1)) == "永久"
 
 
-def test_people_on_no_roll_are_typed(feng):
+def test_vote_of_people_not_on_a_roll_takes_typed_head_counts(feng):
     page = take(feng, "representatives", 422, method="hands", in_favour=11, against=-1)
     for words in ("不在本系统的名册上", "请填写应到人数", "不小于 0"):
         assert words in page
@@ -81,7 +81,7 @@ def test_people_on_no_roll_are_typed(feng):
     assert "应到 30 人，实到 20 人，达到三分之二" in feng.open("/meetings/1")
 
 
-def test_the_sentence_answers_while_figures_are_typed_and_saves_nothing(feng, votes):
+def test_result_preview_updates_with_the_figures_and_saves_nothing(feng, votes):
     for decision, typed, kind, words in (
         ("resolution", {"in_favour": 5, "against": 4}, "good", "双方人数接近"),
         ("resolution", {"in_favour": 0, "against": 9}, "warn", "，未通过。"),
@@ -97,14 +97,14 @@ def test_the_sentence_answers_while_figures_are_typed_and_saves_nothing(feng, vo
     assert votes("id") == []
 
 
-def test_attendance_that_is_not_marked_is_refused_once_by_the_action(visitor, begin):
+def test_vote_without_marked_attendance_is_refused_with_one_message(visitor, begin):
     begin("东一")
     feng = visitor("feng")
     assert "没有登记到会情况" not in feng.open(url())
     assert take(feng, status=422, method="hands", in_favour=1).html.count("没有登记到会情况") == 1
 
 
-def test_the_numbers_of_ballots_say_when_they_are_needed(feng):
+def test_ballot_count_fields_explain_when_they_are_required(feng):
     form = feng.open(url("election"))
     assert all(f"{label} 票数合计少于实到人数时必填" in form.words for label in ("发出选票", "收回选票"))
     assert "要填发出和收回的票数" in take(feng, "election", 422, seats=1, candidates="梁甲 6")

@@ -6,7 +6,7 @@ from tests.rulebook.rules import set_rule
 from xiqiao.meetings.votes.settings import DECISIONS
 
 
-def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
+def test_vote_form_shows_the_fields_of_the_chosen_decision(feng):
     page = feng.open("/meetings/1/votes/new")
     assert (page.html.count(url()), "其他表决（9）" in page) == (1, True)
     assert "不是支委会" in feng.open(url("committee"), 409)
@@ -21,13 +21,13 @@ def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
         assert fields_of(feng.open(url(decision))).keys() ^ common == set(names.split()), decision
 
 
-def test_a_rule_without_ballots_asks_for_none(feng, in_db):
+def test_form_has_no_ballot_fields_if_the_rule_allows_no_ballot(feng, in_db):
     lines = [line.replace("、无记名投票", "") for line in DECISIONS[0].first[0].value]
     in_db(lambda: set_rule(DECISIONS[0], lines, loaded(1).day))
     assert fields_of(feng.open(url())).keys().isdisjoint({"issued", "returned", "invalid", "scrutineer", "teller"})
 
 
-def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(recorder_of, in_db):
+def test_vote_form_preselects_the_given_item_unless_it_is_criticism(recorder_of, in_db):
     feng = recorder_of(headings=["修村道", "装灯", "互评"])
     in_db(lambda: setattr(loaded(1).sitting.items[2], "is_criticism", True))
     for address, item, subject in (
@@ -41,24 +41,24 @@ def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(reco
         assert (fields_of(page)["item_id"], fields_of(page)["subject"], "互评" in page) == (item, subject, False)
 
 
-def test_an_only_item_of_criticism_is_not_offered_for_a_vote_and_warns_at_a_task(feng, in_db):
+def test_sole_criticism_item_is_not_offered_for_a_vote_and_the_task_form_warns(feng, in_db):
     assert fields_of(feng.open(url()))["item_id"] == "1"
     in_db(lambda: setattr(loaded(1).sitting.items[0], "is_criticism", True))
     assert "item_id" not in fields_of(feng.open(url()))
     assert "上级也看得到这一句" in feng.open("/meetings/1/minutes")
 
 
-def test_a_vote_that_begins_with_figures_from_the_text_says_what_it_lacks(feng, in_db):
+def test_vote_prefilled_from_the_text_names_its_missing_fields(feng, in_db):
     in_db(lambda: setattr(loaded(1).sitting.items[0], "text", "赞成1票。"))
     assert "请选择表决方法。" in follow(feng, feng.open("/meetings/1/minutes"), "赞成 1，反对 0")
 
 
-def test_without_a_预备党员_on_the_roll_the_subject_is_asked_for(visitor, begin):
+def test_confirmation_vote_asks_for_a_subject_if_no_probationer_is_on_the_roll(visitor, begin):
     begin("东二")
     assert "请写明表决的是什么" in visitor("wen").fill_in(url("confirmation"), status=422, in_favour=2)
 
 
-def test_on_the_page_of_the_record_a_refusal_stays_in_the_form_and_a_vote_joins_the_others(feng):
+def test_htmx_vote_form_targets_itself_on_error_and_the_vote_list_on_success(feng):
     feng.client.environ_base["HTTP_HX_TARGET"] = "new-vote"
     for in_favour, status, target in ((1, 422, "#new-vote"), (9, 200, "#votes")):
         part = feng.post(url(), htmx=True, status=status, subject="修路", method="hands", in_favour=in_favour)

@@ -15,7 +15,7 @@ def finalise():
     confirm(made_ready(loaded(1), absent=0))
 
 
-def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up(visitor, feng, in_db, votes):
+def test_confirmation_vote_preselects_the_sole_probationer_and_warns_if_early(visitor, feng, in_db, votes):
     in_db(still_on_probation)
     address = url("confirmation")
     assert EARLY in feng.open(address)
@@ -38,7 +38,7 @@ def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up
     assert "登记转正" not in visitor("mai").open("/meetings/1"), "it is the branch's to do"
 
 
-def test_the_form_tells_nothing_of_a_member_whom_it_does_not_offer(feng, in_db):
+def test_vote_form_reveals_nothing_about_a_member_it_does_not_offer(feng, in_db):
     with in_db:
         still_on_probation()
         mai, he, li = (line_of(loaded(1), name) for name in ("麦小苗", "何炳坤", "李丽华"))
@@ -47,7 +47,7 @@ def test_the_form_tells_nothing_of_a_member_whom_it_does_not_offer(feng, in_db):
     assert "member_id" not in fields_of(feng.open(url("confirmation"))), "of two, nobody is chosen"
 
 
-def test_接收_is_voted_on_one_by_one_and_leads_to_the_form_of_the_register(feng, in_db):
+def test_admission_vote_takes_one_person_and_links_to_the_enrolment_form(feng, in_db):
     for both in ("王小明、陈美美", "王小明 陈美美", "王小明，陈美美"):
         assert "这里只写一个人" in take(feng, "admission", 422, person_name=both)
     take(feng, "admission", person_name="黄 示 例同志", introducers="李丽华", subject="", in_favour=9)

@@ -32,7 +32,7 @@ def line(number, rights=FULL, presence=Presence.PRESENT, **marks):
 ABSENTEE = line(3, presence=Presence.ABSENT)
 
 
-def test_the_rule_and_the_minute_say_who_is_counted():
+def test_voting_roll_depends_on_the_rule_and_the_time_of_the_vote():
     lines = [line(1, arrived_minute=1215), line(2, left_minute=1215), line(3, presence=Presence.ONLINE)]
     lines += line(4, PROBATIONARY), line(5, HOSTED), line(6, HOSTED, None)
     people = first, second, third = (1, "党员1"), (2, "党员2"), (3, "党员3")
@@ -58,7 +58,7 @@ def test_the_rule_and_the_minute_say_who_is_counted():
         (line(1, PROBATIONARY, None), "village_members", "还有 1 人没有登记到会情况（党员1）"),
     ],
 )
-def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_time(who, decision, words):
+def test_voters_must_be_marked_and_partial_attendance_requires_a_vote_time(who, decision, words):
     refused = field_refusal(voting_roll_requiring_time, [line(2), who], RULES[decision], None)
     assert words in refused if words else not refused
 
@@ -76,7 +76,7 @@ def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_
         ([line(1, left_minute=1200), ABSENTEE], "resolution", True),
     ],
 )
-def test_a_change_of_what_the_rule_looks_at_is_noticed_and_no_other(lines, decision, has_changed):
+def test_only_attendance_changes_relevant_to_the_rule_are_detected(lines, decision, has_changed):
     rule = RULES[decision]
     roll = voting_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
     vote = Vote(rule=DecisionRule("", "", rule.lines, date.min, "").as_json(), roll=roll.as_json(), minute=1200)

@@ -20,7 +20,7 @@ RULE = """到会：实到会有表决权 ≥ 1/2 应到会有表决权
 方法：举手、无记名投票"""
 
 
-def test_each_decision_comes_with_the_rule_of_its_source():
+def test_each_decision_has_the_default_rule_of_its_cited_source():
     """See docs/rules.md#votes."""
     keys_by_rule = {
         "到会：实到会有表决权 ≥ 1/2 应到会有表决权；通过：赞成 > 1/2 应到会有表决权；线上：可以表决；方法：举手、无记名投票": "resolution",
@@ -84,7 +84,7 @@ def test_a_rule_is_stored_in_one_order_and_spelling(typed, stored):
         ("有表决权", "有选举权", "选举不能用书面意见"),
     ],
 )
-def test_what_is_no_rule_is_refused_with_what_to_write(old, new, sentence):
+def test_invalid_voting_rule_is_refused_with_advice(old, new, sentence):
     with pytest.raises(ValueError, match=sentence):
         parse_rule(RULE.replace(old, new))
 
@@ -97,7 +97,7 @@ def test_a_share_is_a_proper_fraction_and_is_said_in_words_up_to_tenths():
     assert [Threshold(Fraction(7, of), True).words for of in (7, 10, 11)] == ["全体", "十分之七", "7/11"]
 
 
-def test_the_office_changes_a_rule_and_is_told_what_is_no_rule(visitor):
+def test_rule_change_preview_refuses_invalid_text_and_shows_a_valid_rule(visitor):
     lin, path = visitor("lin"), "/rules/voting.resolution"
     page, typed = lin.open(f"{path}/change"), {"source": "镇党委会议", "reason": "从严", "valid_from": "2026-1-1"}
     assert "看不懂“散会”" in lin.submit(page, f"{path}/preview", status=422, value="散会", **typed)
@@ -115,7 +115,7 @@ def test_the_office_changes_a_rule_and_is_told_what_is_no_rule(visitor):
         ("东一", "talk", "", 6),
     ],
 )
-def test_a_meeting_takes_its_own_decisions_and_records_the_six_of_villagers(start, short, kind, usual, count):
+def test_each_meeting_kind_offers_its_own_decisions_and_those_of_villagers(start, short, kind, usual, count):
     meeting = start(short, kinds=(kind,))
     assert ([rule.label for rule in usual_decisions(meeting)], len(decisions_at(meeting))) == (usual.split(), count)
 

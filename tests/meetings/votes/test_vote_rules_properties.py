@@ -35,7 +35,7 @@ def rules(draw):
 
 
 @given(rules())
-def test_a_rule_that_is_shown_is_read_as_the_same_rule(rule):
+def test_voting_rule_survives_a_show_and_parse_round_trip(rule):
     kind = VotingRuleKind()
     assert parse_rule(kind.show(rule.lines)) == rule
     assert kind.parse(kind.show(rule.lines)) == rule.lines

@@ -71,7 +71,7 @@ def test_nothing_passes_without_quorum_and_nothing_without_the_votes_it_needs(ca
 
 
 @given(possible_votes(), st.booleans())
-def test_the_sentence_ends_as_the_outcome_says(case, is_deferred):
+def test_verdict_sentence_matches_the_outcome(case, is_deferred):
     rule, figures = case
     verdict = decide(rule, figures, is_deferred=is_deferred, close=CLOSE)
     ends = {

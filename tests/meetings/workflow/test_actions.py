@@ -104,7 +104,7 @@ def test_tasks_of_a_final_record_are_fixed_and_those_of_a_void_one_stay_closed(c
     assert "已经作废" in field_refusal(usual(reopen_task), task, "再办")
 
 
-def test_the_released_counting_goes_by_unit_year_and_first_kind_and_fills_the_gaps(context):
+def test_legacy_numbering_goes_by_unit_year_and_first_kind_and_fills_gaps(context):
     first, last = date(2025, 1, 1), date(2025, 12, 31)
     meetings = [
         final("东一", last, "members_meeting", "party_lecture"),
@@ -151,7 +151,7 @@ def test_an_event_is_held_while_its_record_is_final_and_not_void(context):
     assert event.state is EventState.CANCELLED
 
 
-def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(context):
+def test_restoring_a_void_record_brings_back_its_state_and_tasks(context):
     other = task_given("东二")
     void(loaded(other.meeting_id), "重复")
     meeting = ready("东一")
@@ -177,7 +177,7 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
     assert loaded(later.id).sitting.items[0].followed == [kept], "tasks of a void record leave later agendas"
 
 
-def test_a_talk_is_final_with_the_few_who_are_marked_and_has_the_whole_roll_again_once_it_is_reopened(context):
+def test_final_talk_keeps_only_its_participants_and_reopening_restores_the_roll(context):
     talk = ready("东一", kinds=("talk",))
     for line in talk.attendance[2:]:
         line.presence, line.absence, line.note = None, None, ""

@@ -31,14 +31,14 @@ def test_each_missing_part_is_named_with_its_section(start):
     assert missing(meeting) == "recorder:记录人还没有确认。 attendance:尚未登记出席。"
 
 
-def test_of_records_that_are_kept_elsewhere_only_a_简录_needs_its_figures():
+def test_only_brief_records_among_external_ones_need_attendance_figures():
     for figure in ("expected", "present"):
         assert missing(Meeting(source=Source.BRIEF, **{figure: 2})) == "entry:还没有填写应到、实到人数。"
     for elsewhere in (Meeting(source=Source.BRIEF, expected=2, present=0), Meeting(source=Source.PLATFORM)):
         assert (missing(elsewhere), pending_roll_changes(elsewhere)) == ("", [])
 
 
-def test_expected_people_need_a_mark_and_the_absent_a_reason_or_a_note(context):
+def test_expected_members_need_an_attendance_mark_and_absentees_a_reason(context):
     meeting = mark(ready("东一", absent=0), absent=["冯月好", "关树根", "何炳坤", "周外来"])
     line_of(meeting, "冯月好").absence = AbsenceReason.DUTY
     line_of(meeting, "关树根").note = "住院"
@@ -77,7 +77,7 @@ def test_a_record_that_fulfils_no_duty_is_pointed_out(start, short, kind, words)
     assert words in told if words else not told
 
 
-def test_criticism_that_others_would_read_is_pointed_out_at_a_life_meeting(start):
+def test_unmarked_items_of_a_life_meeting_get_a_criticism_hint(start):
     meeting = mark(start("东一", headings=["开展批评与自我批评", "学习", "其他"]), absent=["关树根"])
     first, second, _ = meeting.sitting.items
     first.text, second.text = "李丽华说黄国权遇事推诿。", "学习上级文件。"
@@ -116,7 +116,7 @@ def test_a_record_is_late_when_more_than_three_working_days_went_by(context):
     assert not is_late(date(2026, 9, 30), date(2026, 10, 7)), "国庆节"
 
 
-def test_what_is_missing_is_said_once_and_leads_to_where_it_is_filled_in(visitor, begin):
+def test_missing_parts_are_listed_once_with_links_to_their_fields(visitor, begin):
     begin("东一", day=ago(40))
     feng = visitor("feng")
     page = feng.open("/meetings/1")

@@ -61,7 +61,7 @@ def test_the_secretary_confirms_for_a_chair_who_died_or_left_and_says_why(visito
     assert f"主持人{kind.label}，由书记确认（温家兴）" in wen.open(RECORD)
 
 
-def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, in_db):
+def test_record_can_be_archived_reopened_voided_and_restored_from_its_page(visitor, hold, in_db):
     hold(finalised, "东一")
     feng = visitor("feng")
     feng.fill_in(RECORD, f"{RECORD}/archive")
@@ -129,7 +129,7 @@ def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor,
         assert (WITHHELD in first) is not reads, login
 
 
-def test_a_signature_on_paper_leads_to_its_record_and_the_chair_from_one_waiting_record_to_the_next(visitor, hold):
+def test_paper_signature_redirects_to_the_record_and_confirming_to_the_next_one(visitor, hold):
     hold(ready, "东一")
     for days in (2, 4, 5):  # the records 2, 3 and 4
         hold(awaiting, "东一", day=ago(days), title=f"{days}天前")
@@ -164,7 +164,7 @@ def test_the_chair_gives_a_record_back_with_a_note_and_confirms_it_later(visitor
     assert "主持人确认（何炳坤）" in feng.open(RECORD)
 
 
-def test_the_chair_is_told_of_a_changed_roll_and_of_figures_that_disagree(visitor, in_db):
+def test_confirmation_page_warns_of_a_changed_roll_and_mismatched_figures(visitor, in_db):
     with in_db:
         meeting = ready("东一", chair="何炳坤")
         meeting.sitting.items[0].text = "表决修缮党群服务站：7票赞成，1票反对，通过。"

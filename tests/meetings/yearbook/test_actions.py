@@ -202,7 +202,7 @@ def test_the_book_of_a_new_branch_says_what_is_not_registered_and_a_village_has_
     assert "请选择党支部" in visitor("lin").open(address, status=409)
 
 
-def test_a_branch_that_became_a_general_branch_keeps_the_books_of_its_years_as_a_branch(visitor, in_db):
+def test_former_branch_keeps_its_yearbooks_after_becoming_a_general_branch(visitor, in_db):
     with in_db:
         branch = create_unit(UnitKind.ENTERPRISE_BRANCH, "新厂支部", "新厂", unit("樵东村"))
         final("新厂", LAST, title="五月会")

@@ -28,7 +28,7 @@ def enabled():
     return unit("东一").id
 
 
-def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, in_db):
+def test_submitted_yearbook_is_served_unchanged_to_higher_units(visitor, in_db):
     with in_db:
         key = enabled()
         for year in (YEAR - 1, YEAR):
@@ -93,7 +93,7 @@ def test_voiding_a_record_of_the_submitted_book_asks_for_another_submission(cont
     assert outdated() == ["东二"]
 
 
-def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor, in_db):
+def test_village_sees_missing_yearbooks_in_unit_order(visitor, in_db):
     key = in_db(enabled)
     liang, village = visitor("liang"), unit_id(in_db, "樵东村")
     page = liang.open(f"/meetings/books/{village}?year={YEAR}")
@@ -106,7 +106,7 @@ def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor,
     assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
 
 
-def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(person):
+def test_missing_yearbook_depends_only_on_that_years_records_and_submissions(person):
     def missing():
         asked = [each.short_name for each in db.session.scalars(branches_to_remind([village.path], YEAR))]
         return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}
@@ -136,7 +136,7 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
 
 
 @pytest.mark.parametrize(("on", "year"), [(date(2027, 1, 31), 2026), (date(2027, 2, 1), 2027)])
-def test_january_shows_the_year_before(app, monkeypatch, on, year):
+def test_year_filter_defaults_to_the_previous_year_in_january(app, monkeypatch, on, year):
     monkeypatch.setattr("xiqiao.meetings.yearbook.views.today", lambda: on)
     with app.test_request_context():
         field = YearQuery.read().year

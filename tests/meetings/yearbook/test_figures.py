@@ -77,7 +77,7 @@ def a_year():
     return village.id, unit("新一").id
 
 
-def test_a_branch_reads_its_year_as_a_table_and_a_paragraph(in_db, visitor):
+def test_branch_year_page_shows_a_table_and_a_summary_paragraph(in_db, visitor):
     words = visitor("lin").open(f"/meetings/books/{in_db(a_year)[1]}?year={YEAR}").words
     assert (
         f"{YEAR}年，新一党支部召开支部党员大会2次、党小组会1次，开展党课1次、民主评议党员2次。党员大会应到10人次，实到9人次。"
@@ -115,7 +115,7 @@ def test_the_paragraph_says_so_if_only_some_reviews_have_grades(context):
     assert "。已登记评议等次的1个党组织民主评议党员2名" in year_paragraph(figures)
 
 
-def test_a_life_meeting_counts_with_its_grades_for_its_stated_year_and_its_other_kinds_by_their_day(context):
+def test_life_meeting_counts_for_its_stated_year_and_other_kinds_by_date(context):
     village_with("新一")
     meeting = final("新一", date(YEAR + 1, 2, 1), "life_meeting", "party_day")
     db.session.get_one(Sitting, meeting.sitting_id).year = YEAR

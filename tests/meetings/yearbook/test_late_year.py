@@ -39,7 +39,7 @@ def with_files(name, kind):
     confirm(committed(meeting))
 
 
-def test_the_same_meetings_entered_forwards_and_backwards_make_the_same_book(context):
+def test_yearbook_does_not_depend_on_the_order_of_entry(context):
     meetings = [
         (1, "19:30", "members_meeting"),
         (6, "09:00", "party_lecture"),
@@ -60,7 +60,7 @@ def test_the_same_meetings_entered_forwards_and_backwards_make_the_same_book(con
     assert books[0] == books[1]
 
 
-def test_the_town_links_a_book_with_scaled_photographs_and_named_files_but_nothing_closed(visitor, in_db):
+def test_yearbook_has_scaled_photographs_and_file_names_but_nothing_restricted(visitor, in_db):
     in_db(lambda: [with_files("植树", "party_day"), with_files("互评", "life_meeting")])
     zhou = visitor("zhou")
     (link,) = links_on(zhou.open(f"/meetings/books/1?year={YEAR}"), "/meetings/books/4/book")
@@ -77,7 +77,7 @@ def test_the_town_links_a_book_with_scaled_photographs_and_named_files_but_nothi
 
 
 @pytest.mark.both_engines
-def test_others_write_while_a_book_is_drawn(visitor, in_db, monkeypatch):
+def test_building_a_yearbook_does_not_block_other_writers(visitor, in_db, monkeypatch):
     saves = []
 
     def save_meanwhile(*_):
