@@ -57,7 +57,7 @@ def content_of(source):
 
 
 @pytest.mark.parametrize("source", UNITS, ids=lambda source: source[:24])
-def test_units_keep_their_names_and_forms_and_come_back_unchanged(take_in, source):
+def test_imported_units_keep_names_and_forms_and_reimport_unchanged(take_in, source):
     last_id = db.session.scalar(select(func.max(Unit.id)))
     batch = take_in(content_of(source), "units")
     assert open_questions(batch) == []
@@ -70,7 +70,7 @@ def test_units_keep_their_names_and_forms_and_come_back_unchanged(take_in, sourc
     assert {action for _, action in outcomes(take_in(content_of(source), "units"))} == {Action.SAME}
 
 
-def test_lists_of_a_street_call_it_by_its_own_words(take_in):
+def test_imports_recognise_subdistrict_names_for_the_top_unit(take_in):
     change(unit("西樵镇"), short_name="白沙街道", name="中共白沙街道工作委员会")
     units = book("名称 上级 单位类别|柳湾社区党委 街道党工委 城市社区|柳湾小学党支部 柳湾社区党委 事业单位", "Sheet1")
     plan = book("标题 日期 承办单位|座谈 2027-3-12 街道党建办|植树 2027-3-15 白沙街道团委", "Sheet1")
@@ -78,7 +78,7 @@ def test_lists_of_a_street_call_it_by_its_own_words(take_in):
         assert [action for _, action in outcomes(take_in(content, kind))] == [Action.NEW] * 2, kind
 
 
-def test_the_list_mends_a_name_that_an_earlier_import_garbled(take_in):
+def test_unit_import_repairs_a_name_that_an_earlier_import_garbled(take_in):
     garbled = unit("机关一支部")
     garbled.name, garbled.short_name = "西樵镇中共西樵镇机关支部委员会", "中共西樵镇机关"
     unit_id = garbled.id
@@ -86,7 +86,7 @@ def test_the_list_mends_a_name_that_an_earlier_import_garbled(take_in):
     assert one(Unit, name="中共西樵镇机关支部委员会").id == unit_id
 
 
-def test_the_preview_shows_the_tree_with_each_form(lin):
+def test_unit_preview_shows_the_tree_with_each_organisation_form(lin):
     page = lin.open(uploaded(lin, content_of("units-general-branch-in-community.xlsx"), "units"))
     assert (
         "<li>西樵镇<ul><li><b>云山社区</b> <small>党委</small><ul><li><b>北片</b> <small>党总支</small>"
@@ -94,14 +94,14 @@ def test_the_preview_shows_the_tree_with_each_form(lin):
     ) in page
 
 
-def test_who_moved_away_is_asked_about_once_and_left_out(lin):
+def test_moved_away_column_is_asked_about_once_and_its_rows_left_out(lin):
     path = uploaded(lin, content_of("members-moved-away.xlsx"))
     assert re.search("先说明这 1 处.*“是否迁走”各行不一样，哪些要导入？ 卓少芬.*1 人新增.*岑立新", lin.open(path).words)
     words = answered_page(lin, path, unit_0=ONLY_NO).words
     assert re.search("1 人都读好了.*岑立新.*1 人不导.*卓少芬.*是否迁走写着“是”", words)
 
 
-def test_the_answer_decides_which_rows_of_all_sheets_count(take_in, read_again):
+def test_answer_about_a_yes_no_column_filters_the_rows_of_all_sheets(take_in, read_again):
     head, third = [*HEAD, "是否在本村"], ["麦阿铜", *HE[1:5], "13900000004"]
     content = book([head, [*HE, "是"], [*third, "√"]], "东一", 东二=[head, [*LU, "否"]])
     assert count_groups(take_in(content))["asked"] == 3, "nobody comes in before the answer"
@@ -116,7 +116,7 @@ def test_a_column_whose_rows_agree_is_not_asked_about(take_in):
     assert take_in(roster([*HE, "否"], LU, more="是否迁走")).questions == {}
 
 
-def test_posts_outside_the_party_are_named_in_one_sentence(take_in):
+def test_non_party_posts_are_skipped_with_one_finding(take_in):
     batch = take_in(content_of("posts-two-committees.xlsx"), "posts")
     assert [(row.title, row.cells["post"]) for row in staged_rows(batch)] == [
         ("温家兴", "secretary"),
@@ -127,7 +127,7 @@ def test_posts_outside_the_party_are_named_in_one_sentence(take_in):
     assert finding.sentence.startswith("主任、治保主任、村委委员、妇联主席没有读入。")
 
 
-def test_each_format_tells_of_filled_columns_after_the_sixtieth(tmp_path):
+def test_every_format_flags_filled_columns_beyond_the_sixtieth(tmp_path):
     for width in (60, 62):
         rows = [["姓名", *[""] * (width - 2), "手机"]]
         for content in (book(rows), word_file(rows), ",".join(rows[0]).encode()):
@@ -135,7 +135,7 @@ def test_each_format_tells_of_filled_columns_after_the_sixtieth(tmp_path):
             assert sheet.is_too_wide == (width > 60), content[:20]
 
 
-def test_the_page_names_what_is_not_read(lin):
+def test_preview_explains_why_columns_or_a_whole_file_were_not_read(lin):
     wide = book([[*HEAD, *[None] * 60, "党籍状态"], [*HE, *[None] * 60, "已转出"]])
     holidays = book("节日 放假时间 调休上班|元旦 1月1日至3日 1月4日", "Sheet1")
     for kind, content, words in (

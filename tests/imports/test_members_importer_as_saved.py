@@ -21,13 +21,13 @@ def of_standings(rows):
     return book(table("姓名 性别 入党日期 转正日期 人员类别", *people))
 
 
-def test_nobody_becomes_a_voter_or_loses_the_vote_by_what_is_missing(take_in):
+def test_row_without_a_confirmation_date_or_of_a_non_member_is_not_imported(take_in):
     lacking = ["_", "2005-7-1", "_ _ 中共党员", "_ _ 正式党员"]
     batch = take_in(of_standings([*lacking, "2005-7-1 2006-7-1 入党积极分子", "2005-7-1 2006-7-1 已转出"]))
     assert (Action.NEW in actions(batch), reasons(batch).count("没有转正日期，请补上")) == (False, len(lacking))
 
 
-def test_a_date_or_a_word_says_the_standing(take_in):
+def test_member_standing_is_derived_from_dates_or_the_standing_column(take_in):
     cases = {
         "2025-1-1": Standing.PROBATIONARY,  # on the last day of probation
         "_ _ 预备党员": Standing.PROBATIONARY,
@@ -39,7 +39,7 @@ def test_a_date_or_a_word_says_the_standing(take_in):
     assert [member(f"陆阿{sign}").standing for sign in "金银铜铁锡"] == [*cases.values()]
 
 
-def test_a_column_of_branches_counts_before_the_name_of_the_sheet_even_where_it_is_empty(take_in):
+def test_branch_column_overrides_the_sheet_name_even_where_it_is_empty(take_in):
     batch = take_in(roster([*HE, "西一"], LU, more="所在支部"))
     assert staged_rows(batch)[0].changed["支部"] == ["", "西一"]
     assert "没有写是哪个支部" in reasons(batch)
@@ -51,13 +51,13 @@ def test_sex_and_branch_are_asked_together_unless_the_row_has_another_error(take
     assert {*batch.questions} == {"表里没有性别，都是？", "东九"}
 
 
-def test_all_spellings_of_a_branch_mean_it(take_in):
+def test_all_spellings_of_a_branch_name_match_the_branch(take_in):
     batch = take_in((LISTS / "branch-names.xlsx").read_bytes(), day=date(2026, 12, 1))
     rows = [row for row in staged_rows(batch) if row.number]
     assert [row.changed.get("支部") for row in rows] == [["", "东一"]] * 11
 
 
-def test_groups_that_are_not_there_yet_are_founded_with_the_roster(take_in, read_again):
+def test_roster_import_creates_missing_groups_on_request(take_in, read_again):
     batch = take_in((LISTS / "unknown-party-group.xlsx").read_bytes(), day=date(2026, 12, 1))
     assert batch.questions == {WHETHER_TO_CREATE: [CREATE, LEAVE_OUT]}
     batch = read_again(batch, units={WHETHER_TO_CREATE: LEAVE_OUT})

@@ -36,7 +36,7 @@ def test_posts_come_from_a_roster_that_has_a_column_of_them(take_in, read_again)
     assert held == {("陆阿金", "书记", date(2024, 7, 1)), ("陆阿银", "组织委员", date(2024, 7, 1))}
 
 
-def test_posts_are_read_as_lists_write_them():
+def test_post_titles_are_parsed_in_their_common_spellings():
     for written, posts in {
         "委员（组织）": ["organisation_officer"],
         "支委（宣传）": ["publicity_officer"],
@@ -53,12 +53,12 @@ def test_two_posts_without_a_name_are_an_error_of_their_row(take_in):
     assert actions(batch) == [Action.ERROR, Action.ERROR]
 
 
-def test_leaders_of_groups_stand_beside_their_group(take_in):
+def test_group_leader_is_imported_for_the_group_in_the_same_row(take_in):
     (row,) = staged_rows(take_in(book("党小组组长名单|党小组 组长 任职时间|东一第一小组 温家兴 2026-12-1"), "posts"))
     assert (row.action, row.changed["职务"][1]) == (Action.NEW, "东一第一小组组长")
 
 
-def test_posts_come_in_where_nobody_holds_them(take_in):
+def test_post_import_adds_vacant_posts_and_flags_occupied_ones(take_in):
     rows = table(
         "单位 姓名 职务 任职日期",
         "东二 谭永福 支部书记 2026-3-1",
@@ -83,7 +83,7 @@ def test_a_new_secretary_takes_over_from_the_one_in_office(take_in):
     assert (back.member.name, back.left_basis) == ("温家兴", "")
 
 
-def test_accounts_come_in_without_authority_and_tied_to_their_members(take_in):
+def test_imported_accounts_are_inactive_and_linked_to_their_members(take_in):
     rows = table(
         "姓名 所属单位 手机 账号名",
         "谭永福 东二 13900000011 _",
@@ -101,7 +101,7 @@ def test_accounts_come_in_without_authority_and_tied_to_their_members(take_in):
     assert db.session.scalar(select(Account.id).where(Account.login == "sxm")) is None
 
 
-def test_of_a_list_of_telephones_nobody_gets_the_phone_of_another(take_in, read_again):
+def test_phone_list_import_gives_nobody_the_phone_of_another_person(take_in, read_again):
     rows = table(
         "支部 书记 电话 文书 电话",
         "东一 冯月好 13900000021 谢广才 13900000022",
@@ -114,7 +114,7 @@ def test_of_a_list_of_telephones_nobody_gets_the_phone_of_another(take_in, read_
     assert found == [("冯月好", "13900000021"), ("谭永福", None), ("区文杰", "13900000023")]
 
 
-def test_the_phone_of_the_register_tells_whose_account_a_line_is_for(take_in):
+def test_account_import_matches_members_by_their_registered_phone(take_in):
     """Of two namesakes in one branch; and a list of two people a line has the phone of the other."""
     confirmed(take_in(roster("温小明 男 1968-5 _ 1996-7 13900003001", "温小明 女 1985-11 _ 2011-7 13900003002")))
     (row,) = staged_rows(take_in(book("姓名 支部 手机|温小明 东二 13900003002"), "accounts"))
@@ -142,7 +142,7 @@ UNITS = {
 }
 
 
-def test_units_come_in_with_those_that_the_list_names_above_them(take_in):
+def test_unit_import_also_creates_the_parent_units_that_the_list_names(take_in):
     for rows, new in UNITS.items():
         batch = take_in(book(rows, "Sheet1"), "units")
         assert batch.questions == {}, rows
@@ -154,12 +154,12 @@ def test_units_come_in_with_those_that_the_list_names_above_them(take_in):
         rolled_back(batch)
 
 
-def test_a_project_that_is_put_off_is_one_and_one_that_was_given_up_is_none(take_in):
+def test_postponed_project_is_imported_and_a_cancelled_one_is_not(take_in):
     rows = "项目名称 责任单位 备注|停车场 樵东村 延期|路灯 樵东村 已取消"
     assert outcomes(take_in(book(rows), "projects")) == [("停车场", Action.NEW), ("路灯", Action.ERROR)]
 
 
-def test_meetings_that_nobody_attended_are_no_records(take_in):
+def test_cancelled_or_unattended_meetings_are_not_imported(take_in):
     rows = table(
         "支部 日期 类别 议题 应到 实到 备注",
         "东二 2025-2-5 支委会 甲 3 0",
@@ -169,7 +169,7 @@ def test_meetings_that_nobody_attended_are_no_records(take_in):
     assert actions(take_in(book(rows), "meetings_workbook")) == [Action.CONFLICT, Action.ERROR, Action.NEW]
 
 
-def test_the_state_of_a_work_is_read_from_whatever_says_it(take_in):
+def test_project_progress_is_read_from_differently_named_columns(take_in):
     for text in (
         "项目名称 责任单位 完工时间 形象进度|东头路灯 樵东村 2025.6 已完工",
         "项目名称 责任单位 一季度 二季度|_ _ 进展 进展|东头路灯 樵东村 进行中 已完工",

@@ -67,7 +67,7 @@ def when(row):
 
 
 @pytest.mark.parametrize(("rows", "merged", "events"), PLANS)
-def test_a_plan_comes_in_with_the_days_that_it_says(take_in, rows, merged, events):
+def test_plan_is_imported_with_its_dates_and_reimports_unchanged(take_in, rows, merged, events):
     content = book(rows, "Sheet1", across(*merged.split()))
     batch = take_in(content, "events")
     assert "|".join(f"{row.title} {when(row)}" for row in staged_rows(batch)) == events
@@ -75,12 +75,12 @@ def test_a_plan_comes_in_with_the_days_that_it_says(take_in, rows, merged, event
     assert {*actions(take_in(content, "events"))} == {Action.SAME}
 
 
-def test_what_kind_of_events_they_are_may_stand_in_the_title(take_in):
+def test_event_kind_is_taken_from_the_title_of_the_plan(take_in):
     rows = table("樵西村总支部委员会2027年主题党日计划|时间 主题 内容|1月5日 学雷锋 清扫|2月5日 _ 走访")
     found = staged_rows(take_in(book(rows), "events"))
     assert [(row.title, row.changed["类别"][1]) for row in found] == [("学雷锋", "主题党日"), ("走访", "主题党日")]
 
 
-def test_the_hours_of_a_programme_are_no_days():
+def test_times_of_day_are_not_read_as_dates():
     rows = tables_of(EventsImporter, "时间 内容|9:00 签到|上午9:10-9:30 升旗|9点半 党课|下午3时至4时 走访").rows
     assert [row.findings[0].sentence[:14] for row in rows] == ["读不出日期，请写成 3月5日"] * 4

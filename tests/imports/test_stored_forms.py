@@ -14,7 +14,7 @@ HEADING = '["时间", "joined", true, "confirmed", "2005.7", "C", "哪一列？"
 FINDING = '["warning", "东一", 3, "C3", "2005.7", "请核对。", "入党日期", "remark"]'
 
 
-def test_each_field_is_stored_and_comes_back():
+def test_sheets_headings_and_findings_round_trip_through_json():
     for name, text, fields in (
         ("sheet", SHEET, RawSheet.__dataclass_fields__),
         ("heading", HEADING, ColumnHeading._fields),
@@ -25,7 +25,7 @@ def test_each_field_is_stored_and_comes_back():
         assert (getattr(stored_forms, f"{name}_as_json")(value), len(fields)) == (stored, len(stored)), name
 
 
-def test_forms_of_earlier_releases_lack_values_and_have_others():
+def test_json_of_earlier_releases_loads_despite_missing_or_extra_fields():
     sheet = {"name": "东一", "is_hidden": False, "rows": [], "merged": [], "hidden_columns": [], "is_cut": False}
     assert stored_forms.sheet_from_json(sheet | {"is_turned": True}) == RawSheet(**sheet)
     assert stored_forms.heading_from_json(["时间", "", True, "joined"]) == ColumnHeading("时间", "", True, "joined")

@@ -46,21 +46,21 @@ def test_a_roster_is_previewed_and_confirmed(take_in):
         confirmed(take_in(roster(HE, LU)))
 
 
-def test_a_list_is_confirmed_with_the_unit_of_its_file_name_or_of_an_earlier_answer(take_in):
+def test_roster_takes_its_branch_from_the_file_name_or_an_earlier_answer(take_in):
     stored_batch(answers={"units": {"南村": "西一"}})
     confirmed(take_in(roster([*HE, "南村"], more="支部")))
     confirmed(take_in(roster(LU, sheet="Sheet1"), name="东一名册.xlsx"))
     assert [member(name).branch.short_name for name in ("陆阿金", "卢阿银")] == ["西一", "东一"]
 
 
-def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
+def test_ics_import_can_be_read_again_after_a_duplicate_job(take_in):
     event = "BEGIN:VEVENT\nUID:a\nDTSTART;VALUE=DATE:20270305\nSUMMARY:党课\nEND:VEVENT"
     batch = read_now(take_in(f"BEGIN:VCALENDAR\n{event}\nEND:VCALENDAR\n".encode(), "events", name="计划.ics"))
     read_again(batch, {}, at=now())
     assert read_now(batch).state is BatchState.READY
 
 
-def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in):
+def test_import_updates_changed_values_and_empty_cells_erase_nothing(take_in):
     confirmed(take_in(roster(HE)))
     batch = take_in(roster([*HE[:3], "2005-7-2", None, "13900000009"]))
     (row,) = [row for row in staged_rows(batch) if row.action is Action.UPDATE]
@@ -85,7 +85,7 @@ def test_a_discarded_batch_leaves_no_row_and_no_file(take_in):
     assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
 
 
-def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(context):
+def test_receive_cleans_the_file_name_and_refuses_a_future_roster_date(context):
     content, at = roster(HE), datetime(2026, 3, 1, 16, tzinfo=UTC)  # 2 March in China
     send = partial(receive, content, importer=importers()["members"], day=date(2026, 3, 2), by=account("lin"), at=at)
     assert [send(name).name for name in (" 名\u200b册 \n 甲.xlsx", "", "长" * 120 + ".xlsx")] == [
@@ -107,7 +107,7 @@ def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(context)
     assert send("假期.xlsx", importer=importers()["days"], day=date(2027, 1, 1))
 
 
-def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
+def test_unreadable_workbook_fails_the_batch_with_a_message(take_in):
     content = roster(HE)
     batch = take_in(content[:-400] + content[-400:].replace(b"xl/worksheets", b"xl/workshoots"))
     assert batch.state is BatchState.FAILED
@@ -115,7 +115,7 @@ def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
     assert not list(folder().glob("*"))
 
 
-def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
+def test_unconfirmed_batches_are_discarded_after_a_month(take_in):
     old, young = take_in(roster(HE)), take_in(roster(HE))
     upload_path(0).touch()
     for path, days in ((sheets_path(old.id), 30.1), (sheets_path(young.id), 29.9), (upload_path(0), 31)):
@@ -133,7 +133,7 @@ def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
     assert [bool(staged_rows(batch)) for batch in (old, young)] == [False, True]
 
 
-def test_only_a_later_list_of_the_same_name_kind_and_person_replaces_one_that_waits(person):
+def test_waiting_batch_is_superseded_only_by_the_same_name_kind_and_user(person):
     left_behind = partial(latest_batches, person("lin"), are_left_behind=True)
     stored_batch(state=BatchState.CONFIRMED)
     waiting = stored_batch()
@@ -149,14 +149,14 @@ def test_the_questions_of_a_batch_from_an_earlier_release_are_read():
     assert Batch(unclear={"东九": ["东一"]}).questions == {"东九": ["东一"]}
 
 
-def test_records_are_loaded_in_portions_and_only_the_traced_ones(context):
+def test_load_records_fetches_only_traced_records_in_chunks(context):
     assert [*split_keys("abcde", 2)] == ["ab", "cd", "e"]
     first, _, last = (stored_batch() for _ in range(3))
     traces = [{"id": key} for key in (first.id, *[0] * KEYS_AT_ONCE, last.id)]
     assert load_records(traces, select(Batch)) == {first.id: first, last.id: last}
 
 
-def test_the_fingerprint_covers_all_that_would_be_written():
+def test_fingerprint_changes_with_every_part_of_the_outcome():
     outcome = RowOutcome(Action.UPDATE, "甲")
     changes = [{"action": Action.NEW}, {"target_id": 1}, {"changes": {"手机": ("", "1")}}, {"plan": {"phone": "1"}}, {}]
     changes += [{"row": Row(sheet, number, {})} for sheet in "甲乙" for number in (2, 3)]

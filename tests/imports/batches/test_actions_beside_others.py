@@ -54,7 +54,7 @@ def test_a_confirmation_gives_up_if_somebody_writes_during_all_three_comparisons
     assert member("陆阿金")
 
 
-def test_a_batch_that_is_discarded_while_it_is_read_stays_so(take_in, while_comparing):
+def test_batch_discarded_during_reading_stays_discarded(take_in, while_comparing):
     while_comparing(lambda session: session.execute(update(Batch).values(state=BatchState.DISCARDED)))
     batch = take_in(roster(HE))
     assert (batch.state, outcomes(batch)) == (BatchState.DISCARDED, [])
@@ -63,7 +63,7 @@ def test_a_batch_that_is_discarded_while_it_is_read_stays_so(take_in, while_comp
 @pytest.mark.parametrize(
     ("change", "sentence"), [({"state": BatchState.CONFIRMED}, "已经办理过"), ({"fingerprint": "x"}, "看过新的预览")]
 )
-def test_a_batch_that_another_confirms_or_renews_meanwhile_is_not_imported(take_in, while_comparing, change, sentence):
+def test_concurrently_confirmed_or_reread_batch_is_not_imported(take_in, while_comparing, change, sentence):
     batch = take_in(roster(HE))
     while_comparing(lambda session: session.execute(update(Batch).values(change)))
     with pytest.raises(RuleBroken, match=sentence):

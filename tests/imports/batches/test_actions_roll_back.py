@@ -22,7 +22,7 @@ from xiqiao.members.posts.actions import take_post
 from xiqiao.members.register.fact_queries import facts_of
 
 
-def test_a_batch_is_taken_back_whole(take_in):
+def test_roll_back_undoes_the_whole_batch(take_in):
     confirmed(take_in(roster(HE)))
     batch = confirmed(take_in(roster([*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU)))
     rolled_back(batch)
@@ -39,7 +39,7 @@ def test_a_batch_is_taken_back_whole(take_in):
         rolled_back(batch)
 
 
-def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, read_again):
+def test_overlapping_batches_roll_back_only_in_reverse_order(take_in, read_again):
     confirmed(take_in(roster([*HE, "木工"], more="备注")))
     assert member("陆阿金").note == "木工"
     confirmed(take_in(book("单位 姓名 职务|东一 黄国权 委员"), "posts"))
@@ -57,7 +57,7 @@ def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, 
         assert sum(fact.kind is FactKind.JOINED and fact.superseded_at is None for fact in facts_of(back.id)) == 1
 
 
-def test_an_edit_between_two_batches_still_keeps_the_first(take_in):
+def test_edit_between_two_batches_blocks_the_roll_back_of_the_first(take_in):
     first = confirmed(take_in(roster(HE)))
     member("陆阿金").bump_version()
     db.session.commit()
@@ -66,7 +66,7 @@ def test_an_edit_between_two_batches_still_keeps_the_first(take_in):
         rolled_back(first)
 
 
-def test_a_batch_stays_if_one_of_its_members_has_an_account_or_a_post(take_in):
+def test_roll_back_is_refused_if_an_imported_member_has_an_account_or_post(take_in):
     with_account, with_post = confirmed(take_in(roster(LU))), confirmed(take_in(roster(HE)))
     someone = member("卢阿银")
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
@@ -82,7 +82,7 @@ def test_a_batch_stays_if_one_of_its_members_has_an_account_or_a_post(take_in):
     assert not member("卢阿银").is_present
 
 
-def test_a_batch_of_any_size_can_be_taken_back(context, statements):
+def test_roll_back_of_a_large_batch_stays_within_the_sql_parameter_limit(context, statements):
     """No statement names more of its rows than a database takes at once."""
     traces = [{"id": 10**6 + number, "title": "某某", "version": 1} for number in range(2 * KEYS_AT_ONCE + 1)]
     for kind in ("members", "posts", "accounts", "units"):
@@ -94,7 +94,7 @@ def test_a_batch_of_any_size_can_be_taken_back(context, statements):
         assert max(each.count("?") for each in seen) <= KEYS_AT_ONCE, kind
 
 
-def test_a_roll_back_renews_only_the_traces_of_imported_lists_of_its_kind(take_in):
+def test_roll_back_updates_only_traces_of_confirmed_batches_of_its_kind(take_in):
     confirmed(take_in(roster(HE)))
     trace = {"id": member("陆阿金").id, "version": 1}
     others = [stored_batch(kind="posts", state=BatchState.CONFIRMED), stored_batch(state=BatchState.ROLLED_BACK)]

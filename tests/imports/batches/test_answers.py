@@ -22,7 +22,7 @@ def answered(batch, *sheets):
     return tables
 
 
-def test_columns_are_read_as_in_the_latest_imported_list_with_the_same_headers():
+def test_column_mapping_is_reused_from_the_last_import_with_the_same_headers():
     headings = [["姓名", "name"], ["性别", "sex"], ["组织", ""]]
     imported = partial(stored_batch, state=BatchState.CONFIRMED, headings=headings)
     for key in ("note", "branch"):
@@ -46,7 +46,7 @@ def test_columns_are_read_as_in_the_latest_imported_list_with_the_same_headers()
     ]
 
 
-def test_the_latest_answer_about_a_unit_counts_in_later_lists_that_name_it():
+def test_latest_answer_about_a_unit_name_is_reused_in_later_imports():
     stored_batch(answers={"units": dict.fromkeys("甲乙丙丁戊", "东一")}, state=BatchState.CONFIRMED)
     stored_batch(answers={"units": {"甲": "东二", "乙": ""}})
     stored_batch(answers={"units": {"甲": "西一"}}, state=BatchState.ROLLED_BACK)
@@ -56,7 +56,7 @@ def test_the_latest_answer_about_a_unit_counts_in_later_lists_that_name_it():
     assert (row.earlier_units, row.answers) == ({"甲": "东二", "乙": "东一", "丙": "东一"}, {"己": "西一"})
 
 
-def test_rows_that_were_left_out_are_read_as_the_user_says():
+def test_user_answer_decides_whether_left_out_rows_are_read():
     def findings(answers):
         sheet = raw_sheet("姓名 性别 状态|陆金 女|陆银 女 群众|陆铜 女 已转出|陆铁", struck=[(2, 0), (2, 1)])
         rows = answered(stored_batch(answers=answers), sheet).rows
@@ -72,7 +72,7 @@ def test_rows_that_were_left_out_are_read_as_the_user_says():
     assert findings({"units": {WHETHER_STRUCK: ANSWER_SKIP}})[:2] == ["left_out", "candidate"]
 
 
-def test_a_day_without_a_year_takes_that_of_the_answer_or_the_file():
+def test_date_without_a_year_takes_it_from_the_answer_or_file_name():
     def day(**fields):
         return (
             answered(stored_batch(kind="events", **fields), raw_sheet("标题 日期|植树 3月5日"))
@@ -111,7 +111,7 @@ def test_a_yearly_list_has_the_year_of_its_title_its_sheet_or_else_the_upload():
     assert roster.day.year == 2026
 
 
-def test_rows_of_several_years_take_that_of_their_sheet_if_the_list_has_a_column_for_it():
+def test_empty_year_cell_takes_the_year_of_its_sheet():
     sheets = (
         raw_sheet("站点名称 星级 年度|甲站 三星|乙站 三星 2020", name=name) for name in ("2023年", "2024年", "表")
     )

@@ -5,7 +5,7 @@ from tests.organisation.growth import bring, roster
 from xiqiao.imports.batches.files import folder
 
 
-def test_only_a_roster_with_posts_is_kept_and_only_until_they_are_read(lin, visitor, in_db):
+def test_roster_with_posts_is_kept_only_until_its_posts_are_imported(lin, visitor, in_db):
     upload = "/imports/posts/new"
     bring(lin, roster("芮小川 坪上村党支部"))
     assert "不用再传" not in lin.open(upload)

@@ -16,7 +16,7 @@ def offered(field):
     return ",".join(choice.value for choice in field.choices)
 
 
-def test_a_doubtful_column_is_offered_the_free_meanings_and_the_proposed_one_first():
+def test_doubtful_column_offers_unused_meanings_with_the_proposed_one_first():
     free = ["sex", "birth", "branch"]
     headings = [
         ColumnHeading("性别", "sex"),
@@ -47,7 +47,7 @@ def test_a_doubtful_column_is_offered_the_free_meanings_and_the_proposed_one_fir
     }
 
 
-def test_only_posted_answers_count_and_ticked_ones_are_asked_again(app, context):
+def test_answers_form_returns_only_posted_answers_and_resets_ticked_ones(app, context):
     questions = {
         "东经": ["东一经济社"],
         "西经": ["东一经济社"],

@@ -46,7 +46,7 @@ def test_a_batch_whose_worker_was_killed_is_read_whole_by_the_next_one(tmp_path,
     assert outcomes(one(Batch))[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
 
 
-def test_a_reading_that_never_ends_fails_with_a_sentence(tmp_path, monkeypatch):
+def test_reading_that_times_out_fails_the_batch_with_a_message(tmp_path, monkeypatch):
     monkeypatch.setitem(time_limits, staging.READ_JOB, timedelta(seconds=0.5))
     monkeypatch.setattr(staging, "_read_list", lambda _: never_ends(tmp_path / "stuck"))
     assert run_next_job()

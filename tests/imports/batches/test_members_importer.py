@@ -22,7 +22,7 @@ from xiqiao.members.register.fact_queries import facts_of
 NAMESAKES = table("王明 男 1960-07 1985-7-1 1986-7-1 13811111111|王明 男 1972-03 1999-7-1 2000-7-1 13822222222")
 
 
-def test_two_namesakes_of_a_roster_do_not_both_become_one_member(take_in):
+def test_two_namesake_rows_do_not_match_the_same_member(take_in):
     known = enrol("王明", short="东二", sex=Sex.MALE, birth=None, joined=None, confirmed=None)
     batch = take_in(roster(*NAMESAKES))
     assert actions(batch)[:2] == [Action.UPDATE, Action.CONFLICT]
@@ -32,14 +32,14 @@ def test_two_namesakes_of_a_roster_do_not_both_become_one_member(take_in):
     enter(member("王明"), FactKind.AWAY, "2026-03-01")
 
 
-def test_beside_a_namesake_with_a_birth_one_without_may_be_anybody(take_in):
+def test_row_without_a_birth_date_beside_a_namesake_is_a_conflict(take_in):
     enrol("王明", short="东二", sex=Sex.MALE, birth="1972-03", joined=None, confirmed=None)
     batch = take_in(roster("王明 男 _ _ _ 13811111111", NAMESAKES[1]))
     assert actions(batch)[:2] == [Action.CONFLICT, Action.UPDATE]
     assert "还有同名的人" in reasons(batch)
 
 
-def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(take_in):
+def test_roster_fills_a_missing_birth_date_and_roll_back_clears_it(take_in):
     enrol("王明", short="东二", birth=None)
     batch = take_in(roster("王明 女 1960-07"))
     assert staged_rows(batch)[0].changed == {"出生年月": ["无", "1960-07"]}
@@ -49,14 +49,14 @@ def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(ta
     assert member("王明").birth is None
 
 
-def test_a_day_completes_a_month_and_a_month_does_not_replace_a_day(take_in):
+def test_exact_birth_date_replaces_a_month_but_not_the_reverse(take_in):
     for name, birth in {"王一": "1960-07", "李二": "1961-07-15", "张三": "1962-07-15"}.items():
         enrol(name, short="东二", birth=birth)
     batch = take_in(roster("王一 女 1960-07-15", "李二 女 1961-07", "张三 女 1962-07-16"))
     assert actions(batch)[:3] == [Action.UPDATE, Action.SAME, Action.UPDATE]
 
 
-def test_a_birth_that_would_make_a_twin_is_a_conflict(take_in):
+def test_birth_date_that_would_duplicate_a_namesake_is_a_conflict(take_in):
     enrol("王明", short="西一", birth="1960-07")
     twin = enrol("王明某", short="东二", birth=None)
     twin.name = "王明"
@@ -78,7 +78,7 @@ def test_a_row_that_contradicts_itself_or_the_register_is_a_conflict_with_its_re
         assert (actions(batch)[0], sentence in reasons(batch)) == (Action.CONFLICT, True), row
 
 
-def test_a_list_of_last_year_brings_nobody_back_and_asks_nothing_of_them(take_in):
+def test_outdated_roster_does_not_bring_back_dead_or_transferred_members(take_in):
     rows = table("王一 男 1950-01 1985-7-1 _ _|王二 男 1960-01 1985-7-1 _ _")
     dead, moved = (enrol(name, short="东二", birth=birth) for name, _, birth, *_ in rows)
     enter(dead, FactKind.DIED, "2026-03-01")
@@ -104,7 +104,7 @@ def outcome(take_in, read_again):
     return read
 
 
-def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, read_again, outcome):
+def test_import_asks_whether_a_changed_birth_month_means_another_person(take_in, read_again, outcome):
     was = "简五平 男 1965-03 1993-7-1 1994-7-1 13900061005"
     confirmed(take_in(roster(was)))
     corrected = was.replace("-03", "-04")
@@ -120,7 +120,7 @@ def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, 
     assert member("简五平").birth.iso == "1965-04"
 
 
-def test_whether_a_corrected_name_is_another_person_is_asked(take_in, outcome):
+def test_import_asks_whether_a_similar_name_means_another_person(take_in, outcome):
     facts = "女 1965-03 1993-7-1 1994-7-1"
     was = f"简秀辉 {facts} 13900061005"
     confirmed(take_in(roster(was)))
@@ -141,7 +141,7 @@ def test_whether_a_corrected_name_is_another_person_is_asked(take_in, outcome):
         assert "new" in dict(outcome(*rows)).values(), rows
 
 
-def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, read_again):
+def test_missing_confirmation_dates_are_asked_about_once(take_in, read_again):
     content = roster("陆金 女 _ 2005.7.1", "陆银 男 _ 1975.7", f"陆铜 男 _ {today():%Y-%m}")
     batch = take_in(content)
     assert batch.questions.keys() == {WHEN_CONFIRMED}
@@ -161,7 +161,7 @@ def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, read_ag
     assert actions(take_in(content))[:3] == [Action.SAME] * 3
 
 
-def test_who_joined_in_a_year_is_taken_in_and_no_month_is_made_up(take_in, read_again):
+def test_member_with_only_a_joining_year_is_imported_without_a_joining_month(take_in, read_again):
     dates_by_row = {
         "温一 女 1980-05 2003": (None, "2004-01"),
         "温二 男 1960年 2003年 2005年": (None, "2005-01"),

@@ -117,7 +117,7 @@ def test_the_findings_are_listed_and_can_be_downloaded(batch):
     ]
 
 
-def test_a_group_follows_from_the_action_the_questions_and_the_findings(context):
+def test_preview_group_of_a_row_depends_on_its_action_questions_and_findings(context):
     for key, action, changed, finding in [
         ("look", Action.UPDATE, {DOUBT: ["", "甲"]}, (NOTE, "")),
         ("new", Action.NEW, {ASKS: ["甲"], "备注": ["", DOUBT]}, (NOTE, "")),
@@ -132,7 +132,7 @@ def test_a_group_follows_from_the_action_the_questions_and_the_findings(context)
         assert count_groups(batch) == {key: 1}
 
 
-def test_a_line_shows_what_the_list_said_and_a_cell_that_was_dropped():
+def test_preview_line_shows_the_original_value_and_dropped_cells():
     findings = [
         RowFinding(WARNING, "表", sentence="没有读入。", label="手机"),
         RowFinding(WARNING, "表", cell_text="隐 藏", sentence="隐藏的。"),
@@ -142,7 +142,7 @@ def test_a_line_shows_what_the_list_said_and_a_cell_that_was_dropped():
     assert lines_of([row, row]) == (["进度", "手机"], [(row, values, ["同名", "隐藏的。"])] * 2)
 
 
-def test_new_rows_are_open_only_if_they_are_few_and_a_group_shows_fifty(take_in):
+def test_preview_expands_only_few_new_rows_and_shows_fifty_per_group(take_in):
     people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(51)]
     for count, is_open in ((15, True), (16, False), (51, False)):
         batch = take_in(roster(*people[:count], ["谭永福", "男"]))
@@ -157,7 +157,7 @@ def test_a_batch_is_done_when_it_is_imported_or_nothing_is_left_to_do():
         assert [key for key in keys if is_done(Batch(state=state), Counter([key]))] == expected
 
 
-def test_units_lead_to_the_five_newest_own_lists_that_lacked_units(app, context):
+def test_unit_import_links_to_the_five_newest_own_batches_that_lacked_units(app, context):
     lacking = partial(stored_batch, unclear={"units": ["东九"]})
     for name in "甲乙丙丁":
         lacking(name=name)

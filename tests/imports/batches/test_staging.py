@@ -24,7 +24,7 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.importing.importer import MembersImporter
 
 
-def test_only_a_changed_or_doubtful_meaning_is_stored_as_an_answer_beside_the_earlier_ones(take_in, read_again):
+def test_only_changed_or_doubtful_column_meanings_are_added_to_the_answers(take_in, read_again):
     batch = take_in(book("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉"))
     assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
     batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
@@ -41,14 +41,14 @@ def test_two_columns_may_mean_the_same_only_on_different_sheets():
         refuse_duplicates(MembersImporter.columns, keys)
 
 
-def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_in):
+def test_at_most_twenty_questions_are_asked_and_rows_keep_their_order(take_in):
     rows = [[*HE, f"南{number}村党总支"] for number in range(21)]
     batch = take_in(book([[*HEAD, "支部"], *rows], "乙", 甲=[HEAD, [*LU[:2], "不详"]]))
     assert [*batch.questions] == batch.unclear["units"] == [row[-1] for row in rows[:20]]
     assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]
 
 
-def test_a_list_remembers_for_one_reading_that_it_lacked_units(take_in, read_again):
+def test_lacked_units_flag_lasts_for_one_more_reading(take_in, read_again):
     batch = take_in(roster([*HE, "东九"], more="支部"))
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
@@ -74,7 +74,7 @@ def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take
         take_in(roster(HE))
 
 
-def test_the_worker_reads_a_list_again_whose_sheets_name_one_column_differently(take_in):
+def test_worker_rereads_a_batch_whose_sheets_name_a_column_differently(take_in):
     batch = take_in(book("姓名 性别|陆金 女", 东二=table("名字 性别|陆银 女")))
     db.session.execute(delete(Job))
     read_with_answers(batch, {"姓名": "name", "名字": "name"}, {}, at=now())
@@ -83,7 +83,7 @@ def test_the_worker_reads_a_list_again_whose_sheets_name_one_column_differently(
     assert db.session.scalar(select(Batch.state)) is BatchState.READY
 
 
-def test_a_member_whose_row_is_left_out_or_faulty_is_not_missing(take_in):
+def test_member_with_a_skipped_or_invalid_row_is_not_reported_as_absent(take_in):
     rows = staged_rows(take_in(book("姓名 性别 出生年月 备注|谭永福 男 _ 已转出|苏雪梅 女 不详", "东二")))
     assert ([row.action for row in rows], rows[0].target_id) == ([Action.ERROR] * 2, member("谭永福").id)
 

@@ -22,7 +22,7 @@ UNIT = book("简称 类别 上级|东九 经济社 樵东村")
 ACCOUNT = book("姓名 单位|谭永福 东二")
 
 
-def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(lin, visitor):
+def test_batch_returns_404_for_users_who_may_not_import_its_kind(lin, visitor):
     accounts = uploaded(visitor("axi"), ACCOUNT, "accounts")
     readers = {uploaded(lin, UNIT, kind): {"lin", "zhou"} for kind in ("units", "members", "posts")}
     readers[accounts] = {"axi"}
@@ -36,7 +36,7 @@ def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(lin, visitor):
         lin.post(f"{accounts}/{action}", status=404)
 
 
-def test_each_list_of_batches_shows_the_own_kinds_only(lin, visitor):
+def test_imports_page_lists_only_the_kinds_that_the_user_may_import(lin, visitor):
     uploaded(lin, roster(HE), name="党员名册.xlsx")
     uploaded(visitor("axi"), ACCOUNT, "accounts", name="账号清单.xlsx")
     words = ["党员名册.xlsx", "/imports/members/new", "账号清单.xlsx", "/imports/accounts/new"]
@@ -48,13 +48,13 @@ def test_each_list_of_batches_shows_the_own_kinds_only(lin, visitor):
     assert "/imports/accounts/new" in visitor("axi").open("/accounts")
 
 
-def test_a_file_that_is_no_workbook_is_answered_in_place(lin):
+def test_missing_or_empty_upload_returns_422_with_a_message(lin):
     for name, sentence in {"": "请选择表格文件。", "名册.xlsx": "文件是空的"}.items():
         refused = post_file(lin, "members", b"", name)
         assert (refused.status_code, sentence in refused.text) == (422, True)
 
 
-def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptied(lin, in_db):
+def test_list_date_has_a_default_and_can_be_changed_but_not_emptied(lin, in_db):
     for kind, day in {"members": str(today()), "star_history": str(today().year - 1), "units": None}.items():
         path = f"/imports/{kind}/new"
         assert lin.open(path).form(path)["fields"].get("day") == day
@@ -72,7 +72,7 @@ def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptie
     ]
 
 
-def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, lin):
+def test_progress_page_polls_until_the_preview_is_ready(app, lin):
     path = post_file(lin, "members", roster(HE)).location
     assert "正在读取" in lin.open(path)
     assert "every 2s" in lin.open(f"{path}/progress", htmx=True)
@@ -88,7 +88,7 @@ def test_a_list_can_be_discarded_while_it_is_read(app, lin):
     assert "没有导入" in lin.open(path).document.text("h1")
 
 
-def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin):
+def test_preview_shows_the_rows_to_import_and_the_rows_to_fix(lin):
     text = "姓名 性别 转正日期 支部 学历 住址|陆金 女 2006-7 东二 本科|陆银 不详 2006-7 东二|陆铜 女 2006-7 东九|陆铁 女 2006-7 东二 已转出|合计"
     path = uploaded(lin, book(text), name="东.xlsx")
     words = lin.open(path).words
@@ -122,7 +122,7 @@ def test_a_batch_is_confirmed_once_and_rolled_back_once(lin, in_db):
     lin.post(f"{path}/roll-back", status=422)
 
 
-def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, lin):
+def test_outdated_preview_is_recomputed_and_can_be_discarded(app, lin):
     first, path = uploaded(lin, roster(HE)), uploaded(lin, roster(HE))
     old_page = lin.open(path)
     confirmed_page(lin, first)
@@ -136,7 +136,7 @@ def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_but
     lin.post(f"{path}/confirm", status=409)
 
 
-def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, in_db):
+def test_long_preview_is_paged_and_roll_back_lists_at_most_fifty_obstacles(lin, in_db):
     names = [f"陆{chr(0x4E00 + number)}" for number in range(52)]
     path = uploaded(lin, roster(*([name, *HE[1:]] for name in names)))
     assert names[-1] in lin.open(f"{path}?action=new&number=2")
@@ -148,7 +148,7 @@ def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, 
     assert "还有 1 处" in page
 
 
-def test_a_question_that_is_sent_without_an_answer_says_so(lin):
+def test_submitting_an_unanswered_question_shows_a_notice(lin):
     path = uploaded(lin, book("站点名称 所属单位|滨江驿站 东一|桥头党群服务站 东二"), "places")
     assert "还没有回答" not in lin.open(path)
     assert "还没有回答" in answered_page(lin, path)
@@ -156,7 +156,7 @@ def test_a_question_that_is_sent_without_an_answer_says_so(lin):
     assert ("导入 2 个" in page, "还没有回答" in page) == (True, False)
 
 
-def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(lin):
+def test_clerk_maps_a_column_and_a_unit_name_and_the_name_is_remembered(lin):
     path = uploaded(lin, roster([*HE, "东二"], [*LU, "樵西村东一"], more="组织"))
     page = lin.open(path)
     assert ("“组织”是什么？" in page, f"{path}/confirm" in page) == (True, False)
@@ -174,7 +174,7 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     assert "名字相近的" in answered_page(lin, path, again_0="y"), "the earlier answer counts no more"
 
 
-def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, lin):
+def test_left_out_row_is_included_once_the_user_ticks_it(app, lin):
     path = uploaded(lin, roster([*HE, "2024年转出"], [*LU, "2024年转出"], more="备注"))
     page = lin.open(path)
     assert lin.submit(page, f"{path}/rows").location == path
@@ -188,13 +188,13 @@ def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, lin):
         assert taken in page
 
 
-def test_a_list_of_which_nothing_comes_says_why(lin):
+def test_preview_explains_that_no_header_was_found(lin):
     path = uploaded(lin, book("说明|本表由支部填写"))
     assert "没有找到表头（要有：姓名、性别）" in lin.open(path)
     assert lin.open(f"{path}/columns", 303).location == path
 
 
-def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(lin):
+def test_stale_or_conflicting_column_answers_are_refused(lin):
     path = uploaded(lin, roster(["东二党支部"], HE, LU))
     page = lin.open(f"{path}/columns")
     assert [each["name"] for each in page.document.all("select")] == [f"column_{number}" for number in range(7)]
@@ -206,7 +206,7 @@ def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(lin):
     assert "已经办理过" in lin.submit(page, f"{path}/answers", status=422)
 
 
-def test_lists_that_were_replaced_stand_apart(lin, in_db):
+def test_superseded_batches_are_listed_separately(lin, in_db):
     with in_db:
         for name in "甲乙甲":
             stored_batch(name=f"{name}.xlsx")
@@ -221,7 +221,7 @@ def test_an_answer_is_changed_by_asking_the_question_again(lin):
     assert "导入 5 人" in answered_page(lin, path, unit_0="读入")
 
 
-def test_a_batch_leads_on_to_what_came_of_it(lin):
+def test_confirmed_batch_links_to_the_imported_records(lin):
     year = today().year - 1
     for kind, rows, title in [
         ("projects", "项目名称 责任单位|东头停车场 樵东村", "看重点项目清单"),
@@ -238,7 +238,7 @@ def test_a_batch_leads_on_to_what_came_of_it(lin):
             lin.open(link)
 
 
-def test_a_plan_is_asked_for_its_year_and_leads_to_its_drafts(lin, in_db):
+def test_plan_import_asks_for_the_year_and_links_to_its_drafts(lin, in_db):
     year = today().year + 1
     path = uploaded(lin, book(f"标题 日期|植树 3月12日|读书会 {year}年4月"), "events")
     lin.fill_in(f"{path}/columns", f"{path}/answers")  # which does not ask for the year
@@ -253,7 +253,7 @@ def test_a_plan_is_asked_for_its_year_and_leads_to_its_drafts(lin, in_db):
     assert "具体日子还没有定" in lin.open(in_db(lambda: f"/calendar/events/{one(Event, title='读书会').id}"))
 
 
-def test_units_lead_back_to_the_list_that_lacked_them(app, lin):
+def test_unit_import_links_back_to_the_batch_that_lacked_the_units(app, lin):
     members = uploaded(lin, book("党支部 书记|东九 谭永福"), "posts")
     assert "就回到这份名单" in lin.open(members)
     units = uploaded(lin, UNIT, "units")
@@ -263,7 +263,7 @@ def test_units_lead_back_to_the_list_that_lacked_them(app, lin):
     assert "就回到这份名单" not in lin.open(members)
 
 
-def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(lin):
+def test_unsupported_layout_offers_only_discarding_or_the_template(lin):
     path = uploaded(lin, book([*zip(HEAD, HE, LU, strict=True)]))
     page = lin.open(path)
     assert "<h1>像是一张卡片，或者一列写一个</h1>" in page
@@ -271,14 +271,14 @@ def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(lin):
     assert [form["action"] for form in page.document.forms if path in form["action"]] == [f"{path}/discard"]
 
 
-def test_a_value_for_all_rows_is_checked_in_its_field(lin):
+def test_invalid_answer_shows_its_error_at_its_own_field(lin):
     path = uploaded(lin, book("单位 姓名 职务|东二 谭永福 书记|东九 陆金 书记"), "posts")
     for values in ({"unit_0": "去年"}, {"unit_1": "长" * 101}):
         page = lin.fill_in(path, f"{path}/answers", status=422, **values)
         assert re.findall(r'id="(unit_\d)-error"', page.html) == [*values]
 
 
-def test_a_person_says_which_row_is_the_header(lin):
+def test_user_can_choose_the_header_row(lin):
     path = uploaded(lin, book("必填1 必填2 必填3 选填|大名 男或女 哪天期满 归哪里|陆金 女 2006-7-1 东二支部", "Sheet1"))
     assert "这一行是表头" in lin.open(path)
     refused = lin.fill_in(path, f"{path}/answers", status=422)

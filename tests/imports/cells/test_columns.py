@@ -23,7 +23,7 @@ ROSTER_WITH_ALL = """序号 姓名 性别 民族 籍贯 出生年月 公民身�
 所在党支部 党内职务 组织关系转入时间 是否流动党员 党费基数 进入支部类型 人员类别 入党时所在支部 入党介绍人 转为正式党员时所在支部 党龄 婚姻状况 是否村（社区）干部 所在村小组"""
 
 
-def test_of_an_ordinary_roster_nothing_is_asked():
+def test_ordinary_roster_has_no_doubtful_columns():
     tables = tables_of(MembersImporter, " ".join(ROSTER_WITH_ALL.split()) + "|1 陆金 女" + " 甲" * 25)
     assert {
         heading.word: heading.key for heading in tables.headings.values() if heading.key or heading.is_doubtful
@@ -68,7 +68,7 @@ USUAL_HEADERS = [
 ]  # fmt: skip
 
 
-def test_every_list_knows_its_headers_by_the_words_around_them():
+def test_importers_recognise_the_usual_header_variants():
     for importer, rows, line in USUAL_HEADERS:
         assert reading(importer, rows) == [line]
 
@@ -104,7 +104,7 @@ SHEETS = [
 ]
 
 
-def test_a_sheet_is_read_as_people_mean_it():
+def test_sample_sheets_yield_the_expected_rows():
     for importer, rows, expected in SHEETS:
         sound = [row for row in tables_of(importer, rows).rows if row.is_sound]
         assert "|".join(" ".join(filter(None, row.values.values())).strip() for row in sound) == expected

@@ -23,7 +23,7 @@ def test_a_column_is_read_by_the_type_of_its_attribute():
             column_of(Unit, name).read(cell)
 
 
-def test_a_column_has_the_words_of_its_attribute_unless_others_are_given():
+def test_column_takes_label_and_hint_from_the_model_unless_overridden():
     column = column_of(Unit, "enabled_on")
     assert (column.label, column.hint) == ("启用日期", "从这天起计任务；以前的时间什么都不欠")
     assert column_of(Unit, "enabled_on", read=str, hint="甲", is_telling=False) == Column(

@@ -198,20 +198,20 @@ REFUSED = [
 ]
 
 
-def test_what_people_write_is_read():
+def test_cell_readers_parse_common_spellings():
     for reader, value, *cells in READ:
         for cell in cells:
             assert reader(cell) == value, cell
 
 
-def test_what_cannot_be_read_for_certain_is_refused_with_what_to_do():
+def test_cell_readers_refuse_ambiguous_input_with_advice():
     for reader, words, *cells in REFUSED:
         for cell in cells:
             assert words in str(attempt(reader, cell)[1]), cell
 
 
 @given(anything)
-def test_a_reader_answers_a_plain_value_or_a_sentence_and_nothing_else(cell):
+def test_cell_readers_return_a_plain_value_or_an_error_message(cell):
     for reader in (
         text(50),
         person_name,
@@ -225,7 +225,7 @@ def test_a_reader_answers_a_plain_value_or_a_sentence_and_nothing_else(cell):
         assert value is None or isinstance(value, str | int | bool)
 
 
-def test_a_value_that_reading_changes_says_what_stands_there():
+def test_corrected_cell_value_has_a_remark_about_the_original():
     for reader, cell, remark in [
         (phone, 75786800011, "表里是 75786800011"),
         (phone, "86-13800001234", "表里是 86-13800001234"),

@@ -23,7 +23,7 @@ from xiqiao.organisation.queries import town
 from xiqiao.resources.queries import all_lecturers
 
 
-def test_every_list_comes_back_as_it_left(take_in, person):
+def test_every_exported_list_imports_again_without_changes(take_in, person):
     """If a kind has no records yet, the example of its template is imported first."""
     applying("东一", state=StationState.APPLIED)
     db.session.scalars(all_lecturers()).unique().first().audiences = ("校园", "企业")  # ticked in no order
@@ -44,7 +44,7 @@ def test_every_list_comes_back_as_it_left(take_in, person):
         assert ({*actions(batch)}, sheet_findings(batch)) == ({Action.SAME}, []), kind
 
 
-def test_a_template_is_no_list_and_gives_no_warning_but_that_it_is_empty(take_in):
+def test_empty_template_imports_with_only_a_no_rows_warning(take_in):
     """Its second sheet, which says how to fill it in, names the columns too."""
     for kind, importer in importers().items():
         assert all(column.example for column in importer.columns if column.is_required), kind
@@ -53,7 +53,7 @@ def test_a_template_is_no_list_and_gives_no_warning_but_that_it_is_empty(take_in
         assert {finding.kind for finding in sheet_findings(batch)} <= {"no_rows"}, kind
 
 
-def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor, in_db):
+def test_list_download_needs_import_permission_and_is_logged(visitor, in_db):
     office = visitor("lin")
 
     def download(address):

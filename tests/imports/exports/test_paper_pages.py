@@ -17,7 +17,7 @@ class Signer(QueryForm):
 
 
 @pytest.mark.own_app
-def test_a_page_links_to_its_files_with_its_arguments(app, visitor):
+def test_papers_page_passes_its_arguments_to_its_download_links(app, visitor):
     bp = Blueprint("trial", __name__)
 
     @papers_at(bp, "/trial/<int:count>", "docx", "xlsx", file="/file/<int:count>")

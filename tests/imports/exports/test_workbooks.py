@@ -14,7 +14,7 @@ from xiqiao.imports.importers import Action, Importer
 from xiqiao.organisation.models import Unit
 
 
-def test_sheets_have_names_that_excel_takes_and_no_two_alike():
+def test_sheet_names_are_valid_for_excel_and_unique():
     wanted = ["支部党员大会" * 6, "支部党员大会" * 6, "党课/讲座", "党课 讲座", "", "", "Abc", "abc"]
     names = load_workbook(io.BytesIO(write_workbook(Sheet(name, ["列"], []) for name in wanted))).sheetnames
     assert len({name.casefold() for name in names}) == len(wanted)
@@ -22,7 +22,7 @@ def test_sheets_have_names_that_excel_takes_and_no_two_alike():
     assert names[2:6] == ["党课 讲座", "党课 讲座（2）", "表", "表（2）"]
 
 
-def test_a_download_has_its_type_and_a_name_that_windows_takes():
+def test_download_has_its_mime_type_and_a_windows_safe_file_name():
     response = as_download(b"1", "甲/乙.docx")
     assert (response.data, response.mimetype, response.cache_control.no_store) == (b"1", DOCX, True)
     assert (
@@ -69,7 +69,7 @@ def test_a_sheet_has_title_headers_rows_and_footer_and_a_text_never_becomes_a_fo
     )
 
 
-def test_nothing_that_people_typed_is_a_formula_or_a_link():
+def test_user_text_never_becomes_a_formula_or_a_link():
     typed = ("+1", "-2+3", "@SUM(A1)", '=HYPERLINK("http://192.0.2.1","x")', "\t=1+1", "=cmd|' /C calc'!A0")
     (page,) = pages_of(write_workbook([Sheet("表", ["列"] * len(typed), [typed])]))
     assert {(cell.data_type, cell.number_format, cell.hyperlink) for cell in page[2]} == {("s", "@", None)}
@@ -109,7 +109,7 @@ def test_a_template_offers_choices_and_says_how_to_fill_it_in():
     ]
 
 
-def test_records_are_written_as_they_can_be_imported():
+def test_records_are_exported_in_an_importable_format():
     values = [True, False, None, 0, ("甲", "乙"), PartialDate(1986, 7), date(2026, 7, 1), Action.NEW, Unit(name="东一")]
     page, _ = pages_of(list_workbook(Lecturers(), [Unit(name="东二"), *({"name": value} for value in values)]))
     assert [cell.value for cell in page["A"][1:]] == [

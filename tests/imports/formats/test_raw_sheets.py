@@ -9,13 +9,13 @@ def test_samples_are_the_first_two_texts_below_the_header():
     assert sheet.samples(1, header_row=1) == ["长" * 20, "乙"]
 
 
-def test_only_filled_cells_of_one_column_are_merged_down_and_none_twice():
+def test_merged_down_yields_only_filled_single_column_ranges_once():
     sheet = raw_sheet("头 头 头|甲 _ 丙|乙 丁|戊 己|庚 辛", "A5:A6 A1:A2 A2:A3 A3:A4 B2:B3 B4:C5 B5:B5 C2:C3 C4:C5")
     assert [*sheet.merged_down([0, 1], header_row=1)] == [(2, 3, 0, "甲"), (5, 6, 0, "庚")]
     assert not [*raw_sheet("头 头|甲|乙", "B2:B3").merged_down([0, 1], header_row=1)], "rows end at their last text"
 
 
-def test_empty_cells_repeat_the_one_above_if_they_are_many_and_no_value_occurs_twice():
+def test_values_are_carried_down_only_in_sparse_columns_without_repeats():
     for text, expected in {
         "甲 1|_ 1|_ _ 注|乙 1|_ 1": {3: "甲", 6: "乙"},
         "甲 1|_ 1|乙 1": {3: "甲"},

@@ -35,7 +35,7 @@ def sheets_of(tmp_path):
     return lambda content: unpack(on_disk(content, tmp_path), "名册.xlsx")
 
 
-def test_what_is_too_long_for_a_column_is_said_and_not_cut_before_it_is_read(sheets_of):
+def test_overlong_cell_is_reported_not_truncated(sheets_of):
     (sheet,) = sheets_of(book([["内容"], ["字" * 2100]]))
     with pytest.raises(ValueError, match="超出 100 个字，最多 2000 个字。"):
         paragraphs(2000)(sheet.rows[-1][-1][0])
@@ -71,7 +71,7 @@ INSIDE = [
 ]  # fmt: skip
 
 
-def test_what_is_no_workbook_of_ours_is_refused_at_once():
+def test_unsuitable_file_is_refused_before_unpacking():
     rows = [
         (b"", "名册.xlsx", "空的"),
         (OLE + b"\x00" * 600 + "WordDocument".encode("utf-16-le"), "名册.doc", "另存为 .docx"),
@@ -110,14 +110,14 @@ def test_what_is_no_workbook_of_ours_is_refused_at_once():
     refuse_unsuitable_file(b"a,b", "名册.TXT")
 
 
-def test_what_only_unpacking_shows_is_refused_there(sheets_of):
+def test_bad_content_inside_a_workbook_is_refused_during_unpacking(sheets_of):
     for content, sentence in INSIDE:
         refuse_unsuitable_file(content, "名册.xlsx")
         with pytest.raises(RuleBroken, match=sentence):
             sheets_of(content)
 
 
-def test_a_part_that_repeats_itself_without_end_is_not_read_to_its_end(sheets_of, monkeypatch):
+def test_workbook_part_with_too_many_elements_is_refused_early(sheets_of, monkeypatch):
     """The shared texts are tried with the real limits, and each kind of part with a thirtieth of them."""
 
     def refuse(part, head, each, _tail, size=1_000_000):
@@ -132,7 +132,7 @@ def test_a_part_that_repeats_itself_without_end_is_not_read_to_its_end(sheets_of
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_a_program_that_is_ended_by_its_limits_is_answered_with_a_sentence(sheets_of, monkeypatch):
+def test_unpacker_that_times_out_or_is_killed_gives_a_message(sheets_of, monkeypatch):
     ends = [subprocess.TimeoutExpired("", 1), subprocess.CompletedProcess("", -9, stdout=b"")]
     monkeypatch.setattr(subprocess, "run", Mock(side_effect=ends))
     for sentence in ("时间过长", "读不下"):
@@ -141,7 +141,7 @@ def test_a_program_that_is_ended_by_its_limits_is_answered_with_a_sentence(sheet
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_one_list_is_the_same_sheets_in_the_old_format_and_in_the_new():
+def test_xls_and_xlsx_of_the_same_list_give_the_same_sheets():
     """Hidden rows, columns and sheets, merged cells, days, hours and faults of formulas (as LibreOffice saves both)."""
     old, new = (unpack(LISTS / f"one-list.{suffix}", "名册") for suffix in ("xls", "xlsx"))
     assert old == new
@@ -150,13 +150,13 @@ def test_one_list_is_the_same_sheets_in_the_old_format_and_in_the_new():
     assert old[0].hidden_columns == [7]
 
 
-def test_a_small_xls_with_the_theme_of_excel_is_no_xlsx():
+def test_xls_with_an_embedded_theme_is_not_mistaken_for_xlsx():
     """Excel since 2013 and WPS store a ZIP inside the .xls."""
     (sheet,) = unpack(LISTS / "with-a-theme.xls", "名册.xls")
     assert [cells[0] for _, _, cells in sheet.rows] == ["姓名", "苏小婉", "温国强"]
 
 
-def test_days_of_an_xls_in_a_chinese_format_without_a_pattern_are_read():
+def test_xls_dates_in_a_built_in_chinese_format_are_read():
     """Number 31 shows 2005年7月1日; the file does not define it."""
     (sheet,) = unpack(LISTS / "chinese-dates.xls", "名册.xls")
     assert [cells[5] for _, _, cells in sheet.rows[1:]] == [{"d": "2005-07-01"}, {"d": "1985-06-15"}]
@@ -169,14 +169,14 @@ def test_struck_cells_of_an_xls_keep_the_numbers_of_their_rows(sheets_of):
     assert [number for number, index in sheet.struck if index == 0] == [1, 2, 3]
 
 
-def test_a_workbook_of_a_mac_counts_its_days_from_1904(sheets_of):
+def test_workbook_with_the_1904_date_system_is_recognised(sheets_of):
     since_1904 = changed(
         "xl/workbook.xml", lambda part: part.replace(b"<sheets>", b'<workbookPr date1904="1"/><sheets>')
     )
     assert [sheets_of(each)[0].is_of_1904 for each in (GOOD, since_1904)] == [False, True]
 
 
-def test_a_sheet_keeps_its_values_and_marks(sheets_of):
+def test_xlsx_sheet_keeps_values_errors_hidden_rows_and_merged_cells(sheets_of):
     sheet_xml = """<cols><col min="2" max="2"/><col min="59" max="99" hidden="true"/></cols><sheetData>
     <row r="2"><c r="A2"><f>1</f></c><c r="B2"><f>1</f><v>0.30000000000000004</v></c><c r="C2" t="str"><f>""</f></c>
     <c r="D2"/><c r="E2" t="e"><v>#REF!</v></c></row><row hidden="1"><c><v>2.0</v></c></row></sheetData>
@@ -190,7 +190,7 @@ def test_a_sheet_keeps_its_values_and_marks(sheets_of):
 DAY = {"d": "2026-07-01"}
 
 
-def test_a_day_keeps_its_time_and_whether_its_year_or_day_is_shown(sheets_of):
+def test_date_cell_keeps_its_time_and_whether_its_year_or_day_is_shown(sheets_of):
     cases = [
         ("07-01", "yyyy-m", DAY | {"dayless": True}),
         ("07-02", "yyyy-m", {"d": "2026-07-02"}),
@@ -223,7 +223,7 @@ ODS = """<x><date-style name="md"><day/></date-style><date-style name="ym"><year
 <table-cell style-name="d" value-type="date" date-value="2026-07-02" number-columns-repeated="2"/></table-row></table></x>"""
 
 
-def test_an_open_document_keeps_its_values_and_marks(sheets_of):
+def test_ods_sheet_keeps_values_and_hidden_merged_and_struck_cells(sheets_of):
     hidden, sheet = sheets_of(open_document("spreadsheet", ODS))
     days = [DAY | {"yearless": True}, DAY | {"dayless": True}, *[{"d": "2026-07-02"}] * 2]
     assert sheet.rows == [[1, True, ["甲乙\n丙", None, 1.5, {"e": "#N/A"}]], [5, False, days], [6, False, days]]

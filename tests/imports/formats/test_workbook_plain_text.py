@@ -33,7 +33,7 @@ def test_tabs_and_semicolons_separate_as_commas_do():
     assert rows("内容\t分值\n水,电,气,路都通\t10".encode())[1] == (2, ["水,电,气,路都通", "10"])
 
 
-def test_what_programs_write_around_a_value_is_no_part_of_it():
+def test_csv_values_are_unwrapped_and_converted_like_excel_cells():
     days = "2026-07-01 00:00:00,2026/7/1 0:00,2026-07-01 09:30"
     assert rows(f"'13900000001,=\"0757\",{days},TRUE,#N/A,'七一'走访,1972.1".encode())[0][1] == [
         "13900000001",
@@ -48,7 +48,7 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
     ]
 
 
-def test_what_cannot_be_read_is_refused_in_words():
+def test_oversized_or_badly_quoted_csv_is_refused_with_a_message():
     for content, words in {
         b"a," * LARGEST_TEXT: "超过 2 MB",
         b'1,"' + b"x" * 200_000: "没有配对的引号",
@@ -59,23 +59,23 @@ def test_what_cannot_be_read_is_refused_in_words():
             rows(content)
 
 
-def test_a_workbook_is_no_text():
+def test_is_plain_text_rejects_empty_and_binary_files():
     contents = [b"", b"PK\x03\x04", b"%PDF", b"a\x00", "序号,名称".encode("utf-16"), b"a"]
     assert [*filter(is_plain_text, contents)] == contents[-2:]
 
 
-def test_a_text_is_cut_to_the_limits_of_a_sheet_and_named_after_its_file():
+def test_csv_is_cut_to_the_sheet_limits_and_named_after_its_file():
     sheet = text_sheet(b" a ," * 61 + b"\n" * 19_999 + b"b\nc", "长" * 32 + ".csv")
     assert (sheet.name, sheet.is_cut, sheet.rows) == ("长" * 31, True, [(1, False, ["a"] * 60), (20_000, False, ["b"])])
     assert text_sheet(b"\n" * 20_000, "") == raw_sheet("", name="表")
 
 
-def test_the_separator_is_that_of_the_first_row_with_any_outside_quotes():
+def test_csv_separator_is_detected_from_the_first_row_with_an_unquoted_one():
     assert rows('标题\n"甲,乙,丙";丁'.encode()) == [(1, ["标题"]), (2, ["甲,乙,丙", "丁"])]
     assert rows(b"a,b;c;d") == [(1, ["a,b", "c", "d"])]
 
 
 @given(st.binary(max_size=400))
-def test_no_bytes_do_harm(content):
+def test_arbitrary_bytes_never_crash_the_csv_reader(content):
     with suppress(RuleBroken):
         text_sheet(content, "表.csv")

@@ -13,7 +13,7 @@ def doubts(importer, text, **options):
     return {heading.word: heading.likely_key or heading.question for heading in headings if heading.is_doubtful}
 
 
-def test_a_heading_says_where_its_column_is_and_what_it_may_be():
+def test_heading_has_its_position_samples_and_possible_meanings():
     tables = tables_of(MembersImporter, "名册|姓名 性别 组织|陆金 女 甲|陆银 _ 乙|陆铜 男 丙")
     assert tables.headings["性别"] == ("性别", "sex", False, "", "女、男", "B", "", (), "东一", 2)
     assert tables.rows[0].values["branch"] == "", "so that the sheet does not name the branch meanwhile"
@@ -31,7 +31,7 @@ def test_a_heading_says_where_its_column_is_and_what_it_may_be():
     )
 
 
-def test_what_may_decide_a_vote_is_asked_once():
+def test_unclear_branch_and_party_date_columns_are_asked_about_once():
     assert doubts(
         MembersImporter, "姓名 性别 支部（村）情况 单位 发展为预备党员的日子 预备期满|陆金 女 甲 乙 丙 丁"
     ) == {"支部（村）情况": "branch", "发展为预备党员的日子": "joined", "预备期满": "confirmed"}
@@ -41,7 +41,7 @@ def test_what_may_decide_a_vote_is_asked_once():
     assert doubts(MembersImporter, sheet) == {"转正 支部": "branch"}
 
 
-def test_a_missing_column_is_looked_for_among_the_filled_unknown_ones():
+def test_missing_column_is_sought_among_unknown_columns_with_data():
     text = "序号 住址 状态 空栏 组织 甲栏 性别 乙栏|1 _ 正常 _ 东一 陆金 女 丙|2 三巷"
     assert doubts(MembersImporter, text) == {"组织": "branch", "甲栏": "哪一列是姓名？", "乙栏": "哪一列是姓名？"}
     assert doubts(MembersImporter, text, columns={"乙栏": ""}) == {"组织": "branch", "甲栏": "name"}

@@ -10,7 +10,7 @@ from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.organisation.importing.importer import UnitsImporter
 
 
-def test_a_layout_that_is_not_read_is_named():
+def test_unsupported_layout_is_reported_by_name():
     for importer, text, words in [
         (MembersImporter, "姓名 陆金 性别 女|出生年月 1980-5 入党日期 2005-7|转正日期 2006-7 手机 1", "一张卡片"),
         (
@@ -33,7 +33,7 @@ def test_a_layout_that_is_not_read_is_named():
         assert words in finding.cell_text, text
 
 
-def test_a_list_that_only_resembles_such_a_layout_is_read():
+def test_list_that_only_resembles_an_unsupported_layout_is_read():
     for importer, text in [
         (MembersImporter, "姓名 性别 姓名|陆金 女 陆银"),
         (MembersImporter, "姓名 性别 手机 备注 手机 备注|陆金 女"),

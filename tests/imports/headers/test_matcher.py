@@ -15,7 +15,7 @@ def meanings(importer, headers, answers=None):
     return " ".join(columns[index].key if index in columns else "-" for index in levels)
 
 
-def test_of_two_headers_for_one_column_the_more_usual_wins_and_then_the_left_one():
+def test_more_usual_header_wins_a_column_and_ties_go_to_the_left():
     assert meanings(MembersImporter, "电话 手机号 姓名 姓名") == "- phone name -"
     assert meanings(MembersImporter, "基本情况/姓名 名字 党支部名称 基本情况/党组织") == "- name - branch"
     assert meanings(EventsImporter, "活动/主题 活动/主题") == "title -"
@@ -28,13 +28,13 @@ def test_headers_are_known_by_their_synonyms_unless_two_columns_share_them():
     assert meanings(EventsImporter, "开始年月 （活动）") == "- -"
 
 
-def test_an_upper_level_may_say_that_a_column_is_about_somebody_or_something_else():
+def test_upper_header_level_can_rule_out_a_column_meaning():
     assert meanings(MembersImporter, "配偶/姓名 转正/支部 联系方式/支部 其他/备注") == "- - branch note"
     assert meanings(PostsImporter, "书记/姓名") == "name"
     assert meanings(EventsImporter, "负责人/单位 安排/负责人") == "- contact"
 
 
-def test_a_spare_header_stands_in_only_for_a_missing_column():
+def test_fallback_header_is_used_only_for_a_missing_column():
     assert meanings(EventsImporter, "日期 时间") == "day start"
     assert meanings(EventsImporter, "安排/时间 具体时间") == "day start"
     assert meanings(EventsImporter, "月份 时间") == "day start"
@@ -42,7 +42,7 @@ def test_a_spare_header_stands_in_only_for_a_missing_column():
     assert meanings(EventsImporter, "时间 活动", {"时间": "start"}) == "start title"
 
 
-def test_the_answer_of_the_user_counts_before_any_header():
+def test_user_answer_overrides_header_matching():
     answers = {"大 名": "name", "性别": "", "手机": ROW_STATE, "党籍状态": "note"}
     assert meanings(MembersImporter, "姓名 大名 性别 手机 党籍/状态", answers) == "- name - - note"
     headers = HeaderMatcher(MembersImporter.columns, answers)

@@ -18,7 +18,7 @@ def test_no_address_is_stored_however_it_is_written():
     assert stored(raw_sheet("甲 乙|" * 15 + "甲 证件号|陆金 12"))[-2:] == [["甲", "证件号"], ["陆金", None]]
 
 
-def test_a_private_column_keeps_its_header_and_may_span_several():
+def test_private_column_keeps_its_header_and_may_span_several_columns():
     assert stored(raw_sheet("姓名 性别 家庭住址 _|陆金 女 甲巷 九号", "C1:D1")) == table(
         "姓名 性别 家庭住址 _|陆金 女 _ _"
     )
@@ -26,7 +26,7 @@ def test_a_private_column_keeps_its_header_and_may_span_several():
     assert stored(sheet) == table("姓名 性别 家庭住址 _|_ _ 村 门牌|陆金 女 _ _")
 
 
-def test_only_the_private_columns_of_a_list_are_erased():
+def test_private_columns_are_erased_and_other_columns_are_kept():
     sheet = raw_sheet("不收住址 _ 甲巷|_|_|姓名（与身份证一致） 性别 地址|陆金 身份证丢失 九号")
     assert stored(sheet) == [
         ["不收住址", None, None],
@@ -37,7 +37,7 @@ def test_only_the_private_columns_of_a_list_are_erased():
     assert "九号" not in str(stored(raw_sheet("姓名 性别 其他|_ _ 地址 备注|陆金 女 九号")))
 
 
-def test_a_repeated_header_names_the_private_columns_of_its_own_rows():
+def test_private_columns_follow_a_repeated_header():
     first = "姓名 性别 家庭住址 电话|陆金 女 甲巷 1"
     sheet = raw_sheet(f"{first}|姓名 性别 电话 家庭住址|陆银 男 2 乙巷|{first}")
     assert stored(sheet)[1::2] == table("陆金 女 _ 1|陆银 男 _ _|陆金 女 _ 1")
@@ -46,7 +46,7 @@ def test_a_repeated_header_names_the_private_columns_of_its_own_rows():
         assert stored(sheet)[1::2] == table("陆金 女 外出|陆银 男 _")
 
 
-def test_of_a_card_only_the_labels_are_kept():
+def test_card_layout_is_stored_with_only_its_labels():
     sheet = raw_sheet("姓名 陆金|性别 女|出生年月 1980-5|入党日期 2005-7|转正日期 2006-7|家庭住址 九号")
     assert stored(sheet) == table("姓名 _|性别 _|出生年月 _|入党日期 _|转正日期 _|_ _")
 

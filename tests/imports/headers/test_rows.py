@@ -41,7 +41,7 @@ def test_a_header_ends_where_half_of_its_merged_cells_end():
     assert header_of("姓名 性别 手机", "A1:A2") == "1-1 姓名|性别|手机"
 
 
-def test_a_title_is_no_level_of_the_header():
+def test_title_row_is_not_part_of_the_header():
     assert header_of("入党|姓名 性别 时间", "A1:C1") == "2-2 姓名|性别|时间"
     assert header_of("填报单位：东一 截至2026年|姓名 姓名 性别") == "2-2 姓名|姓名|性别"
     assert header_of("姓名 性别 入党 单位：东一|_ _ 时间 备注").startswith("1-2")
@@ -51,7 +51,7 @@ def test_a_title_is_no_level_of_the_header():
     assert header_of("_ _ 入党|姓名 性别 时间 介绍人", "C1:D1") == "1-2 姓名|性别|入党 时间|入党 介绍人"
 
 
-def test_an_upper_level_spreads_to_the_right_only_where_no_cells_are_merged():
+def test_upper_header_spreads_right_only_in_sheets_without_merged_cells():
     text = "姓名 性别 入党 _ _ 备注 _|_ _ 介绍人 时间 地点 _ 其他"
     assert header_of(text) == "1-2 姓名|性别|入党 介绍人|入党 时间|入党 地点|备注|其他"
     assert "入党 时间" not in header_of(text, "A1:A2")

@@ -16,7 +16,7 @@ def melted(importer, text, merged=""):
     return "" if rows == sheet.rows else "|".join(" ".join(filter(None, cells)) for _, _, cells in rows)
 
 
-def test_each_filled_cell_below_a_value_becomes_a_row():
+def test_unpivot_makes_a_row_of_each_filled_cell_under_a_value_header():
     assert (
         melted(PostsImporter, "班子|支部 书记姓名 委员|东一 陆金 陆银|东二 空缺 陆铜|东三 — √", "A1:C1")
         == "班子|支部 姓名 职务|东一 陆金 书记|东一 陆银 委员|东二 陆铜 委员|东三 委员"
@@ -28,14 +28,14 @@ def test_each_filled_cell_below_a_value_becomes_a_row():
     assert melted(EventsImporter, "月份 活动一 活动2|1月 植树 慰问") == "月份 标题|1月 植树|1月 慰问"
 
 
-def test_each_value_takes_the_repeated_columns_that_follow_it():
+def test_unpivot_pairs_each_value_with_the_repeated_columns_after_it():
     assert (
         melted(PostsImporter, "支部 书记 电话 委员 电话 副书记 依据|东一 陆金 1 陆银 2 陆铜 甲")
         == "支部 电话 依据 姓名 职务|东一 1 甲 陆金 书记|东一 2 甲 陆银 委员|东一 甲 陆铜 副书记"
     )
 
 
-def test_values_may_stand_below_an_upper_level_or_a_remark():
+def test_unpivot_finds_value_headers_below_an_upper_level_or_a_remark():
     assert (
         melted(PostsImporter, "支部 书记 委员 _|_ _ 组织 宣传|东一 陆金 陆银 陆铜", "A1:A2 B1:B2 C1:D1")
         == "支部 书记 委员|姓名 职务|东一 陆金 书记|东一 陆银 委员组织|东一 陆铜 委员宣传"
@@ -53,7 +53,7 @@ def test_values_may_stand_below_an_upper_level_or_a_remark():
     )
 
 
-def test_a_table_whose_headers_only_look_like_values_stays():
+def test_table_whose_headers_only_resemble_values_is_not_unpivoted():
     assert not melted(EventsImporter, "月份 活动一|1月 植树")
     assert not melted(EventsImporter, "月份 党课|1月 党史")
     assert not melted(EventsImporter, "月份 活动 地点1 地点2|1月 植树 甲 乙")
@@ -64,7 +64,7 @@ def test_a_table_whose_headers_only_look_like_values_stays():
     assert not melted(PostsImporter, "", "A1:C1"), "an empty sheet may have merged cells"
 
 
-def test_cells_go_to_the_missing_column_that_can_read_most_of_them():
+def test_unpivoted_cells_go_to_the_missing_column_that_parses_most_of_them():
     assert (
         melted(EventsImporter, "支部 支委会 党课|东一 3月5日 4月5日|东二 无 另定")
         == "支部 日期 主题|东一 3月5日 支委会|东一 4月5日 党课|东二 另定 党课"
@@ -75,13 +75,13 @@ def test_cells_go_to_the_missing_column_that_can_read_most_of_them():
     )
 
 
-def test_a_row_is_struck_out_only_with_all_its_values():
+def test_unpivoted_row_is_struck_out_only_if_its_whole_source_row_is():
     struck = [(2, 0), (2, 1), (2, 2), (3, 0), (3, 1)]
     sheet = raw_sheet("支部 书记 委员|东一 陆金 陆银|东二 陆铜 陆铁", struck=struck)
     assert [row.is_sound for row in tables_of(PostsImporter, sheet).rows] == [False, False, True, True]
 
 
-def test_a_cell_across_the_table_also_spans_the_new_columns():
+def test_full_width_merged_cell_also_spans_the_unpivoted_columns():
     sheet = raw_sheet("班子|支部 书记 委员|东一 陆金 陆银", "A1:C1 A4:B4 B5:C5")
     assert melt_sheet(sheet, HeaderMatcher(PostsImporter.columns, {})).merged == [
         (1, 1, 1, 5),
@@ -90,7 +90,7 @@ def test_a_cell_across_the_table_also_spans_the_new_columns():
     ]
 
 
-def test_a_value_may_be_a_merged_header_above_the_name_or_a_year(app):
+def test_unpivot_accepts_merged_headers_and_years_as_values(app):
     assert (
         melted(PostsImporter, "支部 书记 _ 委员|_ 姓名 电话 姓名 电话|东一 陆金 1 陆银 2", "A1:A2 B1:C1 D1:E1")
         == "支部 书记 委员|电话 姓名 职务|东一 1 陆金 书记|东一 2 陆银 委员"

@@ -9,7 +9,7 @@ from xiqiao.imports.tables.rows import NOTE, WARNING
 from xiqiao.members.importing.importer import MembersImporter
 
 
-def test_a_list_out_of_a_pdf_or_a_chat_is_read_as_it_looks():
+def test_roster_copied_from_a_pdf_or_chat_is_normalised():
     head = "姓\u3000名* 性\u00ad别 出⽣年⽉ 入党\n时间 转正日期： ⼿机"
     copied = "2.\u3000王⼤明同志 ⼥ 一九八六年七月 2005—7—1 ２００６。7。1 \u202d+86\u3000139-0000-0003\u202c"
     assert (
@@ -29,7 +29,7 @@ def test_a_sheet_without_header_is_a_warning_only_if_no_other_has_the_list():
     ] == [NOTE, WARNING]
 
 
-def test_each_header_is_shown_on_the_first_sheet_that_is_read_or_where_it_leaves_out_a_row():
+def test_heading_comes_from_the_first_read_sheet_or_one_with_left_out_rows():
     first = raw_sheet("性别 手机|女 1", name="甲")
     second = raw_sheet("姓名 性别 其他|陆金 女 退休", name="乙")
     third = raw_sheet("姓名 性别 其他|陆银 女 已转出", name="丙")
@@ -57,7 +57,7 @@ def test_two_sheets_of_one_name_are_not_read():
     )
 
 
-def test_hidden_and_struck_cells_of_a_workbook_are_read_and_said(tmp_path):
+def test_hidden_and_struck_cells_are_read_and_reported(tmp_path):
     def mark(page):
         page.row_dimensions[2].hidden = True
         page.column_dimensions.group("B", "C", hidden=True)
@@ -75,13 +75,13 @@ def test_hidden_and_struck_cells_of_a_workbook_are_read_and_said(tmp_path):
     ]
 
 
-def test_more_rows_than_a_list_has_are_said():
+def test_truncated_sheet_gives_a_warning():
     assert reading(MembersImporter, raw_sheet("姓名 性别", is_cut=True)) == [
         "东一：请核对 第 20000 行以后的没有读入；名单更长的请分几份导入。"
     ]
 
 
-def test_what_other_programs_write_around_a_value_or_for_none_is_no_part_of_it(tmp_path):
+def test_export_artefacts_and_null_placeholders_are_stripped_from_cells(tmp_path):
     content = roster(
         "陆金_x000D_\n \u00a0女 '1980-05-01 nan / '13900000001", "陆银 女 — NULL _ 13900000002.0 —", more="备注"
     )

@@ -18,12 +18,12 @@ OTHERS = """随子女去广州住了 上山了 见马克思去了 桂城 归桂�
 户口迁广州 在桂城过组织生活 已报桂城街道 百年归老 不知去向 人在大沥支部 关系待转 长眠 村里说没这个人 入党积极分子 群众 低保户，上山了"""
 
 
-def test_ordinary_remarks_are_told_from_all_others():
+def test_only_unusual_remarks_are_doubtful():
     assert [remark for remark in ORDINARY.split() if find_doubtful_remark(remark, is_remark=True)] == []
     assert [remark for remark in OTHERS.split() if not find_doubtful_remark(remark, is_remark=True)] == []
 
 
-def test_beside_a_name_only_the_text_after_it_is_a_remark():
+def test_remark_in_a_name_cell_is_detected_after_the_name():
     names = ["王明走了", "欧阳 丽华", "丁一平外嫁", "欧阳·买买提", "欧阳.买买提", "关四（桂城）", "关五（组长）"]
     assert [find_doubtful_remark(name, is_remark=True, is_name=True) for name in names] == [
         "王明走了",
@@ -36,13 +36,13 @@ def test_beside_a_name_only_the_text_after_it_is_a_remark():
     ]
 
 
-def test_outside_the_remarks_only_words_of_leaving_count():
+def test_other_columns_are_doubtful_only_with_words_of_leaving():
     cells = ["桂城", "去了 广州", "退休\n待接收", "走访", "没有"]
     assert [find_doubtful_remark(cell, is_remark=False) for cell in cells] == ["", "去了广州", "退休\n待接收", "", ""]
     assert find_doubtful_remark("退休\n桂城", is_remark=True)
 
 
-def test_nobody_comes_in_unmarked_beside_a_remark_that_may_say_they_left():
+def test_row_with_a_remark_that_suggests_leaving_is_always_flagged():
     remarks = ["走了", "档案已转桂城", "人已不在", "随子女去广州住了，关系转走", "上山了", "桂城", "退休"]
     for header in ("备注", "情况说明", "去向", "_"):
         tables = tables_of(MembersImporter, f"姓名 性别 {header}" + "".join(f"|陆金 女 {remark}" for remark in remarks))

@@ -6,7 +6,7 @@ from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.organisation.importing.importer import UnitsImporter
 
 
-def test_names_and_posts_are_paired_or_multiplied_unless_their_counts_conflict():
+def test_several_names_and_posts_in_one_row_are_split_into_rows():
     text = "单位 姓名 职务|东一 陆金、陆银 书记、委员|东一 陆铜 书记兼委员|东一 陆铁、陆锡 书\u3000记|东一 甲一、甲二、甲三 书记、委员"
     assert reading(PostsImporter, text) == [
         "2 unit=东一 name=陆金 post=secretary",
@@ -21,7 +21,7 @@ def test_names_and_posts_are_paired_or_multiplied_unless_their_counts_conflict()
     assert [row.title for row in tables.rows] == ["支委会"] * 3 + ["党课"] * 3
 
 
-def test_phones_are_shared_out_only_if_each_person_has_one():
+def test_phones_in_one_cell_are_split_only_if_each_person_has_one():
     text = "单位 姓名 职务 手机|东一 陆金、陆银 委员 86880001、86880002|东一 陆铜、陆铁 委员 86880003|东一 陆锡 书记、委员 0757/86881234|东一 甲一、甲二 委员"
     assert reading(PostsImporter, text) == [
         "2 unit=东一 name=陆金 post=committee_member phone=86880001",
@@ -36,7 +36,7 @@ def test_phones_are_shared_out_only_if_each_person_has_one():
     ]
 
 
-def test_other_cells_are_shared_out_only_line_by_line():
+def test_other_cells_are_split_among_people_only_line_by_line():
     def bases(names, basis):
         tables = tables_of(PostsImporter, f"单位 姓名 职务 依据|东一 {names} 委员 {basis}")
         return [row.values["basis"] for row in tables.rows]

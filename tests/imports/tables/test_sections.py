@@ -37,7 +37,7 @@ def test_a_title_is_a_heading_only_next_to_the_header_and_if_others_follow():
     assert headings(MembersImporter, "樵东村甲乙|姓名 性别|陆金 女|东二党支部") == ["4 branch=东二党支部"]
 
 
-def test_a_name_a_total_or_a_long_remark_is_no_heading():
+def test_names_totals_and_long_remarks_are_not_section_headings():
     assert headings(MembersImporter, "姓名 性别|欧阳丽华|合计：2人|共2人|" + "请核对各支部" * 20) == []
     assert headings(MembersImporter, "姓名 性别 学历|_ _ 东一|东二|东三", "A3:B3 A4:A5") == [
         "2 branch=东一",
@@ -49,7 +49,7 @@ def test_a_name_a_total_or_a_long_remark_is_no_heading():
     ]
 
 
-def test_a_heading_that_names_no_unit_is_appended_to_the_unit_above():
+def test_unrecognised_section_heading_is_appended_to_the_unit_above():
     text = "姓名 性别|退休人员|东一党支部|第一小组|其他人员|在册党员|陆金 女|一、东二|2026年|陆银 女|以下空白"
     assert headings(MembersImporter, text) == [
         "3 branch=东一党支部",
@@ -64,7 +64,7 @@ def test_a_heading_that_names_no_unit_is_appended_to_the_unit_above():
     ]
 
 
-def test_in_a_list_of_things_a_heading_is_merged_or_names_a_missing_column():
+def test_event_list_heading_must_be_merged_or_supply_a_missing_column():
     text = "活动 日期|东一党支部|植树 3月5日|第二季度|慰问群众|走访 4月5日|读书 5月5日"
     assert headings(EventsImporter, text, "A4:B4") == ["2 organiser=东一党支部"]
     text = "支部 活动 日期|东一党支部|_ 植树 3月5日|东二党支部|慰问群众"
@@ -73,7 +73,7 @@ def test_in_a_list_of_things_a_heading_is_merged_or_names_a_missing_column():
     assert headings(EventsImporter, "活动 日期|东一党支部|东二党支部|植树 3月5日") == []
 
 
-def test_a_heading_holds_until_a_higher_one_and_for_rows_without_a_value_of_their_own():
+def test_section_heading_fills_empty_cells_until_a_higher_heading():
     text = "姓名 性别 支部|东一党支部|第一小组|陆金 女 西一|陆银 女|东二党支部|陆铜 女"
     assert reading(MembersImporter, text) == [
         "4 name=陆金 sex=female branch=西一 group=第一小组",
@@ -95,7 +95,7 @@ def test_a_heading_holds_until_a_higher_one_and_for_rows_without_a_value_of_thei
     assert (lines_read(tables), tables.headings[SECTIONS].key) == (["3 name=陆金 sex=female"], "")
 
 
-def test_a_branch_ends_only_those_who_left_the_branch_before_it():
+def test_branch_heading_ends_only_a_former_members_section_of_a_branch():
     for text, expected in {
         "已转出党员名单|姓名 性别|东一党支部|陆金 女|东二党支部|陆银 女": [False, False],
         "党员名册|已转出党员|姓名 性别|陆金 女|东二党支部|陆银 女": [False, False],

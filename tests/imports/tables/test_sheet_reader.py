@@ -12,7 +12,7 @@ from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.organisation.importing.importer import UnitsImporter
 
 
-def test_totals_signatures_and_repeated_headers_are_no_rows():
+def test_totals_signatures_and_repeated_headers_are_skipped():
     text = "姓名 性别 学历|陆金 女|东一\u3000计数 1|王\u3000计数 女|注：陆金已走|姓名 男|_ 性别|_ _ 本科|见附件|2026年3月1日"
     assert reading(MembersImporter, raw_sheet(text, "A9:B9"), columns={SECTIONS: ""}) == [
         "2 name=陆金 sex=female",
@@ -46,7 +46,7 @@ def test_a_lone_cell_is_a_remark_if_it_spans_columns_of_the_list():
     assert {finding.level for finding in tables_of(EventsImporter, sheet).findings} == {NOTE}
 
 
-def test_a_cell_that_is_faulty_mended_or_empty_gets_one_finding():
+def test_invalid_corrected_or_empty_cell_gets_one_finding():
     text = "性别 姓名 出生年月 手机|女 陆金 不详 75786800011|女 _ 1980 _|女 陆3"
     assert reading(MembersImporter, text) == [
         "2 sex=female name=陆金 phone=075786800011",
@@ -74,7 +74,7 @@ def test_a_row_without_a_post_is_skipped_and_other_posts_are_named():
     ]
 
 
-def test_a_cell_in_doubt_is_asked_for_all_rows_or_for_each():
+def test_ambiguous_cell_is_asked_about_for_all_rows_or_row_by_row():
     rows = [(1, False, ["姓名", "性别", "出生年月"]), (2, False, ["陆金", "女", 1972.1])]
     sheet, question = raw_sheet("", rows=rows), "出生年月里 1972.1 这样的，是1月还是10月？"
     assert reading(MembersImporter, sheet) == [
@@ -117,7 +117,7 @@ def test_a_missing_column_is_asked_for_unless_the_row_has_an_error_of_its_own():
     assert question in tables_of(MembersImporter, sheet).rows[0].asks, "its error is a question too"
 
 
-def test_the_kind_of_a_meeting_may_begin_its_topic():
+def test_meeting_kind_is_read_from_the_prefix_of_its_topic():
     tables = tables_of(RegisterImporter, "支部 日期 议题|东一 2025-3-5 党课：学习|东一 3月6日 党员大会精神学习")
     assert [(row.values["kinds"], [*row.asks]) for row in tables.rows] == [
         ("党课", []),
@@ -149,7 +149,7 @@ def test_a_day_takes_its_year_from_the_title_the_sheet_or_the_upload():
     assert day("计划", "4月", None) == FindingKind.NO_YEAR
 
 
-def test_a_day_that_excel_shows_without_its_year_keeps_it_only_if_no_other_is_known():
+def test_yearless_excel_date_keeps_its_year_only_if_no_other_is_known():
     rows = [(1, False, ["标题", "日期"]), (2, False, ["植树", {"d": "2026-03-05", "yearless": True}])]
     for year in (None, 2027):
         assert reading(EventsImporter, raw_sheet("", rows=rows), year=year) == [
@@ -157,7 +157,7 @@ def test_a_day_that_excel_shows_without_its_year_keeps_it_only_if_no_other_is_kn
         ]
 
 
-def test_the_title_is_a_name_else_the_unit_a_faulty_cell_or_the_number():
+def test_row_title_falls_back_from_name_to_unit_bad_cell_and_row_number():
     values = {"unit": "丁", "title": "丙", "short_name": "乙", "name": "甲"}
     row = Row("东一", 7, values, [RowFinding(ERROR, "东一"), RowFinding(ERROR, "东一", cell_text="戊")])
     for key in reversed([*values]):
@@ -165,7 +165,7 @@ def test_the_title_is_a_name_else_the_unit_a_faulty_cell_or_the_number():
     assert (row.title, Row("东一", 7, {}).title) == ("戊", "第7行")
 
 
-def test_a_row_is_asked_if_it_has_no_more_errors_than_questions():
+def test_row_is_asked_only_if_questions_cover_all_its_errors():
     def row(*levels, **asks):
         return Row("东一", 2, {}, [RowFinding(level, "东一") for level in levels], asks=asks)
 
@@ -178,5 +178,5 @@ def test_a_row_is_asked_if_it_has_no_more_errors_than_questions():
     ]
 
 
-def test_an_unclear_name_means_the_unit_that_was_chosen_for_it():
+def test_chosen_unit_returns_the_answer_for_an_unclear_name():
     assert [*map(Row("东一", 2, {}, answers={"甲": "东二"}).chosen_unit, "甲乙")] == ["东二", "乙"]

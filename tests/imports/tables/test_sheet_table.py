@@ -9,7 +9,7 @@ from xiqiao.members.importing.importer import MembersImporter
 from xiqiao.members.importing.posts_importer import PostsImporter
 
 
-def test_each_column_that_is_not_simply_read_is_named():
+def test_unknown_hidden_private_and_doubtful_columns_are_reported():
     text = "序号 姓名 性别 身份证号 学历 空栏 组织 状态 月份 _ _|1 陆金 女 4406 本科 _ 甲 正常 3 乙 丙|2 陆银 女 _ _ _ _ _ _ 丁"
     tables = tables_of(MembersImporter, raw_sheet(text, hidden_columns=[3, 5], is_hidden=True))
     assert lines_read(tables) == [
@@ -38,7 +38,7 @@ def test_a_sheet_that_lacks_columns_gets_one_finding():
     ]
 
 
-def test_the_sheet_names_the_unit_unless_a_title_or_a_column_may():
+def test_unit_comes_from_the_sheet_name_unless_a_title_or_column_may_give_it():
     for text, units in {
         "姓名 职务|陆金 书记": ["东一"],
         "单位：东二|姓名 职务|陆金 书记": ["东二"],
@@ -51,7 +51,7 @@ def test_the_sheet_names_the_unit_unless_a_title_or_a_column_may():
     }
 
 
-def test_the_currency_unit_of_a_header_counts_before_that_of_the_title():
+def test_currency_unit_of_a_header_overrides_that_of_the_title():
     (row,) = tables_of(ProjectsImporter, "单位：万元|项目名称 责任单位 资金 支出（元）|路灯 东一 5 6").rows
     assert (row.values["planned"].strip(), row.values["spent"].strip()) == ("50000.00", "6.00")
 
@@ -83,7 +83,7 @@ def test_cells_below_one_header_are_joined():
     assert reading(MembersImporter, "姓名 性别 电话 文书 电话|陆金 女 _ 陆银 86880001")[0] == "2 name=陆金 sex=female"
 
 
-def test_a_merged_cell_holds_for_each_of_its_rows():
+def test_merged_cell_applies_to_each_of_its_rows():
     sheet = raw_sheet(
         "支部 姓名 性别 状态 学历|东一 陆金 女 正常 本科|_ 陆银 女|_ 陆铜 女|_ 陆铁 女", "A2:A3 D2:D9 E2:E3 A4:A5"
     )
@@ -113,12 +113,12 @@ def test_empty_units_repeat_the_one_above_only_in_a_sheet_without_merged_cells()
     assert tables_of(ProjectsImporter, "项目名称 责任单位|甲 东一|乙|丙").rows[2].is_sound
 
 
-def test_numbers_of_a_workbook_from_a_mac_are_days_from_1904():
+def test_date_numbers_use_the_1904_epoch_if_the_workbook_does():
     rows = [(1, False, HEAD), (2, False, ["陆金", "女", 30132, "30133", {"d": "2006-07-01"}, "NULL"])]
     assert reading(MembersImporter, raw_sheet("", rows=rows, is_of_1904=True)) == [
         "2 name=陆金 sex=female birth=1986-07-01 joined=1986-07-02 confirmed=2006-07-01"
     ]
 
 
-def test_a_dash_is_no_value():
+def test_dash_counts_as_an_empty_cell():
     assert reading(ProjectsImporter, "项目名称 责任单位 完成时限|路灯 东一 —") == ["2 name=路灯 unit=东一"]

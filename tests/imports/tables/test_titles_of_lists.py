@@ -23,7 +23,7 @@ def register(take_in, *texts, sheet="Sheet1", name="台账.xlsx"):
     return open_questions(batch), [f"{row['单位'][1]} {row['类别'][1]}" for row in rows]
 
 
-def test_whose_register_it_is_stands_above_it_or_in_its_name(take_in):
+def test_meeting_register_takes_its_unit_from_the_title_file_or_sheet_name(take_in):
     for title in (
         "东一党支部2025年三会一课台账",
         "2025年东一党支部三会一课台账",
@@ -40,19 +40,19 @@ def test_whose_register_it_is_stands_above_it_or_in_its_name(take_in):
     assert register(take_in, REGISTER, sheet="东一") == KNOWN
 
 
-def test_whose_register_it_is_is_asked_once(take_in):
+def test_unknown_unit_of_a_meeting_register_is_asked_once(take_in):
     assert register(take_in, REGISTER)[0] == ["“Sheet1”是哪个单位的名单？"]
     assert register(take_in, REGISTER, name="东九党支部三会一课.xlsx")[0] == ["东九党支部"]
 
 
-def test_of_which_meetings_it_is_stands_above_them_or_with_them(take_in):
+def test_meeting_kind_comes_from_the_file_name_or_topic_or_is_asked(take_in):
     rows = "日期 内容|2025-3-5 研究计划"
     assert register(take_in, rows, name="东一党支部支委会记录.xlsx") == ([], ["东一 支委会"])
     assert register(take_in, "东一党支部三会一课", rows)[0] == ["表里没有类别，都是？"]
     assert register(take_in, "东一党支部三会一课|日期 内容|2025-3-5 支委会研究计划|2025-4-5 党课：学习") == KNOWN
 
 
-def test_a_tick_says_which_meeting_of_the_branch_above_it_was(take_in):
+def test_tick_in_a_kind_column_gives_the_meeting_kind(take_in):
     text = "东一党支部2025年三会一课登记|日期 支委会 党课|2025-3-5 √|2025-4-5 _ √"
     assert register(take_in, text) == KNOWN
     hidden = book(text, arrange=lambda page: page.row_dimensions.group(4, hidden=True))
@@ -66,7 +66,7 @@ def test_a_title_gives_its_month_to_the_rows_only_if_it_names_one():
     assert [*map(month_heading, table("_ 十一月份|2027年二月|1月 植树|1月计划"))] == ["11月", "2月", "", ""]
 
 
-def test_a_label_counts_before_a_title_the_sheet_and_the_file():
+def test_labelled_value_overrides_title_sheet_and_file_name():
     def values(titles, sheet="表", file="表"):
         missing = [column for column in RegisterImporter.columns if column.is_required]
         return values_in_titles(titles.split(), sheet=sheet, file=file, missing=missing)
@@ -83,7 +83,7 @@ def test_a_label_counts_before_a_title_the_sheet_and_the_file():
     assert [*map(currency_unit_in, ["单位：万元", "单位: 元", "5万元"])] == ["万元", "元", ""]
 
 
-def test_a_title_may_say_that_its_people_have_left():
+def test_title_of_a_list_of_former_members_is_recognised():
     for title in ("党员转出名单", "党员死亡情况登记表", "已转出的预备党员名单", "退党人员", "逝世党员"):
         assert title_of_former_members(title) == title
     assert not title_of_former_members(
@@ -91,7 +91,7 @@ def test_a_title_may_say_that_its_people_have_left():
     )
 
 
-def test_whose_list_it_is_stands_in_its_title(take_in):
+def test_roster_title_helps_to_identify_the_branch(take_in):
     for text, sheet, branches in [
         ("东二党支部党员名册|姓名 性别 转正日期|陆金 女 2006-7", "Sheet1", ["东二"]),
         ("樵东村党员名册|姓名 性别 转正日期|陆金 女 2006-7", "东二", ["东二"]),
@@ -103,12 +103,12 @@ def test_whose_list_it_is_stands_in_its_title(take_in):
         assert bool(batch.questions) is not bool(branches)
 
 
-def test_the_year_of_a_title_counts_before_the_one_of_the_form(take_in):
+def test_year_in_the_title_overrides_the_year_in_the_upload_form(take_in):
     (row,) = staged_rows(batch := take_in(book("2025年清单|项目名称 责任单位|停车场 樵东村"), "projects"))
     assert (batch.day.year, row.changed["完成时限"][1]) == (2025, "2025年12月31日")
 
 
-def test_below_a_heading_nobody_belongs_to_the_branch_above_it(take_in):
+def test_rows_below_a_new_heading_never_join_the_branch_above(take_in):
     """A heading names its branch, or the clerk is asked which it is."""
     named = "东二党支部2人|东二党支部 书记：谭永福|党支部名称：东二|东二经济社党支部：2人|东二党支部（书记：谭永福，党员12名）"
     asked = "离退休人员|其他|外出务工|以下为借调人员|2026年新来的"
