@@ -32,7 +32,7 @@ SUNDAY = date(2026, 12, 20)
         "二零二六年十二月二十八日": "2026-12-28", "2026-12-28 00:00:00": "2026-12-28", "2026.12.28。": "2026-12-28",
     }.items(),
 )  # fmt: skip
-def test_what_people_type_is_understood(text, expected):
+def test_parse_day_reads_common_date_formats(text, expected):
     assert parse_day(text, SUNDAY).isoformat() == expected
 
 
@@ -45,16 +45,16 @@ def test_what_people_type_is_understood(text, expected):
         ("上周五", "2026-12-16", "2026-12-11"), ("本周五", "2026-12-16", "2026-12-18"), ("2026-12-25", "2026-12-20", "2026-12-25"),
     ],
 )  # fmt: skip
-def test_a_past_day_is_the_last_such_day(text, day, expected):
+def test_past_date_without_a_year_is_its_latest_occurrence(text, day, expected):
     assert parse_day(text, date.fromisoformat(day), is_past=True).isoformat() == expected
 
 
-def test_a_clock_was_wrong_if_it_was_ahead_by_more_than_five_minutes():
+def test_is_ahead_tolerates_up_to_five_minutes():
     at = now()
     assert [is_ahead(at + timedelta(seconds=seconds), at) for seconds in (-301, 300, 301)] == [False, False, True]
 
 
-def test_so_many_months_on_is_the_same_day_or_the_last_of_the_month():
+def test_adding_months_clamps_to_the_end_of_the_month():
     for start, months, end in [
         ("2024-02-29", 12, "2025-02-28"),
         ("2026-08-31", 6, "2027-02-28"),
@@ -73,11 +73,11 @@ def test_so_many_months_on_is_the_same_day_or_the_last_of_the_month():
         ("去年12月5日", "2026-12-20", "2025-12-05"),
     ],
 )
-def test_what_is_planned_lies_ahead_unless_its_year_is_named(text, day, expected):
+def test_planned_date_without_a_year_prefers_the_future(text, day, expected):
     assert parse_day(text, date.fromisoformat(day), is_planned=True).isoformat() == expected
 
 
-def test_a_day_without_its_year_or_week_depends_on_today():
+def test_relative_dates_are_resolved_from_today():
     for text, day, expected in [
         ("年底", "2026-06-12", "2026-12-31"),
         ("今年年底前", "2026-06-12", "2026-12-31"),
@@ -89,7 +89,7 @@ def test_a_day_without_its_year_or_week_depends_on_today():
         assert parse_day(text, date.fromisoformat(day)).isoformat() == expected, text
 
 
-def test_what_is_no_day_is_refused_with_a_sentence():
+def test_invalid_date_is_refused_with_a_message():
     for sentence, texts in {
         "。$": ("", "尽快", "2026", "2026-7", "12月", "18", "2026-13-41", "0月1日", "周八", "1899-12-31", "2201-1-1", "今天" + " " * 59),
         "没有这一天，请核对年月日。": ("2027-2-29", "2月30日", "2028年6月31日", "2月29日"),
@@ -100,14 +100,14 @@ def test_what_is_no_day_is_refused_with_a_sentence():
                 parse_day(text, SUNDAY)
 
 
-def test_a_past_day_is_refused_if_it_comes_soon():
+def test_past_date_is_refused_if_it_falls_in_the_next_days():
     for text in ("12月30日", "1230", "25日"):
         with pytest.raises(ValueError, match="日还没有到；如果是以前的，请写全年月日。"):
             parse_day(text, SUNDAY, is_past=True)
 
 
 @given(st.text("上下本这个周星期礼拜月底年号日〇一二十百-./()0123456789 ", max_size=12))
-def test_no_text_is_worse_than_refused(text):
+def test_parse_day_parses_or_refuses_any_text_without_crashing(text):
     sentence = "。"
     try:
         parse_day(text, SUNDAY)
@@ -126,7 +126,7 @@ def test_no_text_is_worse_than_refused(text):
         "190010": "1900-10", "2200-12": "2200-12",
     }.items(),
 )  # fmt: skip
-def test_a_month_or_day_is_read_as_people_write_it(text, iso):
+def test_partial_date_reads_common_month_and_day_formats(text, iso):
     parsed = PartialDate.parse(text)
     assert (parsed.iso, parsed.is_rough) == (iso, len(iso) == 7)
 
@@ -135,19 +135,19 @@ def test_a_month_or_day_is_read_as_people_write_it(text, iso):
     "text",
     ["", "1986-13", "1986-2-30", "1986-0-1", "7/1/1986", "1899-01-01", "2201-01", "约1986年", "-", "198613"],
 )
-def test_what_is_no_month_is_refused_with_a_sentence(text):
+def test_invalid_partial_date_is_refused_with_a_message(text):
     with pytest.raises(ValueError, match="。"):
         PartialDate.parse(text)
 
 
-def test_a_month_is_counted_from_its_first_day_and_is_rough():
+def test_partial_date_without_a_day_is_rough_and_starts_on_the_first():
     month = PartialDate.parse("1976.07")
     assert (month.first, month.is_rough, str(month)) == (date(1976, 7, 1), True, "1976年7月")
     day = PartialDate.of(date(1976, 7, 2))
     assert (day.first, day.is_rough, str(day)) == (date(1976, 7, 2), False, "1976年7月2日")
 
 
-def test_a_year_alone_is_told_what_is_missing():
+def test_partial_date_with_only_a_year_asks_for_the_month():
     for text in ("1986", "1986年", "一九八六年"):
         with pytest.raises(ValueError, match="只写了年份，请写成 1986-7 这样的年月。"):
             PartialDate.parse(text)

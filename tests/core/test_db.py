@@ -13,16 +13,16 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.resources.models import Place
 
 
-def test_a_moment_of_any_zone_is_stored_as_the_same_moment(context):
+def test_local_timestamp_round_trips_through_utc_datetime(context):
     at = local(now())
     assert db.session.scalar(select(literal(at, UtcDateTime))) == at
 
 
-def test_facts_have_the_labels_of_their_columns():
+def test_labels_of_takes_dataclass_labels_from_the_model_columns():
     labels = labels_of(Place, make_dataclass("Facts", ["id", "name", "unit", "unit_id"]))
     assert labels == {"name": "名称", "unit": "所属单位", "unit_id": "所属单位"}
 
 
-def test_an_id_beyond_all_rows_is_not_found(context):
+def test_one_or_404_returns_404_for_an_oversized_id(context):
     with pytest.raises(NotFound):
         one_or_404(select(Place), 2**64)

@@ -7,7 +7,7 @@ from xiqiao.core.dates import eve
 from xiqiao.core.desk import TodoSource, calendar_todo, lines_of
 
 
-def test_a_source_is_asked_if_its_query_has_a_row_until_its_last_day(person, monkeypatch):
+def test_todo_source_runs_only_if_its_query_finds_a_row(person, monkeypatch):
     def due_today(_person, last_day):
         return select(1).where(literal(today()) <= last_day)
 

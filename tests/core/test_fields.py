@@ -89,7 +89,7 @@ def test_a_field_reads_what_is_typed_or_refuses_it_in_one_sentence():
         assert {text: read(name, text) for text in readings} == readings, name
 
 
-def test_a_field_shows_what_is_stored_or_else_what_was_typed():
+def test_field_shows_the_stored_value_or_the_invalid_input():
     stored = {"year": date(2025, 1, 1), "birth": PartialDate(1986, 7), "end": 0, "lines": "甲乙", "founded": None}
     assert [Everything(data=stored)[name]._value() for name in stored] == ["2025", "1986-07", "00:00", "甲\n乙", ""]
     typed = Everything(formdata=MultiDict(dict.fromkeys(("year", "count"), "三十")))
@@ -112,12 +112,12 @@ def test_the_field_of_a_column_has_its_label_hint_and_attributes():
     ]
 
 
-def test_few_members_of_an_enum_are_buttons_and_more_are_a_list():
+def test_enum_field_uses_radio_buttons_up_to_four_choices_then_a_select():
     for count, default, kind in ((4, None, "RadioField"), (5, None, "ChosenField"), (5, "a", "SelectField")):
         assert fields.enum_field("类别", [*PlaceKind][:count], default=default).field_class.__name__ == kind
 
 
-def test_a_list_of_several_begins_without_a_choice():
+def test_select_with_several_choices_starts_with_a_placeholder():
     lists = Everything().unit, Everything(unit="2").unit, Everything().unit
     lists[2].choices.pop()
     assert ["请选择" in field() for field in lists] == [True, False, False]

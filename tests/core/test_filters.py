@@ -14,7 +14,7 @@ class ListQuery(PageNumber, WordsForm):
     mine = BooleanField()
 
 
-def test_a_link_has_the_filters_that_are_set_and_nonsense_for_a_page_is_the_first(app):
+def test_page_links_keep_the_filters_and_an_invalid_page_number_means_one(app):
     for query, number, arguments in (
         (
             "number=3&year=2026&kind=b&mine=y&words= 东\u200b一",
@@ -31,7 +31,7 @@ def test_a_link_has_the_filters_that_are_set_and_nonsense_for_a_page_is_the_firs
             assert "number" not in form.filter_arguments()
 
 
-def test_what_was_typed_and_cannot_be_read_stays_in_its_field_and_in_every_link(app):
+def test_invalid_filter_value_stays_in_its_field_and_in_links(app):
     for text, error in (("二〇二六", "请用阿拉伯数字填写整数。"), ("26", "不对。")):
         with app.test_request_context(query_string={"year": text}):
             form = ListQuery.read()
@@ -39,5 +39,5 @@ def test_what_was_typed_and_cannot_be_read_stays_in_its_field_and_in_every_link(
             assert g.unread_condition == f"年度：{error}"
 
 
-def test_a_text_fits_if_it_has_each_word():
+def test_words_filter_matches_only_texts_with_every_word():
     assert [*map(WordsForm(words="Ａed 东一").fits, ("东一的AED", "东一"))] == [True, False]

@@ -31,7 +31,7 @@ def named_kinds_of(form):
     return [kind for kind in subclasses_of(form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
 
 
-def test_a_text_that_is_missing_in_what_was_posted_is_the_same_as_an_empty_one(app):
+def test_missing_text_field_equals_an_empty_one_in_every_form(app):
     """In every form of every feature; so no column ever hears None where people leave a text empty."""
     forms = named_kinds_of(Form)
     with app.test_request_context(method="POST"):
@@ -53,7 +53,7 @@ class Edited(EditForm):
     ways = TicksField("方式", choices=of_enum(PlaceAccess))
 
 
-def test_a_form_comes_back_without_the_stored_version(app):
+def test_posted_form_does_not_take_the_version_from_the_record(app):
     """Else a form that lost its version would take the newest, and write over what it never showed."""
     record = SimpleNamespace(title="旧", count=1, version=4)
     for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", 1, None))):
@@ -62,7 +62,7 @@ def test_a_form_comes_back_without_the_stored_version(app):
             assert (form.title.data, form.count.data, form.version.data) == values
 
 
-def test_what_comes_back_without_its_version_was_not_drawn_from_what_is_stored_by_now(app):
+def test_no_edit_form_fills_a_missing_version_from_the_record(app):
     forms = named_kinds_of(EditForm)
     with app.test_request_context(method="POST"):
         for kind in forms:
@@ -72,7 +72,7 @@ def test_what_comes_back_without_its_version_was_not_drawn_from_what_is_stored_b
     assert len(forms) > 30
 
 
-def test_enter_after_a_reason_presses_no_button_of_danger(app):
+def test_enter_key_does_not_submit_a_dangerous_form(app):
     """Browsers press the first button of a form, and none where that is disabled."""
     form = app.jinja_env.from_string("{% call form_to('/', danger=danger) %}{% endcall %}")
     with app.test_request_context():
@@ -83,7 +83,7 @@ def test_enter_after_a_reason_presses_no_button_of_danger(app):
     assert ["disabled" in first for first, *_ in buttons] == [False, True]
 
 
-def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_beside_its_field(app):
+def test_refused_action_is_rolled_back_and_errors_appear_at_their_fields(app):
     def act():
         account("feng").name = "别人"
         db.session.flush()
@@ -104,7 +104,7 @@ def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_besid
     assert required_text(" 新 ", "请写。") == "新"
 
 
-def test_one_refusal_keeps_its_field_and_two_are_both_said():
+def test_refuse_all_keeps_the_field_of_one_refusal_and_joins_several():
     for sentences, field in (("甲", "title"), ("甲乙", None)):
         with pytest.raises(RuleBroken) as refusal:
             refuse_all(RuleBroken(sentence, "title") for sentence in sentences)
@@ -127,14 +127,14 @@ def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
     assert (form.status, form.version._value()) == (409, "4")
 
 
-def test_a_form_without_a_version_says_that_its_action_came_too_late(app):
+def test_form_without_a_version_field_reports_a_version_conflict(app):
     with app.test_request_context(method="POST", data={"reason": "因故"}):
         form = reason_form()
         assert not form.validate_and_run(lambda: account("feng").check_version(0))
         assert form.form_errors == [VersionConflict().sentence]
 
 
-def test_a_page_with_one_form_says_what_was_done_and_leads_on_or_back(app):
+def test_form_view_flashes_its_message_and_redirects_onward_or_back(app):
     for then, location in ((str, "/made"), ("", "/back")):
         with app.test_request_context(method="POST", data={"reason": "因故", "draft_key": "draft"}):
             assert (
@@ -144,14 +144,14 @@ def test_a_page_with_one_form_says_what_was_done_and_leads_on_or_back(app):
             assert get_flashed_messages() == ["draft", "已办/made"]
 
 
-def test_a_reason_has_its_own_words_and_limit(app):
+def test_reason_form_uses_the_given_messages_and_length_limit(app):
     for text, error in (("", "请写。"), ("一二三", "超出 1 个字，理由最多 2 个字。")):
         with app.test_request_context(method="POST", data={"reason": text}):
             form = reason_form("理由", "请写。", "提示", longest=2)
             assert (form.validate(), form.reason.errors, form.reason.description) == (False, [error], "提示")
 
 
-def test_a_form_may_ask_one_field_first_and_for_more_answers_but_each_only_once(app):
+def test_extra_required_checks_add_at_most_one_error_per_field(app):
     class Asking(Edited):
         asks_first = "count"
 
@@ -168,7 +168,7 @@ def test_a_form_may_ask_one_field_first_and_for_more_answers_but_each_only_once(
     )
 
 
-def test_words_to_choose_from_stand_in_a_row_and_sentences_below_each_other(app):
+def test_short_radio_choices_are_inline_and_long_ones_are_stacked(app):
     class Choosing(Form):
         short = RadioField(choices=choices([("1", "满意"), ("2", "基本满意")]))
         long = RadioField(choices=choices([("1", "不成立"), ("2", "异议成立，请评委重看或者更正数据，再重新计算")]))

@@ -34,7 +34,7 @@ WAYS = {
 
 
 @pytest.mark.parametrize("make", WAYS.values(), ids=WAYS)
-def test_missing_values_are_kept_but_not_ticks_version_or_emptied_fields(app, make):
+def test_unsent_fields_keep_stored_values_except_checkboxes_and_version(app, make):
     with app.test_request_context(method="POST", data={"csrf_token": "x"}):
         form = make()
         assert form.validate()
@@ -44,7 +44,7 @@ def test_missing_values_are_kept_but_not_ticks_version_or_emptied_fields(app, ma
         assert (form.text.data, form.day.data, form.starts.data) == ("", None, None)
 
 
-def test_a_unit_form_without_the_phone_keeps_it(lin, in_db):
+def test_unit_form_posted_without_the_phone_field_keeps_the_phone(lin, in_db):
     path = f"/units/{in_db(lambda: unit('东一').id)}/edit"
     lin.fill_in(path, phone="0757-86880001")
     fields = lin.open(path).form(path)["fields"]

@@ -35,7 +35,7 @@ def writer(visitor, record):
     return make
 
 
-def test_later_text_is_saved_over_ones_own_attempt_but_not_over_that_of_another(writer, item):
+def test_later_attempt_overwrites_own_text_but_not_another_users(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}-text"
     feng, wen = writer("feng"), writer("wen")
     for number, text in ((1, "学习"), (2, "学习"), (3, "学习文"), (3, "学习文件")):
@@ -47,7 +47,7 @@ def test_later_text_is_saved_over_ones_own_attempt_but_not_over_that_of_another(
     assert item()["text"] == "文书记所写"
 
 
-def test_a_mark_that_was_changed_after_a_lost_answer_is_no_dispute_with_oneself(writer, in_db, record):
+def test_attendance_changed_after_a_lost_response_causes_no_conflict(writer, in_db, record):
     feng, wen = writer("feng"), writer("wen")
     first, second = in_db(lambda: [line.member_id for line in loaded(record).attendance if line.is_expected][:2])
     feng("absences", 1, ticked=first)
@@ -58,7 +58,7 @@ def test_a_mark_that_was_changed_after_a_lost_answer_is_no_dispute_with_oneself(
     assert lines[second][0] is Presence.ABSENT
 
 
-def test_a_page_that_lost_its_version_overwrites_nobody(writer, item):
+def test_autosave_without_a_version_returns_409_and_overwrites_nothing(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}"
     feng, wen = writer("feng"), writer("wen")
     wen(part, 1, **{f"{name}-text": "文书记所写"})
@@ -66,7 +66,7 @@ def test_a_page_that_lost_its_version_overwrites_nobody(writer, item):
     assert item()["text"] == "文书记所写"
 
 
-def test_a_page_that_arrived_in_part_unticks_nothing(writer, item):
+def test_truncated_autosave_returns_409_and_keeps_the_checkboxes(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}"
     feng = writer("feng")
     feng(part, 1, **{f"{name}-text": "学习", f"{name}-is_unfinished": "y"})

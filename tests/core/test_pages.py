@@ -14,7 +14,7 @@ def htmx_headers(response):
     return " ".join(f"{name}={value}" for name, value in response.headers if name.startswith("HX-"))
 
 
-def test_htmx_is_told_where_an_answer_goes(app):
+def test_response_helpers_set_htmx_headers(app):
     with app.test_request_context(headers={**HTMX, "HX-Target": "list", "HX-Current-URL": "http://localhost/a?b=1#c"}):
         assert (pages.current_page_path(), pages.is_target("list"), pages.is_target("main")) == ("/a", True, False)
         for response, headers in (
@@ -29,14 +29,14 @@ def test_htmx_is_told_where_an_answer_goes(app):
 
 
 @pytest.mark.parametrize("header", ["HX-Boosted", "HX-History-Restore-Request"])
-def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
+def test_boosted_and_history_restore_requests_get_a_full_page(app, header):
     with app.test_request_context(headers={**HTMX, header: "true", "HX-Target": "list"}):
         assert not pages.is_target("list")
         assert not htmx_headers(pages.swap_into(pages.render_page(TEMPLATE), "#a"))
         assert pages.render_partial(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
 
 
-def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app):
+def test_partial_includes_flash_messages_and_knows_its_fallback_url(app):
     with app.test_request_context(headers=HTMX):
         pages.flash_message("请核对。", "warning")
         pages.offer_undo("撤销", "/undo")
@@ -46,12 +46,12 @@ def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app)
         assert get_flashed_messages(with_categories=True) == [("warning", "请核对。"), ("undo", "撤销 /undo")]
 
 
-def test_a_page_knows_when_its_form_was_refused(app):
+def test_render_page_flags_409_and_422_as_a_refused_form(app):
     with app.test_request_context():
         assert [pages.render_page(TEMPLATE, status).data for status in (200, 409, 422)] == [b"False", b"True", b"True"]
 
 
-def test_only_paths_of_this_site_are_followed():
+def test_local_path_accepts_only_paths_of_this_site():
     paths = ["/", "/rules?x=1#a", "/中文"]
     others = "//x", "///x", "/\\x", "http://x", "x", "", None, "/a\nb", "/\t/x", "/x\\y", "\\\\x", "javascript:1"
     assert [*filter(pages.local_path, [*paths, *others])] == paths

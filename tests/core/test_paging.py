@@ -11,7 +11,7 @@ from xiqiao.core.paging import count_all, paginate, slice_of, ticked_rows
 FOUR = select(Account.id).where(Account.id <= 4).order_by(Account.id)
 
 
-def test_a_full_last_page_has_none_after_it(context):
+def test_full_last_page_has_no_next_page(context):
     for number, size, rows, has_more, total in [
         (1, 2, [1, 2], True, 4),
         (2, 2, [3, 4], False, 4),
@@ -22,7 +22,7 @@ def test_a_full_last_page_has_none_after_it(context):
         assert (page.rows, page.has_more, count_all(FOUR, page, number)) == (rows, has_more, total)
 
 
-def test_a_whole_list_is_ticked_only_if_it_is_short_and_its_filter_was_read(app):
+def test_select_all_is_refused_for_too_many_rows_or_an_invalid_filter(app):
     with app.test_request_context(method="POST", data={"everything": "y"}):
         assert ticked_rows(FOUR, Account.id, 4) == [1, 2, 3, 4]
         with pytest.raises(RuleBroken, match="最多办理 3 项"):

@@ -31,7 +31,7 @@ def serving(app):
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("is_chunked", [False, True])
-def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor, is_chunked):
+def test_truncated_request_body_is_not_saved(app, visitor, is_chunked):
     person = visitor("hebo")
     with serving(app) as port:
         post(port, person, keep=0.6, is_chunked=is_chunked)
@@ -40,7 +40,7 @@ def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor, is
         assert db.session.query(Suggestion.text).filter(Suggestion.text.startswith("同意")).all() == [(TEXT,)]
 
 
-def test_a_body_without_an_announced_end_is_refused(app):
+def test_chunked_post_without_content_length_is_refused(app):
     chunked = app.test_request_context(method="POST", headers={"Transfer-Encoding": "chunked"})
     with chunked, pytest.raises(LengthRequired):
         refuse_invalid_post()

@@ -15,7 +15,7 @@ def in_development():
         yield app
 
 
-def test_a_page_says_at_its_end_which_view_template_and_rules_made_it(in_development):
+def test_debug_footer_names_the_view_template_and_permissions(in_development):
     wen = Visitor(in_development)
     wen.sign_in_as("wen")
     page = wen.open("/rules")
@@ -33,7 +33,7 @@ def test_a_page_says_at_its_end_which_view_template_and_rules_made_it(in_develop
     assert wen.client.get("/nowhere").status_code == 404
 
 
-def test_in_the_office_nothing_of_it_is_said(visitor):
+def test_debug_footer_and_header_are_absent_in_production(visitor):
     page = visitor("wen").open("/rules")
     assert "X-Made-By" not in page.response.headers
     assert "rulebook/" not in page.html

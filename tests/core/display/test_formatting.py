@@ -17,7 +17,7 @@ from xiqiao.core.display.formatting import (
 from xiqiao.core.display.qr_codes import is_loopback, qr
 
 
-def test_moments_are_shown_on_the_townships_clock():
+def test_timestamps_are_formatted_in_local_time():
     at = datetime(2026, 6, 30, 16, 5, tzinfo=UTC)
     assert moment(at) == "2026年7月1日 00:05"
     assert clock_time(at) == "00:05:00"
@@ -27,12 +27,12 @@ def test_moments_are_shown_on_the_townships_clock():
     assert moment(next_at_hour(two, 2)) == "2026年7月2日 02:00"
 
 
-def test_items_are_counted_in_chinese():
+def test_numeral_writes_numbers_in_chinese():
     words = " ".join(map(numeral, (1, 10, 11, 20, 35, 100, 103, 110, 212)))
     assert words == "一 十 十一 二十 三十五 一百 一百零三 一百一十 二百一十二"
 
 
-def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
+def test_near_dates_omit_the_year_and_long_lists_are_shortened(monkeypatch):
     monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 11, 30, 16, tzinfo=UTC))
     days = [brief_day(date(2026, 12, 1) + timedelta(days=days)) for days in (-335, -334, 99, 100)]
     assert brief_day(datetime(2026, 6, 30, 16, tzinfo=UTC)) == "7月1日"
@@ -41,23 +41,23 @@ def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
     assert [one_or_many(names, "{}站", "{} 个站") for names in ("东", "东西")] == ["东站", "2 个站"]
 
 
-def test_a_day_of_last_year_has_its_year_however_near(monkeypatch):
+def test_date_in_the_previous_year_always_shows_its_year(monkeypatch):
     monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 12, 31, 16, tzinfo=UTC))
     assert brief_day(date(2026, 12, 31)) == "2026年12月31日"
 
 
-def test_what_is_cut_off_a_title_is_seen_to_be():
+def test_shortened_title_ends_with_an_ellipsis():
     assert [shortened("会议决定", longest) for longest in (5, 4, 3)] == ["会议决定", "会议决定", "会议…"]
 
 
-def test_a_code_is_black_on_a_white_ground_of_its_own():
+def test_qr_code_is_black_on_its_own_white_background():
     """Some apps darken pages: on a ground that they choose no phone could read it."""
     picture = unquote(qr("https://dangjian.example/x"))
     assert "fill='#fff'" in picture
     assert "stroke='#000'" in picture
 
 
-def test_an_address_of_this_very_machine_leads_a_phone_to_itself():
+def test_is_loopback_recognises_only_local_urls():
     own_addresses = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
     other_addresses = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
     assert tuple(filter(is_loopback, own_addresses + other_addresses)) == own_addresses

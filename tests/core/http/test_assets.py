@@ -12,7 +12,7 @@ STYLE, FIRST_PAGE = 9 * 1024, 14 * 1024
 
 # flask-compress leaves the closing of a streamed file to the collector
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
-def test_everybody_gets_the_style_the_scripts_and_the_vendored_files(app):
+def test_assets_are_public_compressed_and_cached_as_immutable(app):
     with app.test_request_context():
         addresses = [*(asset_url(name) for name in SOURCES), asset_url("vendor/htmx-2.0.4/htmx.min.js")]
     assert "css/shared/*.css" in SOURCES["calendar.css"]
@@ -30,7 +30,7 @@ def test_everybody_gets_the_style_the_scripts_and_the_vendored_files(app):
         assert "immutable" in answer.headers["Cache-Control"]
 
 
-def test_the_first_page_of_a_member_is_light(visitor):
+def test_member_home_page_stays_within_its_size_budget(visitor):
     hebo = visitor("hebo")
     page = hebo.open("/")
     assert hebo.client.get("/", headers={"Accept-Encoding": "gzip"}).headers["Content-Encoding"] == "gzip"
@@ -40,7 +40,7 @@ def test_the_first_page_of_a_member_is_light(visitor):
     assert style + len(gzip.compress(page.html.encode())) <= FIRST_PAGE
 
 
-def test_the_sign_in_page_with_its_styles_is_light(visitor):
+def test_sign_in_page_with_its_styles_stays_within_its_size_budget(visitor):
     client, accepted = visitor().client, {"Accept-Encoding": "gzip"}
     page = client.get("/sign-in", headers=accepted).data
     addresses = re.findall(r'<link rel="stylesheet" href="([^"]+)"', gzip.decompress(page).decode())
@@ -59,7 +59,7 @@ def test_an_asset_is_compressed_once_and_only_for_browsers_that_accept_it(app, m
     assert client.get(address).data == content
 
 
-def test_a_page_fetches_the_files_of_its_feature_and_blueprint_and_those_that_it_names(app):
+def test_page_loads_only_shared_feature_and_requested_assets(app):
     for path, names in (
         ("/rules", "app.css htmx.min.js app.js marks.js"),
         ("/meetings", "app.css meetings.css htmx.min.js app.js uploads.js writing.js marks.js"),
@@ -69,7 +69,7 @@ def test_a_page_fetches_the_files_of_its_feature_and_blueprint_and_those_that_it
             assert " ".join(url.rpartition("/")[2] for url in style_urls() + script_urls("marks")) == names
 
 
-def test_files_are_joined_by_name_without_comments_and_their_address_changes_with_them(tmp_path):
+def test_bundle_joins_files_in_order_without_comments_and_its_digest_changes(tmp_path):
     (tmp_path / "js").mkdir()
     (tmp_path / "js/2.js").write_text("/* one\n */\n  b('/* c */') // end")
     digests = set()

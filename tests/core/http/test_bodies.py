@@ -71,7 +71,7 @@ def locks(statements):
 
 
 @pytest.mark.both_engines
-def test_a_stranger_takes_no_write_lock_at_any_address(app, slip, judge, visitor, statements):
+def test_anonymous_post_never_takes_the_write_lock(app, slip, judge, visitor, statements):
     paths = [
         filled(rule.rule, ["1"] * 4)
         for rule in app.url_map.iter_rules()
@@ -88,13 +88,13 @@ def test_a_stranger_takes_no_write_lock_at_any_address(app, slip, judge, visitor
     assert len(locks(seen)) == 1
 
 
-def test_every_public_form_that_stores_something_names_its_proof(app):
+def test_every_outward_form_that_saves_declares_find_by_code(app):
     endpoints = {rule.endpoint for rule in app.url_map.iter_rules() if "POST" in rule.methods}
     public = {endpoint for endpoint in endpoints if is_outward_endpoint(app, endpoint)}
     assert {name for name in public if not hasattr(app.view_functions[name], "find_by_code")} == {"home.set_appearance"}
 
 
-def test_the_large_body_of_a_stranger_is_refused_unread(slip, visitor):
+def test_large_anonymous_request_body_is_refused_unread(slip, visitor):
     fields, upload = b"a=1&" * 5_000_000, multipart(64 * KB, is_file=True)
     for path, body, kind, status in (
         ("/sheets/1", fields, FORM, 413),
@@ -119,7 +119,7 @@ def test_the_large_body_of_a_stranger_is_refused_unread(slip, visitor):
         ("intranet", 4 * MB, 150_000, 3000),
     ],
 )
-def test_each_limit_holds_at_its_edge(request, visitor, in_db, statements, sender, text_bytes, fields, parts):
+def test_body_limits_are_exact_for_each_sender(request, visitor, in_db, statements, sender, text_bytes, fields, parts):
     person, path = visitor(), "/appearance"
     if sender != "intranet":
         request.getfixturevalue("slip")
@@ -142,19 +142,19 @@ def test_each_limit_holds_at_its_edge(request, visitor, in_db, statements, sende
         assert (response.status_code, "超过了限制" in response.text, locks(seen)) == (413, True, []), limit
 
 
-def test_json_that_is_no_form_is_a_bad_request(visitor):
+def test_malformed_or_non_object_json_returns_400(visitor):
     for body in (b"[1]", b"1", b"{", b"[" * 50_000):
         assert send(visitor(), "/judge-slips/x", body, JSON)[0].status_code == 400, body[:3]
 
 
-def test_a_file_of_marks_has_a_limit_of_its_own():
+def test_marks_file_is_limited_to_4_mb():
     content = b'{"format": "xiqiao-marks/1", "account": "a", "marks": []}'
     assert read_marks_file(content.ljust(4 * MB)) == ("a", [])
     with pytest.raises(RuleBroken, match="超过 4 MB"):
         read_marks_file(content.ljust(4 * MB + 1))
 
 
-def test_the_longest_minutes_and_the_longest_sheet_fit(app):
+def test_longest_minutes_and_score_sheet_fit_the_body_limits(app):
     item = dict.fromkeys(("text", "decision", "points"), WIDEST * LONGEST_TEXT)
     sheet = {f"m{number}-reason": WIDEST * LONGEST_REASON for number in range(MOST_LINES)}
     for limits, fields in ((bodies.INTRANET, item), (bodies.PUBLIC_WITH_SESSION, sheet)):
@@ -163,14 +163,14 @@ def test_the_longest_minutes_and_the_longest_sheet_fit(app):
             assert context.request.form.to_dict() == fields
 
 
-def test_a_grid_of_300_stations_and_the_longest_table_fits(lin, in_db):
+def test_figures_grid_of_300_stations_fits_the_body_limits(lin, in_db):
     figures.begin(lin, in_db)
     names = (f"f{station}-{line}" for station in range(1000, 1300) for line in range(1000, 1000 + MOST_LINES))
     body = "act=check" + "".join(f"&{name}=99.75&{name}-was=99.25" for name in names)
     assert send(lin, figures.GRID, body.encode())[0].status_code == 200
 
 
-def test_a_resident_reports_with_a_large_photograph_and_rates_an_answer(slip, visitor, in_db):
+def test_resident_can_send_a_large_photograph_and_a_rating(slip, visitor, in_db):
     resident, photograph = visitor(), picture("PNG", (400, 300), compress_level=0)
     assert len(photograph) > bodies.PUBLIC_WITH_CODE.text_bytes
     sent = resident.fill_in(f"/s/{in_db(code_of)}", text="井盖松了", photo=(BytesIO(photograph), "井盖.png"))
@@ -179,7 +179,7 @@ def test_a_resident_reports_with_a_large_photograph_and_rates_an_answer(slip, vi
     resident.fill_in(receipt, f"{receipt}/rating", satisfaction="satisfied")
 
 
-def test_a_slip_that_is_voided_while_its_form_is_parsed_stores_nothing(judge, in_db, monkeypatch):
+def test_request_is_refused_if_its_judge_slip_is_voided_during_parsing(judge, in_db, monkeypatch):
     def void(_limits):
         with reading(only=False), in_db:
             round_ = loaded(1)

@@ -23,7 +23,7 @@ LONG = "今天下午支部党员大会讨论了下半年的主题党日安排，
 
 
 @pytest.mark.own_app
-def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice(app, visitor):
+def test_each_error_status_renders_a_page_or_an_htmx_notice(app, visitor):
     app.get("/fail/<int:status>")(public(error_response))
     person = visitor()
     for status, words in ERROR_TEXTS.items():
@@ -38,7 +38,7 @@ def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice
 
 
 @pytest.mark.own_app
-def test_what_an_action_or_the_database_raises_has_its_status(app, visitor):
+def test_exceptions_are_mapped_to_their_http_status(app, visitor):
     raised = [
         (RuleBroken("事项已办结。"), 409),
         (Busy(), 503),
@@ -87,7 +87,7 @@ def test_a_deletion_that_a_foreign_key_forbids_is_refused_without_a_message_of_s
     assert [text in page for text in ("不能删除", "先前的已保存", "已删除", "撤回删除")] == [True, True, False, False]
 
 
-def test_a_button_for_a_record_that_is_not_there_says_that_it_is_gone(visitor):
+def test_post_to_a_missing_record_says_that_it_may_have_been_deleted(visitor):
     assert "这一项可能刚刚删除或停用了" in visitor("zhou").post("/suggestions/999/answer", status=404)
 
 
@@ -96,14 +96,14 @@ def test_a_body_that_is_too_large_is_refused_with_413(app, visitor):
     assert "太大" in visitor("feng").post("/suggestions/new", text="长" * 2000, status=413)
 
 
-def test_without_scripts_an_expired_session_shows_the_long_text_back(visitor):
+def test_expired_session_page_shows_the_submitted_long_text(visitor):
     person = visitor("feng")
     page = person.open("/suggestions/new")
     person.post("/sign-out")
     assert LONG in person.submit(page, "/suggestions/new", text=LONG, status=401)
 
 
-def test_a_page_goes_on_when_another_window_signed_in(visitor):
+def test_csrf_token_is_renewed_only_for_a_page_of_the_same_account(visitor):
     person = visitor("feng")
     refusal = person.client.post("/suggestions/new", data={}, headers=person.headers(htmx=True))
     assert (refusal.status_code, "请再按一次刚才的按钮" in refusal.text) == (400, True)
@@ -112,19 +112,19 @@ def test_a_page_goes_on_when_another_window_signed_in(visitor):
     assert ("页面已过期" in foreign.text, "HX-Trigger" in foreign.headers) == (True, False)
 
 
-def test_no_page_is_shown_while_the_schema_is_another(app, visitor, monkeypatch):
+def test_schema_mismatch_returns_503_and_shows_the_submitted_text(app, visitor, monkeypatch):
     monkeypatch.setattr(app, "_is_known_schema", False)
     monkeypatch.setattr(app, "why_not_served", lambda: "请先升级。")
     assert "请先升级。" in visitor().open("/sign-in", status=503)
     assert LONG in visitor().post("/suggestions/new", text=LONG, status=503)
 
 
-def test_a_failure_that_cannot_be_logged_is_not_answered(visitor, monkeypatch):
+def test_failed_sign_in_returns_503_if_it_cannot_be_logged(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.core.app.own_transaction", Mock(side_effect=Busy))
     visitor().post("/sign-in", login="feng", password="wrong", status=503)
 
 
-def test_the_dialog_renews_the_token_and_the_text_arrives(visitor):
+def test_sign_in_dialog_renews_the_csrf_token_so_that_the_form_saves(visitor):
     person = visitor("feng")
     page = person.open("/suggestions/new")
     person.post("/sign-out")
@@ -140,7 +140,7 @@ def test_the_dialog_renews_the_token_and_the_text_arrives(visitor):
     assert LONG[:20] in person.open("/suggestions")
 
 
-def test_a_page_drawn_for_one_account_saves_nothing_as_another(visitor):
+def test_form_rendered_for_one_account_is_refused_for_another(visitor):
     own_visitor, other_visitor = visitor("feng"), visitor("hebo")
     page, token = own_visitor.open("/suggestions/new"), other_visitor.token()
     assert "另一个账号" in other_visitor.submit(page, "/suggestions/new", text=LONG, csrf_token=token, status=409)
@@ -148,7 +148,7 @@ def test_a_page_drawn_for_one_account_saves_nothing_as_another(visitor):
     assert "另一个账号" in other_visitor.post("/suggestions/new", htmx=True, text=LONG, drawn_for="")
 
 
-def test_long_texts_and_those_of_several_lines_are_shown_back_but_no_secret(app):
+def test_kept_texts_returns_long_and_multiline_values_but_no_secrets(app):
     secrets = dict.fromkeys(("new_password", "current", "repeated", "code", "csrf_token", "form_key"), LONG)
     with app.test_request_context(
         "/session/keep", method="POST", data={"text": ["长" * 39, "长" * 40, "一\n二"], **secrets}
@@ -163,7 +163,7 @@ def test_the_hidden_time_of_an_event_is_not_shown_back_but_typed_opening_hours_a
         assert kept_texts() == [LONG]
 
 
-def test_a_refusal_has_the_heading_that_fits_it(app):
+def test_error_page_text_matches_the_kind_of_refusal(app):
     for path, error, heading in (
         ("/rules", RuleBroken("不行。"), "没有办成"),
         ("/rules", SeveralBroken([*map(RuleBroken, "甲乙")]), "甲乙"),
@@ -176,13 +176,13 @@ def test_a_refusal_has_the_heading_that_fits_it(app):
             assert heading in app.handle_user_exception(error).data.decode()
 
 
-def test_a_rule_refuses_with_its_own_sentence_and_allows_strangers_nothing(app, person):
+def test_permission_denies_anonymous_users_and_gives_its_own_reason(app, person):
     with app.test_request_context():
         assert not may("open_desk")
     assert verdict("open_account", person("hebo")).reason == "账号由系统管理员开通。"
 
 
-def test_the_first_fault_of_the_database_counts():
+def test_database_status_uses_the_first_error_in_the_exception_chain():
     first, last = (OperationalError("", {}, Exception(text)) for text in ("disk is full", "no such savepoint"))
     last.__context__ = ValueError()
     last.__context__.__context__ = first

@@ -48,7 +48,7 @@ def pages_of_records():
     ]
 
 
-def test_with_all_off_five_people_find_no_link_or_field_of_them():
+def test_disabled_features_leave_no_links_or_fields_on_any_page():
     with engines.running(engines.new_settings()) as app:
         with app.app_context():
             migrate()
@@ -71,14 +71,14 @@ def test_with_all_off_five_people_find_no_link_or_field_of_them():
 
 
 @pytest.mark.parametrize("path", ["/matters", "/imports/projects/new", "/imports/routes/template", "/lessons"])
-def test_a_page_of_a_feature_answers_only_while_that_is_on(app, lin, path):
+def test_page_of_a_disabled_feature_returns_404(app, lin, path):
     switch_off(app, "matters", "routes", "lessons")
     lin.open(path, status=404)
     switch_off(app, "outreach")
     lin.open(path)
 
 
-def test_the_rules_and_the_search_name_only_what_is_on(app, lin):
+def test_rules_page_and_search_omit_disabled_features(app, lin):
     def named():
         return "红色线路的主题" in lin.open("/rules"), "办事的内容" in lin.open("/find?words=路灯")
 
@@ -87,7 +87,7 @@ def test_the_rules_and_the_search_name_only_what_is_on(app, lin):
     assert named() == (False, False)
 
 
-def test_saving_an_event_keeps_what_it_has_of_features_that_are_off(app, lin, in_db):
+def test_saving_an_event_keeps_its_values_of_disabled_features(app, lin, in_db):
     with in_db:
         event, plain_event = published("西樵镇"), published("东一")
         event.route = db.session.scalars(select(Route)).first()

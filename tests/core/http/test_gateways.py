@@ -42,12 +42,12 @@ def echo(request):
         ({**PUBLIC, "trusted_proxies": 1}, "10.9.9.9", "10.9.9.9 https://localhost/"),
     ],
 )
-def test_forwarded_headers_count_only_from_those_who_are_named(tmp_path, values, sender, seen):
+def test_forwarded_headers_are_trusted_only_from_configured_proxies(tmp_path, values, sender, seen):
     client = Client(behind_proxies(echo, Settings(tmp_path, "key", **values)))
     assert client.get("/", headers=FORWARDED, environ_base={"REMOTE_ADDR": sender}).text == seen
 
 
-def test_addresses_in_the_settings_are_read_as_people_write_them(tmp_path):
+def test_public_url_and_gateway_settings_are_normalised_or_refused(tmp_path):
     (tmp_path / "secret_key").write_text("k" * 48)
     instance = {"XIQIAO_INSTANCE": str(tmp_path)}
     settings = load_settings({**instance, "XIQIAO_PUBLIC_URL": " www.district.example/xqdj/ "})
@@ -57,7 +57,7 @@ def test_addresses_in_the_settings_are_read_as_people_write_them(tmp_path):
             load_settings({**instance, f"XIQIAO_{name.upper()}": value})
 
 
-def test_under_a_prefix_a_card_stays_within_it_and_its_reply_is_saved(engine):
+def test_card_links_cookies_and_reply_work_under_a_url_prefix(engine):
     with engines.running(replace(engines.fresh(engine), public=True, public_url=f"{HOST}/xqdj")) as app:
         with app.app_context():
             card = f"/xqdj/c/{issue_card(member('罗耀祥'), by=account('lin'), at=now()).code}"

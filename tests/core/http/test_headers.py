@@ -10,7 +10,7 @@ from xiqiao.core.authority import public
 from xiqiao.core.http.headers import cached_by_phones
 
 
-def test_every_answer_carries_the_policy_and_is_not_stored(visitor):
+def test_every_response_has_security_headers_and_no_store(visitor):
     for path in ("/", "/sign-in", "/nowhere", "/healthz", "/static/nothing.css"):
         headers = visitor().client.get(path).headers
         policy = headers["Content-Security-Policy"]
@@ -24,13 +24,13 @@ def test_every_answer_carries_the_policy_and_is_not_stored(visitor):
         assert "Strict-Transport-Security" not in headers
 
 
-def test_the_session_cookie_is_out_of_reach(visitor):
+def test_session_cookie_is_httponly_and_samesite_lax(visitor):
     cookie = visitor().client.get("/sign-in").headers["Set-Cookie"]
     assert "HttpOnly" in cookie
     assert "SameSite=Lax" in cookie
 
 
-def test_a_file_to_save_tells_the_page_that_it_came(visitor):
+def test_file_download_clears_the_awaited_cookie(visitor):
     feng = visitor("feng")
     feng.client.set_cookie("awaited", "1")
     for path, is_file in (("/calendar/events/1", False), ("/calendar/events/1/event.ics", True)):
@@ -47,7 +47,7 @@ def test_behind_https_cookies_are_secure_and_bound_to_the_host():
 
 
 @pytest.mark.own_app
-def test_a_view_of_the_intranet_may_set_its_policy_but_cannot_allow_caching(app, visitor):
+def test_intranet_view_may_set_its_own_csp_but_cannot_allow_caching(app, visitor):
     app.get("/kept")(
         public(lambda: ("", {"Cache-Control": "private, max-age=60", "Content-Security-Policy": "sandbox"}))
     )
@@ -56,7 +56,7 @@ def test_a_view_of_the_intranet_may_set_its_policy_but_cannot_allow_caching(app,
 
 
 @pytest.mark.own_app
-def test_a_phone_whose_clock_is_ahead_keeps_a_page_so_much_longer(app, visitor, monkeypatch):
+def test_max_age_grows_by_the_time_that_the_phone_clock_is_ahead(app, visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.core.http.headers.now", lambda: datetime.fromtimestamp(100, UTC))
     app.get("/kept")(cached_by_phones("X-Time", 60)(public(lambda: "")))
     for time, caching in (("107000", "private, max-age=67"), ("1", "private, max-age=60"), ("x", "no-store")):

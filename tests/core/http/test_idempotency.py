@@ -29,7 +29,7 @@ def key_of(page, action):
     return page.form(action)["fields"]["form_key"]
 
 
-def test_a_suggestion_is_made_once_and_the_same_words_are_said_again(visitor, count_stored):
+def test_resubmitted_form_saves_once_and_replays_its_message(visitor, count_stored):
     person = visitor("hebo")
     page = person.open(NEW)
     fields = {"text": "字号请加大。", "form_key": key_of(page, NEW)}
@@ -45,7 +45,7 @@ def test_a_suggestion_is_made_once_and_the_same_words_are_said_again(visitor, co
 
 
 @pytest.mark.parametrize("htmx", [False, True])
-def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visitor, count_stored, htmx):
+def test_resubmitted_create_form_with_changed_values_returns_409(visitor, count_stored, htmx):
     person = visitor("hebo")
     page = person.open(NEW)
     key = key_of(page, NEW)
@@ -67,7 +67,7 @@ def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visit
         ("/calendar/guides/2027/6/edit", "topic", {}),
     ],
 )
-def test_a_form_with_version_zero_creates_a_record(visitor, path, name, fields):
+def test_form_with_version_zero_counts_as_a_create_form(visitor, path, name, fields):
     person = visitor("zhou")
     page = person.open(path)
     fields = {**fields, "form_key": key_of(page, path)}
@@ -75,7 +75,7 @@ def test_a_form_with_version_zero_creates_a_record(visitor, path, name, fields):
     assert "这份已经保存过" in person.submit(page, path, **fields, **{name: "村史一页"}, status=409)
 
 
-def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):
+def test_resubmitted_edit_form_with_changed_values_shows_a_version_conflict(visitor):
     person, path = visitor("zhou"), "/suggestions/2/answer"
     page = person.open("/suggestions/2")
     key = key_of(page, path)
@@ -87,7 +87,7 @@ def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):
 
 
 @pytest.mark.own_app
-def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_cookie(app, visitor):
+def test_form_key_is_per_user_and_url_and_not_stored_if_a_cookie_is_set(app, visitor):
     numbers = count()
 
     @app.post("/served/<way>")
@@ -108,7 +108,7 @@ def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_coo
 
 
 @pytest.mark.own_app
-def test_another_file_or_another_tick_is_another_form(app, visitor):
+def test_resubmission_with_another_file_or_checkbox_returns_409(app, visitor):
     app.post("/served")(public(lambda: redirect_to_path("/rules")))
     person = visitor("hebo")
     for octet, ticks, status in ((b"a", "12", 303), (b"a", "12", 303), (b"b", "12", 409), (b"a", "13", 409)):
@@ -117,7 +117,7 @@ def test_another_file_or_another_tick_is_another_form(app, visitor):
 
 
 @pytest.mark.own_app
-def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(app, visitor):
+def test_concurrent_duplicate_wins_while_the_first_request_reads_aside(app, visitor):
     """As an import does, which reads its file `reading_aside`."""
     calls = []
 
@@ -136,7 +136,7 @@ def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(ap
     assert len(calls) == 2
 
 
-def test_old_keys_are_swept(context):
+def test_expired_form_keys_are_deleted(context):
     for days in (-1, 1):
         at = now() - RETENTION + timedelta(days=days)
         db.session.add(AnsweredForm(key=f"{days}", content_digest="", redirect_url="/", entries=[], answered_at=at))

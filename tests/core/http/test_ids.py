@@ -3,13 +3,13 @@
 from xiqiao.core.http.ids import code_for, id_in, id_of, is_proved, ticked_ids
 
 
-def test_only_a_number_that_a_row_can_have_is_an_id():
+def test_id_of_accepts_only_positive_32_bit_integers():
     assert (id_of("7"), id_of("2147483647")) == (7, 2147483647)
     for text in ("2147483648", "0", "-7", "", " 7", "７", "seven", "9" * 5000):
         assert id_of(text) is None, text
 
 
-def test_a_code_proves_its_own_row_alone(app):
+def test_signed_code_is_valid_only_for_its_row_purpose_and_nonce(app):
     with app.app_context():
         code = code_for("card", 7, "nonce")
         assert (id_in(code), is_proved(code, "card", 7, "nonce")) == (7, True)
@@ -20,12 +20,12 @@ def test_a_code_proves_its_own_row_alone(app):
         assert not is_proved(f"{code[:-1]}字", "card", 7, "nonce")
 
 
-def test_ticked_rows_are_named_once_in_the_order_of_the_list(app):
+def test_ticked_ids_are_deduplicated_and_keep_their_order(app):
     with app.test_request_context("/?chosen=9&chosen=x&chosen=2&chosen=9&chosen=09", method="GET"):
         assert ticked_ids() == [9, 2]
 
 
-def test_no_address_has_a_number_beyond_all_rows(app):
+def test_routes_do_not_match_ids_beyond_32_bits(app):
     """So no view is asked for one, which neither engine would take."""
     addresses = app.url_map.bind("localhost")
     for path in ("/units/{}", "/rounds/{}/stations", "/calendar/month/2026/{}"):

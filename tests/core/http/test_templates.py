@@ -20,7 +20,7 @@ CELLS = (
 )
 
 
-def test_a_new_program_in_source_of_the_one_that_runs_changes_no_page(monkeypatch, tmp_path):
+def test_templates_changed_on_disk_do_not_affect_a_running_app(monkeypatch, tmp_path):
     folder = shutil.copytree(ROOT / "templates", tmp_path / "templates")
     (tmp_path / "static").symlink_to(ROOT / "static")
     monkeypatch.setattr("xiqiao.app.ROOT", tmp_path)
@@ -31,7 +31,7 @@ def test_a_new_program_in_source_of_the_one_that_runs_changes_no_page(monkeypatc
         assert app.test_client().get("/sign-in").status_code == 200
 
 
-def test_a_cell_is_what_the_macro_makes(app):
+def test_inlined_cell_renders_the_same_as_the_macro(app):
     for call in CELLS:
         source = f"{{% call {call} %}}{{% set word = '<b>' %}}{{{{ word }}}}{{% endcall %}}"
         in_place = app.jinja_env.from_string(source)
@@ -40,6 +40,6 @@ def test_a_cell_is_what_the_macro_makes(app):
         assert in_place.render(values) == by_macro.render(values) != "", call
 
 
-def test_what_a_cell_sets_stays_in_it(app):
+def test_variable_set_in_an_inlined_cell_does_not_leak(app):
     row = '{% set word = "外" %}{% call cell("单位") %}{% set word = "内" %}{{ word }}{% endcall %}{{ word }}'
     assert app.jinja_env.from_string(row).render().endswith("<span>内</span></td>外")

@@ -31,7 +31,7 @@ def test_the_statements_of_a_page_stay_prepared(visitor, in_db):
     assert any("FROM event" in statement for statement in in_db(lambda: read(PREPARED)))
 
 
-def test_a_writer_is_rolled_back_on_a_connection_that_has_read(context):
+def test_write_is_rolled_back_on_a_connection_that_was_used_for_reading(context):
     with db.engine.connect() as connection:
         for end_reading in (connection.commit, connection.rollback):
             with reading():
@@ -43,7 +43,7 @@ def test_a_writer_is_rolled_back_on_a_connection_that_has_read(context):
             assert read(NAME) == ["冯月好"]
 
 
-def test_a_writer_that_does_not_get_the_lock_leaves_the_statements_prepared(context):
+def test_lock_timeout_keeps_the_prepared_statements(context):
     with db.engine.connect() as other:
         other.execute(text(RENAME))
         read(NAME, times=7)
@@ -60,7 +60,7 @@ def test_a_reader_can_neither_write_nor_become_a_writer(context):
         assert read(NAME) == ["冯月好"]
 
 
-def test_a_reader_that_lost_its_connection_fails_like_any_other(context):
+def test_lost_reader_connection_raises_and_the_next_read_works(context):
     with reading(), db.engine.connect() as lost:
         process = lost.scalar(text("SELECT pg_backend_pid()"))
         read(f"SELECT pg_terminate_backend({process}, 5000)")
@@ -69,7 +69,7 @@ def test_a_reader_that_lost_its_connection_fails_like_any_other(context):
     assert read(NAME) == ["冯月好"]
 
 
-def test_no_prepared_statement_outlives_the_check_before_an_upgrade_or_a_restore(context):
+def test_refuse_if_in_use_drops_all_prepared_statements(context):
     read(NAME, times=7)
     assert NAME in read(PREPARED)
     with reading(), db.engine.connect() as server:
@@ -80,7 +80,7 @@ def test_no_prepared_statement_outlives_the_check_before_an_upgrade_or_a_restore
     assert read(PREPARED) == []
 
 
-def test_a_statement_that_a_change_by_hand_made_stale_is_dropped_when_it_fails(context):
+def test_stale_prepared_statement_is_dropped_after_it_fails(context):
     with db.engine.connect() as other:
         read(NAME, times=7)
         other.execute(text("ALTER TABLE account ALTER name TYPE text"))

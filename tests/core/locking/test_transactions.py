@@ -40,7 +40,7 @@ def test_reading_does_not_wait_while_another_program_holds_the_lock(visitor, in_
 
 
 @on_sqlite
-def test_readers_and_writers_have_connections_of_their_own(visitor, statements):
+def test_readers_and_writers_use_separate_connections(visitor, statements):
     """Else SQLite would read all statements anew after each change between them."""
     person = visitor("hebo")
     person.open("/rules")
@@ -68,7 +68,7 @@ def test_the_database_refuses_to_write_for_readers_on_any_connection(context):
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_postgresql_compiles_no_query(context):
+def test_postgresql_jit_is_off(context):
     for is_reader in (True, False):
         db.session.rollback()
         with reading(only=is_reader):
@@ -76,7 +76,7 @@ def test_postgresql_compiles_no_query(context):
 
 
 @pytest.mark.own_app
-def test_only_a_view_that_required_a_rule_and_succeeded_saves(app, visitor, in_db):
+def test_request_commits_only_after_require_and_a_success_status(app, visitor, in_db):
     @app.post("/rename/<int:status>")
     def rename(status):
         (may if status == 200 else require)("open_desk")
@@ -92,7 +92,7 @@ def test_only_a_view_that_required_a_rule_and_succeeded_saves(app, visitor, in_d
 
 
 @pytest.mark.own_app
-def test_all_writes_afterwards_are_kept_in_their_order_although_the_request_is_refused(app, visitor, in_db):
+def test_write_afterwards_runs_in_order_even_if_the_request_is_refused(app, visitor, in_db):
     def append(sign):
         return lambda session: session.execute(update(Account).values(name=Account.name + sign))
 
@@ -106,7 +106,7 @@ def test_all_writes_afterwards_are_kept_in_their_order_although_the_request_is_r
     assert in_db(lambda: account("feng").name) == "冯月好甲乙"
 
 
-def test_a_writer_gives_up_behind_one_of_its_own_process_or_of_another(tmp_path):
+def test_write_queue_times_out_behind_a_writer_of_any_process(tmp_path):
     own, other = (WriteQueue(tmp_path / "queue") for _ in range(2))
     turn = own.join(0)
     for queue in (own, other):

@@ -22,7 +22,7 @@ def has_ended(thread, within=30):
     return not thread.is_alive()
 
 
-def test_a_reader_begins_when_the_one_before_has_ended(monkeypatch):
+def test_reader_waits_until_the_previous_turn_ends(monkeypatch):
     monkeypatch.setattr(turns, "TURN_SECONDS", 600)
     gate = turns.Turns()
     with gate.turn():
@@ -31,7 +31,7 @@ def test_a_reader_begins_when_the_one_before_has_ended(monkeypatch):
     assert has_ended(second)
 
 
-def test_a_reader_begins_beside_a_slow_one():
+def test_reader_stops_waiting_for_a_slow_reader():
     gate = turns.Turns()
     with gate.turn():
         assert has_ended(next_reader(gate))

@@ -17,7 +17,7 @@ def test_the_text_of_a_paper_has_a_line_for_each_paragraph_and_row():
     assert text_of(content) == "决议：同意\n甲乙\n　甲乙\n地点：村委\n名\t注\n丙\t丁\n\t甲乙 甲乙"
 
 
-def test_columns_share_the_width():
+def test_table_column_widths_become_percentages():
     assert Table([], [], [20, 40]).shares == [33, 67]
 
 

@@ -38,7 +38,7 @@ def outline(*content, **options):
     return "\n".join(["", *map(described, drawn(Paper("题", content, **options)).iter_inner_content()), ""])
 
 
-def test_a_letter_has_the_fonts_and_indents_of_the_standard_and_is_signed_beside_its_last_text():
+def test_letter_has_the_standard_fonts_indents_and_signature_position():
     runs = Run("常"), Run("重", is_bold=True)
     assert (
         outline(
@@ -73,7 +73,7 @@ LEFT 2026年7月1日 仿宋16 left_indent=295
     )
 
 
-def test_the_longer_of_author_and_day_ends_near_the_edge_and_those_of_a_template_stand_right():
+def test_author_and_date_are_indented_by_length_or_right_aligned_in_templates():
     assert (
         outline(*(blocks.Signed(author, "7月1日") for author in ("委" * 10, "委" * 27, "{{ 单位 }}")), blocks.Gap())
         == """
@@ -89,7 +89,7 @@ JUSTIFY
     )
 
 
-def test_two_people_sign_on_a_line_and_more_share_one_date():
+def test_signatures_come_two_per_line_and_three_or_more_share_one_date():
     assert (
         outline(blocks.Signatures("甲乙"), blocks.Signatures("甲乙丙", has_seal=True), blocks.Gap())
         == """
@@ -106,7 +106,7 @@ JUSTIFY
     )
 
 
-def test_a_short_table_stays_whole_and_a_long_one_keeps_its_head_and_its_end_with_the_signature():
+def test_short_table_is_not_split_and_long_table_ends_with_the_signature():
     assert (
         outline(
             blocks.Facts([("地点", "一\n二")]),
@@ -140,7 +140,7 @@ LEFT 　　　　　年　　月　　日 仿宋16
     )
 
 
-def test_a_head_is_repeated_on_each_page_and_rows_to_fill_in_are_high():
+def test_table_header_repeats_on_each_page_and_rows_get_the_given_height():
     (table,) = drawn(Paper("名单", [blocks.Table("名", "甲", [30], height=12)])).tables
     assert [("tblHeader" in row._tr.xml, row.height and round(row.height.mm)) for row in table.rows] == [
         (True, None),
@@ -162,18 +162,18 @@ LEFT 一 仿宋14 | LEFT 一 仿宋14 | LEFT 二二二二二二二二二二二�
     )
 
 
-def test_many_pasted_columns_have_smaller_letters():
+def test_pasted_table_with_many_columns_gets_a_smaller_font():
     cell = Cell(((Run("一"),),))
     tables = drawn(Paper("表", [blocks.Grid([[cell] * count]) for count in (4, 5, 10)])).tables
     assert [table.cell(0, 0).paragraphs[0].runs[-1].font.size.pt for table in tables] == [14, 13, 9]
 
 
-def test_a_pasted_table_of_more_than_five_rows_may_be_divided():
+def test_pasted_table_of_more_than_five_rows_may_break_across_pages():
     row = [Cell(((Run("一"),),))]
     assert [outline(blocks.Grid([row] * count)).count("keep_with_next") for count in (5, 6)] == [4, 0]
 
 
-def test_photographs_stand_two_on_a_line_and_a_high_one_is_made_smaller():
+def test_photographs_come_two_per_row_and_tall_ones_are_scaled_down():
     def photograph(height):
         return blocks.Picture(f"高{height}", str, lambda: picture(size=(74, height)))
 
@@ -189,7 +189,7 @@ def test_photographs_stand_two_on_a_line_and_a_high_one_is_made_smaller():
     ]
 
 
-def test_each_paper_begins_a_page_and_its_copies_share_it_without_a_page_number():
+def test_each_paper_starts_a_page_and_its_copies_share_it_unnumbered():
     document = drawn(Paper("甲", []), Paper("乙", [paragraph("一"), blocks.Signed("办", "日")], copies=2))
     assert (
         "\n".join(["", *map(described, document.paragraphs), ""])
@@ -208,7 +208,7 @@ LEFT 日 仿宋16 left_indent=394
     assert document.sections[0].footer.paragraphs[0].text == ""
 
 
-def test_the_first_paper_decides_how_the_pages_lie():
+def test_first_paper_sets_the_page_orientation_and_margins():
     for options, sizes in (
         ({}, "PORTRAIT 210 297 25 25 28 26 14"),
         ({"is_letter": True}, "PORTRAIT 210 297 37 35 28 26 24"),
@@ -220,7 +220,7 @@ def test_the_first_paper_decides_how_the_pages_lie():
         assert " ".join([section.orientation.name, *millimetres]) == sizes
 
 
-def test_each_page_of_a_draft_has_its_mark_and_its_number_at_the_outer_edge():
+def test_draft_pages_have_the_mark_and_a_page_number_at_the_outer_edge():
     document = drawn(Paper("甲", [], mark="草稿"), Paper("乙", []))
     (section,) = document.sections
     margins = section.header, section.even_page_header, section.footer, section.even_page_footer

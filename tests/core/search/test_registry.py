@@ -31,7 +31,7 @@ def offer(group, titles, *arguments, rule="open_desk", **options):
     finds(group, rule, *arguments, **options)(lambda _person, words: catalogue.first(words))
 
 
-def test_the_nearest_results_come_first_and_a_list_has_those_that_are_not_shown(found):
+def test_search_ranks_closest_hits_first_and_links_to_the_full_list(found):
     offer(CONTENT, "红棉")
     offer("页面", "红棉路")
     offer("单位", "大红棉 木棉")
@@ -51,7 +51,7 @@ def test_the_nearest_results_come_first_and_a_list_has_those_that_are_not_shown(
     ]
 
 
-def test_names_alone_are_searched_by_a_letter_without_the_form_of_address_and_by_sound(found):
+def test_only_names_match_by_one_letter_by_sound_or_with_an_honorific(found):
     for group in ("人", "活动"):
         offer(group, "温 老林 林 jiaxing 12月党课 12月课 jiaxin")
     offer(CONTENT, "jia 1党课12月")
@@ -66,11 +66,11 @@ def test_names_alone_are_searched_by_a_letter_without_the_form_of_address_and_by
         assert found(text) == groups, text
 
 
-def test_each_word_adds_to_the_distance():
+def test_hit_distance_is_summed_over_the_search_words():
     assert Hit("AED 站", "/").distance(["ae", "站", "x"]) == 4
 
 
-def test_a_catalogue_has_one_result_more_than_is_shown():
+def test_catalogue_returns_one_hit_more_than_is_shown():
     assert [*Catalogue(enumerate(["甲", "乙", *["甲乙"] * 5])).first("甲乙")] == [2, 3, 4, 5]
 
 
@@ -113,11 +113,11 @@ def test_a_catalogue_has_one_result_more_than_is_shown():
         (spellings, {"li0000zhuang": "lizhuang lz"}),
     ],
 )
-def test_words_are_read_as_people_mean_them(read, cases):
+def test_search_words_for_dates_and_units_are_normalised(read, cases):
     assert {text: read(text) for text in cases} == cases
 
 
-def test_conditions_compare_with_the_typed_words(context):
+def test_search_conditions_match_the_typed_words(context):
     title, day = literal("东一 5%_/ 12月12日"), today()
     for condition, fitting, other in (
         (has_all_words(2, literal("党课"), title), "党课 东一|5%_/ 课", "党课 西一|东%5 课|东_ 课|课 2日"),
@@ -133,7 +133,7 @@ def test_conditions_compare_with_the_typed_words(context):
         )
 
 
-def test_a_search_goes_with_the_day(person, monkeypatch):
+def test_search_for_today_follows_the_current_date(person, monkeypatch):
     def build(*_):
         return select(literal(today())).where(is_on(0, literal(today())))
 
@@ -142,7 +142,7 @@ def test_a_search_goes_with_the_day(person, monkeypatch):
         assert find_rows(build, ["今天"], person("hebo")) == [(today(),)]
 
 
-def test_a_key_is_found_by_all_of_its_first_five_words(context):
+def test_search_key_must_match_the_first_five_typed_words(context):
     assert search_key("A红棉", "Ｂ") == " a红棉 ahongmian ahm b"
     key = literal(unit_search_key("樵东村东一支部", "东一"))
     for text, is_matching, is_named in (

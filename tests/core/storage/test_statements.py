@@ -89,7 +89,7 @@ def test_people_with_the_same_roles_in_different_villages_get_their_own_rows(vis
 
 
 @pytest.mark.both_engines
-def test_a_village_does_not_get_the_rows_of_the_one_that_came_before(visitor, in_db):
+def test_shared_statement_does_not_leak_rows_between_villages(visitor, in_db):
     in_db(work_in_both_villages)
     built.clear()
     for login, own, other in (("wen", 1, 2), ("jie", 2, 1)):
@@ -100,7 +100,7 @@ def test_a_village_does_not_get_the_rows_of_the_one_that_came_before(visitor, in
             secretary.open(f"/{kind}/{other}", status=404)
 
 
-def test_a_statement_for_somebody_else_has_that_persons_values(app, in_db):
+def test_statement_built_for_another_person_uses_that_persons_values(app, in_db):
     in_db(work_in_both_villages)
     with app.test_request_context():
         login_user(person("wen"))
@@ -108,6 +108,6 @@ def test_a_statement_for_somebody_else_has_that_persons_values(app, in_db):
         assert [[meeting.id for meeting in db.session.scalars(each)] for each in statements_of_both] == [[1], [2]]
 
 
-def test_a_shared_statement_cannot_ask_for_a_role_at_a_unit():
+def test_stand_in_refuses_a_role_check_at_a_unit():
     with pytest.raises(TypeError):
         StandIn((Role.SECRETARY,), is_member=True).holds("secretary", at=object())

@@ -10,7 +10,7 @@ from xiqiao.organisation.models import Unit
 pytestmark = pytest.mark.both_engines
 
 
-def test_it_selects_what_in_selects_also_when_negated_or_run_with_other_values(context):
+def test_is_among_selects_the_same_rows_as_sql_in(context):
     every_id = set(db.session.scalars(select(Unit.id)))
     for ids in ({1, 2}, {3}, set()):
         condition = is_among(Unit.id, select(Unit.id).where(Unit.id.in_(ids)))
@@ -18,7 +18,7 @@ def test_it_selects_what_in_selects_also_when_negated_or_run_with_other_values(c
         assert set(db.session.scalars(select(Unit.id).where(~condition))) == every_id - ids
 
 
-def test_the_rows_are_looked_up_by_their_key(context):
+def test_is_among_uses_the_primary_key_index(context):
     query = select(Unit.name).where(is_among(Unit.id, select(Unit.parent_id).where(Unit.short_name == "东一")))
     sql = query.compile(db.engine, compile_kwargs={"literal_binds": True})
     if db.engine.dialect.name == "sqlite":

@@ -19,7 +19,7 @@ from xiqiao.home.suggestions.actions import Suggestion
 LONG_AGO = now() - 2 * RETENTION
 
 
-def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
+def test_undo_restores_rows_unless_a_later_change_conflicts(context):
     old_rows, note = stored_rows(), db.session.execute(select(Suggestion.__table__)).mappings().first()
     with remembered("act", now()):
         db.session.execute(insert(Suggestion).values({**note, "id": 99}))  # made and deleted within the act
@@ -43,7 +43,7 @@ def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
     assert member("何炳坤").version == version + 1
 
 
-def test_a_row_that_was_changed_twice_gets_its_first_values_and_is_compared_with_the_last(context):
+def test_undo_of_a_row_changed_twice_restores_its_first_values(context):
     old_rows, feng = stored_rows(), account("feng")
     with remembered("act", now()):
         feng.name, feng.birth_month = "一", "1980-01"
@@ -59,7 +59,7 @@ def test_a_row_that_was_changed_twice_gets_its_first_values_and_is_compared_with
     assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
 
 
-def test_the_latest_act_on_a_subject_is_offered_and_old_ones_are_forgotten(context):
+def test_remembered_act_returns_the_latest_and_expired_ones_are_deleted(context):
     end = LONG_AGO + RETENTION
     for about, at in (("old", LONG_AGO - ONE_DAY), ("act", LONG_AGO), ("act", end), ("other", end)):
         with remembered(about, at):

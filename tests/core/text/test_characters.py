@@ -32,7 +32,7 @@ from xiqiao.imports.exports.workbooks import Sheet, write_workbook
         )},
     }.items(),
 )  # fmt: skip
-def test_what_is_kept_of_a_text(text, expected):
+def test_cleaned_normalises_lookalikes_and_drops_invisible_characters(text, expected):
     assert cleaned(text) == expected
 
 
@@ -41,7 +41,7 @@ def test_what_is_kept_of_a_text(text, expected):
 @example("甲\ufe0f\u200d👩")
 @example("👨\u200b\u200d👩")
 @example("吉\u200b\U000e0100")
-def test_cleaning_twice_changes_nothing_and_any_text_fits_into_a_document(text):
+def test_cleaning_is_idempotent_and_for_documents_yields_valid_xml(text):
     clean_text = cleaned(text)
     assert cleaned(clean_text) == clean_text == for_documents(clean_text)
     etree.Element("text").text = for_documents(text)
@@ -63,7 +63,7 @@ def test_every_radical_becomes_the_character_that_it_looks_like():
         "1\u00ad2\u200b3\ufe0f": "123", " 5　": "5", " 5 ": "5", " 1--2 ": "1-2",
     }.items(),
 )  # fmt: skip
-def test_figures_are_read_however_an_input_method_writes_them(text, read):
+def test_plain_signs_normalises_full_width_digits_and_punctuation(text, read):
     assert plain_signs(text) == read
 
 
@@ -74,11 +74,11 @@ def test_figures_are_read_however_an_input_method_writes_them(text, read):
         "王大明": "王⼤明", "工作方案": "工作\u00ad方案", "aed2": "AED２",
     }.items(),
 )  # fmt: skip
-def test_words_are_compared_by_what_they_look_like(text, other_text):
+def test_folded_makes_lookalike_words_equal(text, other_text):
     assert folded(text) == folded(other_text)
 
 
-def test_no_word_file_workbook_or_feed_fails_on_what_was_stored_before():
+def test_word_excel_and_feed_exports_tolerate_stored_invalid_characters():
     """Text of years ago may hold what is dropped today."""
     text, moment = "甲\ufffe\uffff\x01\ud83d乙", datetime(2026, 12, 18, tzinfo=UTC)
     facts, rows = Facts([(text, text)]), Table((text,), ((text,),), (60,))

@@ -15,11 +15,11 @@ from xiqiao.core.text.names import bare_name, is_among, plain_name, registered_n
      "查良": "zha", "翟平": "zhai", "缪军": "miao", "乐天": "yue", "覃安": "qin", "冼星": "xian", "陈平": "chen",
      "卜文": "bu", "阚英": "kan", "乜强": "nie", "尉迟恭": "yu", "单于飞": "chan", "长孙平": "zhang"}.items(),
 )  # fmt: skip
-def test_a_surname_is_read_as_a_surname(name, sound):
+def test_pinyin_key_uses_the_surname_reading_of_a_character(name, sound):
     assert pinyin_key(name).startswith(sound.ljust(6, "0"))
 
 
-def test_the_order_of_strokes_goes_by_surname_and_equal_surnames_stay_together():
+def test_stroke_order_sorts_by_surname_and_keeps_equal_surnames_together():
     names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三", "王鹏", "王二"]
     ordered = sorted(names, key=strokes_key)
     assert " ".join(ordered) == "丁一 王一 王二 王小二 王鹏 何一 何大 吴三 张三 李一 李小明 欧阳修"
@@ -31,7 +31,7 @@ def test_the_variant_of_a_character_is_sorted_like_the_character():
         assert key("葛\U000e0101城") == key("葛城")
 
 
-def test_the_dictionaries_are_read_when_a_name_is_written_and_not_before():
+def test_pinyin_and_stroke_dictionaries_are_not_loaded_at_start_up():
     """They take 70 MB and half a second, in each of four processes."""
     assert "xiqiao.core.text.names" in READ_AT_START
     assert not {"strokes", "pypinyin"} & READ_AT_START
@@ -43,13 +43,13 @@ def test_a_character_without_known_strokes_comes_last_and_does_not_fail():
     assert pinyin_key("") == ""
 
 
-def test_names_of_two_characters_are_often_set_apart():
+def test_plain_name_removes_spaces_only_from_chinese_names():
     for name in ("Li Ming", "买买提 Ali", "李明", "J. Smith"):
         assert plain_name(name) == name
     assert [*map(plain_name, ("李　明", "李丽 华", "古丽．买买提"))] == ["李明", "李丽华", "古丽·买买提"]
 
 
-def test_somebody_is_found_among_people_however_they_are_written():
+def test_is_among_finds_a_name_in_any_format_of_name_list():
     lines = "罗 耀 祥|冯月好、罗耀祥同志|冯月好 罗耀祥|罗 耀 祥 冯月好|冯月好和罗耀祥|1. 冯月好 2. 罗耀祥|监票人：罗耀祥（东一）"
     for people in lines.split("|"):
         assert is_among("1. 罗 耀 祥", people), people
@@ -82,11 +82,11 @@ def test_somebody_is_found_among_people_however_they_are_written():
         "何秀英(大)": "何秀英（大）", "李明（女）；": "李明", "1、“李明”同志": "李明", "Li Ming": "Li Ming", "A Li": "A Li", "十二、谭笑(兼)": "谭笑", "一鸣": "一鸣", "郑吉\U000e0100祥": "郑吉\U000e0100祥", "𡈽田": "𡈽田", "": "",
     }.items(),
 )  # fmt: skip
-def test_a_name_has_nothing_of_the_list_that_it_was_copied_from(text, name):
+def test_registered_name_strips_numbering_titles_and_notes(text, name):
     assert registered_name(text) == name
 
 
-def test_spaces_within_a_short_name_are_dropped_and_cost_no_time():
+def test_bare_name_drops_inner_spaces_quickly_even_in_long_input():
     """1,200 of them took 11 seconds."""
     began = time.process_time()
     assert [*map(bare_name, ("欧 阳 丽 华", "欧阳 丽华", "罗 耀祥 冯月"))] == ["欧阳丽华", "欧阳 丽华", "罗 耀祥 冯月"]

@@ -68,7 +68,7 @@ def test_phones_and_id_numbers_in_a_text_are_masked_however_they_are_typed(text,
         "+86 86881234": "86881234", "+86 400 123 4567": "4001234567",
     }.items(),
 )  # fmt: skip
-def test_a_phone_is_read_as_phones_copy_it(text, digits):
+def test_phone_digits_strips_the_country_code_and_separators(text, digits):
     assert phone_digits(text) == digits
 
 

@@ -35,11 +35,11 @@ def test_a_time_of_day_is_read_as_people_type_it(text, clock):
      ("7PM", "9:30", "21:30"), ("上午9点", "12:00", "12:00"), ("下午2点", "上午9点", "09:00"), ("上午9点", "13:00", "13:00"),
      ("早上6点", "7点", "07:00")],
 )  # fmt: skip
-def test_an_end_is_in_the_half_of_the_day_of_its_start(start, end, clock):
+def test_end_time_takes_morning_or_afternoon_from_the_start_time(start, end, clock):
     assert clock_of(parse_minutes(end, start)) == clock
 
 
-def test_a_spoken_hour_that_is_morning_or_evening_is_asked_about():
+def test_hour_that_could_be_morning_or_evening_is_refused():
     for text in ("七点三十分", "7点 半"):
         with pytest.raises(ValueError, match="是早上还是晚上？请写成 07:30 或 19:30。"):
             parse_minutes(text)
@@ -50,12 +50,12 @@ def test_a_spoken_hour_that_is_morning_or_evening_is_asked_about():
     ["", "下午", "25:00", "9:60", "9点70分", "明天", "9:3", "上午13:00", "99", "-1:00", "12345", "十十点",
      "6点", "24:01", "晚上0:30", "晚上1点", "晚上12点", "12:30am", "中午9点", "9"],
 )  # fmt: skip
-def test_what_is_no_time_is_refused_with_a_sentence(text):
+def test_invalid_time_is_refused_with_a_message(text):
     with pytest.raises(ValueError, match=r"。$"):
         parse_minutes(text)
 
 
 @given(st.text(max_size=12))
-def test_no_text_is_worse_than_refused_as_a_time(text):
+def test_parse_minutes_parses_or_refuses_any_text_without_crashing(text):
     with suppress(ValueError):
         assert 0 <= parse_minutes(text) <= 24 * 60
