@@ -49,7 +49,7 @@ def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_
     assert "待受理：东一" in visitor("zhou").open("/"), "the office holds a direct report"
 
 
-def test_a_reporter_who_left_a_phone_is_to_be_called_until_the_answer_is_rated(visitor, in_db):
+def test_desk_asks_to_call_a_reporter_until_the_answer_is_rated(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
     in_db(lambda: (answered(phone=""), answered(account=account("hebo"))))

@@ -32,7 +32,7 @@ from xiqiao.matters.workflow.actions import update_deadline
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
+def test_on_time_figure_counts_answers_by_deadline_and_cites_only_codes():
     answered()
     late = accepted(reported())
     late.due_on = ago(1)
@@ -101,7 +101,7 @@ WAYS = {
 
 
 @pytest.mark.parametrize("way", WAYS)
-def test_no_end_makes_a_late_answer_good(way):
+def test_late_matter_counts_as_late_however_it_ends(way):
     happens, counted = WAYS[way]
     happens()
     village = unit("樵东村")

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("context")
 
 
 @pytest.mark.both_engines
-def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
+def test_merger_moves_open_matters_and_leaves_finished_ones():
     old, new = branch("西二"), unit("西一")
     own = reported(at="西二").id
     held = accepted(reported(at="西一"), to=old, by="lin").id
@@ -33,7 +33,7 @@ def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
-def test_what_went_past_a_village_to_the_town_does_not_come_to_it_by_a_merger():
+def test_merger_does_not_give_a_village_its_own_direct_reports():
     """The neighbours had it to do, and are one with the village now: open or done, it is the town's again."""
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}
@@ -46,7 +46,7 @@ def test_what_went_past_a_village_to_the_town_does_not_come_to_it_by_a_merger():
 
 
 @pytest.mark.both_engines
-def test_a_unit_is_not_dissolved_while_something_is_open_there():
+def test_unit_with_open_matters_cannot_be_dissolved():
     old = branch("西二")
     matter = done(done(planned(to="西二", at="樵东村"), ""), "")  # the office has it now, and they answer for it
     end = {"on": today(), "basis": BASIS, "by": account("lin")}

@@ -41,7 +41,7 @@ read_matter_files@project  o    o   o    o  .   .   .     o  o     o   .   o    
 """
 
 
-def test_each_cell_of_the_table(context, person):
+def test_matter_permissions_match_the_expected_table(context, person):
     of_branch = reported()  # its village holds it
     to_town = reported(text="账目没有公开", is_direct=True)
     project = planned()  # of the town, for which 樵东村 is responsible
@@ -56,7 +56,7 @@ def test_each_cell_of_the_table(context, person):
     policy.check(TABLE, things, person)
 
 
-def test_a_successor_and_those_above_a_responsible_unit_read_in_lists_as_by_the_rule(context, person):
+def test_visible_matters_agrees_with_read_matter_for_successors_and_parents(context, person):
     matters = {
         dropped(reported(at="东二")),
         held := dropped(accepted(reported(at="樵东村"), unit("东二"))),

@@ -130,7 +130,7 @@ def leaks(visitor, pages, logins):
     return found
 
 
-def test_after_every_button_was_pressed_each_word_is_read_by_whom_it_is_for(visitor, in_db):
+def test_no_matter_text_leaks_to_other_readers_after_any_action(visitor, in_db):
     keys, village, receipt = in_db(tell)
     pages = dict.fromkeys(addresses(press_everything(visitor, in_db, keys, receipt), village))
     assert leaks(visitor, pages, LOOKING) == set()
@@ -140,7 +140,7 @@ def test_after_every_button_was_pressed_each_word_is_read_by_whom_it_is_for(visi
 NAME, PHONE = "佘赛花", "13988887777"
 
 
-def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_db):
+def test_reporter_name_and_phone_appear_in_no_page_search_or_log(visitor, in_db):
     """Canary words in each page, list, search, workbook and entry of the log that others can open."""
     key = in_db(lambda: reported(text=f"井盖松了，打{PHONE}找我", name=NAME, phone=PHONE).id)
     pages = [
@@ -172,7 +172,7 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
     assert in_db(lambda: log_entries("matter.reporter_read"))
 
 
-def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in_db):
+def test_direct_report_is_hidden_from_the_village(visitor, in_db):
     key = in_db(lambda: reported(text="村里的账目没有公开", is_direct=True).id)
     for login in ("wen", "liang", "feng", "jie"):
         visitor(login).open(f"/matters/{key}", status=404)

@@ -55,7 +55,7 @@ def test_a_date_finds_open_reports_and_the_titles_of_finished_ones(person):
 
 
 @pytest.mark.both_engines
-def test_one_finds_what_one_reported_oneself(person):
+def test_search_finds_the_users_own_reports(person):
     own = reported(account=account("hebo"))
     with current_app.test_request_context():
         (hit,) = own_reports(person("hebo"), ["祠堂"])
@@ -136,14 +136,14 @@ def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
     assert set(db.session.scalars(select(Unit.id).where(of_units(Unit.id, "同名")))) == set(ids)
 
 
-def test_phones_and_the_words_of_a_rating_are_not_indexed_even_after_taking_back(context):
+def test_phones_and_rating_texts_are_not_indexed_even_after_an_undo(context):
     matter = rated(done(accepted(reported()), "报给供电所 13800008888"), Satisfaction.DISSATISFIED)
     rows = index_rows(matter) + index_rows(taken_back(matter))
     assert not re.search("13800008888|又不", "".join(rows).replace(" ", ""))
 
 
 @pytest.mark.both_engines
-def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
+def test_search_verify_reports_missing_and_outdated_matters(app, in_db):
     with in_db:
         db.session.execute(delete(SearchRow).where(SearchRow.passage_id == reported().passage_id))
         reported().title = "别的"

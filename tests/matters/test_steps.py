@@ -48,7 +48,7 @@ SMALL = [("受理", NO, 1), ("交办", FREELY, 0), ("办理", FREELY, 5), ("答�
         (5, [], None),
     ],
 )
-def test_what_can_be_done_now_and_until_when(count, now, due):
+def test_available_steps_and_deadline_follow_the_progress(count, now, due):
     steps = way(*((*step, number < count) for number, step in enumerate(SMALL)))
     assert [step.name for step in steps_now(steps)] == now
     found = deadline_of(steps, FRIDAY, NO_NOTICES)
@@ -67,7 +67,7 @@ def test_what_can_be_done_now_and_until_when(count, now, due):
         (NO_LIMIT, None, None),
     ],
 )
-def test_the_lamp_has_a_word(due, lamp, words):
+def test_countdown_gives_the_lamp_label_and_the_time_left(due, lamp, words):
     countdown = Countdown(FRIDAY, MONDAY, NO_NOTICES)
     matter = Matter(state=MatterState.OPEN, due_on=due)
     found = countdown.lamp(matter)
@@ -105,11 +105,11 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
         (Track.COOPERATIVE, decided("text", "notice", "notice"), ["村党组织审议", "户代表会议决议"]),
     ],
 )
-def test_what_a_decision_left_out_whatever_steps_the_office_has_set(track, way, left_out):
+def test_omitted_step_names_lists_the_required_steps_that_a_decision_lacks(track, way, left_out):
     assert omitted_step_names(track, way) == left_out
 
 
-def test_a_skipped_step_is_left_out():
+def test_skipped_step_counts_as_omitted_unless_it_is_optional():
     steps = decided("text", *FOUR, "notice", "notice")
     steps[0].is_skipped = True
     assert omitted_step_names(Track.VILLAGE, steps) == ["第1步"]
@@ -117,7 +117,7 @@ def test_a_skipped_step_is_left_out():
     assert omitted_step_names(Track.VILLAGE, steps) == []
 
 
-def test_each_kind_of_meeting_that_counts_for_a_decision():
+def test_every_allowed_combination_of_meetings_completes_a_decision():
     for track, *meetings in (
         (Track.VILLAGE, "committee", "village_consultation", "resolution", "villagers households collective"),
         (
@@ -130,7 +130,7 @@ def test_each_kind_of_meeting_that_counts_for_a_decision():
             assert not omitted_step_names(track, decided(*votes, "notice", "notice")), votes
 
 
-def test_the_history_is_in_the_order_of_entry_without_what_was_passed_over():
+def test_history_lists_steps_in_the_order_of_entry():
     steps = way(*((*step, True) for step in SMALL))
     for step in steps:
         step.entered_at = MONDAY if step.name == "受理" else FRIDAY
@@ -142,7 +142,7 @@ def test_a_deadline_of_friday_is_a_day_late_on_saturday():
     assert Countdown(date(2026, 3, 7), MONDAY, NO_NOTICES).time_left_text(Matter(due_on=FRIDAY)) == "逾期 1 个工作日"
 
 
-def test_only_a_rating_without_a_unit_is_signed_as_the_reporters():
+def test_only_a_rating_without_a_unit_names_the_reporter_as_author():
     for entry, by_unit, author in (("rating", "", "反映人"), ("rating", "东一", "东一 冯"), ("evaluation", "", "冯")):
         assert Step(entry=entry, satisfaction="fairly", by_unit=by_unit, by_name="冯").author == author
 
@@ -161,7 +161,7 @@ def with_a_gap():
     return Matter(steps=steps, begun_on=FRIDAY, since=FRIDAY), steps[3]
 
 
-def test_a_step_fits_between_the_days_of_its_neighbours():
+def test_step_date_must_lie_between_the_dates_of_its_neighbours():
     matter, step = with_a_gap()
     assert [order_error(matter, step, march(on))[:4] for on in (4, 5, 9, 10)] == ["日期早于", "", "", "日期晚于"]
     assert [proposed_day(matter, step, march(on)).day for on in (4, 8, 10)] == [5, 8, 9]

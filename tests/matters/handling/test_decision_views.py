@@ -14,7 +14,7 @@ POND = {"unit_id": 3, "listed_as": "村4", "title": "鱼塘发包方案", "text"
 FIGURES = {"method": "hands", "entitled": "9", "present": "8", "in_favour": "8", "text": "同意发包方案。"}
 
 
-def test_a_decision_of_last_month_is_entered_from_its_paper_with_its_true_days(visitor, in_db):
+def test_past_decision_is_entered_from_paper_with_its_real_dates(visitor, in_db):
     wen = visitor("wen")
     page = wen.fill_in("/matters/new/village", **POND).location
     for days in (40, 37):
@@ -38,7 +38,7 @@ def test_a_decision_of_last_month_is_entered_from_its_paper_with_its_true_days(v
     assert f"{ago(40).month}月{ago(40).day}日" in wen.open(f"/matters/done/3/{ended_on.year}/{ended_on.month}")
 
 
-def test_a_decision_proposed_last_month_begins_on_its_day_and_is_not_late_at_once(visitor, in_db):
+def test_backdated_decision_starts_on_its_date_and_is_not_overdue_at_once(visitor, in_db):
     wen, address = visitor("wen"), "/matters/new/village"
     assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=soon(1), **POND)
     page = wen.fill_in(address, on=ago(42), **POND).location

@@ -63,7 +63,7 @@ def test_the_timeline_lists_every_done_step_with_its_tally(visitor, in_db):
     ]
 
 
-def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_again(visitor, in_db):
+def test_decision_text_carries_over_to_the_next_vote_and_counts_are_checked(visitor, in_db):
     key, wen = in_db(lambda: begun().id), visitor("wen")
     said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "3", "against": "1", "abstained": "1"}
     wen.fill_in(f"/matters/{key}/naming", text="改成科创园")
@@ -93,7 +93,7 @@ def test_the_village_acts_for_a_branch_in_which_nobody_can_sign_in(visitor, in_d
     assert "13800009999" in wen.submit(page, f"/matters/{matter}/reporter")
 
 
-def test_a_corrected_title_leaves_the_name_in_it_nowhere(visitor, in_db):
+def test_corrected_title_leaves_no_trace_of_the_old_one_in_search_or_log(visitor, in_db):
     key = in_db(lambda: reported(text="臭水沟没人管，我妈李秀英住隔壁有哮喘").id)
     wen = visitor("wen")
     assert "请写一句话。" in enter(wen, key, status=422, title="")
@@ -104,7 +104,7 @@ def test_a_corrected_title_leaves_the_name_in_it_nowhere(visitor, in_db):
     assert "李秀英" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_a_matter_dropped_at_any_step_has_no_form_and_quotes_what_an_old_page_sent(visitor, in_db):
+def test_dropped_matter_has_no_step_form_and_shows_text_sent_from_an_old_page(visitor, in_db):
     lin = visitor("lin")
     for prepare, field in (
         (reported, "title"),
@@ -159,7 +159,7 @@ def test_another_village_that_holds_a_report_reads_and_calls_its_reporter(visito
     assert "樵西村，待答复" in jie.open("/matters")
 
 
-def test_what_was_typed_for_a_finished_step_is_shown_and_not_put_into_the_next_form(visitor, in_db):
+def test_text_sent_for_a_finished_step_is_shown_but_not_put_in_the_next_form(visitor, in_db):
     key, wen, liang = in_db(lambda: begun().id), visitor("wen"), visitor("liang")
     action, old_page = step_url(in_db, key), liang.open(f"/matters/{key}")
     figures = {"entitled": "5", "present": "5", "in_favour": "5"}
@@ -174,7 +174,7 @@ def test_what_was_typed_for_a_finished_step_is_shown_and_not_put_into_the_next_f
             assert words in late
 
 
-def test_a_notice_that_a_colleague_posted_first_stays_and_the_own_text_is_shown(visitor, in_db):
+def test_second_posting_of_a_notice_keeps_the_first_and_shows_the_unsaved_text(visitor, in_db):
     key, wen = in_db(lambda: posted(funded()).id), visitor("wen")
     action, version = step_url(in_db, key), in_db(lambda: load(key).version)
     for drawn_from in (version - 1, version):
@@ -215,7 +215,7 @@ def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, ma
     assert "/return" not in wen.open(f"/matters/{matter}")
 
 
-def test_opinions_on_a_notice_wait_for_its_last_day(visitor, in_db):
+def test_ending_a_notice_before_its_last_day_needs_a_reason(visitor, in_db):
     key = in_db(lambda: funded().id)
     wen = visitor("wen")
     assert "还在公开" in enter(wen, key, status=422, where="公开栏", remark="无")
@@ -237,7 +237,7 @@ def test_only_the_holder_of_a_report_changes_its_files(visitor, in_db, matter):
     wen.post(f"{page}/files/1/removal", status=403)
 
 
-def test_forms_begin_with_what_is_stored(app, context):
+def test_matter_forms_are_prefilled_with_stored_values(app, context):
     matter = reported()
     matter.theme = "旧类别"
     with app.test_request_context():
@@ -251,7 +251,7 @@ def test_forms_begin_with_what_is_stored(app, context):
         assert AcceptForm.stored_values(matter)["shows_files"]
 
 
-def test_the_acts_pass_on_what_was_typed(visitor, in_db):
+def test_text_entered_with_each_act_appears_on_the_matter_page(visitor, in_db):
     in_db(answered)
     wen = visitor("wen")
     for act in ("extension", "skipping", "reopening", "note", "closing"):
@@ -260,13 +260,13 @@ def test_the_acts_pass_on_what_was_typed(visitor, in_db):
     assert in_db(lambda: sum(step.more_days for step in load(1).steps)) == 2
 
 
-def test_a_step_with_a_text_keeps_its_day(lin, in_db):
+def test_text_step_stores_its_entered_date(lin, in_db):
     in_db(lambda: begun(Track.FUNDED))
     enter(lin, 1, text="十户提出", on=ago(2))
     assert in_db(lambda: (load(1).steps[0].text, load(1).since)) == ("十户提出", ago(2))
 
 
-def test_the_selection_of_a_project_says_where_to_reject_it(visitor, in_db):
+def test_project_selection_step_explains_how_to_reject_the_project(visitor, in_db):
     key = in_db(lambda: begun(Track.PROJECT, at="西樵镇", listed_as="").id)
     page = visitor("lin").open(f"/matters/{key}")
     assert "在“更多操作”里点“不再办理”" in page

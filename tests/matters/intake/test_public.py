@@ -37,7 +37,7 @@ def station(in_db):
     return f"/s/{in_db(code_of)}"
 
 
-def test_the_form_is_there_only_while_the_office_has_opened_it_and_the_station_is_in_use(visitor, in_db):
+def test_station_form_exists_only_while_enabled_and_the_station_is_open(visitor, in_db):
     villager, path = visitor(), f"/s/{in_db(code_of)}"
     villager.open(path, status=404)
     villager.post(f"{path}/photographs", status=404)
@@ -52,7 +52,7 @@ def test_the_form_is_there_only_while_the_office_has_opened_it_and_the_station_i
     villager.open(path, status=404)
 
 
-def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db, station):
+def test_villager_reports_rejects_the_answer_and_accepts_the_second_one(visitor, in_db, station):
     villager, wen = visitor(), visitor("wen")
     receipt = villager.fill_in(station, text="村口路灯不亮", place="牌坊", phone="138 0000 9999").location
     assert "樵东村，待受理" in villager.open(receipt)
@@ -90,7 +90,7 @@ def test_a_station_lists_its_three_newest_open_reports_by_their_public_titles(vi
         assert hidden not in page, hidden
 
 
-def test_the_photograph_of_a_report_is_for_its_holder_until_it_is_released(visitor, in_db, station):
+def test_report_photograph_is_visible_only_to_the_holder_until_released(visitor, in_db, station):
     villager, wen, ji = visitor(), visitor("wen"), visitor("ji")
     assert "没有收下" in villager.fill_in(station, status=422, text="井盖松了", photo=(io.BytesIO(b"MZ"), "坏.jpg"))
     sent = villager.fill_in(station, text="井盖松了", photo=(io.BytesIO(photograph()), "井盖.jpg"))
@@ -106,7 +106,7 @@ def test_the_photograph_of_a_report_is_for_its_holder_until_it_is_released(visit
     ji.open(file, status=404)
 
 
-def test_a_station_refuses_programs_and_more_reports_than_its_daily_limit(visitor, in_db, station, monkeypatch):
+def test_station_form_refuses_bots_and_reports_over_its_daily_limit(visitor, in_db, station, monkeypatch):
     """After a storm a whole village reports from the one address of its mobile network."""
     monkeypatch.setattr("xiqiao.matters.reports.actions.REPORTS_A_DAY", 3)
     villager = visitor()
@@ -163,7 +163,7 @@ def test_the_form_and_the_receipt_work_on_the_outward_server(app, visitor, in_db
     assert in_db(lambda: load(1).origin) is MatterOrigin.STATION
 
 
-def test_a_rating_does_not_count_for_an_answer_that_was_given_since(visitor, in_db):
+def test_rating_is_refused_if_the_answer_changed_meanwhile(visitor, in_db):
     receipt, villager = in_db(lambda: receipt_url(answered())), visitor()
     old = villager.open(receipt)
     in_db(lambda: done(taken_back(load(1)), "办不了。"))

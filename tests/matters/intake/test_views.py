@@ -12,7 +12,7 @@ from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.photographs import photograph_values
 
 
-def test_a_report_is_of_the_chosen_unit_or_the_branch_or_the_account_or_the_town(visitor, in_db):
+def test_report_unit_falls_back_from_the_choice_to_branch_account_and_town(visitor, in_db):
     with in_db:
         account("hebo").unit = unit("西一")
         account("axi").unit = None
@@ -23,7 +23,7 @@ def test_a_report_is_of_the_chosen_unit_or_the_branch_or_the_account_or_the_town
             assert load(key).unit.short_name == name
 
 
-def test_the_forms_propose_a_unit_only_to_its_own_staff_and_the_item_that_was_pressed(visitor):
+def test_new_matter_forms_preselect_the_own_unit_and_the_chosen_list_item(visitor):
     for login, path, field, value in cases("""
         feng | /matters/new                       | unit_id   | 4
         lin  | /matters/new                       | unit_id   |
@@ -32,7 +32,7 @@ def test_the_forms_propose_a_unit_only_to_its_own_staff_and_the_item_that_was_pr
         assert visitor(login).open(path).form(path.partition("?")[0])["fields"][field] == value, login
 
 
-def test_a_members_report_has_its_photograph_and_stays_theirs_under_another_name(visitor, in_db):
+def test_members_report_keeps_its_photograph_and_account_under_another_name(visitor, in_db):
     visitor("hebo").fill_in(
         "/matters/new", text="井盖松了", name="何伯", phone="13900001111", photo=(io.BytesIO(photograph()), "井盖.jpg")
     )
@@ -46,7 +46,7 @@ def test_a_members_report_has_its_photograph_and_stays_theirs_under_another_name
         )
 
 
-def test_a_refused_form_keeps_photographs_sent_before_and_asks_again_for_its_own(app):
+def test_invalid_form_keeps_earlier_photographs_and_asks_again_for_new_ones(app):
     received = [Received(name, "坏" not in name) for name in ("早", "早坏", "晚", "晚坏")]
     with app.test_request_context(method="POST", data={"photo-sent": ["a", "b"]}):
         values = photograph_values(received, "")
@@ -54,7 +54,7 @@ def test_a_refused_form_keeps_photographs_sent_before_and_asks_again_for_its_own
     assert values["most"] == 3
 
 
-def test_whoever_begins_a_matter_is_told_who_does_its_first_step(visitor):
+def test_new_matter_page_says_who_does_the_first_step(visitor):
     wen = visitor("wen")
     for track, words in (("project", "第一步由西樵镇办"), ("funded", "接着办第一步")):
         assert words in wen.open(wen.fill_in(f"/matters/new/{track}", unit_id=3, title="修桥", text="桥太窄").location)

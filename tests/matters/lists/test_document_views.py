@@ -39,7 +39,7 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     hebo.open(f"/matters/{decision}/notices", status=404)
 
 
-def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
+def test_members_see_projects_of_their_village_only_once_published(visitor, in_db):
     with in_db:
         plan(planned(), [], is_public=True)
         plan(planned(title="村里提的", at="东一"), [], to="西樵镇", is_public=True)
@@ -55,7 +55,7 @@ def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
     assert "穗丰市场停车场" not in visitor("hebo").open("/matters"), "of another village"
 
 
-def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their_public_titles(visitor, in_db):
+def test_monthly_sheet_lists_finished_village_reports_by_their_public_titles(visitor, in_db):
     def finish(title, **more):
         rated(done(accepted(reported(**more), title=title), "换好了，陈大妈知道。"))
 
@@ -87,12 +87,12 @@ def test_the_sheet_of_a_month_lists_the_finished_reports_of_the_village_by_their
     assert f'/done/3/{former.year}/{former.month}"' in wen.open("/matters")
 
 
-def test_the_list_of_decisions_is_downloaded_in_words(lin):
+def test_decision_list_download_uses_readable_labels(lin):
     rows = list(load_workbook(io.BytesIO(lin.client.get("/matters/decisions.xlsx").data)).active.values)
     assert (rows[1][3], rows[2][3], rows[2][7]) == ("决策主体", "村（社区）", "否")
 
 
-def test_papers_repeat_neither_the_title_nor_a_phone():
+def test_plan_text_omits_the_title_and_masks_phones():
     matter = SimpleNamespace(title="修桥", text="打13800009999")
     assert plan_text(matter, "修桥") == plan_text(matter, "打") == "打138****9999"
 
@@ -104,7 +104,7 @@ def test_the_form_has_two_to_four_rows_for_six_signatures_each(context):
         assert ("参会人员签字", "\n\n" * rows) in form_papers(matter)[0].blocks[1].pairs
 
 
-def test_a_new_installation_has_these_holders_working_days_and_ways_to_skip_steps(context):
+def test_default_tracks_have_the_expected_holders_deadlines_and_skip_rules(context):
     for track, steps in cases("""
         small       | village 1, village 0 freely, holder 5 freely, holder 1, village 5 explained, village 0
         funded      | village 0, village 10, village 15, village 3, holder 0, village 15
@@ -123,7 +123,7 @@ def test_decisions_of_the_village_and_its_cooperatives_are_public_the_latest_fir
     assert db.session.scalars(public_decisions(unit("东一"))).all() == decisions
 
 
-def test_a_notice_that_came_down_early_has_its_true_days_in_the_form(context):
+def test_notice_ended_early_prints_its_actual_dates(context):
     matter = begun()
     step = matter.steps[4]
     step.since, step.done_on, step.until, step.entered_at = ago(3), ago(2), ago(1), now()
@@ -148,5 +148,5 @@ def test_the_form_names_each_kind_of_meeting(context):
         assert f"会议形式：{name}\n参会人员：应到　　人" in form_papers(matter)[0].blocks[1].text
 
 
-def test_the_town_signs_with_its_full_name(context):
+def test_publisher_of_the_town_is_its_full_committee_name(context):
     assert publisher(unit("西樵镇")) == "中共西樵镇委员会"

@@ -21,7 +21,7 @@ from xiqiao.members.models import Visit
 BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
 
 
-def test_the_filters_of_the_list(visitor, in_db, matter):
+def test_matter_list_applies_each_filter(visitor, in_db, matter):
     in_db(lambda: setattr(load(matter), "due_on", today()))
     wen = visitor("wen")
     fitting = (
@@ -48,7 +48,7 @@ def test_the_list_has_open_matters_the_newest_first_and_the_sheets_of_two_months
     assert re.findall(r"/done/3/\d+/(\d+)", page) == [str(today().month), str(ago(today().day).month)]
 
 
-def test_the_list_names_a_new_report_by_its_words_only_to_its_holder(visitor, matter):
+def test_list_shows_the_text_of_a_new_report_only_to_its_holder(visitor, matter):
     assert ">村口第二盏路灯不亮，晚…</a>" in visitor("wen").open("/matters")
     assert ">东一，" in visitor("ji").open("/matters")
 
@@ -81,7 +81,7 @@ def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_d
     ]
 
 
-def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor, in_db, matter):
+def test_second_reporter_joins_an_open_report_and_receives_its_answer(visitor, in_db, matter):
     """算我一个 is one press; forms of earlier pages send the words of the second reporter along."""
     hebo, mai = visitor("hebo"), visitor("mai")
     assert "这几件已经在办" not in hebo.open("/matters/new")
@@ -104,7 +104,7 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
         assert (load(4).unit.short_name, load(4).origin) == ("东一", MatterOrigin.ACCOUNT)
 
 
-def test_a_refused_report_for_a_caller_comes_back_with_the_caller_in_sight(visitor, in_db):
+def test_invalid_report_form_keeps_the_callers_name_visible(visitor, in_db):
     feng = visitor("feng")
     refused = feng.fill_in("/matters/new", status=422, text="井盖松了", name="佘赛花", phone="139888877771")
     assert "手机号有 11 位，这里是 12 位。" in refused
@@ -139,7 +139,7 @@ def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_d
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
 
 
-def test_a_task_becomes_a_matter_once_and_no_criticism_is_proposed_as_its_text(visitor, in_db):
+def test_task_becomes_a_matter_once_and_criticism_is_not_prefilled(visitor, in_db):
     task = in_db(lambda: task_given("东一").id)
     feng = visitor("feng")
     address = f"/tasks/{task}/matter"
@@ -206,7 +206,7 @@ def test_pages_offer_people_only_what_they_can_do(visitor, in_db):
         assert (offered in page, not_offered in page) == (True, False), (login, path)
 
 
-def test_pages_refuse_other_people_and_wrong_addresses(visitor, matter):
+def test_matter_pages_refuse_unauthorised_users_and_invalid_urls(visitor, matter):
     for login, status, paths in cases("""
         hebo | 403 | /matters/list.xlsx /matters/stations /matters/new/project /projects /projects/2020/list
         jie  | 403 | /matters/done/3/2020/1 /projects/2020/1

@@ -51,7 +51,7 @@ def bulletin_text(project, month):
     return str(bulletin(month, today(), [snapshot_today(project)], ""))
 
 
-def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
+def test_responsible_unit_holds_a_project_until_the_office_evaluates_it():
     project = planned()
     assert (project.holder.short_name, project.stage, project.due_on) == ("樵东村", "完成设计", soon(30))
     project = done(done(project, ""), "")
@@ -78,7 +78,7 @@ def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
     assert (project.stage, second.is_skipped) == ("评价", False), "what was reached stays, and nothing is added"
 
 
-def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper():
+def test_undone_milestone_is_open_again():
     project = planned()
     finish_step(project, steps_to_do(project.steps)[1], edit=edit(project))
     project = taken_back(load(project.id))
@@ -89,7 +89,7 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
     assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
 
 
-def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(person):
+def test_backdated_progress_report_is_compared_with_the_values_of_its_date(person):
     project = planned()
     for days, spent in ((-1, 260_000), (-3, 260_000), (0, 260_000), (-1, 180_000)):
         report_progress(project, text="", spent=Decimal(spent), problem="", on=soon(days), edit=edit(project))
@@ -102,7 +102,7 @@ def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(pers
     assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
 
 
-def test_a_proposed_project_leads_only_readers_to_its_report(person):
+def test_proposed_project_links_to_its_report_only_for_its_readers(person):
     report = accepted(reported())
     first_edit = edit(report)
     project = propose(report, "全村换灯", edit=first_edit)
@@ -119,7 +119,7 @@ def test_the_bulletin_does_not_count_a_dropped_project_as_running():
     assert re.search("：调整 1 个。.*归物业管", bulletin_text(dropped(planned()), MONTH))
 
 
-def test_the_list_is_in_the_order_of_numbers_and_milestones_in_that_of_days(person):
+def test_projects_are_sorted_by_number_and_milestones_by_date(person):
     first, second = planned(), planned()
     plan(first, [(soon(5), "勘查"), (soon(90), "完工验收")])
     snapshots, _ = projects_on(person("lin"), today())
@@ -127,7 +127,7 @@ def test_the_list_is_in_the_order_of_numbers_and_milestones_in_that_of_days(pers
     assert (first.stage, [step.name for step in snapshots[0].milestones]) == ("勘查", ["勘查", "完工验收"])
 
 
-def test_a_plan_that_cannot_be_is_refused():
+def test_invalid_or_unexplained_plan_is_refused():
     project = chosen()
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], last=0, reason="")
@@ -135,7 +135,7 @@ def test_a_plan_that_cannot_be_is_refused():
     assert {"樵东村", "定责", day(today())} < set(*logged_facts("matter.planned"))
 
 
-def test_a_moved_milestone_counts_from_today_and_the_past_stays():
+def test_rescheduled_milestone_counts_from_today_and_keeps_past_snapshots():
     project = planned()
     for step in project.steps:  # all of it was ten days ago
         step.since = step.since and step.since - timedelta(days=10)
@@ -153,7 +153,7 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
     assert "没有登记" in bulletin_text(project, MONTH), "what was moved was not reached"
 
 
-def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice():
+def test_default_milestone_follows_the_end_date_and_duplicates_are_dropped():
     project = planned(milestones=())
     plan(project, [(soon(90), "完成")], last=130)
     assert project.due_on == soon(130)
@@ -170,7 +170,7 @@ def test_a_project_that_has_not_started_counts_as_running_in_the_bulletin():
     assert project_cells(snapshot_today(project))["来源"] == f"西樵镇村干部提议，{day(today())}"
 
 
-def test_the_town_signs_the_bulletin_once_its_office_has_ended():
+def test_bulletin_author_is_the_town_if_its_office_has_ended():
     office = unit("党建办")
     office.ended_on, office.ending = today(), Ending.DISSOLVED
     assert bulletin_author() == "中共西樵镇委员会"

@@ -40,7 +40,7 @@ def projects():
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().all()
 
 
-def test_of_several_units_the_leading_one_answers(context):
+def test_leading_unit_in_a_cell_with_several_becomes_responsible(context):
     rows = [["项目名称", "责任单位", "完成时限"], ["东头路灯", "樵西村（配合）、樵泰社区（牵头）", f"{YEAR}年12月"]]
     cells = "、", "樵泰社区和樵西村", "配合：樵西村\n牵头单位：樵泰社区"
     row, other, *more = staged_rows(take_in(*rows, *([f"路灯{cell}", cell] for cell in cells)))
@@ -49,7 +49,7 @@ def test_of_several_units_the_leading_one_answers(context):
     assert other.action is Action.CONFLICT, "a sign alone names none"
 
 
-def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
+def test_project_list_with_a_title_and_irregular_cells_is_imported(context):
     title = [f"{YEAR}年“我为群众办实事”重点项目清单"]
     batch = take_in(title, HEAD, PARK, LIGHTS, PARK, ["合计"])
     assert actions(batch) == [Action.NEW, Action.NEW, Action.SAME]
@@ -79,7 +79,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood(context):
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()
 
 
-def test_what_was_finished_before_its_last_day_is_finished_today(person):
+def test_project_finished_ahead_of_its_deadline_ends_today(person):
     this_year = today().year
     row = [3, "长者饭堂", "养老", "樵东村", 30, f"{this_year}年1月至{this_year}年底", None, "已完成", "已开饭", None]
     begun(title="长者饭堂")  # no project
@@ -100,7 +100,7 @@ def test_separate_columns_of_money_and_result_are_stored(context):
     assert (sheet.source, sheet.spent) == ("村集体", 20_000)
 
 
-def test_money_below_its_heading():
+def test_money_cell_is_parsed_with_the_unit_of_its_header():
     read = money_below("资金")
     assert read("无") is None
     for header, cell, *parts in cases("""
@@ -122,7 +122,7 @@ def figures_of(there):
     return there.sheet.planned, there.sheet.spent, there.sheet.starts_on, there.sheet.ends_on, there.state
 
 
-def test_our_own_list_can_be_read_again(person):
+def test_exported_project_list_reimports_with_the_same_values(person):
     batch = confirmed(take_in(HEAD, PARK, LIGHTS))
     last = date(YEAR, 12, 31)
     before = projects_on(person("lin"), last)[0]
@@ -139,7 +139,7 @@ def test_our_own_list_can_be_read_again(person):
     assert [figures_of(each) for each in after] == told
 
 
-def test_words_that_mean_finished():
+def test_is_finished_recognises_only_words_for_full_completion():
     finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √ 是 已办结 提前交付 完成率100% 已投入使用 完工验收合格 如期全面完成了 项目按期完工 已通过验收 进度100%"
     running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
@@ -155,7 +155,7 @@ def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
 
 
-def test_a_list_is_of_this_year_from_january_on():
+def test_default_year_of_a_project_list_is_the_current_year():
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (1, 12)] == [2026, 2026]
 
 
@@ -184,7 +184,7 @@ OF_DEPARTMENTS = [
 ]
 
 
-def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written(person):
+def test_responsible_department_is_listed_as_written_in_the_import(person):
     batch = take_in(*OF_DEPARTMENTS, year=2026)
     assert [*batch.questions] == ["镇城管办"]
     read_with_answers(batch, {}, dict.fromkeys(batch.questions, "西樵镇"), at=now())
@@ -200,7 +200,7 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
     assert printed() == there, "another last day changes nothing of who answers for it"
 
 
-def test_the_first_and_last_day_of_a_period():
+def test_parse_period_returns_the_first_and_last_day():
     for text, period in cases("""
         2025年第三季度       | 2025-07-01 2025-09-30
         第三季度             | 2026-01-01 2026-09-30
@@ -251,7 +251,7 @@ def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
     assert parse_period(read_period(text), year=2026, today=date(2026, 5, 1))[1] == last
 
 
-def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
+def test_imported_milestones_can_span_two_years_and_are_ticked_individually(context):
     row = ["路灯", "樵东村", f"{YEAR}年11月至{YEAR + 1}年6月", "12.20 验收✓\n3.30 验收"]
     confirmed(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], row))
     milestones = snapshot_today(projects()[0]).milestones
@@ -263,14 +263,14 @@ def test_milestones_run_into_the_next_year_and_each_has_its_own_tick(context):
     ]
 
 
-def test_a_milestone_stays_in_its_year_and_one_bad_line_spoils_all():
+def test_one_invalid_or_out_of_period_line_discards_all_milestones():
     first = date(2026, 3, 1)
     for text, last_year, days in (("3.1 开工;9.1 验收", 2027, 2), ("2.1 设计", 2026, 0), ("3.1 开工;待定", 2026, 0)):
         milestones = parse_milestones(text, since=first, until=date(last_year, 12, 31), year=2026, today=first)
         assert [on[:4] for on, _, _ in milestones] == ["2026"] * days, text
 
 
-def test_a_project_that_starts_later_is_begun_today_with_its_cells(context):
+def test_future_project_is_created_today_and_keeps_its_imported_values(context):
     cells = {
         "来源": "人大建议",
         "责任单位": "樵东村、樵西村",

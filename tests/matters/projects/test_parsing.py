@@ -18,17 +18,17 @@ TODAY = date(2026, 6, 1)
         ("1,234,567.89", "1234567.89"), ("0", 0), ("10000", 10_000), ("0.5亿元", 50_000_000), ("5千", 5000), ("共人民币8百块左右", 800), ("2千万", 20_000_000),
     ],
 )  # fmt: skip
-def test_sums(text, yuan):
+def test_amount_of_parses_common_spellings_of_money(text, yuan):
     assert amount_of(text) == Decimal(yuan)
 
 
 @pytest.mark.parametrize("text", ["9999", "12万5千", "很多", "-3万", "1,00元", "3万-5万", "12 5万", "9" * 27])
-def test_sums_that_are_none_or_two(text):
+def test_amount_of_refuses_invalid_or_ambiguous_amounts(text):
     with pytest.raises(ValueError, match=text[:20]):
         amount_of(text)
 
 
-def test_sums_are_written_short_and_whole():
+def test_money_formats_amounts_briefly_without_rounding():
     for text in ("1万元", "1000元", "123456.78元", "0元", "10050元", "123.45万元"):
         assert money(amount_of(text)) == text
     assert money(None) == ""
@@ -52,17 +52,17 @@ def test_sums_are_written_short_and_whole():
         ("6月十五日 完成设计", date(2026, 6, 15)),
     ],
 )
-def test_days_of_milestones(line, day):
+def test_parse_milestone_reads_common_date_formats(line, day):
     assert parse_milestone(line, TODAY) == (day, "完成设计")
 
 
 @pytest.mark.parametrize("day", ["2026-06-30 ", "6月底 ", "6月30日前 "])
 @pytest.mark.parametrize("name", ["前期设计", "日间照料中心开工", "3个村通水", "1号楼封顶", "长" * 20])
-def test_the_day_takes_nothing_of_the_name(day, name):
+def test_milestone_date_does_not_consume_the_start_of_its_name(day, name):
     assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 
-def test_a_name_that_begins_like_the_word_by_may_follow_the_day_directly():
+def test_milestone_name_starting_with_qian_may_directly_follow_the_date():
     assert parse_milestone("6月30日前期设计", TODAY) == (date(2026, 6, 30), "前期设计")
 
 
@@ -74,6 +74,6 @@ def test_a_name_that_begins_like_the_word_by_may_follow_the_day_directly():
         "6月 上旬 完成", "6月30日 至 7月5日 施工", "6月 十五日 完工", "6月30日、7月1日 施工", "6月30日，7月1日 施工", "6月30日：",
     ],
 )  # fmt: skip
-def test_a_line_that_is_no_milestone_says_how_to_write_one(line):
+def test_invalid_milestone_line_is_refused_with_an_example(line):
     with pytest.raises(ValueError, match="请写成"):
         parse_milestone(line, TODAY)

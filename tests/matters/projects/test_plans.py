@@ -30,13 +30,13 @@ def open_milestones(key):
         (date(2027, 10, 30), date(2028, 3, 31), date(2027, 10, 30)),
     ],
 )
-def test_a_day_without_a_year_is_the_first_from_the_start(start, design, building):
+def test_date_without_a_year_is_its_first_occurrence_after_the_start(start, design, building):
     for typed_on in (start, date(2026, 1, 1), date(2030, 1, 1)):
         days = [parse_milestone(line, typed_on, since=start)[0] for line in ("3月 设计", "10月30日 竣工")]
         assert days == [design, building]
 
 
-def test_a_start_changes_no_written_year_and_no_relative_day():
+def test_start_date_does_not_affect_explicit_years_or_relative_dates():
     typed_on, start = date(2027, 1, 5), date(2027, 3, 1)
     days = [parse_day(text, typed_on, since=start) for text in ("2026-11-30", "明天", "20日", "年底")]
     assert days == [date(2026, 11, 30), date(2027, 1, 6), date(2027, 1, 20), date(2027, 12, 31)]
@@ -44,7 +44,7 @@ def test_a_start_changes_no_written_year_and_no_relative_day():
         parse_day("2月29日", typed_on, since=date(2028, 3, 1))
 
 
-def test_a_listed_project_that_began_last_year_has_its_december_there():
+def test_december_milestone_of_a_project_begun_last_year_falls_in_that_year():
     period = {"since": date(2026, 11, 1), "until": date(2027, 3, 31)}
     milestones = parse_milestones("12月 设计；2月 施工", **period, year=2027, today=date(2027, 1, 5))
     assert [on for on, _, _ in milestones] == ["2026-12-31", "2027-02-28"]
@@ -58,7 +58,7 @@ def test_a_list_that_is_made_around_new_year_plans_the_new_year(typed_on):
     assert parse_period("2027年12月31日", 2026, date(2026, 7, 1))[0] == date(2026, 1, 1)
 
 
-def test_a_line_whose_order_contradicts_its_year_is_asked_for_the_year():
+def test_milestone_whose_inferred_year_breaks_the_order_needs_a_year():
     start = date(2026, 12, 27)
     period = {"since": start, "until": date(2027, 12, 31)}
     with pytest.raises(ValueError, match="2026年12月31日，比上一行还早"):
@@ -67,7 +67,7 @@ def test_a_line_whose_order_contradicts_its_year_is_asked_for_the_year():
         assert len(parse_plan(lines, start, **period)) == 2
 
 
-def test_the_form_reads_the_plan_from_its_start_and_the_design_does_not_finish_it(visitor, in_db):
+def test_plan_form_infers_years_from_the_start_and_adds_a_final_milestone(visitor, in_db):
     lin, key, year = visitor("lin"), in_db(lambda: chosen().id), today().year + 1
     enter(lin, key, goal="80 个车位", starts_on=f"{year}-1-5", ends_on="11月30日", lines="6月30日 完成设计")
     assert in_db(lambda: open_milestones(key)) == [(date(year, 6, 30), "完成设计"), (date(year, 11, 30), "完成")]
@@ -90,12 +90,12 @@ def test_a_changed_plan_asks_for_the_year_of_a_day_that_would_be_past(lin, in_db
 
 
 @pytest.mark.parametrize("typed_on", [date(2026, 12, 27), date(2027, 1, 5), date(2027, 7, 1)], ids=str)
-def test_a_plan_for_2027_has_its_days_there_whenever_it_is_typed(typed_on):
+def test_plan_ending_in_2027_gets_2027_dates_whenever_it_is_typed(typed_on):
     plan = parse_plan(["3月 设计", "10月30日 竣工"], typed_on, since=typed_on, until=date(2027, 12, 31))
     assert plan == [(date(2027, 3, 31), "设计"), (date(2027, 10, 30), "竣工")]
 
 
-def test_a_start_in_spring_that_is_typed_in_july_is_asked_for_its_year(visitor, in_db, monkeypatch):
+def test_spring_start_typed_in_july_needs_a_year(visitor, in_db, monkeypatch):
     year = today().year + 1
     stop_clock(monkeypatch, at_hour(date(year, 7, 1), 10))
     key = in_db(lambda: chosen().id)
@@ -103,7 +103,7 @@ def test_a_start_in_spring_that_is_typed_in_july_is_asked_for_its_year(visitor, 
     assert f"会算作{year + 1}年3月1日" in page
 
 
-def test_a_plan_of_december_is_asked_for_the_year_of_a_milestone_before_its_start(visitor, in_db, monkeypatch):
+def test_december_plan_needs_a_year_for_a_milestone_before_its_start(visitor, in_db, monkeypatch):
     year = today().year + 1
     stop_clock(monkeypatch, at_hour(date(year, 12, 27), 10))
     lin, key = visitor("lin"), in_db(lambda: chosen().id)
@@ -115,7 +115,7 @@ def test_a_plan_of_december_is_asked_for_the_year_of_a_milestone_before_its_star
     assert f"{year + 1}.3.31 设计" in lin.open(f"/projects/{year}/12")
 
 
-def test_an_imported_milestone_stands_before_the_start_only_with_its_year():
+def test_imported_milestone_before_the_start_needs_an_explicit_year():
     period = {"since": date(2026, 12, 1), "until": date(2026, 12, 31), "year": 2026, "today": date(2026, 12, 27)}
     assert parse_milestones("3月 设计", **period) == []
     assert parse_milestones("2026年3月 设计", **period) == [("2026-03-31", "设计", False)]
@@ -156,7 +156,7 @@ def planned_by_a_release():
 
 
 @pytest.mark.both_engines
-def test_the_upgrade_adds_the_completion_to_projects_under_way_alone(context):
+def test_upgrade_adds_a_completion_milestone_only_to_running_projects(context):
     keys = [planned_by_a_release().id, done(planned_by_a_release(), "").id, planned().id]
     db.session.commit()
     db.session.remove()

@@ -51,11 +51,11 @@ def project(*steps, starts_on="2026-03-10"):
         ([goal(JUNE), entry("event.dropped", JULY), entry("event.reopened", TODAY)], TODAY, LATE),
     ],
 )  # fmt: skip
-def test_the_state_of_a_day_follows_from_what_stood_then(steps, on, state):
+def test_project_state_on_a_date_follows_from_its_steps_at_that_time(steps, on, state):
     assert project_snapshot(project(*steps), on, TODAY).state is state
 
 
-def test_it_stands_still_until_its_first_day_or_milestone():
+def test_project_is_idle_until_its_start_date_or_first_milestone():
     for reached_on, state in ((None, IDLE), (MARCH, RUNNING)):
         waiting = project(goal(JUNE, reached_on), goal(JULY), starts_on="2026-05-01")
         assert project_snapshot(waiting, MARCH, TODAY).state is state

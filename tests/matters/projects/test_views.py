@@ -49,7 +49,7 @@ def choose_and_plan(lin, **fields):
     enter(lin, 2, goal="新增 80 个车位", ends_on=soon(60), lines=milestones, planned="12.5万", **fields)
 
 
-def test_a_need_is_proposed_once_and_waits_among_the_projects_of_this_year(visitor, in_db, candidate):
+def test_proposed_report_becomes_a_candidate_in_this_years_projects(visitor, in_db, candidate):
     lin, wen = visitor("lin"), visitor("wen")
     with in_db:
         load(2).begun_on = date(2020, 1, 1)
@@ -161,7 +161,7 @@ def finished_late(in_db):
         return done(project, "").id
 
 
-def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, finished_late):
+def test_bulletin_of_a_past_month_shows_the_state_at_that_time(visitor, finished_late):
     zhou, last = visitor("zhou"), LAST_MONTHS_END
     then = word_text(zhou, f"/projects/{last.year}/{last.month}/bulletin.docx")
     assert "共有 1 个项目：滞后 1 个。" in then
@@ -187,7 +187,7 @@ def test_only_months_that_have_begun_have_a_bulletin(visitor, monkeypatch):
         zhou.open(f"/projects/{month}", status)
 
 
-def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, candidate):
+def test_project_list_has_all_columns_and_no_reporter_name_or_phone(visitor, in_db, candidate):
     lin = visitor("lin")
     choose_and_plan(lin, measures=f"打{PHONE}联系", **SHEET)
     lin.fill_in(f"{candidate}/plan", reason="不变")  # the form proposes all of it again
@@ -230,7 +230,7 @@ def test_phones_in_the_place_and_in_steps_are_masked_for_other_readers(visitor, 
 
 
 @pytest.mark.both_engines
-def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visitor, in_db):
+def test_project_is_visible_to_the_office_the_responsible_unit_and_its_subunits(visitor, in_db):
     key = in_db(lambda: planned().id)
     for login in ("zhou", "chen", "wen", "feng", "jie"):
         assert ("穗丰市场停车场" in visitor(login).open("/projects")) is (login != "jie"), login
@@ -242,7 +242,7 @@ def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visito
         assert f"/{key}/{act}" not in wen.open(f"/matters/{key}"), act
 
 
-def test_the_step_of_the_first_plan_is_no_way_for_the_responsible_unit_to_change_it(visitor, in_db):
+def test_responsible_unit_cannot_change_the_plan_through_the_planning_step(visitor, in_db):
     key = in_db(lambda: chosen().id)
     lin, action = visitor("lin"), step_url(in_db, key)
     plan = {"responsible": "3", "goal": "新增 80 个车位", "ends_on": soon(60), "theme": ""}
@@ -268,6 +268,6 @@ def test_a_stale_form_shows_the_values_that_it_would_overwrite(visitor, in_db):
         assert next(iter(values.values())) in refused.words.partition("请对照下表")[2], act
 
 
-def test_the_page_of_a_year_counts_the_states_and_has_dropped_projects_after_running_ones(lin, in_db):
+def test_year_page_counts_project_states_and_lists_dropped_ones_last(lin, in_db):
     in_db(lambda: (dropped(planned(title="不办的")), planned(), planned()))
     assert re.search("推进中 2 调整 1 .*停车场.*不办的", lin.open("/projects").words)

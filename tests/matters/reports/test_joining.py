@@ -23,7 +23,7 @@ from xiqiao.matters.workflow.closing import is_rateable, rate
 from xiqiao.matters.workflow.rewriting import rewritable_steps
 
 
-def test_a_lamp_that_breaks_again_is_a_new_matter_beside_the_last_one(context, person):
+def test_report_cannot_be_joined_to_a_closed_matter_a_decision_or_itself(context, person):
     last = rated(answered())
     again = reported()
     assert not similar_reports(again, person("wen"))
@@ -55,7 +55,7 @@ def test_a_direct_report_is_joined_only_to_another_direct_report(context, person
     assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
 
 
-def test_another_village_that_handles_a_direct_report_reads_no_other_direct_reporter(visitor, in_db):
+def test_village_holding_a_direct_report_cannot_see_its_joined_reporters(visitor, in_db):
     with in_db:
         own = reported(is_direct=True)
         joined(reported(name="李伯", is_direct=True), own)
@@ -89,7 +89,7 @@ def test_likeness_is_a_share_of_the_shorter_text():
     assert [likeness(text, "村口的路灯不亮了") for text in ("路灯", "路灯坏", "路灯不亮")] == [0, 0.5, 1]
 
 
-def test_each_of_two_joined_reporters_reads_the_answers_and_rates_once_on_the_own_receipt(visitor, in_db):
+def test_joined_reporters_each_read_answers_and_rate_on_their_own_receipt(visitor, in_db):
     with in_db:
         receipt, theirs = receipt_url(done(accepted(reported()), "明天换灯泡。")), receipt_url(accepted(reported()))
     villager, rating = visitor(), f"{receipt}/rating"
@@ -127,7 +127,7 @@ def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, i
     assert not [code for code in codes if code in shown]
 
 
-def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
+def test_joining_keeps_the_accepted_report_and_links_to_the_other(visitor, in_db, matter):
     own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
     assert "村口的路灯不亮（在办" in wen.open(f"/matters/{matter}"), "it is proposed as the same"
     assert "可能说的是同一件事" not in visitor("chen").open(f"/matters/{matter}"), "he only reads"
@@ -142,7 +142,7 @@ def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matt
     assert "-1 反映的是同一件事" in wen.open(f"/matters/{own}")
 
 
-def test_of_two_accepted_reports_the_chosen_one_goes_on(visitor, in_db):
+def test_joining_two_accepted_reports_keeps_the_chosen_one(visitor, in_db):
     in_db(lambda: (answered(), answered()))
     visitor("wen").fill_in("/matters/1/joining", into=2)
     assert in_db(lambda: (load(1).joined_to_id, load(1).due_on)) == (2, NO_LIMIT)

@@ -53,7 +53,7 @@ def test_the_proposed_title_has_only_words_of_the_offices_lists(context):
         assert proposed_title(Matter(unit=unit("东一"), text=text, place=place)) == line, (place, text)
 
 
-def test_the_text_for_others_says_what_and_where_without_the_reporters_name_or_any_number(context):
+def test_forwarding_text_gives_issue_and_place_without_reporter_name_or_phone(context):
     matter = reported("路灯杆倒了，我是陈大妈，电话8688 1234", place="小学后门斜坡12号，１３８ 0000 9999")
     assert forwarding_text(matter) == "", "nobody has put it into words for others"
     matter = accepted(matter)
@@ -128,17 +128,17 @@ def test_a_direct_report_is_not_handed_to_its_village(context):
         ("1.5米高的墙要倒了", "1.5米高的墙要倒了"),
     ],
 )
-def test_a_title_is_the_first_sentence_without_phones(text, title):
+def test_default_title_is_the_first_sentence_with_phones_masked(text, title):
     assert title_of(text) == title
 
 
-def test_staff_of_a_branch_and_its_village_sign_for_the_lowest_unit(person, monkeypatch):
+def test_author_unit_is_the_lowest_one_for_staff_of_branch_and_village(person, monkeypatch):
     wen, units = person("wen"), [unit("樵东村"), unit("东一")]
     monkeypatch.setattr(wen, "reach", lambda *_: [each.path for each in units])
     assert [author_unit_name(wen, each) for each in units] == ["樵东村", "东一"]
 
 
-def test_the_units_to_which_a_matter_can_go(context):
+def test_only_eligible_units_are_offered_as_holder_or_responsible_unit(context):
     assert units_to_hand_to(reported()) == list(map(unit, ("东一", "樵西村", "西樵镇")))
     offered = {each.short_name for each in units_to_make_responsible(planned(at="西一", to="东一"))}
     assert offered & {"东一", "东二", "西一", "樵西村"} == {"东一", "西一", "樵西村"}

@@ -40,7 +40,7 @@ def test_no_number_is_given_out_twice(app):
     assert sorted(at_once(app, [lambda: reported().serial] * 5)) == [1, 2, 3, 4, 5]
 
 
-def test_of_two_who_answer_one_is_taken_and_the_other_is_told(app, in_db, matter):
+def test_only_one_of_two_concurrent_answers_is_saved(app, in_db, matter):
     drawn_from = in_db(lambda: accepted(load(matter)).version)
 
     def answer(login):

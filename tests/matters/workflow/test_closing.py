@@ -29,7 +29,7 @@ from xiqiao.matters.workflow.closing import start_after_pause
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_a_dropped_matter_goes_on_where_it_stopped_and_a_finished_one_at_handing_over():
+def test_reopened_matter_resumes_at_its_step_or_if_finished_at_the_handover():
     matter = reported()
     assert "还在办" in refusal(taken_up_again, matter)
     assert (dropped(matter).state, matter.ended_on) == (MatterState.DROPPED, today())
@@ -44,7 +44,7 @@ def test_a_dropped_matter_goes_on_where_it_stopped_and_a_finished_one_at_handing
     assert [step.name for step in project.steps if not step.done_on] == ["定责", "评价"]
 
 
-def test_the_night_closes_an_unrated_answer_after_its_last_day():
+def test_nightly_job_closes_an_unrated_answer_after_its_deadline():
     matter, direct = answered(), reported(is_direct=True)
     matter.due_on, direct.holder = today(), unit("樵东村")
     update_open_matters(now())
@@ -57,7 +57,7 @@ def test_the_night_closes_an_unrated_answer_after_its_last_day():
     assert (rejected(matter).stage, matter.steps[4].text) == ("答复", "又不亮了")
 
 
-def test_a_pause_leaves_the_time_that_remained():
+def test_pause_preserves_the_remaining_time():
     paused, parted = dropped(reported()), joined(reported(), reported())
     paused.since = parted.since = ago(28)
     paused.ended_on = next(step for step in parted.steps if step.done_on).done_on = ago(21)

@@ -56,7 +56,7 @@ def test_optional_steps_do_not_move_the_deadline_of_the_answer():
     assert "最多延 6 个工作日" in refusal(extend, matter, 7, "等配件", edit(matter))
 
 
-def test_work_that_was_done_before_the_report_was_taken_up_has_its_own_day():
+def test_work_step_may_be_dated_before_the_report_was_accepted():
     matter = accepted(reported())
     finish_step(matter, steps_now(matter.steps)[1], "换了灯泡。", on=ago(3), edit=edit(matter))
     assert (matter.steps[2].done_on, matter.since) == (ago(3), today())

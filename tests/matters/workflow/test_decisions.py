@@ -43,7 +43,7 @@ def test_a_decision_whose_notices_ended_early_is_counted_as_incomplete():
     assert figure[2][0].endswith("缺：决议公开提前结束、实施结果公开提前结束")
 
 
-def test_the_list_of_decisions_gives_the_vote_and_the_days_of_notices(monkeypatch):
+def test_decision_list_sets_the_vote_and_the_notice_period(monkeypatch):
     listed = decision_list(today())[0]._replace(notice_days=9)
     monkeypatch.setattr("tests.matters.telling.decision_list", lambda _: [listed])
     matter = begun(listed_as="村1")
@@ -51,7 +51,7 @@ def test_the_list_of_decisions_gives_the_vote_and_the_days_of_notices(monkeypatc
     assert begun(listed_as="").steps[3].entry == "voting.representatives"
 
 
-def test_a_notice_hangs_for_the_days_of_its_matter_and_is_over_on_the_last():
+def test_notice_lasts_for_the_period_of_its_matter_and_ends_on_the_last_day():
     matter = funded()
     matter.notice_days = 20
     step = next_step(posted(matter).steps)

@@ -34,7 +34,7 @@ def code_of(words):
     return code
 
 
-def test_land_and_collective_property_need_two_thirds_of_all_and_other_things_half_of_those_present(context):
+def test_property_decisions_need_two_thirds_of_all_and_others_a_majority(context):
     for words, needed in (
         *((words, 40) for words in ("鱼塘", "宅基地", "征地", "处分集体财产", "集体经济项目")),
         *((words, 21) for words in ("公益事业", "村庄规划", "重点帮扶")),
@@ -45,7 +45,7 @@ def test_land_and_collective_property_need_two_thirds_of_all_and_other_things_ha
     assert count_of(RuleRow) == 0
 
 
-def test_a_notice_of_a_village_or_community_hangs_for_15_days_and_that_of_a_cooperative_for_working_days(context):
+def test_village_notice_lasts_15_days_and_a_cooperative_one_5_working_days(context):
     assert next_step(posted(voted(before_assembly("村3"))).steps).until == soon(15)
     assert next_step(posted(funded(20), days_ago=10).steps).until == soon(5)
     of_community = funded()
@@ -55,7 +55,7 @@ def test_a_notice_of_a_village_or_community_hangs_for_15_days_and_that_of_a_coop
     assert next_step(cooperative.steps).until == add_working_days(today(), 5, known_days()).day
 
 
-def test_a_notice_that_hangs_keeps_its_days_when_the_office_changes_the_rule(context):
+def test_posted_notice_keeps_its_period_when_the_rule_changes(context):
     hanging = posted(funded())
     set_rule(LEAST_NOTICE_DAYS, 30, ago(1))
     assert [next_step(matter.steps).until for matter in (hanging, posted(funded()))] == [soon(15), soon(30)]
@@ -71,7 +71,7 @@ def test_an_open_matter_under_the_old_majority_keeps_it_and_shows_a_warning(visi
     assert in_db(lambda: majority_warning(dropped(load(keys[0])))) == ""
 
 
-def test_the_offices_own_list_stays_and_its_copied_lines_are_warned_of(context):
+def test_customised_decision_list_stays_and_outdated_lines_get_a_warning(context):
     lines = [[*line[:5], "voting.representatives", *line[6:]] for line in FIRST_DECISIONS]
     lines[4][2] = "购买办公用品"
     set_rule(DECISION_LIST, lines)
@@ -108,14 +108,14 @@ def test_the_papers_of_a_community_name_its_residents_and_not_villagers(context)
     assert papers[3].blocks[0].text == "（四）居民（代表）会议决议"
 
 
-def test_a_step_from_before_the_votes_were_stored_prints_as_it_did(context):
+def test_step_without_stored_vote_counts_prints_its_original_sentence(context):
     matter = voted(before_assembly("村3"), Figures(45, 40, in_favour=31, against=7, abstained=2))
     matter.steps[3].facts = ""
     sentence = "应到45人，实到40人，达到三分之二；赞成31票，超过实到40人的半数（需21票），通过。"
     assert (results_on_form(matter)[3], notice_text(matter).endswith(f"村民代表会议，{sentence}")) == (sentence, True)
 
 
-def test_a_vote_of_a_record_brings_its_votes_against_and_notices_their_correction(context):
+def test_vote_from_a_record_copies_its_counts_and_detects_a_correction(context):
     matter, meeting = meeting_held(consulted(), against=1)
     (vote,) = meeting.votes
     matter = taken_over(matter, vote)

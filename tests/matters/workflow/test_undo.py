@@ -56,7 +56,7 @@ def defaults(matter):
         return fresh_step_form(matter, next_step(matter.steps)).data
 
 
-def test_one_vote_of_a_finished_decision_is_taken_back_and_entered_between_its_neighbours():
+def test_undone_vote_must_be_reentered_between_its_neighbouring_steps():
     matter = finished()
     assert offered(matter)[-2:] == ["两委商议", "党组织提议"]
     matter = taken_back(matter, "两委商议")
@@ -86,7 +86,7 @@ def test_the_number_of_voters_comes_from_the_last_such_vote_of_the_unit():
     assert defaults(voted(begun()))["entitled"] == 40, "a skipped vote does not count"
 
 
-def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
+def test_undoing_a_posted_notice_clears_it_and_keeps_its_text_as_a_default():
     matter = taken_back(posted(funded(days_ago=1), days_ago=1))
     notice = next_step(matter.steps)
     assert (notice.name, notice.since, notice.until, notice.text) == ("公示", None, None, "")
@@ -96,7 +96,7 @@ def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
     assert [defaults(matter)[name] for name in ("on", "text", "remark")] == [ago(1), "拟修文化楼", "太贵"]
 
 
-def test_the_office_and_colleagues_take_back_too_and_others_do_not():
+def test_step_can_be_undone_only_by_its_unit_or_the_office():
     matter = accepted(reported(), to=unit("东一"))
     due = matter.due_on
     add_note(done(matter, by="feng"), "打过电话。", edit(matter))
@@ -107,7 +107,7 @@ def test_the_office_and_colleagues_take_back_too_and_others_do_not():
     assert offered(voted(begun()), "liang") == ["党组织提议"]
 
 
-def test_all_steps_of_a_streetlight_go_back_one_by_one():
+def test_steps_of_a_report_can_be_undone_one_by_one():
     matter = reported()
     promised = matter.due_on
     matter = taken_back(accepted(matter, to=unit("东一")))
@@ -119,7 +119,7 @@ def test_all_steps_of_a_streetlight_go_back_one_by_one():
 
 
 @pytest.mark.parametrize("said", [Satisfaction.SATISFIED, Satisfaction.DISSATISFIED])
-def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it(said):
+def test_rating_is_undone_only_by_its_author_and_with_its_consequences(said):
     matter = rated(answered(), said)
     assert offered(matter, "lin") == []
     matter = taken_back(matter)
@@ -129,7 +129,7 @@ def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it
     assert [step.position for step in matter.steps if step.position] == [1, 2, 3, 4, 5, 6]
 
 
-def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():
+def test_rating_given_on_the_receipt_cannot_be_undone():
     other = joined(reported(), answered())
     matter = load(other.joined_to_id)
     rate(matter, Satisfaction.SATISFIED, "", own_matter=other, edit=edit(matter, None))
@@ -138,7 +138,7 @@ def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():
 
 
 @pytest.mark.parametrize("over", [finished, lambda: rated(answered())], ids=["decision", "streetlight"])
-def test_what_was_taken_up_again_by_mistake_is_over_as_it_was(over):
+def test_undoing_a_reopening_restores_the_finished_state(over):
     matter = over()
     matter.ended_on = ago(3)
     ended_on, there = matter.ended_on, {step.id for step in matter.steps}
@@ -148,7 +148,7 @@ def test_what_was_taken_up_again_by_mistake_is_over_as_it_was(over):
     assert len(offered(done(taken_up_again(matter)))) == 1, "nothing of the former round"
 
 
-def test_a_step_that_was_left_out_by_mistake_is_done_after_all():
+def test_skipped_step_can_be_undone_and_then_completed():
     matter = voted(begun(), days_ago=9)
     skip_step(matter, "一肩挑", edit(matter))
     matter = taken_back(read_whole(matter), "两委商议")
@@ -156,7 +156,7 @@ def test_a_step_that_was_left_out_by_mistake_is_done_after_all():
     assert voted(matter, days_ago=8).stage == "党员大会审议"
 
 
-def test_a_name_that_slipped_into_a_note_is_written_over_and_kept_nowhere():
+def test_rewritten_note_leaves_no_trace_of_the_old_text():
     matter = accepted(reported())
     add_note(matter, "陈大妈有哮喘，先修她家门口", edit(matter))
     assert "只能改自己单位写的话" in refusal(rewrite, matter, matter.steps[-1].id, "先修门口", edit(matter, "jie"))
@@ -165,7 +165,7 @@ def test_a_name_that_slipped_into_a_note_is_written_over_and_kept_nowhere():
     assert ("先修最暗的一段（" in said, "哮喘" in said) == (True, False)
 
 
-def test_what_was_decided_or_answered_is_not_written_over():
+def test_votes_answers_and_proposals_cannot_be_rewritten():
     for figures in (ALL_FOR, Figures(5, 5, against=5)):
         assert rewritable_steps(voted(begun(), figures), account("wen")) == []
     assert rewritable_steps(answered(), account("wen")) == []
@@ -179,14 +179,14 @@ def test_a_namesake_in_another_unit_cannot_take_back_a_step():
     assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])
 
 
-def test_a_vote_that_was_taken_over_goes_back_and_its_record_stays():
+def test_undoing_a_vote_from_a_record_leaves_the_record_usable():
     matter = taken_back(finished(), "党员大会审议", by="lin")
     assert "党建办" in [step.by_unit for step in matter.steps]
     (vote,) = recorded_votes(matter, next_step(matter.steps))
     assert taken_over(matter, vote).state is MatterState.DONE
 
 
-def test_nothing_is_taken_back_across_a_turn_of_the_matter():
+def test_no_undo_across_a_return_separation_replanning_or_dropping():
     returned, parted, project = accepted(reported(), unit("东一")), joined(answered(), reported()), planned()
     send_back(returned, "归村里管", edit(returned))
     separate(parted, edit(parted))
