@@ -45,7 +45,7 @@ STARTS = [
 
 
 @pytest.mark.parametrize(("joined", "confirmed", "start"), STARTS)
-def test_party_age_counts_from_what_the_rules_of_the_time_say(joined, confirmed, start):
+def test_party_age_start_follows_the_rules_in_force_at_joining(joined, confirmed, start):
     assert party_age_start(partial(joined), partial(confirmed)) == partial(start)
 
 
@@ -74,7 +74,7 @@ def test_party_age_is_full_years_by_the_calendar(start, on, years):
         ("2027-01-01", "预备党员，尚无党龄"),
     ],
 )
-def test_a_rough_start_is_shown_as_rough(start, words):
+def test_approximate_start_date_gives_an_approximate_party_age_text(start, words):
     assert party_age_text(partial(start), date(2026, 11, 23)) == words
 
 
@@ -127,13 +127,13 @@ def test_the_medal_needs_fifty_years_on_the_first_of_july():
     assert [fifty_years_in(start) for start in starts] == [2026, 2027]
 
 
-def test_the_political_birthday_needs_a_day():
+def test_party_birthday_needs_an_exact_day():
     assert party_day(partial("1971-06-30")) == (6, 30)
     assert party_day(partial("1971-06")) is None
     assert party_day(None) is None
 
 
-def test_the_periods_follow_each_other_without_gap():
+def test_party_constitution_periods_have_no_gaps():
     for earlier, later in pairwise(PERIODS):
         assert later.since - earlier.until == timedelta(days=1)
 
@@ -149,5 +149,5 @@ def test_the_periods_follow_each_other_without_gap():
         ("2026-01-01", "", "尚无党龄"),
     ],
 )
-def test_it_is_said_how_the_date_was_reached(joined, confirmed, words):
+def test_how_counted_explains_the_start_of_the_party_age(joined, confirmed, words):
     assert how_counted(partial(joined), partial(confirmed)) == words

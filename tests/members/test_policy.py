@@ -27,7 +27,7 @@ keep_visit@somebody       .    o   o    .  .   .   .     .  o     o   .   o    .
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_member_permissions_match_the_expected_table(person):
     somebody = Member(id=9001, branch=unit("东一"))
     own = Member(id=9002, branch=None)
 

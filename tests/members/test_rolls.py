@@ -78,7 +78,7 @@ def marks_of(line):
 
 
 @pytest.mark.parametrize(("case", "facts", "marks", "reason", "source"), CASES, ids=[case[0] for case in CASES])
-def test_the_roll_of_a_day(case, facts, marks, reason, source):
+def test_roll_line_has_the_expected_rights_and_reason(case, facts, marks, reason, source):
     assert_line(line_of(facts), marks, reason, source)
 
 
@@ -91,7 +91,7 @@ def assert_line(line, marks, reason, source):
     assert bool(reason) is bool(line.reasons)
 
 
-def test_a_group_has_its_own_people():
+def test_group_roll_lists_only_members_of_the_group():
     grouped = (*FULL, fact(K.GROUP, "2026-01-01", unit=GROUP))
     assert line_of(grouped, unit_ids={GROUP}, by=K.GROUP).is_entitled
     assert line_of(FULL, unit_ids={GROUP}, by=K.GROUP) is None
@@ -150,7 +150,7 @@ def test_at_a_meeting_a_decision_counts_once_it_was_taken(case, facts, marks, re
     assert_line(line_of(facts, at_meeting=True), marks, reason, source)
 
 
-def test_a_guest_is_taken_for_a_full_member_and_a_decision_counts_once_it_was_taken():
+def test_guest_votes_unless_a_decided_fact_removes_the_right():
     punished = decided(K.DISCIPLINARY_PROBATION, "2026-06-01", consent="2026-06-10")
     for facts, decided_by, reason in [
         ([punished], "2026-06-09", ""),
@@ -161,7 +161,7 @@ def test_a_guest_is_taken_for_a_full_member_and_a_decision_counts_once_it_was_ta
         assert why_no_vote(facts, DAY, d(decided_by), is_guest=True) == reason
 
 
-def test_stays_may_begin_after_a_death_and_a_guest_may_be_at_two_units():
+def test_stays_after_a_death_or_at_two_hosts_are_no_contradiction():
     stays = [fact(kind, "2026-06-01", unit=key) for kind in (K.HOSTED, K.PARTICIPATION) for key in (HERE, OTHER)]
     assert not list(contradictions([fact(K.DIED, "2026-05-01"), fact(K.GROUP, "2026-06-01"), *stays], None))
 
@@ -184,7 +184,7 @@ def test_a_fact_entered_after_the_midnight_of_the_day_is_a_correction():
     assert not line_of([here(until="2026-06-01"), fact(K.DIED, "2025-01-01", entered_at=ENTERED_LATER)])
 
 
-def test_a_first_entry_of_somebody_is_no_correction_but_a_later_withdrawal_is():
+def test_late_first_entry_is_not_a_correction_but_a_later_withdrawal_is():
     stay, joining, confirmation = (replace(one_fact, entered_at=ENTERED_LATER) for one_fact in FULL)
     first, corrected = line_of((stay, joining, confirmation)), line_of((stay, joining, superseded(confirmation)))
     assert [(line.is_entitled, line.is_corrected) for line in (first, corrected)] == [(True, False), (False, True)]
@@ -213,7 +213,7 @@ def test_a_first_entry_about_the_past_of_a_known_member_is_no_correction():
     assert line_of((*known_before, superseded(past)), on).is_corrected
 
 
-def test_totals_count_the_expected_by_standing_and_rights():
+def test_totals_count_expected_members_by_standing_and_rights():
     people = [FULL, FULL, (*FULL, left_out()), (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01")), PROBATIONER]
     not_expected = (*FULL, left_out(scope=LeftOutScope.EVERY_MEETING))
     assert sentence(totals(map(line_of, [*people, not_expected]))) == (
@@ -221,7 +221,7 @@ def test_totals_count_the_expected_by_standing_and_rights():
     )
 
 
-def test_who_is_left_out_still_belongs_and_may_vote():
+def test_left_out_member_still_belongs_and_may_vote():
     lines = [line_of((*FULL, left_out(scope=scope))) for scope in (LeftOutScope.ADMISSION, LeftOutScope.EVERY_MEETING)]
     assert [(line.belongs, line.votes, line.is_left_out_of_admissions) for line in lines] == [
         (True, True, True),

@@ -60,13 +60,13 @@ def test_a_fact_that_begins_later_never_changes_the_roll(facts, on, later):
 
 
 @given(histories, days, moments, any_fact())
-def test_what_is_entered_later_never_changes_what_was_known(facts, on, known_at, more):
+def test_later_entry_never_changes_the_roll_as_known_earlier(facts, on, known_at, more):
     late = replace(more, entered_at=known_at + timedelta(seconds=1), superseded_at=None)
     assert line_of([*facts, late], on, known_at=known_at) == line_of(facts, on, known_at=known_at)
 
 
 @given(histories, days, any_fact())
-def test_what_is_entered_later_changes_an_earlier_roll_only_as_a_correction_that_is_marked(facts, on, more):
+def test_later_entry_marks_an_earlier_roll_as_corrected_if_it_changes_it(facts, on, more):
     evening = datetime(on.year, on.month, on.day, 16, tzinfo=UTC)  # midnight in the township
     early = [replace(entry, entered_at=evening - timedelta(days=9), superseded_at=None) for entry in facts]
     late = replace(more, entered_at=evening + timedelta(seconds=1), superseded_at=None)
@@ -76,7 +76,7 @@ def test_what_is_entered_later_changes_an_earlier_roll_only_as_a_correction_that
 
 
 @given(histories, days, st.sampled_from([K.CONFIRMED, K.LEFT_PARTY, K.SUSPENDED, K.DISCIPLINARY_PROBATION, K.LEFT_OUT]))
-def test_what_a_meeting_decides_changes_no_right_at_it(facts, on, kind):
+def test_decision_of_a_meeting_changes_no_rights_at_that_meeting(facts, on, kind):
     facts = [entry for entry in facts if entry.kind is not kind]
     before, after = (line_of(history, on, at_meeting=True) for history in (facts, [*facts, fact(kind, on.isoformat())]))
     # Whether somebody who left is named depends upon when the first of the facts was entered.
@@ -85,13 +85,13 @@ def test_what_a_meeting_decides_changes_no_right_at_it(facts, on, kind):
 
 
 @given(histories, days, moments)
-def test_superseding_later_never_changes_what_was_known(facts, on, known_at):
+def test_later_superseding_never_changes_the_roll_as_known_earlier(facts, on, known_at):
     later = [replace(entry, superseded_at=known_at + timedelta(days=1)) for entry in known(facts, known_at)]
     assert line_of(later, on, known_at=known_at) == line_of(known(facts, known_at), on, known_at=known_at)
 
 
 @given(histories, days)
-def test_rights_lie_within_each_other_and_the_order_of_facts_does_not_matter(facts, on):
+def test_rights_are_nested_and_independent_of_the_order_of_facts(facts, on):
     line = line_of(facts, on)
     if line is None:
         return
@@ -105,7 +105,7 @@ def test_rights_lie_within_each_other_and_the_order_of_facts_does_not_matter(fac
 
 
 @given(st.lists(histories, max_size=3), days)
-def test_totals_add_up(people, on):
+def test_roll_totals_are_consistent(people, on):
     lines = [line for facts in people if (line := line_of(facts, on)) is not None]
     counts = totals(lines)
     assert counts.expected == counts.full + counts.probationary

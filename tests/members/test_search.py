@@ -37,7 +37,7 @@ def test_a_post_is_found_from_its_first_day_to_its_last(context):
         assert [hit.note for hit in hits(members_found, "lin", "黄国权")] == [note]
 
 
-def test_a_holder_is_found_once_and_nobody_by_a_unit_alone(context):
+def test_post_holder_is_found_once_and_a_unit_name_alone_finds_nobody(context):
     for login, counts in {"lin": [1, 0], "feng": [1, 0], "jie": [0, 1]}.items():
         assert [len(hits(find, login, "温家兴")) for find in (members_found, posts_found)] == counts, login
     assert not hits(members_found, "lin", "东一")

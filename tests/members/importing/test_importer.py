@@ -152,7 +152,7 @@ def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context
     assert question.endswith("出生，不知何时入党）是同一个人吗？")
 
 
-def test_a_preview_is_outdated_by_a_change_of_what_it_was_compared_with(context):
+def test_preview_is_outdated_by_a_change_to_facts_posts_or_terms(context):
     for kind, model, column in [
         ("members", Fact, "since"),
         ("posts", Fact, "until"),
@@ -164,7 +164,7 @@ def test_a_preview_is_outdated_by_a_change_of_what_it_was_compared_with(context)
         assert digest_of_rows(importers()[kind].sources()) != digest, (kind, model)
 
 
-def test_a_cell_is_read_by_its_header():
+def test_post_confirmation_and_standing_cells_are_parsed():
     for header, cells, expected in cases(CELLS):
         read = {"职务": read_post, "转正日期": read_confirmed}.get(header) or standing_reader(header)
         for cell in cells.split():
@@ -183,7 +183,7 @@ def test_a_column_is_known_by_its_usual_headers(context):
             assert (bool(row.values[key]), row.is_sound) == (True, True), header
 
 
-def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
+def test_roster_moves_a_member_to_another_group_and_roll_back_reverts_it(context):
     checked_preview("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
     batch = checked_preview(GROUPS, "members")
     read_with_answers(batch, {}, {WHETHER_TO_CREATE: CREATE}, at=now())
@@ -200,7 +200,7 @@ def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context
     assert (member("郭美玲").group_id, unit("新小组").ended_on) == (None, today())
 
 
-def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
+def test_imported_posts_are_exported_and_block_the_roll_back_once_left(context):
     enrol("潘秀珍", short="东一")
     enrol("潘秀珍", short="西一", birth="1975-02")
     group_of(unit("东二"), "新组")

@@ -44,14 +44,14 @@ def names_on_roll(branch, on):
     return [line.name for line in roll(unit(branch), on)]
 
 
-def test_a_newcomer_arrives_today_but_the_first_roster_of_a_branch_counts_from_january(lin, in_db):
+def test_newcomer_counts_from_today_but_a_first_roster_from_january(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一"), "田启明 男 1960.03 岩门村党支部 1985.07 1986.07"))
     assert f"人从{day(today())}起在支部" in answered_page(lin, path)
     confirmed_page(lin, path)
     assert in_db(lambda: [stays(name)[0][1] for name in ("岑国栋", "田启明")]) == [today(), date(today().year, 1, 1)]
 
 
-def test_the_day_is_changed_in_the_preview_for_all_arrivals(lin, in_db):
+def test_arrival_date_can_be_changed_in_the_preview(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一")))
     assert "不能在今天以后" in lin.fill_in(path, f"{path}/answers", status=422, day=str(soon(1)))
     assert f"从{day(soon(-9))}起在支部" in answered_page(lin, path, day=str(soon(-9)))
@@ -59,7 +59,7 @@ def test_the_day_is_changed_in_the_preview_for_all_arrivals(lin, in_db):
     assert in_db(lambda: stays("岑国栋")[0][1]) == soon(-9)
 
 
-def test_moves_take_one_answer_leave_earlier_rolls_and_are_taken_back(lin, in_db):
+def test_roster_transfers_keep_earlier_rolls_and_can_be_rolled_back(lin, in_db):
     def state():
         huang = member("黄国权")
         return stays("黄国权"), huang.branch_id, huang.group_id, account("hebo").unit_id
@@ -94,7 +94,7 @@ def test_a_move_into_a_new_branch_and_group_takes_the_day_of_the_roster(lin, in_
     assert in_db(lambda: (member("黄国权").branch_id == unit("东一").id, unit("东九").ended_on)) == (True, today())
 
 
-def test_a_namesake_without_a_month_of_birth_is_asked_about_singly_and_missing_people_have_links(lin, in_db):
+def test_namesake_without_a_birth_month_gets_a_question_of_their_own(lin, in_db):
     content = roster("黄国权 男 东二 2014.07 2015.07", "谭永福 男 东二", head="姓名 性别 所在支部 入党时间 转正时间")
     path = uploaded(lin, content)
     page = lin.open(path)
@@ -109,7 +109,7 @@ def test_a_namesake_without_a_month_of_birth_is_asked_about_singly_and_missing_p
         assert [namesake.branch_id for namesake in namesakes] == [unit("东一").id, unit("东二").id]
 
 
-def test_a_namesake_with_another_month_of_birth_but_the_same_joining_is_asked_about_singly(lin, in_db):
+def test_namesake_with_the_same_joining_date_gets_a_question_of_their_own(lin, in_db):
     path = uploaded(lin, roster(HUANG.format("东二").replace("1990.02", "1990.03")))
     choice = f"是东一的黄国权（1990年2月14日出生），{MOVE}"
     assert choice in lin.open(path)
@@ -118,7 +118,7 @@ def test_a_namesake_with_another_month_of_birth_but_the_same_joining_is_asked_ab
     assert in_db(lambda: member("黄国权").branch_id == unit("东二").id)
 
 
-def test_a_kept_answer_holds_where_all_rows_say_the_same(lin):
+def test_remembered_filter_answer_applies_even_if_all_rows_agree(lin):
     head, comer = f"{HEAD} 是否流入党员", "田启明 男 1960.03 东二 1985.07 1986.07 是"
     path = uploaded(lin, roster(f"{NEWCOMER.format('东二')} 否", comer, head=head))
     answered_page(lin, path, unit_0=ONLY_NO)
@@ -126,13 +126,13 @@ def test_a_kept_answer_holds_where_all_rows_say_the_same(lin):
     assert "是否流入党员写着“是”" in lin.open(uploaded(lin, roster(comer, head=head)))
 
 
-def test_nobody_moves_who_is_listed_in_the_old_branch_too_or_before_the_stay_began(lin):
+def test_no_transfer_if_also_listed_in_the_old_branch_or_the_roster_is_older(lin):
     assert MOVE not in lin.open(uploaded(lin, roster(HUANG.format("东二"), HUANG.format("东一"))))
     path = uploaded(lin, roster(HUANG.format("东二")), day="2014-7-1")
     assert "不早于名册日期，没有转接" in lin.open(path)
 
 
-def test_members_who_are_away_are_not_asked_about_but_those_who_came_in_are(lin):
+def test_import_asks_about_incoming_floating_members_but_not_outgoing_ones(lin):
     other = "田启明 男 1960.03 东二 1985.07 1986.07"
     for header, word, usual in (
         ("是否为流动党员", "是", "否"),
@@ -145,7 +145,7 @@ def test_members_who_are_away_are_not_asked_about_but_those_who_came_in_are(lin)
     assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", answered_page(lin, path, unit_0=NOT_COME_IN).words)
 
 
-def test_an_answer_about_a_column_is_kept_by_its_header(lin):
+def test_answer_about_a_column_is_remembered_by_its_header(lin):
     lines = f"{NEWCOMER.format('东二')} 否", "田启明 男 1960.03 东二 1985.07 1986.07 是"
     head = f"{HEAD} 是否迁走".replace("所在支部", "归属组织")
     path = uploaded(lin, roster(*lines, head=head))
@@ -157,7 +157,7 @@ def test_an_answer_about_a_column_is_kept_by_its_header(lin):
     assert "哪些要导入" in answered_page(lin, path, again_0="y")
 
 
-def test_those_who_came_in_are_asked_about_below_any_header(lin):
+def test_incoming_floating_members_are_asked_about_under_any_header(lin):
     lines = f"{NEWCOMER.format('东二')} 流入", "田启明 男 1960.03 东二 1985.07 1986.07 流出"
     for header in ("流动情况", "流入/流出", "管理方式", "备注"):
         path = uploaded(lin, roster(*lines, head=f"{HEAD} {header}"))
@@ -165,7 +165,7 @@ def test_those_who_came_in_are_asked_about_below_any_header(lin):
         assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header
 
 
-def test_an_absent_branch_is_missed_only_in_the_roster_of_its_village_or_town(lin):
+def test_unlisted_branch_counts_as_absent_only_in_a_village_or_town_roster(lin):
     branches = [f"岩门村第{number}支部" for number in "一二三四五六七八九"] + ["坪上村党支部", "大湾村党支部"]
     names = [f"{surname}启明" for surname in "田龙岑卓莫甘骆邝容麦冼"]
     lines = [f"{name} 男 1960.03 {branch} 1985.07 1986.07" for name, branch in zip(names, branches, strict=True)]

@@ -30,7 +30,7 @@ def committee(stored, on):
     return {(post.kind.label, names[post.member_id], post.since) for post in stored(posts)}
 
 
-def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
+def test_reelected_holder_keeps_the_post_and_others_leave_the_day_before(visitor, stored):
     # As approvals list them: the 书记 once more among the 委员, and names of two characters drawn apart.
     send_term(
         visitor("feng"),
@@ -66,7 +66,7 @@ def test_a_refused_term_keeps_what_was_typed_and_writes_nothing(visitor, stored)
     assert len(stored(select(Term).where(Term.unit_id == BRANCH))) == 1
 
 
-def test_a_post_that_ends_after_the_election_is_corrected_first(visitor, stored):
+def test_new_term_is_refused_while_a_post_ends_after_the_election(visitor, stored):
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == PostKind.PUBLICITY_OFFICER))
     lin = visitor("lin")
     lin.fill_in(f"/posts/{key}/end", until=ago(-40), basis="批复")
@@ -76,14 +76,14 @@ def test_a_post_that_ends_after_the_election_is_corrected_first(visitor, stored)
     assert stored(select(Post.left_basis).filter_by(id=key, until=today())) == ["批复"]
 
 
-def test_whoever_is_in_office_is_meant_and_not_a_namesake(in_db, visitor, stored):
+def test_ambiguous_name_resolves_to_the_current_holder(in_db, visitor, stored):
     in_db(lambda: [enrol("温家兴", short="东一"), enrol("黄国权", short="东一")])
     send_term(visitor("lin"))
     assert ("书记", "温家兴", BEFORE) in committee(stored, today())
     assert "黄国权" in send_term(visitor("lin"), status=422, secretary="黄国权")
 
 
-def test_who_was_elected_by_a_record_is_filled_in(visitor):
+def test_term_form_is_prefilled_with_those_elected_in_the_minutes(visitor):
     """Those who held a post keep it, and who is new is 委员 until the committee has met."""
     page = visitor("feng").open(f"{PATH}?name=李丽华、黄国权、温家兴&on=2026-12-18&basis=党员大会")
     fields = page.form(PATH)["fields"]
@@ -91,12 +91,12 @@ def test_who_was_elected_by_a_record_is_filled_in(visitor):
     assert (fields["began_on"], fields["basis"]) == ("2026-12-18", "党员大会")
 
 
-def test_a_holder_whom_the_minutes_name_with_the_birth_keeps_the_post(context):
+def test_holder_named_with_a_birth_month_keeps_the_post(context):
     names = proposed_committee(unit("东一"), member("温家兴").display_name)
     assert (names["secretary"], names["committee_member"]) == ("温家兴", "")
 
 
-def test_a_post_that_ended_by_itself_does_not_go_on_in_the_new_term(in_db, visitor, stored):
+def test_lapsed_post_does_not_continue_into_the_new_term(in_db, visitor, stored):
     in_db(lambda: enter(member("温家兴"), FactKind.DISCIPLINARY_PROBATION, "2026-03-05", "2026-04-05"))
     in_db(lambda: enter(member("罗耀祥"), FactKind.DIED, "2026-04-05"))
     lin = visitor("lin")
@@ -109,7 +109,7 @@ def test_a_party_group_has_no_committee_to_fill_in(visitor):
     assert "secretary" not in visitor("lin").open("/units/15/term").form("/units/15/term")["fields"]
 
 
-def test_a_term_entered_by_mistake_goes_with_all_that_came_of_it(visitor, stored):
+def test_withdrawing_a_term_restores_the_previous_term_and_posts(visitor, stored):
     old_committee, lin = committee(stored, today()), visitor("lin")
     send_term(lin, secretary="黄国权", publicity_officer="")
     withdrawal = f"{PATH}/withdrawal"

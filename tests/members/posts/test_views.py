@@ -42,7 +42,7 @@ def leave(post, until):
     leave_post(post, until=until, basis="换届", by=None)
 
 
-def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(visitor, stored, in_db):
+def test_secretary_can_be_replaced_and_both_steps_can_be_undone(visitor, stored, in_db):
     person, yesterday = visitor("lin"), ago(1)
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
@@ -73,7 +73,7 @@ def test_a_post_needs_a_chosen_kind_and_a_chosen_member_of_the_unit(visitor):
         take(visitor("feng"), status=422, member_id=str(key))
 
 
-def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored, monkeypatch):
+def test_post_form_starts_with_a_search_if_there_are_many_members(visitor, stored, monkeypatch):
     monkeypatch.setattr("xiqiao.members.posts.views.MOST_CHOICES", 3)
     person, path = visitor("lin"), f"/units/{VILLAGE}/posts/new"
     page = person.open(path)
@@ -92,7 +92,7 @@ def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored
     assert (post.member_id, post.since, post.basis) == (HEBO, date(2026, 3, 1), "批复")
 
 
-def test_a_post_is_held_from_the_day_of_confirmation_on(context):
+def test_post_cannot_start_before_the_member_is_confirmed(context):
     """预备党员 cannot be elected (党章第七条)."""
     person = enrol("莫任职", short="东一", confirmed="2011-07")
     assert_refused("预备党员没有表决权", appoint, person, PostKind.DEPUTY_SECRETARY, "2011-06-30")
@@ -133,7 +133,7 @@ def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
     assert post.until == last_day
 
 
-def test_posts_end_with_their_unit_at_the_earliest_on_their_first_day(context):
+def test_ending_a_unit_ends_its_posts_but_not_before_they_began(context):
     branch, holder = unit("东二"), enrol("莫任职", short="东二")
     for kind, first, last in [
         (PostKind.PUBLICITY_OFFICER, 60, ago(40)),
@@ -174,7 +174,7 @@ def test_a_guest_holds_a_post_only_in_a_functional_branch(context):
     assert_refused("不能任职", appoint, guest, PostKind.COMMITTEE_MEMBER)
 
 
-def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context):
+def test_post_ended_by_disciplinary_probation_is_not_restored_afterwards(context):
     """《中国共产党纪律处分条例》: 党内职务自然撤销. Only a new election gives one."""
     branch, punished = unit("东一"), member("罗耀祥")
 
@@ -193,7 +193,7 @@ def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context)
     assert "去世" in why_not_in_office(branch, posts_held(branch.id, today()), today())[punished.id]
 
 
-def test_on_the_day_of_an_election_the_new_committee_meets(context):
+def test_new_holder_replaces_the_old_in_the_committee_on_election_day(context):
     branch = unit("东一")
     old_post = next(post for post in posts_held(branch.id, today()) if post.kind is PostKind.ORGANISATION_OFFICER)
     leave(old_post, today())
@@ -204,7 +204,7 @@ def test_on_the_day_of_an_election_the_new_committee_meets(context):
     assert any(post.kind is PostKind.SECRETARY for post in committee), "who was not up for election stays"
 
 
-def test_a_term_is_withdrawn_with_its_own_posts_only(context):
+def test_withdrawing_a_term_affects_only_its_own_posts(context):
     branch, first_day = unit("东二"), date(2026, 6, 1)
     assert_refused("换届又有变动", withdraw_term, branch, "", by=None)
     begin_term(branch, began_on=first_day, due_on=None, basis="批复", by=None)
@@ -218,7 +218,7 @@ def test_a_term_is_withdrawn_with_its_own_posts_only(context):
     assert [posts_of(post.member_id)[0].until is None for post in posts] == [False, True] * 3
 
 
-def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
+def test_term_cannot_be_withdrawn_once_its_secretary_has_a_successor(context):
     branch, clerk = unit("东二"), account("lin")
     old, elected, successor = (enrol(name, short="东二") for name in ("莫前任", "莫当选", "莫接任"))
     appoint(old, PostKind.SECRETARY, short="东二")
@@ -247,7 +247,7 @@ def test_a_change_of_posts_leads_to_the_handover_that_is_due(lin, monkeypatch):
     assert lin.post("/posts/1/withdrawal").location == "/back"
 
 
-def test_another_village_changes_no_posts(visitor):
+def test_user_of_another_village_cannot_change_posts_or_terms(visitor):
     jie = visitor("jie")
     for path in ("/posts/1/end/withdrawal", "/posts/1/withdrawal", "/units/4/term", "/units/4/term/withdrawal"):
         jie.post(path, status=403)
@@ -275,7 +275,7 @@ def test_posts_are_listed_by_rank_and_strokes_and_coming_ones_by_day(context):
     assert ["".join(post.member.name[0] for post in posts) for posts in lists] == ["郭冯黄潘", "潘郭黄冯"]
 
 
-def test_a_holder_acts_while_the_affiliation_is_at_the_branch_or_below_the_unit(context):
+def test_post_lapses_when_its_holder_transfers_out_of_the_unit(context):
     holder = member("罗耀祥")
     appoint(holder, PostKind.SECRETARY, short="樵东村")
     transfer(holder, "东二", 1)
@@ -293,7 +293,7 @@ def test_the_desk_leads_to_the_posts_that_former_members_still_hold(person):
             assert [item.url for item in lines_of(person(login)) if "还登记着" in item.title] == urls
 
 
-def test_a_unit_keeps_its_form_while_living_members_are_there(context):
+def test_unit_with_living_members_cannot_become_functional_or_end(context):
     branch, hooks = unit("东二"), MembersOnUnits()
     transfer(member("谭永福"), "西一", 9)
     enter(member("区文杰"), FactKind.HOSTED, "2026-05-01", place=branch)

@@ -27,7 +27,7 @@ def columns(member):
     return member.standing, member.branch_id, member.group_id
 
 
-def test_what_lasts_until_a_day_ends_the_day_after(statements):
+def test_derived_columns_update_the_day_after_a_fact_ends(statements):
     group = group_of(unit("西一"), "西一小组")
     suspended, grouped, moved = (enrol(name) for name in ("莫停籍", "莫编组", "莫转出"))
     guest = enrol("莫流动", kind=K.HOSTED, joined="", confirmed="")
@@ -54,7 +54,7 @@ def test_what_lasts_until_a_day_ends_the_day_after(statements):
     assert [member.version for member in people] == versions
 
 
-def test_the_night_mends_all_that_ended_while_the_worker_stood_still():
+def test_nightly_job_catches_up_derived_columns_after_downtime():
     member = enrol("莫停籍")
     enter(member, K.SUSPENDED, "2025-06-01", until=str(today() - NIGHTLY_LOOK_BACK))
     member.standing = Standing.SUSPENDED  # as it was drawn while the suspension lasted
@@ -67,7 +67,7 @@ def test_the_night_mends_all_that_ended_while_the_worker_stood_still():
     assert member.standing is Standing.FULL
 
 
-def test_the_branch_is_the_present_one_else_the_host_else_the_last():
+def test_derived_branch_falls_back_to_the_host_and_then_the_last_branch():
     for facts, standing in [
         ([here(until="2026-06-15"), here("2026-06-16", unit=OTHER), confirmed("2026-06-16")], "probationary"),
         ([here(until="2020-01-01"), fact(K.PARTICIPATION, "2009-01-01", unit=OTHER)], "guest"),

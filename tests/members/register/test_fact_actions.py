@@ -66,7 +66,7 @@ def grouped(name):
     return member, group
 
 
-def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
+def test_enrolment_with_impossible_dates_or_an_unsuitable_unit_is_refused():
     end(unit("东二"), unit("西一"), ago(1))
     for values, sentence in [
         ({"birth": "2015-01"}, "早于出生"),
@@ -80,7 +80,7 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs():
         assert_refused(sentence, enrol, "莫新人", **values)
 
 
-def test_the_same_name_and_month_of_birth_is_the_same_person(person):
+def test_enrolment_with_the_same_name_and_birth_month_is_refused(person):
     enrol("陆阿金", birth="1980-05")
     assert_refused("名册里已有陆阿金（1980-05生）", enrol, "陆阿金", short="东二", birth="1980-05-02")
     assert_refused("名册里已有", enrol, "陆阿金", birth="", by=person("lin"))
@@ -92,7 +92,7 @@ def test_the_same_name_and_month_of_birth_is_the_same_person(person):
     assert enrol("陆阿金（重新入党）", birth="1980-05", joined="2010-07-15", confirmed="2010-07").id
 
 
-def test_a_fact_that_cannot_be_is_refused():
+def test_invalid_or_contradictory_fact_is_refused():
     member = enrol("莫错")
     enter(member, K.AWAY, "2025-01-01", until="2025-06-30")
     enter(member, K.AWAY, "2025-07-01")
@@ -117,7 +117,7 @@ def test_a_fact_that_cannot_be_is_refused():
     assert (member.standing, date_warnings(member)) == (Standing.DIED, [])
 
 
-def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
+def test_corrected_fact_keeps_the_old_row_and_inherits_its_approvals():
     member = enrol("莫更正")
     away = enter(member, K.AWAY, "2025-01-01", approval="大会通过")
     assert_refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
@@ -137,7 +137,7 @@ def test_a_correction_keeps_the_old_row_and_inherits_its_papers():
     assert copy_of(left_out, until=None, by=None, at=now()).is_rough
 
 
-def test_the_log_tells_each_change_under_its_unit():
+def test_each_member_change_is_logged_under_its_unit():
     member = enrol("莫留痕")
     enter(member, K.HOSTED, "2025-01-01", "2025-06-30", unit("东二"), is_rough=True)
     correct(member, K.HOSTED, until=None)
@@ -154,7 +154,7 @@ def test_the_log_tells_each_change_under_its_unit():
     ]
 
 
-def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
+def test_contradictions_in_old_data_can_be_fixed_one_at_a_time():
     member = enrol("莫重复")
     duplicate = new_fact(member, K.CONFIRMED, partial("2012-07-01").first, basis="导入", by=None, at=now())
     db.session.add(duplicate)
@@ -168,7 +168,7 @@ def test_contradictions_in_old_data_can_be_mended_one_at_a_time():
     assert_refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 
-def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
+def test_transfer_ends_the_facts_of_the_old_branch_the_day_before():
     member, _ = grouped("莫转接")
     enter(member, K.LEFT_OUT, "2026-01-01", str(ago(60)), **LEFT_OUT, consent="批复", approval="大会")
     enter(member, K.AWAY, "2026-02-01")
@@ -195,7 +195,7 @@ def test_a_transfer_ends_affiliation_group_absence_and_left_out_on_its_eve():
     assert [is_expected("西一", member, ago(days)) for days in (31, 30, 5)] == [True, False, True]
 
 
-def test_who_left_the_party_is_transferred_only_from_a_day_before():
+def test_former_member_can_be_transferred_only_before_their_leaving_date():
     member = enrol("莫不在")
     enter(member, K.SUSPENDED, str(ago(50)))
     enter(member, K.LEFT_OUT, str(ago(40)), **LEFT_OUT)
@@ -205,7 +205,7 @@ def test_who_left_the_party_is_transferred_only_from_a_day_before():
     assert (member.branch_id, valid(member, K.LEFT_OUT)) == (unit("东二").id, [])
 
 
-def test_a_guest_whose_affiliation_comes_is_no_guest_any_more():
+def test_transfer_to_the_host_branch_ends_the_guest_stay():
     guest = enrol("莫流动", kind=K.HOSTED, joined="", confirmed="", since="2026-05-01")
     assert guest.standing is Standing.GUEST
     enter(guest, K.HOSTED, "2026-06-01", place=unit("东二"))
@@ -215,7 +215,7 @@ def test_a_guest_whose_affiliation_comes_is_no_guest_any_more():
     assert spans(guest, K.HOSTED) == [("西一", "2026-05-01", 6), ("东二", "2026-06-01", None)]
 
 
-def test_a_group_is_kept_while_the_affiliation_is_at_its_branch():
+def test_group_membership_is_trimmed_to_a_corrected_affiliation():
     for change, spans_left in [
         ({"until": ago(10)}, [("2026-02-01", 10)]),
         ({"since": partial("2026-03-01").first}, [("2026-03-01", None)]),
@@ -226,7 +226,7 @@ def test_a_group_is_kept_while_the_affiliation_is_at_its_branch():
         assert [span[1:] for span in spans(member, K.GROUP)] == spans_left, change
 
 
-def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead():
+def test_merger_moves_living_members_and_their_groups_but_not_the_dead():
     old, new = unit("东二"), unit("西一")
     (alive, group), dead, late = grouped("莫健在"), enrol("莫去世", short="东二"), enrol("莫晚报", short="东二")
     enter(dead, K.DIED, "2026-05-01")
@@ -247,7 +247,7 @@ def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead()
     assert (late.standing, is_expected("西一", late)) == (Standing.DIED, False)
 
 
-def test_nobody_comes_to_a_branch_after_its_last_day():
+def test_no_stay_can_begin_or_reopen_at_a_branch_after_it_ended():
     old, new = unit("东二"), unit("西一")
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     transfer(arrived := enrol("莫转来"), "东二", 30)
@@ -259,14 +259,14 @@ def test_nobody_comes_to_a_branch_after_its_last_day():
         assert_refused("东二已于.*转接", take_back, member, K.AFFILIATION)
 
 
-def test_an_edit_on_the_last_day_of_a_branch_keeps_who_was_merged_at_the_successor():
+def test_editing_a_member_on_the_day_of_a_merger_keeps_the_new_branch():
     member = enrol("莫改号", short="东二")
     end(unit("东二"), unit("西一"))
     edit(member, phone="13900000000")
     assert member.branch_id == unit("西一").id
 
 
-def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
+def test_withdrawing_a_transfer_reopens_the_facts_that_it_ended():
     member, group = grouped("莫退回")
     enter(member, K.AWAY, "2026-05-01")
     enter(member, K.LEFT_OUT, "2026-05-01", "2099-01-01", **LEFT_OUT)
@@ -291,7 +291,7 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     assert (is_expected("东二", member), member.group_id, spans(member, K.AWAY)) == (True, None, old_spans[K.AWAY])
 
 
-def test_what_was_corrected_after_a_move_stays_so_when_the_move_is_taken_back():
+def test_withdrawing_a_transfer_keeps_later_corrections():
     member, _ = grouped("莫退回")
     transfer(member, "西一", 5)
     correct(member, K.GROUP, until=ago(9))
@@ -299,7 +299,7 @@ def test_what_was_corrected_after_a_move_stays_so_when_the_move_is_taken_back():
     assert spans(member, K.GROUP) == [("莫退回组", "2026-02-01", 9)]
 
 
-def test_another_group_that_is_taken_back_leaves_the_one_before():
+def test_withdrawing_a_group_change_restores_the_previous_group():
     member, group = grouped("莫换组")
     second_group = group_of(unit("东二"), "另一组")
     assert_refused("所在支部的党小组", correct, member, K.GROUP, place=unit("第一小组"))
@@ -312,7 +312,7 @@ def test_another_group_that_is_taken_back_leaves_the_one_before():
     assert member.group_id == group.id, "also a stay that was replaced on its first day"
 
 
-def test_an_edit_names_what_changed_and_masks_the_phone():
+def test_member_edit_logs_its_changes_with_the_phone_masked():
     member = enrol("陆阿金", phone="13900002222")
     edit(member)
     assert member.version == 1
@@ -337,7 +337,7 @@ def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person)
     )
 
 
-def test_a_branch_mends_old_entries_that_change_no_roll_of_another_branch(person):
+def test_branch_can_correct_old_facts_that_affect_no_other_branch(person):
     member, feng = enrol("莫转出"), {"by": person("feng"), "at": now()}
     transfer(member, "东一", 800)
     transfer(member, None, 700, "顺德")

@@ -30,7 +30,7 @@ def test_the_ticked_members_of_a_branch_are_put_into_a_group_from_a_day_on(visit
         assert names_on(ago(2), "第二小组") - names_on(ago(1), "第二小组") == {"潘秀珍"}
 
 
-def test_at_a_branch_with_several_groups_one_is_chosen(visitor, in_db):
+def test_group_form_of_a_branch_requires_choosing_a_group(visitor, in_db):
     feng, path = visitor("feng"), f"/units/{BRANCH}/group"
     second, mei = in_db(lambda: (unit("第二小组").id, member("郭美玲").id))
     answer = feng.fill_in(path, people=[], since="今天", status=422)

@@ -27,7 +27,7 @@ NAMES = {
 }  # fmt: skip
 
 
-def test_a_name_is_found_as_it_looks(context):
+def test_name_search_ignores_lookalike_characters_spaces_and_punctuation(context):
     for stored, typed in NAMES.items():
         member = enrol(stored)
         pasted = (form.format(typed) for form in ("{}，", "1. {}同志", "@{}", "({})", "“{}！”"))
@@ -49,7 +49,7 @@ def test_a_corrected_name_is_found_and_the_former_one_is_not(context):
     assert found == [[member], []]
 
 
-def test_a_database_reads_each_character_of_a_name_as_the_program_does():
+def test_sql_name_translation_matches_the_python_normalisation():
     pairs = dict(zip(TRANSLATE_FROM, TRANSLATE_TO.ljust(len(TRANSLATE_FROM)), strict=True))
     assert len(pairs) == len(TRANSLATE_FROM)
     assert all(unspaced(seen) == read.strip() for seen, read in pairs.items())

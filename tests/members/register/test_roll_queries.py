@@ -15,7 +15,7 @@ def counts(place, on):
     return {state.unit_id: figures for state, figures in counts_below(place, on, roll(place, on))}
 
 
-def test_each_row_is_the_roll_of_a_unit_that_stood_below_that_day(context):
+def test_roll_counts_use_the_unit_tree_of_the_given_day(context):
     enter(enrol("莫流动"), K.HOSTED, "2026-03-01", place=unit("东一"))
     move(unit("东二"), "樵西村", ago(5))
     for short, on, below in [
@@ -35,7 +35,7 @@ def test_guests_are_on_the_roll_of_their_host_in_the_order_of_names(context):
         assert guest in [(line.name, line.standing.value) for line in roll(unit(short), today())]
 
 
-def test_who_left_stays_named_for_a_year(context):
+def test_member_who_left_stays_on_the_roll_for_a_year(context):
     facts_of(enrol("莫转出").id)[-1].until = ago(365)
     assert "莫转出" in {line.name for line in roll(unit("西一"), today())}
 

@@ -12,7 +12,7 @@ from xiqiao.members.register.typed_names import members_named, names_of
 MAI, FENG = "麦小苗", "冯月好"
 
 
-def test_a_list_copied_from_a_group_chat_names_its_people(context):
+def test_members_named_parses_lists_copied_from_a_group_chat(context):
     for text in (
         "麦小苗、冯月好",
         "麦小苗 冯月好",
@@ -41,12 +41,12 @@ def test_a_space_divides_names_with_rare_characters(context):
         assert members_named(f"{person.name} {MAI} {person.name}。", "names") == [person, member(MAI)]
 
 
-def test_whoever_is_not_known_is_named_without_the_number(context):
+def test_unknown_names_are_reported_without_their_list_numbers(context):
     with pytest.raises(RuleBroken, match="没有认出来：麦小苗 2001-13（名册里没有）、查无此人（名册里没有）。"):
         members_named("1. 麦小苗 2001-13\n2. 查无此人", "names")
 
 
-def test_who_has_left_is_known_only_if_already_chosen_and_is_no_namesake(context):
+def test_former_member_is_matched_only_if_already_chosen(context):
     former_member = member("何炳坤")
     former_member.standing, former_member.name = Standing.MOVED_OUT, f"{FENG}（大）"
     db.session.flush()
@@ -59,13 +59,13 @@ def test_who_has_left_is_known_only_if_already_chosen_and_is_no_namesake(context
     assert members_named("何炳坤", "names", already_chosen=[former_member]) == [former_member]
 
 
-def test_a_guest_is_known(context):
+def test_members_named_matches_a_guest(context):
     guest = member("何炳坤")
     guest.standing = Standing.GUEST
     assert members_named("何炳坤", "names") == [guest]
 
 
-def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name(context):
+def test_names_of_adds_the_birth_month_only_for_namesakes(context):
     people = [member(FENG), member(MAI)]
     assert names_of(people) == f"{FENG}\n{MAI}", "whoever names somebody learns nothing else of them"
     namesake = member("何炳坤")

@@ -34,7 +34,7 @@ def cells_of(answer):
 
 
 @pytest.mark.parametrize("way", ["workbook", "print"])
-def test_nobody_waits_while_a_roster_is_written_down(visitor, monkeypatch, way):
+def test_roster_export_does_not_hold_the_write_lock(visitor, monkeypatch, way):
     saved = []
 
     def write_meanwhile(*arguments, do, **more):
@@ -48,7 +48,7 @@ def test_nobody_waits_while_a_roster_is_written_down(visitor, monkeypatch, way):
     assert len(saved) == 2, "the form and the roster"
 
 
-def test_a_roster_whose_trace_cannot_be_kept_does_not_leave(visitor, monkeypatch):
+def test_roster_export_fails_if_it_cannot_be_logged(visitor, monkeypatch):
     def no_room(*_, **__):
         raise Busy
 
@@ -56,7 +56,7 @@ def test_a_roster_whose_trace_cannot_be_kept_does_not_leave(visitor, monkeypatch
     assert exported(visitor, status=503).response.mimetype == "text/html"
 
 
-def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor, in_db):
+def test_exported_roster_names_its_user_and_purpose_and_is_logged(visitor, in_db):
     in_db(lambda: setattr(one(Member, name="关树根"), "note", "木工"))
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"
@@ -73,7 +73,7 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert [*filter(None, last_column)] == ["手机", PHONE]
 
 
-def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strokes(visitor):
+def test_printed_roster_has_the_export_footer_and_is_sorted_by_strokes(visitor):
     page = exported(visitor, way="print")
     assert "用途：上报区委组织部" in page
     assert (PHONE in page, PHONE in exported(visitor, way="print", with_phone="y")) == (False, True)

@@ -33,7 +33,7 @@ def fact_id(stored, kind, key=HEBO):
     return max(fact.id for fact in stored(of_kind(kind, key)))
 
 
-def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(visitor):
+def test_each_fact_kind_has_a_form_that_validates_empty_input(visitor):
     person = visitor("lin")
     choice = person.open(f"{OF_HEBO}/facts/new").html
     for kind in FactKind:
@@ -51,7 +51,7 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         assert ("consent_on" in fields) is (kind in DECIDED[1:]), kind
 
 
-def test_a_stay_is_entered_at_one_of_the_units_that_suit_its_kind(lin, stored):
+def test_stay_form_offers_only_units_that_suit_its_kind(lin, stored):
     path = f"{OF_HEBO}/facts/new"
     for kind, offered, unsuitable in ("group", "第一小组", "西一"), ("participation", "樵园花园", "西一"):
         options = lin.open(f"{path}/{kind}").document.text("option")
@@ -83,7 +83,7 @@ def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, store
     assert re.search("（2 条）.*冯月好.*更正：档案只有年月", feng.open(OF_HEBO).words)
 
 
-def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
+def test_only_the_office_can_change_the_branch_of_an_affiliation(visitor, stored):
     path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
     visitor("feng").fill_in(path, unit_id=OTHER, reason="x", status=422)
     visitor("feng").fill_in(path, since="2014-1-1", until=date(today().year - 1, 12, 28), reason="x")
@@ -100,7 +100,7 @@ def test_a_branch_enters_and_withdraws_a_transfer_of_an_earlier_year(visitor, st
     assert stored_member(stored, SHUGEN).branch_id == OTHER
 
 
-def test_a_confirmation_is_proposed_with_its_days_and_gives_the_vote_from_its_approval(visitor, stored, in_db):
+def test_confirmation_form_proposes_dates_and_the_vote_counts_from_approval(visitor, stored, in_db):
     joined = ago(370)
     key = in_db(lambda: probationer("麦小苗", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
@@ -117,7 +117,7 @@ def test_a_confirmation_is_proposed_with_its_days_and_gives_the_vote_from_its_ap
     assert [fact.consent_on for fact in stored(of_kind("confirmed"))] == [None], "it only lacked in the register"
 
 
-def test_the_end_of_probation_is_proposed_from_its_day_for_a_year(context):
+def test_confirmation_date_is_proposed_for_a_year_after_probation_ends(context):
     member, ends = probationer("黄示例", "2024-03-10"), date(2025, 3, 10)
     proposed = [usual_confirmation(member, ends + timedelta(days=days)) for days in (-1, 0, 365, 366)]
     assert proposed == [None, ends, ends, None]
@@ -130,14 +130,14 @@ def test_the_end_of_probation_is_proposed_from_its_day_for_a_year(context):
     refuse_odd_probation(member, extension)
 
 
-def test_a_confirmation_keeps_its_day_of_approval_and_joining_may_follow(context):
+def test_confirmation_keeps_its_approval_date_and_joining_can_be_added_later(context):
     member = enrol("黄示例", joined="", confirmed="")
     assert enter(member, FactKind.CONFIRMED, str(ago(9)), consent_on=ago(5)).consent_on == ago(5)
     assert kinds_not_offered(member) == [FactKind.CONFIRMED, FactKind.PROBATION_EXTENDED]
     assert date_warnings(member) == ["没有入党日期，请按党员档案补上。"]
 
 
-def test_a_confirmation_before_its_time_is_asked_about(visitor, stored, in_db):
+def test_early_confirmation_is_saved_only_after_ticking_is_sure(visitor, stored, in_db):
     joined = later(today(), months=-8)
     key = in_db(lambda: probationer("黄示例", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
@@ -164,7 +164,7 @@ def test_probation_is_extended_once_by_half_a_year_to_a_year(visitor, stored, in
     person.fill_in(correcting, until="2027-10-10", reason="写错了")
 
 
-def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db, stored):
+def test_member_page_shows_when_the_member_has_no_vote(visitor, in_db, stored):
     in_db(lambda: enter(db.session.get(Member, HEBO), FactKind.DISCIPLINARY_PROBATION, "2026-12-01"))
     feng = visitor("feng")
     assert "留党察看期间（2026年12月1日起）没有表决权" in feng.open(OF_HEBO)
@@ -173,12 +173,12 @@ def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db, stored):
 
 
 @pytest.mark.parametrize("change", ["facts/new/disciplinary_probation", "facts/new/suspended", "transfer"])
-def test_a_secretary_who_is_punished_or_leaves_hands_over(lin, change):
+def test_disciplining_or_transferring_a_secretary_opens_the_handover(lin, change):
     answer = lin.fill_in(f"/members/1/{change}", since=ago(1), basis="决定", to_id=OTHER)
     assert "handover" in answer.location
 
 
-def test_who_is_left_out_is_registered_with_the_days_of_both_approvals(visitor, stored):
+def test_left_out_fact_stores_the_dates_of_both_approvals(visitor, stored):
     path, person = f"{OF_HEBO}/facts/new/left_out", visitor("lin")
     values = {
         "since": "2026-3-1",
@@ -209,7 +209,7 @@ def test_a_correction_keeps_a_group_that_the_form_no_longer_offers(visitor, stor
     assert [(fact.unit_id, fact.basis) for fact in stored(of_kind("group"))] == [(group, "支部会议记录")]
 
 
-def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor, stored, monkeypatch):
+def test_transfer_form_offers_a_search_if_there_are_many_branches(visitor, stored, monkeypatch):
     monkeypatch.setattr(transfer_views, "MOST_CHOICES", 2)
     feng = visitor("feng")
     assert "没有找到名称里有“东九”的支部。" in feng.open(f"{TRANSFER}?words=东九")
@@ -222,7 +222,7 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     assert stored(select(Fact.unit_id).filter_by(since=today(), basis="介绍信")) == [OTHER]
 
 
-def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, stored):
+def test_receiving_branch_can_withdraw_a_wrong_transfer(visitor, stored):
     feng, values = visitor("feng"), {"since": today(), "basis": "介绍信"}
     feng.fill_in(TRANSFER, to_id=OTHER, **values)
     feng.open(f"/members/{SHUGEN}", status=404)
@@ -237,7 +237,7 @@ def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, st
 
 
 @pytest.mark.parametrize("to", [{"to_id": OTHER}, {"to_id": "0", "destination": "乐从镇"}])
-def test_who_transferred_the_wrong_member_takes_it_back_from_the_next_page(visitor, stored, to):
+def test_transfer_can_be_undone_from_the_next_page(visitor, stored, to):
     feng = visitor("feng")
     old_group_id = stored_member(stored, HEBO).group_id
     answer = feng.fill_in(f"{OF_HEBO}/transfer", since=today(), basis="介绍信", **to)

@@ -26,7 +26,7 @@ def crowd(in_db):
         enrol("莫生日", birth="1970-01", joined=f"1999-{on.month:02}-15", confirmed="2001-01-01")
 
 
-def test_each_list_names_its_people_to_those_who_may_see_them_only(crowd, visitor, statements):
+def test_member_lists_show_only_people_whom_the_user_may_see(crowd, visitor, statements):
     lin, jie, feng = map(visitor, ("lin", "jie", "feng"))
     for path, name, words in [
         ("/lists/probation", "莫预备", "还有"),
@@ -57,7 +57,7 @@ def test_candidates_of_the_next_year_are_listed_with_or_without_the_earlier_ones
     assert re.search("关树根 已去世.*依据：八大党章", page.words), "he was alive on that day"
 
 
-def test_long_lists_go_on_on_further_pages(crowd, lin, in_db, monkeypatch):
+def test_long_member_lists_are_paginated(crowd, lin, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.members.roster.list_views.LONG_PAGE", 1)
     in_db(lambda: probationer("莫满", str(ago(400))))
     for query in ("probation?", "fifty-years?with_earlier=y", "party-birthdays?month=7"):
@@ -65,7 +65,7 @@ def test_long_lists_go_on_on_further_pages(crowd, lin, in_db, monkeypatch):
         assert first != second, query
 
 
-def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor):
+def test_empty_list_shows_a_notice_and_invalid_filters_are_ignored(visitor):
     jie, lin = visitor("jie"), visitor("lin")
     assert "天以内没有预备期满的预备党员" in jie.open("/lists/probation")
     assert "没有新满五十年党龄的党员" in jie.open("/lists/fifty-years")
@@ -75,7 +75,7 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
     lin.open("/lists/party-birthdays?unit=99999999999999999999&month=13")
 
 
-def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):
+def test_branch_staff_are_reminded_of_ending_probations(crowd, visitor, in_db):
     in_db(lambda: probationer("莫满", str(ago(400)), short="东一"))
     title = "名预备党员预备期将满或已满"
     logins = ["jie", "feng", "wen", "liang", "lin"]
@@ -87,12 +87,12 @@ def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):
     assert "facts/new/confirmed" not in page, "a reviewer reads it"
 
 
-def test_who_keeps_a_branch_is_told_of_a_post_whose_holder_died(visitor, in_db):
+def test_branch_staff_are_reminded_of_a_post_whose_holder_died(visitor, in_db):
     in_db(lambda: enter(member("李丽华"), FactKind.DIED, str(today())))
     assert ["还登记着宣传委员" in visitor(login).open("/") for login in ("feng", "jie")] == [True, False]
 
 
-def test_the_roll_of_any_day_can_be_asked_for(visitor):
+def test_roll_page_shows_the_roll_of_a_chosen_date(visitor):
     counted = "应到 10 人（正式 9 人、预备 1 人），应到会有表决权 9 人，应到会有选举权 8 人。"
     assert counted in visitor("feng").open(f"/units/{BRANCH}/roll?on=2026-6-15")
     for on, sentence in (("2100-1-1", "这一天还没到"), ("1900-1-1", "还没有登记党员"), ("nonsense", day(today()))):

@@ -41,7 +41,7 @@ def ending(on):
     return [(member.name, ends) for member, ends in probations if member.name.startswith("莫")]
 
 
-def test_probations_are_listed_from_thirty_days_before_their_end_until_settled_the_oldest_first(context):
+def test_probations_are_listed_from_thirty_days_before_their_end_oldest_first(context):
     enrol("莫无日", joined="", confirmed="", birth="1999-01")
     for name, joined in ("莫乙", "2025-07-31"), ("莫未到", "2025-08-01"), ("莫甲", "2025-05"):
         probationer(name, joined)
@@ -51,7 +51,7 @@ def test_probations_are_listed_from_thirty_days_before_their_end_until_settled_t
     assert ending("2026-11-01")[-2] == ("莫延", D("2026-12-01"))
 
 
-def test_queries_count_joining_and_confirmation_from_their_days(context):
+def test_is_full_and_is_in_party_apply_from_the_relevant_dates(context):
     enrol("莫无期", birth="", joined="1975-01-01", confirmed="")
     for name, since, decision in [
         ("莫甲", "14", {}),
@@ -72,7 +72,7 @@ def test_queries_count_joining_and_confirmation_from_their_days(context):
 
 
 @pytest.mark.both_engines
-def test_candidates_are_listed_in_the_year_of_their_fiftieth_first_of_july_the_earliest_first(context):
+def test_medal_candidates_are_listed_in_their_fiftieth_year_earliest_first(context):
     for joined in ("1976-07-02", "1976-07-01", "1976-07", "1975-07-02", "1975-07-01"):
         enrol(f"莫{joined}", birth="1945-01", joined=joined, confirmed="")
     enrol("莫转正晚", birth="1945-01", joined="1965-03-01", confirmed="1977-03-01")
@@ -86,7 +86,7 @@ def test_candidates_are_listed_in_the_year_of_their_fiftieth_first_of_july_the_e
         assert set(names(medal_candidates(EVERYBODY, year, with_earlier=True))) == by_rule, year
 
 
-def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context):
+def test_medal_candidate_must_be_alive_and_in_the_town_on_july_first(context):
     old = {"birth": "1945-01", "joined": "1976-01-01", "confirmed": ""}
     enter(enrol("莫当天去世", **old), K.DIED, "2026-07-01")
     enter(enrol("莫次日去世", **old), K.DIED, "2026-07-02")
@@ -97,14 +97,14 @@ def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context
 
 
 @pytest.mark.both_engines
-def test_party_birthdays_of_a_month_by_the_day_and_last_those_of_an_unknown_day(context):
+def test_party_birthdays_are_sorted_by_day_with_unknown_days_last(context):
     for name, joined in (("莫末", "1999-03-31"), ("莫约", "1998-03"), ("莫初", "2001-03-01"), ("莫别", "2001-04-01")):
         enrol(name, joined=joined, confirmed="", birth="1970-01")
     enter(enrol("莫亡", joined="2001-03-05", confirmed="", birth="1970-01"), K.DIED, "2026-01-01")
     assert names(party_birthdays(EVERYBODY, 3)) == ["莫初", "莫末", "莫约"]
 
 
-def test_members_of_seventy_or_with_fifty_years_in_the_party_are_to_visit(context):
+def test_visit_list_has_members_aged_seventy_or_with_fifty_party_years(context):
     for name, birth, joined in [
         ("莫七十", "1956-07-01", "1977-01-01"),
         ("莫差一天", "1956-07-02", "1976-07-02"),
@@ -117,7 +117,7 @@ def test_members_of_seventy_or_with_fifty_years_in_the_party_are_to_visit(contex
 
 
 @pytest.mark.both_engines
-def test_whoever_was_not_visited_this_year_comes_first(person):
+def test_members_not_visited_this_year_come_first(person):
     office = person("lin")
     people = [enrol(name, birth="1940-01") for name in ("莫甲", "莫乙", "莫丙")]
     enter(enrol("莫亡", birth="1940-01"), K.DIED, "2026-01-01")
@@ -147,7 +147,7 @@ def test_a_list_holds_only_those_whom_the_person_may_see(person):
         assert {*names(members)} == expected, (login, short)
 
 
-def test_a_list_can_be_narrowed_to_units_of_ones_own(person):
+def test_unit_filter_offers_only_the_users_own_units(person):
     for login, chosen, offered, not_offered in [
         ("lin", None, {"樵东村", "机关一支部"}, {"东一", "党建办", "西樵镇"}),
         ("lin", "樵东村", {"樵东村", "东一", "东二", "樵西村"}, {"第一小组"}),

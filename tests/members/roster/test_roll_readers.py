@@ -4,7 +4,7 @@ from tests.members.helpers import BRANCH
 from xiqiao.members.facts import LeftOutClass
 
 
-def test_the_grounds_on_a_roll_are_for_the_readers_of_the_register(visitor):
+def test_roll_shows_left_out_reasons_only_to_readers_of_the_register(visitor):
     ground = LeftOutClass.BEDRIDDEN.label
     assert all(ground in visitor(login).open(f"/units/{BRANCH}/roll") for login in ("feng", "liang", "zhou"))
     page = visitor("wu").open(f"/units/{BRANCH}/roll")

@@ -77,7 +77,7 @@ def test_members_see_themselves_and_cannot_change_anything(visitor):
     person.open(f"/members/{SHUGEN}", status=404)
 
 
-def test_the_page_masks_the_phone_and_showing_it_leaves_a_trace_without_the_number(visitor, stored, in_db):
+def test_phone_is_masked_and_revealing_it_is_logged_without_the_number(visitor, stored, in_db):
     person = visitor("feng")
     page = person.open(f"/members/{HEBO}")
     assert PHONE not in page
@@ -96,7 +96,7 @@ def test_no_list_shows_a_whole_phone(visitor):
         assert PHONE not in visitor("lin").open(path)
 
 
-def test_a_new_name_takes_its_place_by_strokes_or_by_pinyin_as_the_office_chose(visitor, in_db):
+def test_renamed_member_is_sorted_by_the_configured_name_order(visitor, in_db):
     with in_db:
         member("何炳坤").name, member("关树根").name = "丁一", "阿阿"
     assert re.search("丁一.*冯月好.*阿阿", visitor("lin").open("/members").words)

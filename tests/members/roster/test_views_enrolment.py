@@ -36,7 +36,7 @@ def test_a_stale_edit_shows_both_versions_and_saves_when_sent_again(visitor, sto
     assert stored_member(stored, HEBO).note == "我写的"
 
 
-def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored):
+def test_new_member_is_enrolled_and_a_duplicate_is_refused(visitor, stored):
     person = visitor("feng")
     assert ENROL in person.open("/members"), "her only branch"
     page = person.open(ENROL)
@@ -50,7 +50,7 @@ def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored):
     assert "（1990-05生）" in person.submit(page, ENROL, status=422, **{**VALID, "name": "陆金", "birth": "1990-5-3"})
 
 
-def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored):
+def test_invalid_enrolment_shows_all_errors_and_saves_nothing(visitor, stored):
     person = visitor("feng")
     page = person.open(ENROL)
     for values, sentences in [
@@ -73,7 +73,7 @@ def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored
     assert "不收身份证号" in person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
 
 
-def test_without_a_confirmation_that_is_overdue_the_form_asks_whether_it_is_a_probationer(visitor, stored):
+def test_enrolment_without_an_overdue_confirmation_asks_about_probation(visitor, stored):
     person, values = visitor("feng"), {"sex": "male", "basis": "介绍信"}
     page = person.open(ENROL)
     for name, joined in (("陆阿金", ""), ("陆阿银", "1990-7-1")):
@@ -101,7 +101,7 @@ def test_a_link_from_the_minutes_fills_in_the_decision(lin):
         }
 
 
-def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):
+def test_guest_can_be_enrolled_with_incomplete_data(visitor, stored):
     person = visitor("feng")
     values = {**VALID, "confirmed": "", "phone": "13800009999", "note": "木工，周末在"}
     person.fill_in(ENROL, kind="hosted", **values)
@@ -116,7 +116,7 @@ def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):
     assert "陆阿银" in lin.open(f"/members?unit={garden}&standing=guest")
 
 
-def test_who_was_entered_by_mistake_is_taken_back_and_may_return(visitor, stored):
+def test_mistaken_enrolment_can_be_withdrawn_and_reinstated(visitor, stored):
     """Nothing is deleted: somebody may have an old page of them open."""
     person = visitor("feng")
     person.fill_in(ENROL, **VALID)

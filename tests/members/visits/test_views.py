@@ -62,7 +62,7 @@ def test_the_notes_of_visits_pass_to_another_branch_by_a_merger_and_not_by_a_tra
     assert "助行器" in jie.open("/visits/1")
 
 
-def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
+def test_visit_form_is_prefilled_with_today_and_the_current_user(visitor, stored):
     feng, on = visitor("feng"), ago(7)
     assert {str(today()), "冯月好"} <= {*feng.open("/visits").form("/visits")["fields"].values()}
     assert feng.open("/visits/1").form("/visits/1")["fields"]["made_on"] == str(today())
@@ -76,7 +76,7 @@ def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
     assert re.findall(r'/visits/(\d)"', feng.open("/visits").html) == [*"4312"], "plans first, the latest first"
 
 
-def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(visitor, stored):
+def test_concurrent_visit_notes_are_appended_not_overwritten(visitor, stored):
     feng, liang = visitor("feng"), visitor("liang")
     page = liang.open("/visits/1")
     write(feng, "家里漏雨")
@@ -94,7 +94,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
     assert "已经有人补充" in feng.post("/visits/1/not-made", status=409)
 
 
-def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stored):
+def test_user_who_records_a_visit_for_others_is_named_and_can_edit_it(visitor, stored):
     feng = visitor("feng")
     stale = feng.open("/visits/1")
     for note in ("2026年7月1日，家属补充：卧床", "能下床"):
@@ -117,11 +117,11 @@ def test_another_branch_neither_plans_nor_registers_visits(person):
     ("name", "made_by", "is_theirs"),
     [("冯月好", "梁彩霞（登记：冯月好）", True), ("古丽", "阿依·古丽", False), ("王明", "王明华、梁彩霞", False)],
 )
-def test_who_has_a_part_of_the_name_of_another_does_not_edit_their_note(name, made_by, is_theirs):
+def test_is_writer_does_not_match_part_of_another_name(name, made_by, is_theirs):
     assert is_writer(Visit(made_by=made_by, note=""), SimpleNamespace(name=name)) is is_theirs
 
 
-def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_withdrawn(visitor, stored):
+def test_recorded_visit_can_be_reset_to_planned_and_then_withdrawn(visitor, stored):
     feng, wen = visitor("feng"), visitor("wen")
     stale = feng.open("/visits/1")
     write(feng)
@@ -142,7 +142,7 @@ def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_with
     assert [(visit.member_id, visit.note) for visit in stored(select(Visit))] == [(HEBO, "")], "never another member's"
 
 
-def test_nobody_is_to_visit_who_has_died_and_visits_that_were_made_stay(visitor, in_db):
+def test_death_hides_planned_visits_and_keeps_completed_ones(visitor, in_db):
     feng = visitor("feng")
     write(feng)
     plan(feng, SHUGEN, purpose="清明慰问")
@@ -155,7 +155,7 @@ def test_nobody_is_to_visit_who_has_died_and_visits_that_were_made_stay(visitor,
     assert "不能安排走访" in plan(feng, SHUGEN, status=422)
 
 
-def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visitor, stored):
+def test_visits_to_ticked_members_are_planned_and_recorded_in_bulk(visitor, stored):
     def planned():
         return stored(select(Visit).where(Visit.purpose == PLAN["purpose"]))
 
