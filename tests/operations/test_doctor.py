@@ -53,7 +53,7 @@ def without_guards(*statements: str) -> None:
 
 
 @pytest.mark.both_engines
-def test_a_well_kept_installation_has_no_problem(run, well, in_db):
+def test_doctor_finds_no_problem_in_a_healthy_installation(run, well, in_db):
     code, output = run("doctor")
     assert code == 0, output
     assert "[问题]" not in output
@@ -181,13 +181,13 @@ ILLS = {
 
 
 @pytest.mark.parametrize("ill", ILLS)
-def test_each_ill_is_found(run, well, settings, ill):
+def test_doctor_detects_each_kind_of_problem(run, well, settings, ill):
     is_found(run, well, settings, ill)
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
 @pytest.mark.parametrize("ill", [broken_chain, dropped_guard, forgotten_in_search])
-def test_ills_of_guards_and_search_are_found_on_postgresql(run, well, settings, ill):
+def test_doctor_detects_audit_and_search_problems_on_postgresql(run, well, settings, ill):
     is_found(run, well, settings, ill)
 
 
@@ -201,7 +201,7 @@ def is_found(run, well, settings, ill):
     assert ("[问题]" if level == "bad" else "[注意]") + f" {subject}：" in output
 
 
-def test_backups_that_another_user_locked_away_are_not_missing(run, well, settings, monkeypatch):
+def test_backups_owned_by_another_user_are_not_reported_as_missing(run, well, settings, monkeypatch):
     shutil.rmtree(settings.backups)
     settings.backups.mkdir()
     monkeypatch.setattr(backup, "owner_fault", lambda folder, _: f"{folder} 属于用户 nobody")
@@ -210,13 +210,13 @@ def test_backups_that_another_user_locked_away_are_not_missing(run, well, settin
     assert "还没有备份" not in output
 
 
-def test_backups_on_the_disk_of_the_data_are_warned_of(well, context, settings):
+def test_doctor_warns_when_backups_share_the_disk_with_the_data(well, context, settings):
     assert levels("备份磁盘") == ["warn"]
     shutil.rmtree(settings.backups)  # as before the first night
     assert levels("备份磁盘") == ["warn"]
 
 
-def test_a_full_disk_is_a_problem(well, context, monkeypatch):
+def test_doctor_reports_less_than_one_gigabyte_of_free_disk_space(well, context, monkeypatch):
     monkeypatch.setattr(doctor, "is_on_our_disk", lambda _: False)
     for free, level in (((1 << 30) - 1, "bad"), (1 << 30, "good")):
         monkeypatch.setattr(doctor.shutil, "disk_usage", lambda _, free=free: Disk(1 << 40, 0, free))
@@ -224,11 +224,11 @@ def test_a_full_disk_is_a_problem(well, context, monkeypatch):
 
 
 @pytest.mark.parametrize(("version", "level"), [("3.51.2", "warn"), ("3.51.3", "good"), ("4.0", "good")])
-def test_the_versions_of_sqlite_that_may_corrupt_are_named(version, level):
+def test_doctor_warns_of_sqlite_versions_that_may_corrupt_data(version, level):
     assert sqlite_finding(version).level == level
 
 
-def test_a_damaged_database_is_a_finding_and_no_traceback(run, well, settings):
+def test_doctor_reports_a_damaged_database_without_a_traceback(run, well, settings):
     with well.app_context():
         db.engine.dispose()
     content = bytearray(settings.sqlite_path.read_bytes())
@@ -249,7 +249,7 @@ def test_a_dangling_reference_is_found(well):
         assert "bad" in levels("数据库完整性")
 
 
-def test_an_unsafe_way_of_writing_is_found(well, context):
+def test_doctor_reports_sqlite_with_synchronous_off(well, context):
     """The test of a well kept installation covers the safe default."""
     raw = db.session.connection().connection.dbapi_connection
     for statement in ("COMMIT", "PRAGMA synchronous=OFF", "BEGIN"):
@@ -260,7 +260,7 @@ def test_an_unsafe_way_of_writing_is_found(well, context):
 
 
 @pytest.mark.both_engines
-def test_the_quick_round_leaves_out_what_reads_everything(well):
+def test_quick_doctor_run_skips_the_expensive_checks(well):
     with well.app_context():
         quick = {finding.subject for finding in examine(quick=True)}
         assert {"审计链", "附件", "数据库完整性"} & quick == set()
@@ -272,7 +272,7 @@ REVISIONS = {None: "还是空的", "0034": "来自首次发布以前", "9999": "
 
 
 @pytest.mark.parametrize("stored_revision", REVISIONS)
-def test_a_database_that_does_not_fit_is_not_served(run, app, stored_revision):
+def test_unknown_schema_revision_fails_readyz_doctor_and_upgrade(run, app, stored_revision):
     with app.app_context():
         assert schema.why_not_served() is None  # the first state, and the control
         if stored_revision is None:
@@ -292,7 +292,7 @@ def test_a_database_that_does_not_fit_is_not_served(run, app, stored_revision):
 
 
 @pytest.mark.both_engines
-def test_an_empty_database_is_examined_too(engine):
+def test_doctor_reports_an_empty_database(engine):
     with engines.running(replace(engines.empty(engine), https=True)) as app:
         done = app.test_cli_runner().invoke(args=["doctor"])
         assert done.exit_code == 1
@@ -300,7 +300,7 @@ def test_an_empty_database_is_examined_too(engine):
 
 
 @pytest.mark.parametrize(("fsync", "level"), [("on", "good"), ("off", "bad")])
-def test_a_server_that_does_not_sync_is_a_fault(fsync, level):
+def test_doctor_reports_postgresql_with_fsync_off(fsync, level):
     assert doctor.sync_finding(fsync).level == level
 
 
@@ -311,7 +311,7 @@ def test_an_attachment_that_cannot_be_read_is_a_finding(run, attachment, setting
     assert "1 个附件的内容变了或读不出" in run("doctor")[1]
 
 
-def test_another_key_is_a_problem_and_then_a_reminder_for_a_month(app, in_db, run, monkeypatch):
+def test_changed_secret_key_is_a_problem_then_a_warning_for_a_month(app, in_db, run, monkeypatch):
     in_db(ensure_nightly)  # any worker's start remembers the key
     assert "密钥：secret_key" not in run("doctor")[1]
     app.config["SECRET_KEY"] = "n" * 48

@@ -88,7 +88,7 @@ def execute(town, statement):
         connection.executescript(statement)
 
 
-def test_a_town_moves_to_postgresql_and_back(town, url):
+def test_move_database_to_postgresql_and_back_keeps_all_data(town, url):
     (town / "config.toml").write_text("# 我们的设置\ntrusted_proxies = 1\n", "utf-8-sig")
     execute(
         town, "DELETE FROM sqlite_sequence WHERE name = 'lesson'; INSERT INTO sqlite_sequence VALUES ('lesson', 70)"
@@ -121,7 +121,7 @@ def test_a_town_moves_to_postgresql_and_back(town, url):
     assert len(list(town.glob("xiqiao.sqlite3.before-move-*"))) == 1
 
 
-def test_a_new_machine_is_told_how_to_restore_a_backup_of_postgresql(town, url):
+def test_restoring_a_postgresql_backup_on_sqlite_asks_for_database_url(town, url):
     move(url)
     config = town / "config.toml"
     database_line = config.read_text("utf-8")
@@ -134,7 +134,7 @@ def test_a_new_machine_is_told_how_to_restore_a_backup_of_postgresql(town, url):
         assert "演练通过" in run(app, "backup", "drill", name)
 
 
-def test_a_value_that_postgresql_cannot_hold_is_named_and_nothing_is_switched(town, url):
+def test_move_stops_at_a_value_that_postgresql_cannot_hold_and_names_it(town, url):
     for value, fault in (
         (f"'{'长' * 300}'", "表 unit 里 id=3 的一行搬不过去：name 有 300 个字"),
         (f"'东{' ' * 300}'", "表 unit 里 id=3 的一行搬过去以后不一致"),  # PostgreSQL cuts spaces off without a word
@@ -146,7 +146,7 @@ def test_a_value_that_postgresql_cannot_hold_is_named_and_nothing_is_switched(to
     assert "已搬完并核对" in move(url)
 
 
-def test_a_move_to_postgresql_or_back_that_is_killed_can_be_called_again(town, url):
+def test_killed_move_to_postgresql_or_back_can_be_run_again(town, url):
     def kill_at(module, name, target):
         def act():
             setattr(module, name, lambda *_: os.kill(os.getpid(), signal.SIGKILL))
@@ -176,7 +176,7 @@ def test_a_move_to_postgresql_or_back_that_is_killed_can_be_called_again(town, u
     assert not list(town.glob(".part-*"))
 
 
-def test_a_postgresql_with_other_data_a_running_server_and_a_wrong_address_are_refused(town, monkeypatch):
+def test_move_to_postgresql_refuses_a_used_target_running_server_or_bad_url(town, monkeypatch):
     other_town = engines.fresh("postgresql")
     with in_use() as app:
         assert "已经有别的数据" in run(app, "move-database", other_town.database_url, code=1)

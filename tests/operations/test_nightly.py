@@ -44,7 +44,7 @@ def local(words: str) -> datetime:
 
 
 @pytest.mark.parametrize("at", NIGHTS)
-def test_the_next_night_is_two_o_clock_here(at):
+def test_next_night_is_two_am_local_time(at):
     assert next_night(local(at)) == local(NIGHTS[at])
 
 
@@ -64,7 +64,7 @@ def due_now() -> None:
     db.session.commit()
 
 
-def test_the_round_backs_up_drills_and_asks_for_the_next_one(context):
+def test_nightly_job_backs_up_and_schedules_the_next_run(context):
     ensure_nightly()
     due_now()
     assert run_next_job()
@@ -76,7 +76,7 @@ def test_the_round_backs_up_drills_and_asks_for_the_next_one(context):
     assert not list(db.session.scalars(select(Outbox.body)))
 
 
-def test_a_round_that_fails_is_tried_again_and_asks_for_one_next_night_only(context, monkeypatch):
+def test_failed_nightly_job_is_retried_and_schedules_only_one_next_run(context, monkeypatch):
     monkeypatch.setattr(night, "create_backup", Mock(side_effect=BackupFault("磁盘满了。")))
     ensure_nightly()
     for _ in range(5):
@@ -100,7 +100,7 @@ def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(cont
     assert stored_faults() == [("每日工作", "没有完成。")]
 
 
-def test_the_next_night_backs_up_after_one_whose_job_was_given_up(context, monkeypatch, tmp_path):
+def test_nightly_job_runs_again_after_one_was_given_up(context, monkeypatch, tmp_path):
     ensure_nightly()
     due_now()
     with monkeypatch.context() as patch:
@@ -125,7 +125,7 @@ def attachment_findings() -> list[tuple[str, str]]:
     return [(finding.level, finding.sentence) for finding in examine(quick=True) if finding.subject == "附件"]
 
 
-def test_each_loss_for_good_is_one_alarm_and_then_a_warning(context, attachment):
+def test_lost_attachment_raises_one_alarm_and_then_only_a_warning(context, attachment):
     content = path_of(attachment).read_bytes()
     path_of(attachment).unlink()
     assert [faults_of_a_night(), faults_of_a_night()] == [["附件"], []]
@@ -138,7 +138,7 @@ def test_each_loss_for_good_is_one_alarm_and_then_a_warning(context, attachment)
 
 
 @pytest.mark.both_engines
-def test_the_night_puts_back_an_attachment_but_not_one_that_was_removed(context, attachment):
+def test_nightly_job_restores_damaged_attachments_but_not_removed_ones(context, attachment):
     removed = stored_file(1).digest
     create_backup()
     for name in (attachment, removed):
@@ -155,7 +155,7 @@ def test_a_lost_attachment_that_was_removed_from_its_record_raises_no_alarm(cont
     assert (faults_of_a_night(), attachment_findings(), count_of(Outbox)) == ([], [], 0)
 
 
-def test_a_start_after_a_standstill_asks_once(context):
+def test_restarts_after_downtime_schedule_only_one_next_nightly_job(context):
     ensure_nightly()
     due_now()  # last week's, still waiting
     for _ in range(3):
@@ -163,7 +163,7 @@ def test_a_start_after_a_standstill_asks_once(context):
     assert [job.due_at for job in waiting()][1:] == [next_night(now())]
 
 
-def test_sweeping_keeps_what_is_young_and_what_waits_for_a_person(context):
+def test_sweep_keeps_recent_rows_and_those_that_need_attention(context):
     at = now()
     added_rows = []
 
@@ -222,9 +222,7 @@ def test_sweeping_keeps_what_is_young_and_what_waits_for_a_person(context):
     assert count_of(Entry) == entries
 
 
-def test_faults_go_to_the_administrator_until_a_good_night_and_chats_get_one_plain_sentence(
-    in_db, visitor, monkeypatch
-):
+def test_nightly_problems_show_on_the_admin_desk_and_chats_get_no_details(in_db, visitor, monkeypatch):
     findings = [DoctorFinding(level, "磁盘", "/var/lib/xiqiao 快满了。") for level in ("bad", "warn")]
     monkeypatch.setattr(night, "examine", lambda: findings)
     for _ in range(2):
@@ -238,7 +236,7 @@ def test_faults_go_to_the_administrator_until_a_good_night_and_chats_get_one_pla
     assert "夜间检查发现问题" not in visitor("axi").open("/")
 
 
-def test_a_start_with_a_wrong_clock_does_not_end_the_series(context, monkeypatch):
+def test_jobs_scheduled_by_a_wrong_clock_are_brought_forward(context, monkeypatch):
     """Neither the night's nor the digest's: what waits for a day far ahead is brought forward."""
     monkeypatch.setitem(current_app.config, "CHANNEL_URLS", "one://")
     at = now()
@@ -253,7 +251,7 @@ def test_a_start_with_a_wrong_clock_does_not_end_the_series(context, monkeypatch
     assert len(db.session.scalars(select(Job)).all()) == 2
 
 
-def test_the_calendar_is_kept_up_whatever_waits_for_another_year(context):
+def test_nightly_job_brings_a_far_future_calendar_job_forward(context):
     queue_job(KEEP_UP, now() + timedelta(days=400))
     db.session.commit()
     night.nightly()

@@ -81,7 +81,7 @@ def test_a_first_installation_prints_slips_and_starts_the_service(calls, bundle,
     assert f"sh {bundle}/install.sh" in (tmp_path / "data/config.toml").read_text("utf-8")
 
 
-def test_released_data_are_upgraded_if_that_is_asked_for(calls, tmp_path):
+def test_install_with_upgrade_migrates_the_data_of_an_earlier_release(calls, tmp_path):
     with tarfile.open(Path(__file__).with_name("releases") / "172c2cd4.tar.xz") as archive:
         (tmp_path / "data/xiqiao.sqlite3").write_bytes(archive.extractfile("xiqiao.sqlite3").read())
     with closing(sqlite3.connect(tmp_path / "data/xiqiao.sqlite3")) as connection:
@@ -109,7 +109,7 @@ def test_public_url_alone_runs_the_public_server_with_the_intranet(install_with,
     assert "Wants" not in (tmp_path / "unit").read_text()
 
 
-def test_a_public_service_that_was_copied_by_hand_keeps_its_address(install_with, tmp_path):
+def test_hand_written_public_service_unit_is_left_unchanged(install_with, tmp_path):
     copied = "[Service]\nEnvironment=HOST=127.0.0.1\n"
     (tmp_path / "xiqiao-public.service").write_text(copied)
     assert "仍用自己写的" in install_with(PUBLIC_URL)
@@ -118,7 +118,7 @@ def test_a_public_service_that_was_copied_by_hand_keeps_its_address(install_with
     assert "Wants=xiqiao-public.service" in (tmp_path / "unit").read_text()
 
 
-def test_the_upgrade_of_an_earlier_release_opens_no_port(install_with, tmp_path):
+def test_upgrading_an_earlier_install_does_not_start_the_public_server(install_with, tmp_path):
     (tmp_path / "unit").write_text("[Unit]\nDescription=xiqiao intranet\n")
     assert "没有启动对外服务" in install_with(PUBLIC_URL)
     assert not (tmp_path / "xiqiao-public.service").exists()
@@ -126,20 +126,20 @@ def test_the_upgrade_of_an_earlier_release_opens_no_port(install_with, tmp_path)
     assert (tmp_path / "xiqiao-public.service").exists()
 
 
-def test_behind_https_only_a_named_gateway_opens_the_network(install_with, tmp_path):
+def test_service_behind_https_listens_on_all_interfaces_only_with_a_gateway(install_with, tmp_path):
     for gateway, host in (("", "127.0.0.1"), ('gateway = "10.1.2.3"', "0.0.0.0")):
         install_with(f"https = true\ntrusted_proxies = 1\n{gateway}")
         assert f"HOST={host}\n" in (tmp_path / "unit").read_text()
 
 
-def test_a_service_that_does_not_answer_is_not_called_started(install_with, monkeypatch):
+def test_install_fails_if_the_public_server_does_not_answer(install_with, monkeypatch):
     monkeypatch.setattr(systemd, "START_SECONDS", 0)
     monkeypatch.setattr(systemd, "_is_answering", lambda port, path: port == 5000)
     with pytest.raises(systemd.NotStarted, match="对外服务没有应答"):
         install_with(PUBLIC_URL)
 
 
-def test_a_trial_on_the_port_is_not_taken_for_the_service(install_with, monkeypatch):
+def test_install_fails_if_another_program_holds_the_port(install_with, monkeypatch):
     monkeypatch.setattr(systemd, "why_not_listen", why_not_listen)
     with socket.create_server(("127.0.0.1", 0)) as trial:
         monkeypatch.setattr(systemd, "PORT", trial.getsockname()[1])
@@ -147,7 +147,7 @@ def test_a_trial_on_the_port_is_not_taken_for_the_service(install_with, monkeypa
             install_with("https = true")
 
 
-def test_all_commands_of_a_bundle_use_one_folder_and_none_names_make(bundle):
+def test_bundle_uses_one_instance_folder_and_suggests_start_sh(bundle):
     assert instance_folder() == bundle.with_name("xiqiao-instance")
     with pytest.raises(BadSettings, match=r"请先启动一次（sh start\.sh）"):
         load_settings()

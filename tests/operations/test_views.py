@@ -12,7 +12,7 @@ from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.job_status import JOB_NAMES
 
 
-def test_while_judges_score_it_shows_neither_for_both_grow_with_every_mark(visitor, in_db):
+def test_system_page_hides_the_audit_head_while_judges_score(visitor, in_db):
     with in_db:
         round_, stations = scoring("东一")
         all_submitted(round_, stations)
@@ -26,7 +26,7 @@ def test_while_judges_score_it_shows_neither_for_both_grow_with_every_mark(visit
     assert f"{backup.manifest['head']['seq']}</span>" in visitor("axi").open("/system")
 
 
-def test_a_failed_job_is_told_until_somebody_has_seen_it(visitor, in_db):
+def test_failed_job_stays_on_the_desk_until_it_is_dismissed(visitor, in_db):
     with in_db:
         hold_lock("a worker", now())
         job = queue_job("nightly", now())
@@ -42,11 +42,11 @@ def test_a_failed_job_is_told_until_somebody_has_seen_it(visitor, in_db):
     assert "磁盘满了" in visitor("ashen").open("/log")
 
 
-def test_each_job_has_a_name_that_people_know():
+def test_every_job_kind_has_a_display_name():
     assert handlers.keys() == JOB_NAMES.keys()
 
 
-def test_where_no_worker_runs_the_system_administrator_and_whoever_imports_are_told(visitor, in_db):
+def test_missing_worker_is_shown_on_the_admin_desk_and_the_import_page(visitor, in_db):
     with in_db:
         batch = Batch(
             kind="members", name="名册.xlsx", digest="x", day=today(), by_id=1, by_name="周", received_at=now()

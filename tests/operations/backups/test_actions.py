@@ -89,7 +89,7 @@ CHANGES = {
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_a_backup_whose_database_was_touched_is_refused(run, backup, change):
+def test_backup_with_a_tampered_database_is_refused(run, backup, change):
     tamper, word = CHANGES[change]
     tamper(backup.folder / "database.sqlite3")
     for command in (("drill",), ("restore", backup.name, "--yes")):
@@ -98,7 +98,7 @@ def test_a_backup_whose_database_was_touched_is_refused(run, backup, change):
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_an_attachment_that_was_touched_fails_the_drill_but_not_the_restore(run, backup, attachment, change):
+def test_tampered_attachment_fails_the_drill_but_not_the_restore(run, backup, attachment, change):
     tamper, _ = CHANGES[change]
     tamper(backup.files / attachment[:2] / attachment)
     code, output = run("backup", "drill")
@@ -107,7 +107,7 @@ def test_an_attachment_that_was_touched_fails_the_drill_but_not_the_restore(run,
     assert (code, "有 1 个附件坏了，已改用别处完好的" in output) == (0, True)
 
 
-def test_stray_files_and_names_are_ignored(run, backup, attachment, settings):
+def test_drill_and_restore_ignore_stray_files_and_manifest_paths(run, backup, attachment, settings):
     for folder in (backup.folder, backup.files, backup.files / attachment[:2]):
         (folder / "desktop.ini").write_bytes(b"x")
     backup.manifest["contents"]["../../secret_key"] = {"sha256": "x", "octets": 1}
@@ -127,7 +127,7 @@ MANIFESTS = {
 }
 
 
-def test_a_drill_compares_with_what_was_there(run, backup):
+def test_drill_fails_if_the_data_differ_from_the_manifest(run, backup):
     assert run("backup", "drill")[0] == 0  # the control
     manifest_text = (backup.folder / "manifest.json").read_text("utf-8")
     for name, (tamper, word) in MANIFESTS.items():
@@ -138,7 +138,7 @@ def test_a_drill_compares_with_what_was_there(run, backup):
         assert (code, word in output) == (1, True), name
 
 
-def test_a_half_made_backup_never_counts(run, backup, settings):
+def test_incomplete_backup_is_neither_listed_nor_drilled(run, backup, settings):
     shutil.copytree(backup.folder, settings.backups / ".part-abc")
     damaged = settings.backups / "2020-01-01-000000"
     damaged.mkdir()
@@ -161,7 +161,7 @@ def test_a_backup_that_fails_leaves_nothing(run, attachment, settings, monkeypat
         assert not list(settings.backups.iterdir()), breaks
 
 
-def test_thirty_are_kept(app, backup, settings, monkeypatch):
+def test_only_the_newest_thirty_backups_are_kept(app, backup, settings, monkeypatch):
     monkeypatch.setattr(backups, "dump", lambda part: dict.fromkeys(("counts", "head", "revision"), "x"))
     with app.app_context():
         for day in range(1, 30):
@@ -187,7 +187,7 @@ def made_at(backup, moment) -> None:
     backup.folder.rename(backup.folder.with_name(f"{moment:%Y-%m-%d-%H%M%S}"))
 
 
-def test_a_backup_of_a_wrong_clock_is_never_the_newest(run, app, backup):
+def test_future_dated_backup_never_counts_as_the_newest(run, app, backup):
     """It is told by the doctor, and a drill without a name takes the last one whose time can be trusted."""
     made_at(backup, now() + timedelta(days=400))
     output = run("doctor")[1]
@@ -201,7 +201,7 @@ def test_a_backup_of_a_wrong_clock_is_never_the_newest(run, app, backup):
 
 
 @pytest.mark.parametrize("moment", ["", "yesterday", "2026-03-05T02:00:00", 5])
-def test_a_manifest_without_a_moment_is_damaged(context, backup, moment):
+def test_manifest_without_a_valid_timestamp_counts_as_damaged(context, backup, moment):
     backup.manifest["made_at"] = moment
     reseal(backup)
     (backup.folder.parent / "lost+found").mkdir()  # as on a disk of its own
@@ -210,7 +210,7 @@ def test_a_manifest_without_a_moment_is_damaged(context, backup, moment):
 
 
 @pytest.mark.both_engines
-def test_a_backup_while_four_write_describes_one_moment(app, in_db, attachment):
+def test_backup_is_consistent_during_concurrent_writes(app, in_db, attachment):
     """The rows per table and the chain's head are those of the copy, however many are added meanwhile."""
     stop = Event()
 
@@ -247,6 +247,6 @@ def test_the_password_is_never_on_a_command_line(app, monkeypatch):
         assert "/xiqiao" in command[-1]
 
 
-def test_no_backup_is_said_with_the_folder(run, settings):
+def test_missing_backup_error_names_the_backup_folder(run, settings):
     assert run("backup", "drill") == (1, f"{settings.backups} 里没有完整备份。\n")
     assert f"{settings.backups} 里没有名为 x 的完整备份。" in run("backup", "restore", "x", "--yes")[1]

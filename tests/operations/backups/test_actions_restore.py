@@ -44,7 +44,7 @@ def everything(app) -> dict[str, list[tuple[object, ...]]]:
         return rows
 
 
-def test_restore_brings_back_exactly_what_was(run, app, attachment, engine, settings):
+def test_restore_brings_back_the_exact_data_and_files(run, app, attachment, engine, settings):
     former_data = everything(app)
     assert run("backup", "create")[0] == 0
     with app.app_context():
@@ -85,7 +85,7 @@ def names_in(url: str) -> set[str]:
 
 
 @of_either
-def test_restore_asks_first(run, backup):
+def test_restore_needs_the_yes_option(run, backup):
     code, output = run("backup", "restore", backup.name)
     assert code == 1
     assert "先停止服务" in output
@@ -150,7 +150,7 @@ def test_a_backup_of_a_newer_program_is_refused(run, app):
 
 
 @of_either
-def test_a_restored_file_is_not_the_backups_own(run, app, backup, attachment):
+def test_restored_attachment_is_not_hard_linked_to_the_backup(run, app, backup, attachment):
     """A damaged file comes back by a rename: writing into it would write into every backup linked to it."""
     with app.app_context():
         path_of(attachment).write_bytes(b"damaged in place.....!")  # in place: the backup shares these octets
@@ -169,7 +169,7 @@ def test_a_restored_file_is_not_the_backups_own(run, app, backup, attachment):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_what_a_command_writes_can_be_read_by_its_user_alone(app, settings, monkeypatch):
+def test_backup_and_restore_write_files_with_mode_600(app, settings, monkeypatch):
     monkeypatch.setattr("xiqiao.cli.create_app", lambda: app)
     former_umask = os.umask(0o022)  # as in most shells
     try:
@@ -185,7 +185,7 @@ def test_what_a_command_writes_can_be_read_by_its_user_alone(app, settings, monk
     assert {path.name: stat.S_IMODE(path.stat().st_mode) for path in paths} == {path.name: 0o600 for path in paths}
 
 
-def test_the_log_of_a_missing_sqlite_file_does_not_stay_beside_the_restored_one(tmp_path, settings, monkeypatch):
+def test_restore_deletes_the_leftover_wal_of_a_missing_sqlite_file(tmp_path, settings, monkeypatch):
     monkeypatch.setattr("xiqiao.operations.backups.replacing.settings", lambda: replace(settings, instance=tmp_path))
     (tmp_path / databases.SQLITE_COPY).write_text("restored")
     log = tmp_path / "xiqiao.sqlite3-wal"
@@ -194,7 +194,7 @@ def test_the_log_of_a_missing_sqlite_file_does_not_stay_beside_the_restored_one(
     assert not log.exists()
 
 
-def test_a_sqlite_file_is_opened_whatever_signs_its_name_has(tmp_path):
+def test_sqlite_file_with_special_characters_in_its_name_opens(tmp_path):
     path = tmp_path / "备份 a%20b?c"
     databases.open_sqlite(path).connect().close()
     assert path.exists()

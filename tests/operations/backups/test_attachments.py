@@ -25,7 +25,7 @@ from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.models import Unit
 
 
-def test_each_table_with_files_has_a_kind_of_record():
+def test_every_table_with_attachments_is_listed_in_records():
     tables = [
         table
         for table in db.metadata.tables.values()
@@ -36,9 +36,7 @@ def test_each_table_with_files_has_a_kind_of_record():
 
 
 @pytest.mark.both_engines
-def test_a_restore_takes_whole_copies_from_anywhere_and_names_the_records_of_the_rest(
-    app, run, in_db, settings, tmp_path, monkeypatch
-):
+def test_restore_uses_any_intact_copy_and_reports_lost_attachments(app, run, in_db, settings, tmp_path, monkeypatch):
     def attach():
         files = [stored_file(seed) for seed in range(4)]
         unit = db.session.get_one(Unit, 3)
@@ -119,11 +117,11 @@ def test_a_removed_file_is_put_back_only_if_an_earlier_final_version_lists_it(
         assert [is_intact(path_of(digest)) for digest in digests] == [True, False]
 
 
-def test_a_word_file_gets_a_stand_in_for_a_lost_picture(context):
+def test_word_file_gets_a_placeholder_for_a_lost_picture(context):
     assert Image.open(io.BytesIO(as_jpeg("0" * 64, (40, 30)))).size == (40, 30)
 
 
-def test_storing_the_original_again_mends_a_damaged_file(context, settings):
+def test_storing_the_original_again_repairs_a_damaged_file(context, settings):
     digest = store_content(b"a photograph")
     damage(settings.files_folder, digest)
     store_content(b"a photograph")

@@ -57,7 +57,7 @@ def said(*words: str) -> str:
 
 
 @as_root
-def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
+def test_commands_run_as_root_leave_files_owned_by_the_service_user(house):
     with create_app().app_context():
         new_backup = create_backup()
         db.engine.dispose()
@@ -70,7 +70,7 @@ def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
 
 
 @as_root
-def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
+def test_backup_as_root_does_not_chown_other_files_in_a_shared_folder(house, tmp_path):
     shared = tmp_path / "shared"
     shared.mkdir()
     (shared / "payroll.xlsx").touch()
@@ -81,7 +81,7 @@ def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
 
 
 @with_owners
-def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
+def test_refusal_to_serve_as_root_suggests_the_program_not_the_wrapper(monkeypatch, tmp_path):
     monkeypatch.setattr(command_lines, "WRAPPER_PATH", tmp_path)
     monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
     with pytest.raises(
@@ -91,7 +91,7 @@ def test_after_an_installation_root_is_not_sent_through_the_command_that_only_ro
 
 
 @with_owners
-def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, monkeypatch):
+def test_backup_folder_of_another_user_gets_a_chown_hint(house, monkeypatch):
     launcher.prepare_instance(house)
     user_id, user = (1, "daemon") if os.geteuid() == NOBODY else (NOBODY, "nobody")  # not the folder's owner
     monkeypatch.setattr(os, "geteuid", lambda: user_id)
@@ -100,7 +100,7 @@ def test_backups_that_root_brought_from_elsewhere_are_not_called_missing(house, 
 
 
 @as_root
-def test_backups_of_a_former_machine_are_not_called_damaged(app, backup, settings, monkeypatch):
+def test_backups_of_another_user_get_a_chown_hint_from_doctor_and_list(app, backup, settings, monkeypatch):
     """The service's user had another number there, so that the new one cannot open them."""
     (settings.backups / "2026-12-23-020000").mkdir()  # its manifest is not seen
     os.chown(settings.backups / "2026-12-23-020000", NOBODY, NOBODY)
@@ -116,7 +116,7 @@ def test_backups_of_a_former_machine_are_not_called_damaged(app, backup, setting
         assert "payroll" not in sentence
 
 
-def test_a_database_that_cannot_be_opened_is_named_in_words(house):
+def test_unreadable_database_gives_a_message_with_its_path(house):
     (house / "xiqiao.sqlite3").write_bytes(b"no database" * 100)
     assert f"不能打开数据库 {house}/xiqiao.sqlite3" in said("audit", "head")
 
@@ -130,7 +130,7 @@ def test_a_lost_or_empty_database_is_not_backed_up(house):
     assert "里没有备份" in said("backup", "list")
 
 
-def test_a_lost_key_is_asked_for_and_made_anew_only_at_a_word(house, monkeypatch):
+def test_missing_secret_key_is_regenerated_only_with_new_key(house, monkeypatch):
     (house / "secret_key").unlink()
     for start in (load_settings, lambda: launcher.prepare_instance(house)):
         with pytest.raises(BadSettings, match=f"chmod 600 {house}/secret_key"):
@@ -181,7 +181,7 @@ def test_two_installations_do_not_share_a_backup_folder(app, tmp_path):
         assert create_backup().name != find_backup(own_backup.name).name
 
 
-def test_the_command_for_an_older_database_names_its_folder(app, tmp_path, monkeypatch):
+def test_suggested_command_names_a_non_default_instance_folder(app, tmp_path, monkeypatch):
     folder = tmp_path / "镇 里"
     app.config["SETTINGS"] = replace(app.config["SETTINGS"], instance=folder)
     monkeypatch.setattr(schema, "stored_revision", lambda: "0035")
@@ -193,7 +193,7 @@ def test_the_command_for_an_older_database_names_its_folder(app, tmp_path, monke
     assert command_line("doctor", folder) == f"XIQIAO_INSTANCE='{folder}' xiqiao doctor"
 
 
-def test_a_database_that_is_not_up_yet_is_waited_for(context, settings, monkeypatch, capsys):
+def test_start_up_waits_for_the_database_until_a_timeout(context, settings, monkeypatch, capsys):
     errors, elsewhere = [1, 2, 3], replace(settings, database_url=ELSEWHERE)
 
     def connect() -> object:
@@ -214,7 +214,7 @@ def test_a_database_that_is_not_up_yet_is_waited_for(context, settings, monkeypa
         wait_for_database(elsewhere)
 
 
-def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
+def test_doctor_warns_before_the_certificate_expires(house, monkeypatch):
     certificate = house / "made.pem"
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", str(house / "made.key")]
     subprocess.run(["openssl", "req", "-x509", *key, "-subj", "/CN=x", "-out", str(certificate)], check=True)
@@ -227,7 +227,7 @@ def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
             assert levels == [level], days
 
 
-def test_the_service_is_reached_by_the_network_or_by_the_proxy_alone(house):
+def test_systemd_unit_listens_on_localhost_only_behind_https(house):
     alone = load_settings()
     assert "HOST=0.0.0.0\n" in unit_file(alone)
     assert '/bin/xiqiao" run' in unit_file(alone), "the folder of the program may have a space"
@@ -252,7 +252,7 @@ def test_a_second_installation_does_not_take_over_the_first(tmp_path, monkeypatc
         systemd.refuse_second_installation()
 
 
-def test_each_line_of_the_doctor_has_its_remedy_in_the_manual():
+def test_every_doctor_finding_is_explained_in_the_manual():
     manual = (ROOT / "docs/operations.zh-CN.md").read_text("utf-8").rpartition("\n## ")[2]
     explained = {word for row in re.findall(r"^\| (.+?) \|", manual, re.MULTILINE) for word in row.split("、")}
     subjects = re.findall(r'(?:Finding\(\s*"\w+",|\b_finding\()\s*"(\w+)"', Path(doctor.__file__).read_text("utf-8"))

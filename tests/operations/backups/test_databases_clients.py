@@ -33,15 +33,13 @@ def install(monkeypatch, tmp_path: Path):
 
 
 @pytest.mark.parametrize(("client_version", "server_version"), [(15, 15), (16, 15), (16, 13), (18, 18), (18, 17)])
-def test_a_client_that_can_restore_serves(install, client_version, server_version):
+def test_compatible_pg_dump_is_used(install, client_version, server_version):
     program = install(client_version)
     assert client_path("pg_restore", server(server_version)) == program
 
 
 @pytest.mark.parametrize(("client_version", "server_version"), [(17, 15), (18, 16), (15, 16), (16, 18)])
-def test_a_client_whose_backups_would_not_come_back_is_refused_unless_the_servers_own_is_there(
-    install, client_version, server_version
-):
+def test_incompatible_pg_dump_is_refused_or_replaced(install, client_version, server_version):
     install(client_version)
     with pytest.raises(BackupFault, match=f"apt-get install postgresql-client-{server_version}"):
         client_path("pg_restore", server(server_version))
@@ -49,6 +47,6 @@ def test_a_client_whose_backups_would_not_come_back_is_refused_unless_the_server
     assert client_path("pg_restore", server(server_version)) == path
 
 
-def test_without_any_it_says_what_to_install(install):
+def test_missing_pg_dump_error_says_what_to_install(install):
     with pytest.raises(BackupFault, match="没有找到 pg_restore。请安装 PostgreSQL 15 的客户端"):
         client_path("pg_restore", server(15))

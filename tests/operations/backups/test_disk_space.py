@@ -32,7 +32,7 @@ def left_in(settings) -> set[str]:
 
 
 @pytest.mark.both_engines
-def test_without_room_a_backup_or_restore_is_refused_before_it_begins(run, backup, settings, monkeypatch):
+def test_backup_and_restore_are_refused_early_without_disk_space(run, backup, settings, monkeypatch):
     monkeypatch.setattr(databases.shutil, "disk_usage", lambda _: Disk(1 << 30, 0, 15 << 20))
     for command, sentence in ((("create",), "备份需要"), (("restore", backup.name, "--yes"), "没有改动现有数据。")):
         code, output = run("backup", *command)
@@ -42,9 +42,7 @@ def test_without_room_a_backup_or_restore_is_refused_before_it_begins(run, backu
 
 
 @pytest.mark.parametrize("command", [("create",), ("restore", "{name}", "--yes")])
-def test_a_copy_that_does_not_fit_in_spite_of_all_is_a_sentence_and_leaves_nothing(
-    app, run, backup, settings, tmp_path, command
-):
+def test_disk_filling_up_mid_copy_gives_a_message_and_no_leftovers(app, run, backup, settings, tmp_path, command):
     """The driver's own error: here files may not grow beyond half of the database."""
     arguments, output_file = [word.format(name=backup.name) for word in command], tmp_path / "said"
     limit = settings.sqlite_path.stat().st_size // 2
@@ -64,9 +62,7 @@ def test_a_copy_that_does_not_fit_in_spite_of_all_is_a_sentence_and_leaves_nothi
 
 @pytest.mark.parametrize("ended_by", [signal.SIGTERM, signal.SIGHUP, signal.SIGINT, signal.SIGKILL])
 @pytest.mark.usefixtures("file_clock")
-def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
-    context, settings, tmp_path, monkeypatch, ended_by
-):
+def test_interrupted_backup_is_cleaned_up_at_once_or_by_the_next(context, settings, tmp_path, monkeypatch, ended_by):
     sign = tmp_path / "copying"
 
     def copies() -> None:
@@ -93,7 +89,7 @@ def test_a_backup_that_is_ended_leaves_nothing_or_is_cleared_by_the_next(
 
 @pytest.mark.both_engines
 @pytest.mark.usefixtures("file_clock")
-def test_what_was_left_behind_goes_unless_somebody_copies(app, attachment, settings):
+def test_leftovers_are_deleted_unless_another_copy_is_running(app, attachment, settings):
     """A restore's copy of the database, too: nobody else would ever remove it."""
     settings.backups.mkdir()
     upload = settings.files_folder / attachment[:2] / ".part-abc"
@@ -113,7 +109,7 @@ def test_what_was_left_behind_goes_unless_somebody_copies(app, attachment, setti
     assert upload.exists()  # somebody may be writing it
 
 
-def test_where_folders_cannot_be_locked_only_what_is_old_goes(app, attachment, settings, monkeypatch):
+def test_without_file_locks_only_old_leftovers_are_deleted(app, attachment, settings, monkeypatch):
     monkeypatch.setattr("xiqiao.operations.backups.copy_lock.fcntl", None)
     for name, age in ((".part-old", 3 * 86400), (".part-young", 3600), (".part-ahead", -400 * 86400)):
         part = settings.backups / name
@@ -146,14 +142,14 @@ def test_an_upload_that_does_not_fit_leaves_nothing(context, settings, monkeypat
     assert not [path for path in settings.files_folder.rglob("*") if path.is_file()]
 
 
-def test_whoever_uploads_is_told_that_the_disk_is_full(app):
+def test_full_disk_error_returns_507(app):
     with app.test_request_context("/"):
         assert app.handle_user_exception(OSError(28, "No space left on device")).status_code == 507
         with pytest.raises(OSError, match="other"):
             app.handle_user_exception(OSError(5, "other"))
 
 
-def test_a_database_that_a_full_disk_keeps_closed_is_not_taken_for_a_broken_one(context, settings, monkeypatch):
+def test_full_disk_is_not_reported_as_a_damaged_database(context, settings, monkeypatch):
     """SQLite says `disk I/O error` where it cannot even make the file beside its log."""
     error = OperationalError("", {}, sqlite3.OperationalError("disk I/O error"))
     assert "从备份恢复" in why_not_opened(settings, error)

@@ -33,7 +33,7 @@ def warnings() -> str:
     return "".join(sentences)
 
 
-def test_an_attachment_takes_its_room_once_and_each_folder_is_complete(context, disk):
+def test_backups_share_attachments_by_hard_links_and_each_is_complete(context, disk):
     old = stored_file(1).digest
     made(2)
     new = stored_file(2).digest
@@ -47,7 +47,7 @@ def test_an_attachment_takes_its_room_once_and_each_folder_is_complete(context, 
     assert "硬链接" not in warnings()
 
 
-def test_a_damaged_copy_is_not_passed_on_and_a_whole_one_outlives_its_original(context, disk, settings):
+def test_backup_takes_an_intact_copy_of_each_damaged_or_lost_attachment(context, disk, settings):
     digests = [stored_file(seed).digest for seed in range(3)]
     first = create_backup()
     damage(first.files, digests[0])
@@ -57,7 +57,7 @@ def test_a_damaged_copy_is_not_passed_on_and_a_whole_one_outlives_its_original(c
 
 
 @pytest.mark.parametrize("has_links", [True, False])
-def test_on_a_full_disk_the_oldest_make_room_and_the_doctor_says_so(context, disk, has_links):
+def test_full_disk_removes_the_oldest_backups_and_doctor_warns(context, disk, has_links):
     disk.has_links = has_links
     stored_file(1, 4_000_000)
     former_names = made(5)
@@ -72,7 +72,7 @@ def test_on_a_full_disk_the_oldest_make_room_and_the_doctor_says_so(context, dis
         drill(backup)
 
 
-def test_the_desk_says_that_fewer_are_kept(in_db, disk, visitor):
+def test_desk_warns_when_too_few_backups_are_kept(in_db, disk, visitor):
     in_db(lambda: made(5))
     assert "备份留得不够" not in visitor("axi").open("/")
     disk.fill()
@@ -81,7 +81,7 @@ def test_the_desk_says_that_fewer_are_kept(in_db, disk, visitor):
 
 
 @pytest.mark.both_engines
-def test_the_last_three_that_restore_never_go(context, disk):
+def test_last_three_restorable_backups_are_never_removed_for_space(context, disk):
     former_names = made(3)
     disk.fill()
     with pytest.raises(BackupFault, match="磁盘空间不够"):
@@ -89,7 +89,7 @@ def test_the_last_three_that_restore_never_go(context, disk):
     assert names() == former_names
 
 
-def test_a_backup_with_a_damaged_database_goes_in_place_of_an_older_whole_one(context, disk):
+def test_damaged_backup_is_removed_before_an_older_intact_one(context, disk):
     former_names = made(4)
     with (disk.folder / former_names[2] / "database.sqlite3").open("ab") as file:
         file.write(b"x")
@@ -99,7 +99,7 @@ def test_a_backup_with_a_damaged_database_goes_in_place_of_an_older_whole_one(co
     assert names() == [*former_names[:2], former_names[3], *new_names]
 
 
-def test_nothing_goes_if_that_would_not_make_room_enough(context, disk):
+def test_no_backup_is_removed_if_that_would_not_free_enough_space(context, disk):
     """The old backups seem large, but the last three keep their attachment."""
     stored_file(1, 12_000_000)
     former_names = made(5)
@@ -110,7 +110,7 @@ def test_nothing_goes_if_that_would_not_make_room_enough(context, disk):
     assert names() == former_names
 
 
-def test_the_only_whole_copy_of_an_attachment_is_not_removed_for_room(context, disk):
+def test_only_intact_copy_of_an_attachment_is_not_removed_for_space(context, disk):
     disk.has_links = False
     digest = stored_file(1).digest
     made(5)

@@ -132,7 +132,7 @@ def children() -> int | None:
         return count
 
 
-def test_a_database_that_is_behind_is_backed_up_drilled_and_migrated(run, app, migrations):
+def test_upgrade_backs_up_drills_and_migrates_an_older_database(run, app, migrations):
     with app.app_context():
         assert schema.is_older(stored_revision())
         former_revision = stored_revision()
@@ -151,7 +151,7 @@ def test_a_database_that_is_behind_is_backed_up_drilled_and_migrated(run, app, m
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_an_upgrade_that_found_no_room_is_ended_by_the_next(run, app, migrations, monkeypatch):
+def test_upgrade_stopped_by_a_full_disk_is_finished_by_the_next_run(run, app, migrations, monkeypatch):
     def full() -> None:
         raise OperationalError("", {}, sqlite3.OperationalError("database or disk is full"))
 
@@ -184,7 +184,7 @@ def test_if_the_backup_fails_nothing_is_migrated(run, app, migrations, monkeypat
         assert children() is None
 
 
-def test_a_running_server_is_not_migrated_under(run, app, migrations, settings):
+def test_upgrade_is_refused_while_a_server_uses_the_database(run, app, migrations, settings):
     server = engines.test_app(settings)
     with server.app_context():
         db.session.execute(text("SELECT 1"))
@@ -238,7 +238,7 @@ def reflected_rows() -> dict[str, list[tuple[object, ...]]]:
         }
 
 
-def test_what_the_first_release_knew_survives_the_way_up_and_down(context):
+def test_first_release_data_survive_upgrade_and_downgrade(context):
     migrate(downgrade, FIRST_RELEASE)
     released = reflected_rows()
     assert released["unit"]
@@ -258,7 +258,7 @@ def test_a_migration_that_leaves_dangling_references_changes_nothing(context, mi
     assert children() == 2
 
 
-def test_facts_of_members_without_a_day_of_approval_stay_so_and_frozen_records_prove_themselves(context):
+def test_upgrade_invents_no_approval_dates_and_keeps_frozen_records_valid(context):
     version = newest(finalised("东一"))
     key, sha256 = version.id, version.sha256
     migrate(downgrade, FIRST_RELEASE)
@@ -276,7 +276,7 @@ def test_facts_of_members_without_a_day_of_approval_stay_so_and_frozen_records_p
     assert not lines["关树根"].is_entitled_to_elect, "as before: its approvals were entered in words"
 
 
-def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
+def test_data_entered_in_earlier_releases_survive_the_upgrade(context):
     """On the way down somebody works with each of them; the way up is that of an office which left them all out."""
     arranged()
     heard()
@@ -338,7 +338,7 @@ def test_what_was_entered_in_earlier_releases_holds_after_the_upgrade(context):
     assert db.session.scalars(select(Member.name).where(has_name("罗耀祥"))).all() == ["罗\u3000耀祥"]
 
 
-def test_cards_that_had_expired_open_again_unless_another_replaced_them(context):
+def test_upgrade_revives_expired_cards_unless_they_were_replaced(context):
     kept_card, lost_card, newer = (
         issue_card(member(name), by=person("lin"), at=now()) for name in ("何炳坤", "罗耀祥", "罗耀祥")
     )
@@ -352,7 +352,7 @@ def test_cards_that_had_expired_open_again_unless_another_replaced_them(context)
     assert [card_of(code) is not None for code in codes] == [True, False, True]
 
 
-def test_a_sheet_that_is_out_for_one_indicator_stays_so(context):
+def test_upgrade_keeps_a_sheet_reopened_for_one_indicator(context):
     round_, _ = announced()
     sheet, contested = submitted_sheets(1)[0], indicator(round_, "3")
     reopening = reopen_sheet(sheet, "异议成立", only=contested, by=person("lin"), at=now())
@@ -363,7 +363,7 @@ def test_a_sheet_that_is_out_for_one_indicator_stays_so(context):
     assert reopened_ids(db.session.get_one(ScoreSheet, key)) == expected
 
 
-def test_outcomes_that_only_a_sentence_told_become_flags(context):
+def test_upgrade_derives_outcome_flags_from_stored_sentences(context):
     round_, (station, *_) = scoring()
     for judge, reason in (("judge-a", "评委本人撤回"), ("judge-b", "看错")):
         reopen_sheet(submitted(round_, station, judge), reason, **office())
@@ -382,7 +382,7 @@ def test_outcomes_that_only_a_sentence_told_become_flags(context):
         assert db.session.scalars(select(ActEvent.event_id).where(flag)).all() == [number]
 
 
-def test_of_what_was_settled_before_it_is_known_which_reasons_are_those_of_the_register(context):
+def test_upgrade_derives_recusal_ties_from_reasons_given_by_the_register(context):
     round_, (first, *_) = scoring()
     reasons = {
         "judge-a": "任东一副书记",
@@ -400,7 +400,7 @@ def test_of_what_was_settled_before_it_is_known_which_reasons_are_those_of_the_r
     assert ties == {"评委a": "任东一副书记", "评委b": "", "评委c": "组织关系在东一", "评委d": ""}
 
 
-def test_values_are_read_once_from_the_sentences_that_told_them(context):
+def test_upgrade_derives_deferred_votes_and_void_tasks_from_stored_sentences(context):
     meeting = ready("东一")
     present_count = len([line for line in voters(meeting) if line.was_there])
     for is_deferred in (True, False):
@@ -415,7 +415,7 @@ def test_values_are_read_once_from_the_sentences_that_told_them(context):
 
 
 @pytest.mark.both_engines
-def test_slips_that_are_out_get_their_issuer_from_the_log(context):
+def test_upgrade_takes_the_issuer_of_open_slips_from_the_audit_log(context):
     for holder, issuer in (("hebo", "axi"), ("hebo", "feng"), ("mai", "axi")):
         issue_slip(person(holder), by=person(issuer), at=now())
     expected = [person("feng").id, person("axi").id]
@@ -426,7 +426,7 @@ def test_slips_that_are_out_get_their_issuer_from_the_log(context):
     assert db.session.scalars(issuers).all() == expected
 
 
-def test_drafts_count_as_answered_and_submitted_records_are_not_compared_with_their_text(context):
+def test_upgrade_marks_drafts_as_answered_and_skips_submitted_records(context):
     ready("东一")
     awaiting("东一")
     db.session.commit()

@@ -51,7 +51,7 @@ def with_a_joined_report():
     return first.id, receipt_url(first)
 
 
-def test_the_office_removes_reporters_for_good_with_those_who_joined(visitor, in_db):
+def test_office_erases_the_reporters_of_a_matter_and_its_joined_reports(visitor, in_db):
     key, receipt = in_db(with_a_joined_report)
     assert "何炳坤" not in visitor("chen").open(f"/matters/{key}"), "who only reads the matter sees no reporter"
     zhou, path = visitor("zhou"), f"/matters/{key}/reporter/removal"
@@ -79,7 +79,7 @@ def test_one_reporter_can_be_removed_without_the_others(visitor, in_db):
 
 
 @pytest.mark.both_engines
-def test_the_rule_forgets_a_year_after_the_end_and_never_what_is_open(context):
+def test_reporters_are_erased_a_year_after_closing_and_never_while_open(context):
     first, second, third = (reported(name=name) for name in "甲乙丙")
     joined(third, second)
     joined(load(second.id), first)
@@ -94,7 +94,7 @@ def test_the_rule_forgets_a_year_after_the_end_and_never_what_is_open(context):
     assert len(logged("matter.reporter_forgotten")) == 4
 
 
-def test_the_night_follows_the_rules(context):
+def test_nightly_job_erases_reporters_after_the_retention_period(context):
     dropped(reported()).ended_on = later(today(), months=-3)
     for months, is_on, expected in ((12, True, "陈大妈"), (3, False, "陈大妈"), (3, True, "")):
         for rule, value in ((MONTHS_KEPT, months), (FORGETTING, is_on)):
@@ -104,7 +104,7 @@ def test_the_night_follows_the_rules(context):
         assert reporters() == [expected], (months, is_on)
 
 
-def test_objectors_are_removed_by_the_rule_and_on_request(visitor, in_db):
+def test_objectors_are_erased_after_the_retention_period_or_on_request(visitor, in_db):
     with in_db:
         round_, (station, *_) = announced()
         facts = ObjectionFacts(station, "何秀芳", "分数偏低", today(), "13800008888")
@@ -131,7 +131,7 @@ def switch_off_as_the_upgrade_does():
     )
 
 
-def test_the_desk_proposes_the_rule_only_after_an_upgrade_and_until_either_answer(visitor, in_db):
+def test_desk_proposes_automatic_erasure_after_an_upgrade_until_answered(visitor, in_db):
     lin, path = visitor("lin"), "/privacy/forgetting"
     assert (path in lin.open("/"), in_db(lambda: in_force(FORGETTING))) == (False, True)
     for answer in ("off", "on"):

@@ -15,7 +15,7 @@ from xiqiao.operations.privacy.settings import FORGETTING, MONTHS_KEPT
 PAPER = "/system/self-check"
 
 
-def test_the_villagers_form_leads_to_a_notice_that_follows_the_rules(visitor, in_db):
+def test_report_form_links_to_a_privacy_notice_with_the_current_rules(visitor, in_db):
     in_db(lambda: switch(True))
     villager = visitor()
     assert 'href="/privacy"' in villager.open(f"/s/{in_db(code_of)}")
@@ -33,14 +33,14 @@ def readers_of(beginning):
     return readers
 
 
-def test_the_notice_names_the_town_readers_of_the_roll_in_the_yearbook(visitor, in_db):
+def test_privacy_notice_says_that_town_readers_see_the_yearbook_roll(visitor, in_db):
     address = in_db(lambda: f"/meetings/books/{unit('东一').id}/book?year={today().year}")
     assert "姓名 性别 身份 入党日期 转正日期 党小组" in visitor("ji").open(address).words
     readers = in_db(lambda: readers_of("党员名册"))
     assert "镇级查阅人在支部工作手册里看得到姓名、性别、身份、入党和转正日期、党小组" in readers
 
 
-def test_the_notice_names_the_owner_of_a_task_as_a_reader_of_its_problem(visitor, in_db):
+def test_privacy_notice_says_that_a_task_owner_sees_the_problem(visitor, in_db):
     with in_db:
         draft = ready("东一", kinds=("life_meeting",))
         give_task(draft, None, Task(text="改进作风", owner_name="何炳坤", problem="说话难听"))
@@ -48,7 +48,7 @@ def test_the_notice_names_the_owner_of_a_task_as_a_reader_of_its_problem(visitor
     assert "责任人看得到这一项查出的问题" in in_db(lambda: readers_of("批评"))
 
 
-def test_the_paper_has_the_values_of_this_installation(visitor, in_db, run):
+def test_security_paper_shows_the_current_values_of_the_installation(visitor, in_db, run):
     axi = visitor("axi")
     assert f'href="{PAPER}"' in axi.open("/system")
     first = axi.open(PAPER).words

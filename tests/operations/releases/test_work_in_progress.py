@@ -61,7 +61,7 @@ def registered(name):
 
 
 @each_release
-def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in_db):
+def test_import_awaiting_confirmation_is_applied_and_rolled_back(lin, in_db):
     former_count = in_db(lambda: count_of(Member))
     for page in ("", "/columns"):
         assert "陆阿金" in lin.open(f"/imports/batches/1{page}"), page
@@ -74,7 +74,7 @@ def test_a_list_that_waited_for_confirmation_is_imported_and_rolled_back(lin, in
 
 
 @each_release
-def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(app, lin, in_db):
+def test_import_awaiting_an_answer_is_read_again_from_its_stored_sheets(app, lin, in_db):
     """The branch of 卢阿银 was not understood."""
     path = "/imports/batches/2"
     assert "樵西村东一" in lin.open(path)
@@ -87,7 +87,7 @@ def test_a_list_that_waited_for_an_answer_is_read_again_from_its_stored_sheets(a
 
 
 @each_release
-def test_a_list_that_the_worker_had_not_read_yet_is_read_from_its_upload(app, lin, in_db):
+def test_queued_import_is_read_from_its_upload(app, lin, in_db):
     read(app, "/imports/batches/3")
     confirm_list(lin, in_db, 3)
     with in_db:
@@ -101,7 +101,7 @@ def test_proposals_keep_their_answers(context):
     assert [proposal.passage for proposal in proposals.open] == [OPEN_TASK]
 
 
-def test_a_draft_becomes_final_with_what_was_taken_and_without_what_was_refused(visitor, in_db):
+def test_draft_becomes_final_with_only_the_accepted_proposals(visitor, in_db):
     recorder = visitor("feng")
     assert REFUSED_TASK in recorder.open("/meetings/1/minutes")
     recorder.post(TAKEN_VOTE_ADDRESS, act="take", status=303)  # a second press enters no second vote
@@ -122,7 +122,7 @@ def test_a_draft_becomes_final_with_what_was_taken_and_without_what_was_refused(
     assert tasks == [(OPEN_TASK, "李丽华", "2027-01-10")]
 
 
-def test_a_round_is_scored_to_its_results(visitor, lin, in_db):
+def test_half_scored_round_can_be_finished_with_correct_results(visitor, lin, in_db):
     """Five judges score three stations. Judge d has filled half of the last sheet, and e has not begun it."""
     sheet = "/sheets/3"
     halfway, late = visitor("judge-d"), visitor("judge-e")

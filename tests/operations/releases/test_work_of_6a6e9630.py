@@ -48,7 +48,7 @@ def test_a_series_for_all_branches_reaches_a_later_branch(lin, in_db):
             assert db.session.scalars(days).all() == [date(2027, month, 15) for month in (1, 2, 3)], name
 
 
-def test_a_running_round_reaches_the_results_of_the_release(lin, visitor, in_db):
+def test_running_round_gets_the_same_results_as_in_the_release(lin, visitor, in_db):
     """Two stations had the same name. Two judges had finished, and the third had entered one deduction."""
     sheet = visitor("judge-c").open("/sheets/1")
     assert ("樵东村新村服务站" in sheet, "门牌缺失" in sheet) == (True, True)

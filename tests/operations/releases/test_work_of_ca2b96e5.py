@@ -80,7 +80,7 @@ def test_a_half_answered_draft_keeps_its_answers_and_becomes_final(visitor, in_d
     assert [(task["owner"], task["due_on"]) for task in content["tasks"]] == [("李丽华", "2027-01-10")]
 
 
-def test_criticism_that_a_village_entered_is_closed_and_its_writer_finishes_the_draft(visitor, in_db):
+def test_village_criticism_is_hidden_from_inspectors_and_can_be_finalised(visitor, in_db):
     """No question was answered, and the release showed the text to the inspector."""
     inspector, writer = visitor("ji"), visitor("liang")
     for path in ("/meetings/2", "/search?words=租金"):
@@ -90,7 +90,7 @@ def test_criticism_that_a_village_entered_is_closed_and_its_writer_finishes_the_
     assert "才入账" not in inspector.open("/meetings/2")
 
 
-def test_a_villages_photograph_of_the_book_is_closed_until_its_writer_answers(visitor, in_db):
+def test_village_photograph_is_hidden_from_inspectors_until_its_writer_answers(visitor, in_db):
     """No question was answered, and the release showed the photograph to the inspector."""
     inspector, writer = visitor("ji"), visitor("liang")
     inspector.open(PHOTOGRAPH, 403)
@@ -105,7 +105,7 @@ def test_a_submitted_lecture_keeps_its_chair_as_the_lecturer(visitor, in_db):
     assert signed_content(Clerk(visitor("feng"), "/meetings/4"), in_db)["default_lecturer"] == "温家兴"
 
 
-def test_a_list_with_a_bonus_is_signed_and_its_reason_gets_no_new_readers(lin, visitor, in_db):
+def test_round_with_a_bonus_is_signed_and_its_reason_stays_hidden(lin, visitor, in_db):
     """Scoring had closed, and the first station had 2 points of 加分."""
     assert "两次获区级表彰" in lin.open("/rounds/1")
     lin.fill_in("/rounds/1", "/rounds/1/signing")
@@ -122,7 +122,7 @@ def test_a_bonus_of_the_release_is_corrected_in_the_grid(lin, in_db):
     assert in_db(lambda: scores(1)) == {1: 98, 2: 95, 3: 95}
 
 
-def test_a_round_is_scored_to_its_results_with_a_bonus(lin, visitor, in_db):
+def test_half_scored_round_can_be_finished_with_a_bonus(lin, visitor, in_db):
     """Two judges had given 95 points everywhere. The third had deducted 2 points in the first line of one sheet."""
     assert "门牌缺失" in visitor("judge-c").open("/sheets/4")
     in_db(hand_in)
@@ -131,7 +131,7 @@ def test_a_round_is_scored_to_its_results_with_a_bonus(lin, visitor, in_db):
     assert in_db(lambda: scores(2)) == {4: Decimal("94.33"), 5: 96, 6: 95}
 
 
-def test_an_uploaded_table_whose_bonus_names_no_steps_begins_a_round(lin, in_db):
+def test_uploaded_rubric_with_a_free_bonus_starts_a_round(lin, in_db):
     """The line reads 酌情加分，最多加5分, and the release's question for its points per time was open."""
     draft = "/rounds/short/drafts/2"
     assert draft in lin.open("/rounds/short")
@@ -142,7 +142,7 @@ def test_an_uploaded_table_whose_bonus_names_no_steps_begins_a_round(lin, in_db)
     assert in_db(lambda: scores(3)) == {7: Decimal("96.5"), 8: 95, 9: 95}
 
 
-def test_a_series_asks_for_replies_only_when_its_planner_says_so(visitor, in_db):
+def test_existing_series_asks_for_replies_only_once_its_planner_enables_them(visitor, in_db):
     """Its three party days were published, and asked nobody."""
 
     def reply_flags():
@@ -156,7 +156,7 @@ def test_a_series_asks_for_replies_only_when_its_planner_says_so(visitor, in_db)
         assert one(Reply, event_id=176).member_id == member("何炳坤").id
 
 
-def test_a_project_ends_with_a_milestone_on_its_last_day(lin, in_db):
+def test_open_project_can_be_finished_with_a_final_milestone_on_its_last_day(lin, in_db):
     """Its two milestones were open, the later one ten days before the end."""
     for _ in range(3):
         enter(lin, 1)
