@@ -24,13 +24,13 @@ def calls():
                     yield constant.value, keys
 
 
-def test_every_recorded_act_is_in_the_catalogue_with_its_keys():
+def test_every_logged_action_is_in_the_audit_catalogue_with_its_keys():
     for act, keys in calls():
         assert act in CATALOGUE, f"xiqiao/audit/catalogue.py has no sentence for {act}"
         assert keys == CATALOGUE[act].keys, act
 
 
-def test_every_act_of_the_catalogue_is_recorded_somewhere():
+def test_every_action_in_the_audit_catalogue_is_logged_somewhere():
     #: these come by way of a parameter of accounts.authentication.set_password, and from files.attachments
     by_parameter = {"account.activated", "account.password_changed"}
     by_parameter |= {
@@ -50,6 +50,6 @@ def test_every_act_of_the_catalogue_is_recorded_somewhere():
     assert CATALOGUE.keys() - {act for act, _ in calls()} - by_parameter == former
 
 
-def test_every_sentence_can_be_printed_from_its_keys():
+def test_every_audit_sentence_can_be_formatted_from_its_keys():
     for act in CATALOGUE.values():
         assert act.sentence.format(title="某某", **dict.fromkeys(act.keys, "某事"))

@@ -95,7 +95,7 @@ EVERYBODY = [None, *LOGINS]
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("first", range(len(EVERYBODY)))
-def test_each_route_answers_as_the_table_says(app, settings, furnished, first):
+def test_each_route_allows_and_denies_as_the_permission_table_says(app, settings, furnished, first):
     """Try each route as somebody, and if they may, as somebody who may not.
 
     In all cases together everybody tries every route: `first` tries the first, the next person the second, and so on.
@@ -114,7 +114,7 @@ def barred(allowed):
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_on_postgresql_each_route_is_walked_by_one_who_may(app):
+def test_each_route_works_for_a_permitted_user_on_postgresql(app):
     """The rules are the same there, the SQL is not."""
     furnish(app)
     assert not walk(app, [(row[2][0] if row[2][0] in LOGINS else "lin", row) for row in rows()])
@@ -172,7 +172,7 @@ def judge(status: int, location: str, method: str, login: str | None, allowed: l
     return None if status in (403, 404) else f"may not, but got {status}"
 
 
-def test_the_table_knows_every_route(app):
+def test_permission_table_lists_exactly_the_served_routes(app):
     known = {(method, path) for method, path, _, _ in rows()}
     served = {
         (method, rule.rule)
@@ -183,7 +183,7 @@ def test_the_table_knows_every_route(app):
     assert known - served == set(), "rows without a route"
 
 
-def test_what_strangers_may_open_is_listed_by_name(app):
+def test_only_the_listed_endpoints_are_public(app):
     public = {endpoint for endpoint, view in app.view_functions.items() if getattr(view, "is_public", False)}
     assert public == {
         "sign_in.sign_in",
@@ -223,7 +223,7 @@ def test_what_strangers_may_open_is_listed_by_name(app):
 
 
 @pytest.mark.own_app
-def test_a_view_that_asked_nobody_does_not_answer_and_saves_nothing(app, visitor):
+def test_view_without_a_permission_check_returns_500_and_saves_nothing(app, visitor):
     from xiqiao.core.db import db
     from xiqiao.home.suggestions.actions import Suggestion
 
@@ -248,7 +248,7 @@ def test_nothing_is_exempt_from_csrf(app):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)  # it is refused before any database is asked
-def test_a_post_without_its_token_is_refused(visitor):
+def test_post_without_a_csrf_token_is_refused(visitor):
     """One address of each part is enough: the test above shows that nothing is exempt."""
     person = visitor("axi")
     posts = {path.split("/")[1]: filled(path, []) for method, path, *_ in rows() if method == "POST"}

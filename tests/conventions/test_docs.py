@@ -19,7 +19,7 @@ def headings(page):
     return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in found}
 
 
-def test_pages_and_headings_that_are_named_exist():
+def test_links_to_docs_point_to_existing_pages_and_headings():
     wrong = []
     for path in [*ROOT.glob("*"), *(path for place in PLACES for path in (ROOT / place).rglob("*"))]:
         if path.suffix not in TEXTS or not path.is_file():
@@ -32,7 +32,7 @@ def test_pages_and_headings_that_are_named_exist():
     assert not wrong, "\n".join(wrong)
 
 
-def test_packages_name_what_they_hold():
+def test_package_docstrings_mention_only_existing_names():
     """Their docstrings are tables of contents: of modules, and of functions, classes and columns."""
     texts = {path: path.read_text("utf-8") for path in (ROOT / "xiqiao").rglob("*.py")}
     defined = re.compile(r"^ *(?:(?:def|class) |(?=\w+: Mapped))(\w+)", re.MULTILINE)
@@ -48,7 +48,7 @@ def test_packages_name_what_they_hold():
     assert not unknown, "\n".join(unknown)
 
 
-def test_what_the_chinese_manuals_quote_stands_on_a_page():
+def test_texts_quoted_in_the_chinese_manuals_exist_in_the_program():
     """Buttons, headings and lines of the doctor, in the very words: offices look for them."""
     sources = [
         *(ROOT / "xiqiao").rglob("*.py"),

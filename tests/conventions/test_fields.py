@@ -56,7 +56,7 @@ def keys_for(field, control):
     return ["tel"] if PHONE.search(field.label.text) else ["", "decimal", "url"]
 
 
-def test_no_field_cuts_what_is_typed_and_each_shows_the_keys_that_it_needs(app):
+def test_fields_have_the_right_inputmode_and_no_maxlength(app):
     wrong, count = set(), 0
     with app.test_request_context("/", method="POST"):
         for base in (Form, QueryForm):
@@ -72,7 +72,7 @@ def test_no_field_cuts_what_is_typed_and_each_shows_the_keys_that_it_needs(app):
     assert count > 200
 
 
-def test_what_is_too_long_says_by_how_much(app):
+def test_length_errors_say_by_how_much_the_text_is_too_long(app):
     said, long = [], "字" * 20_001
     with app.test_request_context("/", method="POST"):
         for name, form, field in typed_fields(Form, "三"):
@@ -88,7 +88,7 @@ def test_what_is_too_long_says_by_how_much(app):
 FLAGGED_BY_HAND = {"appraisal/practice/sample_views.py", "calendar/events/fields.py"}
 
 
-def test_what_a_page_shows_as_needed_is_asked_with_all_the_rest(app):
+def test_only_the_listed_modules_set_the_required_flag_by_hand(app):
     """By `not_blank`, `needs` or `missing_answers`: a flag alone would leave it to the action, which is asked last."""
     flags = re.compile(r"flags\.required = True")
     named = {
@@ -107,7 +107,7 @@ INCOMPLETE = [
 ]
 
 
-def test_a_form_says_all_that_is_missing_at_once(visitor):
+def test_form_reports_all_missing_fields_at_once(visitor):
     silent = []
     for login, path, typed, sentences in INCOMPLETE:
         person = visitor(login)
@@ -117,7 +117,7 @@ def test_a_form_says_all_that_is_missing_at_once(visitor):
     assert not silent, "\n".join(silent)
 
 
-def test_no_template_chooses_keys_or_lengths_by_hand(app):
+def test_templates_set_no_maxlength_and_only_listed_ones_set_inputmode(app):
     templates = {path: path.read_text("utf-8") for path in (ROOT / "templates").rglob("*.html")}
     named = {path.relative_to(ROOT / "templates").as_posix() for path, text in templates.items() if "inputmode" in text}
     assert named == WRITTEN_BY_HAND

@@ -83,7 +83,7 @@ def test_rules_of_ca2b96e5_keep_their_arguments():
 
 
 @pytest.mark.parametrize("module", MODULES)
-def test_the_rules_are_found_where_they_were(module):
+def test_released_rule_modules_keep_their_names_and_arguments(module):
     found = import_module(f"xiqiao.{module}")
     for released in MODULES[module].split("; "):
         name, _, arguments = released.rstrip(")").partition("(")
@@ -95,7 +95,7 @@ def test_the_rules_are_found_where_they_were(module):
 
 
 @pytest.mark.parametrize("module", MODULES)
-def test_they_are_found_however_the_import_is_written(module):
+def test_released_modules_import_with_every_form_of_import_statement(module):
     above, _, name = f"xiqiao.{module}".rpartition(".")
     for written in (
         f"import xiqiao.{module}; found = xiqiao.{module}",
@@ -107,7 +107,7 @@ def test_they_are_found_however_the_import_is_written(module):
         assert known["found"] is import_module(f"xiqiao.{module}"), written
 
 
-def test_a_program_of_the_first_release_comes_to_the_same():
+def test_program_written_for_the_first_release_gets_the_same_results():
     """With the types, enums and exceptions that one needs to call the rules."""
     program = run_path(str(Path(__file__).with_name("released_program.py")))
     assert program["FOUND"] == {
@@ -122,7 +122,7 @@ def test_a_program_of_the_first_release_comes_to_the_same():
     assert all(len(set(names)) == 1 for names in program["ONE_THING"])
 
 
-def test_the_program_of_the_first_release_runs_by_itself():
+def test_program_written_for_the_first_release_runs_in_a_fresh_process():
     """Here nothing else has loaded the program, and with it the tables that the rules refer to."""
     subprocess.run([sys.executable, "-m", "tests.conventions.released_program"], cwd=ROOT, check=True)
 
@@ -143,7 +143,7 @@ def test_released_modules_that_never_moved_still_import():
         assert import_module(module)
 
 
-def test_only_packages_and_listed_modules_have_the_fallback():
+def test_only_listed_modules_have_the_getattr_fallback():
     listed = {former.partition(":")[0] for former in successors()}
     loaded = {sources.name_of(path) for path in sources.MODULES if path.stem != "__init__"} & sys.modules.keys()
     assert {name for name in loaded if "__getattr__" in vars(sys.modules[name])} == loaded & listed
@@ -159,7 +159,7 @@ def test_only_packages_and_listed_modules_have_the_fallback():
     ],
     ids=["factory", "attributes", "command", "wsgi"],
 )
-def test_only_entry_points_tune_the_collector(start, is_tuned, tmp_path):
+def test_only_entry_points_tune_the_garbage_collector(start, is_tuned, tmp_path):
     prepare_instance(tmp_path)
     program = f"import gc, sys; usual = gc.get_threshold(); frozen = gc.get_freeze_count(); {start}; "
     program += "assert not {'pypinyin', 'strokes'} & sys.modules.keys(), 'a dictionary was loaded'; "
@@ -176,7 +176,7 @@ def test_an_unknown_module_or_name_fails_as_usual():
         exec("from xiqiao.calendar.series import nothing")
 
 
-def test_a_module_that_became_a_folder_gives_its_names_to_a_star_import():
+def test_star_import_works_for_a_module_that_became_a_package():
     known: dict[str, object] = {}
     exec("from xiqiao.meetings.duties import *", known)
     assert known["DutyBoard"] is resolve_name("xiqiao.meetings.duties.rules:DutyBoard")
@@ -192,7 +192,7 @@ def test_a_star_import_gives_former_names_beside_the_present_ones(module, former
     assert {former, present} <= known.keys()
 
 
-def test_the_program_uses_no_alias():
+def test_own_code_imports_no_former_names():
     """mypy finds a former name, but takes any attribute of `xiqiao` itself."""
     present = {sources.name_of(path) for path in sources.MODULES}
     former = {path.replace(":", ".") for path in successors()} - present

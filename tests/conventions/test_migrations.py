@@ -71,12 +71,12 @@ def test_models_and_migrations_make_the_same_schema(context, engine):
         assert migrated == schema(db.engine)
 
 
-def test_the_comparison_finds_nothing_to_do(context):
+def test_autogenerate_finds_no_schema_changes(context):
     """What `xiqiao db revision --autogenerate` writes for a change is then that change alone."""
     check(directory=str(MIGRATIONS))  # ends the process where there is something
 
 
-def test_the_guards_of_the_log_and_of_frozen_records_are_there_after_the_migrations(context, engine):
+def test_migrations_create_the_triggers_for_the_audit_log_and_frozen_records(context, engine):
     listing = {
         "sqlite": "SELECT name FROM sqlite_master WHERE type = 'trigger'",
         "postgresql": "SELECT tgname FROM pg_trigger WHERE NOT tgisinternal",
@@ -84,11 +84,11 @@ def test_the_guards_of_the_log_and_of_frozen_records_are_there_after_the_migrati
     assert set(db.session.scalars(text(listing[engine]))) == TRIGGERS[engine]
 
 
-def test_the_full_text_table_of_sqlite_is_there_after_the_migrations(context, engine):
+def test_migrations_create_the_sqlite_full_text_tables(context, engine):
     assert set(inspect(db.engine).get_table_names()) >= SEARCH_TABLES or engine != "sqlite"
 
 
-def test_numbers_that_are_used_once_stay_so_in_sqlite(context, engine):
+def test_migrations_keep_autoincrement_on_sqlite_tables(context, engine):
     """A later migration that builds such a table again must say so too."""
     declared = {
         name for name, table in Base.metadata.tables.items() if table.dialect_options["sqlite"]["autoincrement"]
@@ -102,7 +102,7 @@ def test_every_constraint_has_a_name():
         assert all(constraint.name for constraint in table.constraints), table.name
 
 
-def test_whatever_names_a_member_is_found_by_an_index():
+def test_every_foreign_key_to_member_has_an_index():
     """Ten thousand who came in with a wrong list go again: each is looked for wherever somebody can be named."""
     missing = []
     for table in Base.metadata.tables.values():

@@ -32,11 +32,11 @@ def later_features(text: str, features: dict[str, str]) -> list[str]:
     return [name for name, pattern in features.items() if re.search(pattern, plain, re.MULTILINE)]
 
 
-def test_styles_need_nothing_later():
+def test_styles_use_no_features_that_old_browsers_lack():
     assert not {path.name: later for path in STYLES if (later := later_features(path.read_text("utf-8"), CSS_LATER))}
 
 
-def test_only_grids_have_gaps():
+def test_css_gap_is_used_only_in_grids():
     """`gap` in a flex box came with Chromium 84; in a grid it is older."""
     wrong = []
     for path in STYLES:
@@ -48,7 +48,7 @@ def test_only_grids_have_gaps():
     assert not wrong, "\n".join(wrong)
 
 
-def test_paper_is_never_a_wide_screen():
+def test_wide_screen_media_queries_do_not_apply_to_print():
     """Safari judges the width of paper by the window that prints: its sheets would have the columns of a desktop."""
     queries = re.findall(
         r"@media ([^{]*64em[^{]*|[^{]*63\.99em[^{]*)\{", "".join(path.read_text("utf-8") for path in STYLES)
@@ -57,13 +57,13 @@ def test_paper_is_never_a_wide_screen():
     assert not [query for query in queries if not query.startswith(("screen and", "print, "))]
 
 
-def test_scripts_need_nothing_later():
+def test_scripts_use_no_features_that_old_browsers_lack():
     assert not {
         path.name: later for path in SCRIPTS if (later := later_features(path.read_text("utf-8"), SCRIPT_LATER))
     }
 
 
-def test_scripts_of_others_can_be_read():
+def test_vendored_scripts_use_no_syntax_that_old_browsers_lack():
     """They may ask for later functions and do without; later syntax makes the whole file one error."""
     syntax = {name: SCRIPT_LATER[name] for name in SYNTAX_LATER}
     found = {path: later_features(path.read_text("utf-8"), syntax) for path in (ROOT / "static/vendor").rglob("*.js")}
@@ -71,7 +71,7 @@ def test_scripts_of_others_can_be_read():
     assert not {path.name: later for path, later in found.items() if later}
 
 
-def test_the_search_finds_what_it_is_for():
+def test_later_features_detects_newer_css_and_javascript():
     for text in ("a { inset: 0 }", "a:has(b) {}", "@layer x;"):
         assert later_features(text, CSS_LATER), text
     for text in ("x?.y", "a ?? b"):

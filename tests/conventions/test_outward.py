@@ -68,13 +68,13 @@ def card(outside):
     return f"/c/{code}", key
 
 
-def test_what_is_outward_stands_here_by_name(app):
+def test_only_the_listed_endpoints_are_outward(app):
     assert {endpoint for endpoint in app.view_functions if is_outward_endpoint(app, endpoint)} == set(OUTWARD)
 
 
 @before_any_database
 @pytest.mark.parametrize("login", [None, "lin"])
-def test_everything_else_is_not_found_whoever_asks_and_however(outside, login, monkeypatch):
+def test_public_server_returns_404_for_every_intranet_route(outside, login, monkeypatch):
     """By each method that an address has, as a page and as a part of one, and by one that it has not."""
     monkeypatch.setattr(errors, "render_template", lambda *_, **__: "")  # half of what these thousands of answers take
     person, wrong = Visitor(outside), []
@@ -101,14 +101,14 @@ SPELLINGS = (
 
 
 @before_any_database
-def test_other_spellings_lead_nowhere(outside):
+def test_public_server_returns_404_for_other_spellings_of_urls(outside):
     for path in SPELLINGS:
         answer = outside.test_client().get(path)
         assert (answer.status_code, answer.headers.get("Location")) == (404, None), path
 
 
 @before_any_database
-def test_methods_that_an_outward_page_does_not_have_are_refused(outside):
+def test_public_server_refuses_unsupported_methods(outside):
     for endpoint in sorted(OUTWARD):
         for rule in outside.url_map.iter_rules(endpoint):
             for method in set(METHODS) - rule.methods:
@@ -116,7 +116,7 @@ def test_methods_that_an_outward_page_does_not_have_are_refused(outside):
                 assert answer.status_code in (404, 405), f"{method} {rule}"
 
 
-def test_nobody_is_signed_in_there_whatever_cookie_comes(outside, card):
+def test_public_server_ignores_a_signed_in_session(outside, card):
     path, _ = card
     lin = Visitor(outside)
     lin.sign_in_as("lin")
@@ -126,7 +126,7 @@ def test_nobody_is_signed_in_there_whatever_cookie_comes(outside, card):
     assert "退出</a>" not in page
 
 
-def test_pages_there_lead_only_to_pages_there(outside, card):
+def test_public_server_pages_link_only_to_outward_endpoints(outside, card):
     """No link and no form of any page that can be reached leads to what is not found."""
     path, key = card
     anonymous, todo, seen = Visitor(outside), [path, f"{path}/events/{key}", "/nowhere"], set()
@@ -143,14 +143,14 @@ def test_pages_there_lead_only_to_pages_there(outside, card):
     assert len(seen) > 4
 
 
-def test_the_error_pages_there_say_nothing_of_the_house(outside):
+def test_public_server_404_page_does_not_mention_the_intranet(outside):
     html = outside.test_client().get("/accounts").get_data(as_text=True)
     assert "没有找到" in html
     for word in ("登录", "首页", "意见建议", "党建办申请"):
         assert word not in html
 
 
-def test_a_fault_there_is_said_without_details(outside, card, monkeypatch):
+def test_public_server_500_page_shows_no_details(outside, card, monkeypatch):
     outside.testing = False
     monkeypatch.setattr("xiqiao.calendar.announcements.card_schedule.lines", lambda *_: 1 / 0)
     answer = outside.test_client().get(card[0])
@@ -160,7 +160,7 @@ def test_a_fault_there_is_said_without_details(outside, card, monkeypatch):
     assert "回到首页" not in text
 
 
-def test_every_answer_there_has_the_headers_of_the_house(outside, card):
+def test_public_server_responses_carry_the_security_headers(outside, card):
     wanted = {
         "Content-Security-Policy": CONTENT_POLICY,
         "X-Content-Type-Options": "nosniff",
@@ -172,7 +172,7 @@ def test_every_answer_there_has_the_headers_of_the_house(outside, card):
         assert wanted.items() <= dict(outside.test_client().get(path).headers).items(), path
 
 
-def test_strangers_answer_there_with_the_token_of_their_own_browser(outside, card):
+def test_reply_on_the_public_server_needs_the_browsers_own_csrf_token(outside, card):
     path, key = card
     anonymous = Visitor(outside)
     page = anonymous.open(path)
@@ -184,7 +184,7 @@ def test_strangers_answer_there_with_the_token_of_their_own_browser(outside, car
         assert [row.member.name for row in summary_of(loaded(key), [member("罗耀祥")]).attending] == ["罗耀祥"]
 
 
-def test_large_letters_work_there(outside, card):
+def test_large_font_setting_works_on_the_public_server(outside, card):
     anonymous = Visitor(outside)
     assert anonymous.fill_in(card[0], "/appearance", large="1").location == card[0]
     assert 'class="large ' in anonymous.open(card[0])

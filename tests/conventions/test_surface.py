@@ -90,7 +90,7 @@ def test_url_for_accepts_former_endpoint_names(app):
                 url_for(endpoint)
 
 
-def test_former_helpers_of_backups_measure_a_folder(tmp_path):
+def test_former_backup_helpers_still_compute_the_size_of_a_folder(tmp_path):
     from xiqiao.operations.backups.actions import files_below, octets_of
 
     for name in ("manifest.json", "database"):
@@ -98,7 +98,7 @@ def test_former_helpers_of_backups_measure_a_folder(tmp_path):
     assert octets_of(files_below(tmp_path)) == 5
 
 
-def test_the_start_form_reads_a_word_file_as_it_did(app):
+def test_start_form_still_appends_the_text_of_a_word_file(app):
     from xiqiao.meetings.editor.creation_views import StartForm
 
     document, file = Document(), io.BytesIO()
@@ -110,7 +110,7 @@ def test_the_start_form_reads_a_word_file_as_it_did(app):
         assert form.text.data == "先学习。\n商量修路。"
 
 
-def test_former_helpers_of_pages_read_todays_data(app):
+def test_former_view_helpers_work_with_the_current_models(app):
     from xiqiao.calendar.replies.views import RepliesForm, event_with_own_lists, replies_page
     from xiqiao.home.town.lines import duties_due, weeks_of
 

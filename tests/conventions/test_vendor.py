@@ -10,18 +10,18 @@ from xiqiao.core.http.assets import script_urls
 LOCK = tomllib.loads((ROOT / "vendor.lock").read_text("utf-8"))["file"]
 
 
-def test_each_locked_file_is_in_place_and_unchanged():
+def test_each_vendored_file_matches_its_hash_in_the_lock_file():
     for entry in LOCK:
         assert hashlib.sha256((ROOT / entry["target"]).read_bytes()).hexdigest() == entry["sha256"]
 
 
-def test_pages_use_exactly_the_locked_files(app):
+def test_pages_load_exactly_the_vendored_files_of_the_lock_file(app):
     with app.test_request_context("/"):
         used = {url.partition("/vendor/")[2] for url in script_urls() if "/vendor/" in url}
     assert {f"static/vendor/{path}" for path in used} == {entry["target"] for entry in LOCK}
 
 
-def test_nothing_else_lies_in_the_vendor_folder():
+def test_vendor_folder_contains_only_locked_files():
     present = {str(path.relative_to(ROOT)) for path in (ROOT / "static/vendor").rglob("*") if path.is_file()}
     assert present == {entry["target"] for entry in LOCK}
 
