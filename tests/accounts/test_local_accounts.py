@@ -90,7 +90,7 @@ def check(actor, subject, expected, case):
 
 
 @pytest.mark.parametrize(("rule", "dengbao"), [(True, False), (False, False), (True, True)])
-def test_each_role_and_seat_against_each_act(person, rule, dengbao):
+def test_office_account_permissions_hold_for_every_role_and_judge_seat(person, rule, dengbao):
     set_rule(OFFICE_KEEPS_ACCOUNTS, rule)
     set_rule(DENGBAO_MODE, dengbao)
     is_on = rule and not dengbao
@@ -147,7 +147,7 @@ def test_a_returned_sheet_reserves_its_judges_account_after_the_list_is_signed(c
 
 
 @pytest.mark.both_engines
-def test_a_name_is_enough_for_account_role_phone_and_slip(manager, visitor, in_db):
+def test_manager_creates_account_role_and_slip_from_a_members_name(manager, visitor, in_db):
     with in_db:
         without_account("麦小苗").phone = "13800001015"
     assert "名册里没有找到麦小描" in manager.fill_in("/accounts/new", status=422, name="麦小描")
@@ -163,7 +163,7 @@ def test_a_name_is_enough_for_account_role_phone_and_slip(manager, visitor, in_d
         assert acts == ["account.opened", "grant.given", "account.slip_issued"]
 
 
-def test_somebody_outside_the_roster_gets_no_second_account(manager, in_db):
+def test_person_outside_the_roster_gets_no_duplicate_account(manager, in_db):
     first, second = in_db(lambda: (unit("东一").id, unit("东二").id))
     manager.fill_in("/accounts/new", status=200, name="钟新", unit_id=first)
     assert "已有账号 zhongxin" in manager.fill_in("/accounts/new", status=422, name="钟新", unit_id=first)
@@ -241,13 +241,13 @@ def test_her_list_keeps_a_clerk_who_became_a_judge_without_any_action(manager, i
     assert "冯月好" not in manager.open("/accounts?words=hebo")
 
 
-def test_she_prints_slips_for_her_whole_list(manager):
+def test_manager_prints_slips_for_all_listed_accounts(manager):
     listed = re.findall(r'name="chosen" value="(\d+)"', manager.open("/accounts").html)
     page = manager.post("/accounts/slips", status=200, chosen=listed, valid_slips="replace")
     assert len(set(CODE.findall(page.html))) == len(listed) > 1
 
 
-def test_the_administrator_gets_the_rosters_phone_unless_another_account_has_it(visitor, in_db):
+def test_new_account_takes_the_roster_phone_unless_another_account_has_it(visitor, in_db):
     for name, expected in ("麦小苗", "13800001999"), ("何炳坤", None):
         with in_db:
             without_account(name).phone = "13800001999"
@@ -270,7 +270,7 @@ def test_secretaries_below_the_town_get_account_and_role_from_their_posts(manage
         assert "何炳坤" in [post.member.name for post in heads_needing_account()]
 
 
-def test_she_gives_only_local_roles_below_the_town(manager, in_db):
+def test_manager_grants_only_local_roles_below_the_town(manager, in_db):
     with in_db:
         account("hebo").unit = unit("西樵镇")
         address = f"/accounts/{account('hebo').id}/grants/new"
@@ -287,7 +287,7 @@ def test_she_gives_only_local_roles_below_the_town(manager, in_db):
     assert in_db(lambda: roles_of("hebo")) == set()
 
 
-def test_her_own_account_and_those_of_other_roles_stay_closed(manager, in_db):
+def test_manager_cannot_change_her_own_account_or_those_with_other_roles(manager, in_db):
     for login, status in ("lin", 403), ("gu", 404):
         with in_db:
             account_id, grant_id = account(login).id, grant_of(login).id
@@ -299,7 +299,7 @@ def test_her_own_account_and_those_of_other_roles_stay_closed(manager, in_db):
     manager.open(f"/rules/{OFFICE_KEEPS_ACCOUNTS.key}/change", 403)
 
 
-def test_a_refusal_names_the_rule_and_does_not_send_the_office_to_the_office(lin, visitor):
+def test_office_403_page_names_the_rule_instead_of_saying_to_ask_the_office(lin, visitor):
     page = lin.open("/accounts", 403)
     assert OFFICE_KEEPS_ACCOUNTS.label in page
     assert "向党建办申请" not in page
@@ -307,7 +307,7 @@ def test_a_refusal_names_the_rule_and_does_not_send_the_office_to_the_office(lin
 
 
 @pytest.mark.parametrize("role", ["delegated", "judge", "verifier"])
-def test_an_account_that_she_activated_is_lost_to_her_with_another_role(manager, impostor, visitor, in_db, slip, role):
+def test_password_from_a_manager_slip_is_voided_by_a_non_local_role(manager, impostor, visitor, in_db, slip, role):
     changed = "a lantern by the old bridge"
     impostor.fill_in("/me/password", current=FRESH, password=changed, repeated=changed)
     spare_code = slip(manager, "feng")
@@ -333,9 +333,7 @@ def test_an_account_that_she_activated_is_lost_to_her_with_another_role(manager,
     assert "由何系明制发" in holder.open("/me")
 
 
-def test_a_local_role_keeps_her_password_but_an_unused_slip_of_the_administrator_does_not(
-    impostor, visitor, in_db, slip
-):
+def test_manager_slip_password_survives_a_local_role_but_not_a_judge_role(impostor, visitor, in_db, slip):
     in_db(lambda: lend(to="feng"))
     impostor.open("/me")
     code = slip(visitor("axi"), "feng")
@@ -344,7 +342,7 @@ def test_a_local_role_keeps_her_password_but_an_unused_slip_of_the_administrator
     assert activate(visitor(), code).status == 303
 
 
-def test_a_slip_that_she_could_print_as_a_clerk_counts_as_hers(impostor, visitor, in_db, slip):
+def test_slip_printed_from_a_manager_activated_account_counts_as_the_managers(impostor, visitor, in_db, slip):
     activate(visitor(), slip(impostor, "hebo"))
     with in_db:
         set_rule(OFFICE_KEEPS_ACCOUNTS, False)
@@ -353,7 +351,7 @@ def test_a_slip_that_she_could_print_as_a_clerk_counts_as_hers(impostor, visitor
         assert (account("hebo").is_activated, account("mai").is_activated) == (False, True)
 
 
-def test_a_seat_that_comes_back_with_its_round_shuts_her_out(manager, visitor, in_db, slip):
+def test_resumed_round_locks_a_judge_account_that_the_manager_activated(manager, visitor, in_db, slip):
     with in_db:
         round_id = appointed(planned(), "gu").round_id
         end_role("gu")

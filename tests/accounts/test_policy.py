@@ -40,7 +40,7 @@ print_cards@town               .    .   .    .  .   .   .     .  .     .   .   .
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_account_permissions_match_the_expected_table(person):
     def disabled():
         account = person("mai")
         account.disabled_at, account.disabled_reason = now(), "试验"
@@ -61,7 +61,7 @@ def test_each_cell_of_the_table(person):
     check(TABLE, things, person)
 
 
-def test_a_recorder_makes_no_slip_for_whoever_has_authority_now_or_later(person):
+def test_recorder_cannot_issue_a_slip_for_a_current_or_future_role_holder(person):
     for since, until, may in (ago(9), ago(1), True), (ago(9), None, False), (ago(-1), ago(-30), False):
         give("hebo", Role.JUDGE, "东一", since, until)
         assert bool(verdict("issue_slip", person("feng"), person("hebo"))) is may, (since, until)

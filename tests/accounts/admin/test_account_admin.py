@@ -40,7 +40,7 @@ def test_no_account_is_opened_by_somebody_who_may_not_issue_its_slip(visitor, in
     assert in_db(lambda: count_of(Account, Account.member_id == member_id)) == 0
 
 
-def test_a_slip_is_good_for_one_password(in_db, visitor, slip):
+def test_activation_slip_can_be_used_only_once(in_db, visitor, slip):
     with in_db:
         stored_slip = one(ActivationSlip)
         assert slip.replace("-", "") not in stored_slip.digest
@@ -88,7 +88,7 @@ def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     assert activate(visitor(), slip).status == 422
 
 
-def test_one_refusal_among_many_prints_nothing_and_slips_are_sorted_by_unit(visitor):
+def test_bulk_slips_need_permission_for_all_and_are_sorted_by_unit(visitor):
     visitor("axi").post("/accounts/slips", chosen=["15", "5"], status=403)
     assert re.search("麦小苗.*区文杰", visitor("axi").post("/accounts/slips", chosen=[11, 15]).words)
 
@@ -115,7 +115,7 @@ def test_slips_of_a_unit_are_printed_in_portions_and_none_is_voided(in_db, visit
     assert len(in_db(ids_with_valid_slip)) == 3
 
 
-def test_valid_slips_are_replaced_only_after_a_question(visitor, in_db, slip):
+def test_valid_slips_are_replaced_only_after_confirmation(visitor, in_db, slip):
     with in_db:
         db.session.execute(update(Account).where(Account.unit_id == 4).values(NEVER_ACTIVATED))
     axi = visitor("axi")

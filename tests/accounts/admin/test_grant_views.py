@@ -23,7 +23,7 @@ def lacking():
     return {difference.account.login for difference in differences() if difference.post}
 
 
-def test_a_role_is_given_to_all_who_are_ticked_or_to_none(in_db, visitor):
+def test_bulk_grant_gives_the_role_to_all_ticked_accounts_or_none(in_db, visitor):
     keys = in_db(lambda: [opened("yi", "东一"), opened("er", "东二")])
     admin = visitor("aan")
     list_page = admin.open("/accounts?state=bare")
@@ -43,7 +43,7 @@ def test_a_role_is_given_to_all_who_are_ticked_or_to_none(in_db, visitor):
         assert given("er")[1:] == ["支部文书（东一）", "支部文书（东二）"]
 
 
-def test_every_secretary_of_the_register_gets_the_authority_in_one_press(in_db, visitor):
+def test_review_page_grants_the_role_to_all_listed_secretaries_at_once(in_db, visitor):
     with in_db:
         for grant in open_grants(Grant.role == Role.SECRETARY):
             grant.end("重新授权", by=None, at=now())

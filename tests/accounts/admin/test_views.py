@@ -30,7 +30,7 @@ FAULTY = [
 ]
 
 
-def test_an_account_is_opened(in_db, visitor):
+def test_administrator_creates_an_account_with_the_form(in_db, visitor):
     admin = visitor("axi")
     for change, sentence in FAULTY:
         assert sentence in admin.fill_in("/accounts/new", **NEW | change, status=422), change
@@ -42,7 +42,7 @@ def test_an_account_is_opened(in_db, visitor):
         )
 
 
-def test_without_a_login_it_is_the_name_in_pinyin(visitor):
+def test_login_defaults_to_the_name_in_pinyin(visitor):
     admin = visitor("axi")
     for expected in ("ouyingying", "ouyingying2", "ouyingying3"):
         values = {**NEW, "login": "", "name": "区莹莹", "phone": "", "unit_id": "0"}
@@ -52,7 +52,7 @@ def test_without_a_login_it_is_the_name_in_pinyin(visitor):
     assert "没有所属单位" in refusal
 
 
-def test_an_edit_records_old_and_new_and_does_not_undo_a_transfer(in_db, visitor):
+def test_account_edit_logs_its_changes_and_does_not_overwrite_a_transfer(in_db, visitor):
     admin = visitor("axi")
     stale = admin.open("/accounts/14/edit")
     in_db(lambda: transfer(member("何炳坤"), "东二"))
@@ -71,7 +71,7 @@ def test_an_edit_records_old_and_new_and_does_not_undo_a_transfer(in_db, visitor
 MEI = {"login": "mei", "name": "郭 美 玲", "phone": "", "unit_id": "4"}
 
 
-def test_an_account_that_is_opened_by_hand_belongs_to_its_member(in_db, visitor):
+def test_manually_created_account_is_linked_to_its_member(in_db, visitor):
     admin = visitor("axi")
     page = admin.open("/accounts/new")
     admin.submit(page, "/accounts/new", **MEI, status=303)
@@ -102,7 +102,7 @@ def test_an_account_at_a_group_belongs_to_the_member_of_that_group(context):
     assert member_of_account("莫一", group, None) is holder
 
 
-def test_an_account_is_linked_to_its_member_later_and_is_shut_while_the_member_is_withdrawn(visitor, in_db):
+def test_account_can_be_linked_later_and_is_blocked_if_its_member_is_withdrawn(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: member("郭美玲").id)
     path = admin.fill_in("/accounts/new", **MEI | {"name": "郭美令"}).location
     admin.fill_in(f"{path}/edit", name="郭美玲")
@@ -115,7 +115,7 @@ def test_an_account_is_linked_to_its_member_later_and_is_shut_while_the_member_i
     assert "不能再登录" not in admin.open(path)
 
 
-def test_the_month_of_birth_tells_which_of_two_namesakes_an_account_is_for(visitor, in_db):
+def test_birth_month_decides_which_namesake_an_account_is_for(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: enrol("郭美玲", short="东一", birth="1931-01").id)
     assert "有 2 个叫郭美玲的党员，请填出生年月。" in admin.fill_in("/accounts/new", **MEI, status=422)
     admin.fill_in("/accounts/new", **MEI, birth_month="1931-01")
@@ -161,7 +161,7 @@ def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
     assert "用评委条评分" in admin.post("/accounts/slips?state=guest", everything="y")
 
 
-def test_the_search_field_finds_a_member_once(visitor):
+def test_search_finds_accounts_only_for_the_administrator(visitor):
     assert "账号 hebo" in visitor("axi").open("/find?words=何炳坤")
     assert "账号 hebo" not in visitor("feng").open("/find?words=何炳坤")
     assert "沈审之" in visitor("axi").open("/find?words=ashen")
@@ -171,7 +171,7 @@ def test_a_recorder_sees_the_own_branch_only(visitor):
     assert visitor("feng").open("/accounts").html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
 
 
-def test_a_lost_phone_is_replaced_by_a_reset_which_ends_what_is_open(in_db, visitor):
+def test_second_factor_reset_clears_the_secret_and_ends_sessions(in_db, visitor):
     person, admin = visitor("feng"), visitor("axi")
     assert "没有启用动态口令" in admin.post("/accounts/12/second-factor/reset")
     with in_db:

@@ -15,7 +15,7 @@ def issue(name):
     return issue_card(member(name), by=account("lin"), at=now())
 
 
-def test_the_card_of_a_suspended_member_opens_nothing_and_gets_no_successor(context):
+def test_suspended_members_card_is_invalid_and_cannot_be_reissued(context):
     card = issue("罗耀祥")
     member("罗耀祥").standing = Standing.SUSPENDED
     assert card_of(card.code) is None
@@ -56,7 +56,7 @@ def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visi
         assert sorted(acts) == ["card.issued"] * 9 + ["card.printed"] * 2
 
 
-def test_the_card_of_somebody_with_a_working_role_is_for_that_person_and_the_office(visitor, in_db):
+def test_card_of_a_staff_member_is_visible_only_to_them_and_the_office(visitor, in_db):
     key, code = in_db(lambda: (member("温家兴").id, issue("温家兴").code))
     feng, path = visitor("feng"), f"/members/{key}/card"
     assert "另有工作角色" in feng.open(path, 403)
@@ -85,7 +85,7 @@ def seen(client, path):
     return answer.status_code, re.sub(r"I[jm][\w-]{40,}\.[\w-]+\.[\w-]+", "", answer.text).replace(path, "")
 
 
-def test_a_void_an_altered_and_an_invented_code_answer_with_the_same_bytes(visitor, in_db):
+def test_revoked_altered_and_unknown_card_codes_get_identical_404s(visitor, in_db):
     with in_db:
         void, dead, good = (issue(name).code for name in ("罗耀祥", "潘秀珍", "黄国权"))
         revoke_card(card_of(void), "遗失", by=account("lin"), at=now())

@@ -53,14 +53,14 @@ NO_SUCCESSORS = {
 
 
 @pytest.mark.parametrize("case", NO_SUCCESSORS)
-def test_who_cannot_use_the_role_for_good_is_no_successor(context, case):
+def test_holder_who_cannot_use_the_role_permanently_is_no_successor(context, case):
     end_role("ji")
     grant = give("ji", Role.AUDIT_ADMIN, "西樵镇")
     NO_SUCCESSORS[case](grant)
     assert_refused("请先授权接任的人", end_role, "ashen")
 
 
-def test_a_role_for_one_village_is_none_for_the_town(context):
+def test_village_grant_does_not_fill_an_essential_town_role(context):
     end_role("ji")
     give("ji", Role.VERIFIER, "樵东村")
     assert_refused("全镇", end_role, "wu")
@@ -68,7 +68,7 @@ def test_a_role_for_one_village_is_none_for_the_town(context):
     assert vacancies() == [Role.VERIFIER]
 
 
-def test_who_left_is_signed_out_and_reads_no_feed_and_a_mistake_gives_both_back(visitor, in_db):
+def test_death_blocks_sign_in_and_feeds_until_the_fact_is_withdrawn(visitor, in_db):
     wen = visitor("wen")
     wen.fill_in("/calendar/feeds", kind="town")
     feed = re.search(r"/feeds/[^\s\"]+\.ics", wen.open("/calendar/feeds").html).group(0)
@@ -82,7 +82,7 @@ def test_who_left_is_signed_out_and_reads_no_feed_and_a_mistake_gives_both_back(
     visitor().open(feed)
 
 
-def test_an_empty_role_is_told_on_desks_and_by_the_doctor_and_given_back_on_the_server(app, visitor, in_db):
+def test_vacant_essential_role_is_reported_and_refilled_with_admin_slip(app, visitor, in_db):
     in_db(lambda: end_without_successor("aan"))
     assert "没有在职的安全管理员能登录" in visitor("axi").open("/")
     run = app.test_cli_runner().invoke

@@ -4,7 +4,7 @@ from xiqiao.accounts.grants.permissions import permission_lines
 from xiqiao.core.roles import Role
 
 
-def test_the_roles_of_a_line_are_those_the_rule_says_yes_to(context):
+def test_permissions_page_lists_the_roles_that_each_rule_allows(context):
     by_action = {line.action: line.roles for line in permission_lines()}
     assert by_action["开通账号"] == ["系统管理员"]
     assert by_action["查看账号名单"] == ["支部文书", "系统管理员", "安全管理员"]
@@ -13,7 +13,7 @@ def test_the_roles_of_a_line_are_those_the_rule_says_yes_to(context):
     assert [line.feature for line in permission_lines() if line.action == "查看党员资料"] == ["党员和单位"]
 
 
-def test_who_may_do_something_is_found_by_a_word(visitor):
+def test_permissions_page_can_be_searched_by_keyword(visitor):
     found = visitor("hebo").open("/permissions?words=改期")
     assert "承办单位或其上级的书记、文书、审核人" in found
     assert "系统管理员、审计管理员" in visitor("hebo").open("/permissions")

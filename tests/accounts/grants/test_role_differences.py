@@ -78,7 +78,7 @@ def test_a_role_that_differs_from_the_register_is_reported_with_the_reason(conte
     assert {key: why for key, why in found_differences().items() if key not in old_differences} == expected
 
 
-def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
+def test_acting_secretary_is_not_reported_until_another_is_elected(context):
     """Of a branch whose 书记 died; as soon as somebody is elected, the register has another."""
     enter_today("wen", FactKind.DIED)
     give("hebo", Role.SECRETARY, "东一")
@@ -120,7 +120,7 @@ LATER = {
 
 
 @pytest.mark.parametrize("case", LATER)
-def test_a_difference_is_accepted_by_somebody_else_and_until_its_cause_changes(context, case):
+def test_role_difference_accepted_by_another_user_returns_if_its_cause_changes(context, case):
     key, happens = LATER[case]
     made_head("何炳坤", days_ago=9)
     (question,) = [open_questions()[difference.key] for difference in differences() if key_of(difference) == key]
@@ -159,7 +159,7 @@ def test_an_accepted_difference_leaves_the_desks_and_stays_on_the_review(visitor
     assert "工作未交接" not in lin.open("/")
 
 
-def test_it_can_be_accepted_that_a_secretary_has_no_account(visitor, in_db):
+def test_secretary_without_an_account_can_be_accepted_in_the_review(visitor, in_db):
     in_db(lambda: made_head("罗耀祥"))
     security, line = visitor("aan"), "书记罗耀祥还不能登录"
     assert line in security.open("/")

@@ -44,11 +44,11 @@ from xiqiao.organisation.models import Ending, Unit
         ({Role.SYSTEM_ADMIN}, Role.SYSTEM_ADMIN, "three", True),
     ],
 )
-def test_the_three_administrators_are_three_persons(held, wanted, split, allowed):
+def test_administrator_roles_are_mutually_exclusive(held, wanted, split, allowed):
     assert (why_not_together(held, wanted, split) is None) is allowed
 
 
-def test_what_cannot_be_given_or_ended_is_refused_with_a_sentence(context):
+def test_invalid_grant_or_revocation_is_refused_with_a_message(context):
     assert_refused("不能给自己授权", give, "aan", Role.SECURITY_ADMIN, "樵东村")
     assert_refused("不能兼任", give, "zhou", Role.AUDIT_ADMIN, "西樵镇")
     assert_refused("已经有这项授权", give, "feng", Role.RECORDER, "东一")
@@ -56,7 +56,7 @@ def test_what_cannot_be_given_or_ended_is_refused_with_a_sentence(context):
     assert_refused("不能终止自己", end_role, "gu", by="gu")
 
 
-def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(in_db, visitor):
+def test_granting_and_ending_a_role_take_effect_at_the_next_request(in_db, visitor):
     person = visitor("ji")
     person.open("/accounts", status=403)
     with in_db:
@@ -79,7 +79,7 @@ def test_a_grant_holds_from_its_first_day_to_its_last(context):
         assert grant.is_effective(on) is (grant in effective_grants(grant.account.id, on)) is expected
 
 
-def test_a_loan_is_not_lent_on_and_ends_with_the_lenders_role(person):
+def test_delegated_role_cannot_be_passed_on_and_ends_with_the_original(person):
     lent = lend(until=92)
     assert [person("jie").holds("secretary", at=unit(short)) for short in ("东一", "西樵镇")] == [True, False]
     assert_refused(
@@ -90,7 +90,7 @@ def test_a_loan_is_not_lent_on_and_ends_with_the_lenders_role(person):
     assert not person("jie").holds("secretary", at=unit("东一"))
 
 
-def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
+def test_invalid_delegation_is_refused_with_a_message(context):
     lend(since=7)
     account("gu").is_guest = True
     member("麦小苗").standing = Standing.MOVED_OUT
@@ -112,7 +112,7 @@ def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
     assert future_grants(account("jie").id) == [], "a loan ends when its lender is disabled"
 
 
-def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
+def test_secretary_can_delegate_the_role_and_end_the_delegation(visitor, in_db):
     secretary, path, soon = visitor("wen"), "/me/grants/10/delegation", ago(-5)
     secretary.fill_in(path, login="nobody", until=soon, reason="住院", status=422)
     secretary.fill_in(path, login="jie", until=soon, reason="住院")
@@ -133,7 +133,7 @@ def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
     assert in_db(lambda: one(Entry, act="grant.reviewed").facts) == {"count": 15}
 
 
-def test_a_merger_moves_accounts_and_the_role_of_member_and_ends_its_loans(context):
+def test_merger_moves_accounts_and_member_roles_and_ends_delegations(context):
     old, new = unit("东一"), unit("东二")
     assert "还有 3 个账号属于这里" in AccountsOnUnits().why_not_end(old, today())
     for grant in open_grants(Grant.unit_id == old.id, Grant.role != Role.MEMBER):
@@ -145,7 +145,7 @@ def test_a_merger_moves_accounts_and_the_role_of_member_and_ends_its_loans(conte
     assert (account("hebo").unit_id, account("hebo").version) == (new.id, 2)
 
 
-def test_only_a_role_that_lasts_beyond_its_last_day_stops_the_end_of_a_unit(context):
+def test_only_a_grant_that_outlasts_a_unit_blocks_its_ending(context):
     old = branch("西二")
     give("ji", Role.RECORDER, "西二", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
@@ -160,7 +160,7 @@ def test_a_role_may_be_held_beside_its_renewal_but_not_at_an_ended_unit(context)
     assert not may_hold(grant)
 
 
-def test_a_role_expires_unless_it_is_lent_or_renewed(context):
+def test_expiring_grants_lists_a_grant_until_it_is_really_renewed(context):
     soon, after = today() + timedelta(days=5), today() + timedelta(days=6)
     ending = give("jie", Role.SECRETARY, "樵东村", until=soon)
     lend(since=6)
@@ -171,7 +171,7 @@ def test_a_role_expires_unless_it_is_lent_or_renewed(context):
     assert expiring_grants(today(), soon) == []
 
 
-def test_the_village_looks_after_a_branch_whose_staff_cannot_work(person):
+def test_village_covers_for_a_branch_without_active_staff(person):
     looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
     assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
     for happens in (

@@ -22,7 +22,7 @@ def dengbao(in_db):
     in_db(lambda: set_rule(DENGBAO_MODE, True))
 
 
-def test_the_fifth_failure_locks_even_the_known_device(in_db, visitor):
+def test_fifth_failed_sign_in_locks_the_account_even_for_a_known_device(in_db, visitor):
     with in_db:
         account("feng").totp_secret = pyotp.random_base32()
     owner = visitor()
@@ -41,7 +41,7 @@ def test_the_fifth_failure_locks_even_the_known_device(in_db, visitor):
     assert sign_in(visitor()).location == "/sign-in/second-factor"
 
 
-def test_who_has_no_second_factor_enrols_before_the_desk(in_db, visitor):
+def test_user_without_a_second_factor_must_enrol_at_sign_in(in_db, visitor):
     person = visitor()
     assert sign_in(person, "zhou").location == "/sign-in/enrol"
     person.open("/", status=303)
@@ -53,7 +53,7 @@ def test_who_has_no_second_factor_enrols_before_the_desk(in_db, visitor):
     assert in_db(lambda: one(Session, ended_at=None).pending) is None
 
 
-def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(in_db, visitor):
+def test_password_older_than_ninety_days_must_be_changed_at_sign_in(in_db, visitor):
     secret = pyotp.random_base32()
     with in_db:
         account("feng").totp_secret = secret
@@ -75,7 +75,7 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(in_db, vi
     assert sign_in(visitor(), password=PASSWORD).status == 422
 
 
-def test_only_the_administrators_and_the_office_must_enrol(context):
+def test_only_administrators_and_the_office_must_enrol_a_second_factor(context):
     logins = ("axi", "aan", "ashen", "lin", "zhou", "chen", "wu", "ji", "wen", "feng", "gu", "hebo")
     asked = [login for login in logins if next_step(account(login), passed_second_factor=False, at=now())]
     assert asked == ["axi", "aan", "ashen", "lin", "zhou"]

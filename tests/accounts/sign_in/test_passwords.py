@@ -7,7 +7,7 @@ def why_not(password):
     return why_not_password(password, login="fengyuehao", name="冯月好", is_administrator=False)
 
 
-def test_a_password_of_ten_characters_or_more_needs_no_composition(context):
+def test_password_of_ten_characters_needs_no_mix_of_character_classes(context):
     for password in ("kq7-zTn2-w", "correct horse battery", "桑园围的水车还在慢慢转" * 11):
         assert why_not(password) is None, password
     assert "至少 10 位" in why_not("桑园围的水车转呀转")
@@ -26,7 +26,7 @@ def test_common_words_and_the_names_of_the_town_and_the_person_are_too_easy(cont
         assert "太容易" in why_not(password), password
 
 
-def test_a_hash_is_argon2id_with_the_written_cost():
+def test_password_hash_is_argon2id_with_the_expected_cost():
     assert hash_password("x").startswith("$argon2id$v=19$m=19456,t=2,p=1$")
 
 

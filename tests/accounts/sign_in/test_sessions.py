@@ -14,7 +14,7 @@ def session_seen(at: datetime) -> Session:
     return Session(began_at=at, seen_at=at, expires_at=at + timedelta(hours=12), idle_seconds=1800)
 
 
-def test_guesses_count_for_a_quarter_of_an_hour_and_those_of_an_address_for_an_hour(app, person):
+def test_failed_sign_ins_count_15_minutes_per_login_and_an_hour_per_address(app, person):
     feng, at = person("feng"), now()
     for minutes, count, login, address, expected in [
         (-480, 100, "feng", "10.0.0.1", False),
@@ -32,7 +32,7 @@ def test_guesses_count_for_a_quarter_of_an_hour_and_those_of_an_address_for_an_h
         db.session.rollback()
 
 
-def test_a_lock_ends_on_time_and_one_from_a_clock_that_ran_ahead_is_void(person):
+def test_account_lock_expires_and_a_far_future_lock_is_ignored(person):
     feng, at = person("feng"), now()
     feng.locked_until = at + AHEAD
     assert not is_locked(feng, at)
@@ -40,12 +40,12 @@ def test_a_lock_ends_on_time_and_one_from_a_clock_that_ran_ahead_is_void(person)
     assert (is_locked(feng, at), is_locked(feng, feng.locked_until)) == (True, False)
 
 
-def test_a_session_from_a_clock_that_ran_ahead_is_void():
+def test_session_last_seen_in_the_future_is_invalid():
     at = now()
     assert session_seen(at + timedelta(seconds=30)).is_open(at)  # clocks are corrected by seconds all the time
     assert not session_seen(at + AHEAD).is_open(at)
 
 
-def test_the_page_of_a_missing_step_is_drawn_for_somebody_who_is_signed_in(visitor):
+def test_second_factor_page_returns_404_for_a_signed_in_user(visitor):
     """What was read for the request is read again after it was rolled back."""
     visitor("lin").open("/sign-in/second-factor", status=404)

@@ -20,7 +20,7 @@ def slip_from(login):
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_a_slip_of_the_branch_ends_with_the_right_behind_it(visitor, in_db, change):
+def test_slip_issued_by_a_branch_becomes_invalid_with_the_issuers_permission(visitor, in_db, change):
     code = in_db(lambda: slip_from("feng"))
     halfway = visitor()
     halfway.fill_in("/activate", code=code)
@@ -29,7 +29,7 @@ def test_a_slip_of_the_branch_ends_with_the_right_behind_it(visitor, in_db, chan
     assert "不能用了" in halfway.fill_in("/activate/password", status=422, password=FRESH, repeated=FRESH)
 
 
-def test_a_slip_of_the_administrator_outlasts_a_new_role(visitor, in_db):
+def test_slip_issued_by_the_administrator_stays_valid_after_a_new_role(visitor, in_db):
     code = in_db(lambda: slip_from("axi"))
     in_db(CHANGES["the holder joins the office"])
     assert activate(visitor(), code).status == 303

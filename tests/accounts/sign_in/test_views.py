@@ -35,7 +35,7 @@ def masked(html: str) -> str:
     return re.sub(r'name="login"[^>]*', "", html)
 
 
-def test_every_failure_looks_the_same_and_is_logged_without_what_was_typed(in_db, visitor):
+def test_all_sign_in_failures_look_the_same_and_are_logged_without_the_input(in_db, visitor):
     """Unknown name, wrong password, disabled account, no password yet: the same bytes."""
     with in_db:
         disabled, waiting = (account(name) for name in ("gu", "ji"))
@@ -54,7 +54,7 @@ def test_every_failure_looks_the_same_and_is_logged_without_what_was_typed(in_db
         assert not any("secret" in entry.details for entry in entries)
 
 
-def test_five_wrong_guesses_from_strangers_close_the_door_for_strangers_only(visitor):
+def test_five_wrong_passwords_throttle_unknown_devices_but_not_a_known_one(visitor):
     owner = visitor()
     assert sign_in(owner).location == "/"  # the phone is known now
     owner.fill_in("/leave", "/sign-out")
@@ -69,7 +69,7 @@ def test_five_wrong_guesses_from_strangers_close_the_door_for_strangers_only(vis
     assert [sign_in(owner, login, "wrong").status for login in logins] == [*[422] * 6, 429]
 
 
-def test_each_sign_in_has_a_new_secret_which_signing_out_ends_on_the_server(in_db, visitor):
+def test_sign_in_creates_a_new_session_secret_and_sign_out_invalidates_it(in_db, visitor):
     person = visitor()
     with person.client.session_transaction() as cookie:
         cookie[SECRET] = "planted"
@@ -84,14 +84,14 @@ def test_each_sign_in_has_a_new_secret_which_signing_out_ends_on_the_server(in_d
     assert in_db(lambda: one(Entry, act="account.signed_in") and one(Entry, act="account.signed_out"))
 
 
-def test_a_stranger_is_sent_to_the_door_and_then_to_where_they_were_going(visitor):
+def test_anonymous_user_is_redirected_to_sign_in_and_then_back(visitor):
     person = visitor()
     door = person.open("/rules?x=1", status=303)
     assert door.location == "/sign-in?next=/rules?x%3D1"
     assert person.fill_in(door.location, "/sign-in", login="feng", password=PASSWORD).location == "/rules?x=1"
 
 
-def test_only_an_account_that_is_member_alone_is_remembered(in_db, visitor):
+def test_remember_me_applies_only_to_accounts_with_just_the_member_role(in_db, visitor):
     for login, hours in (("hebo", 90 * 24), ("feng", 12)):
         person = visitor()
         cookie = sign_in(person, login, remember="y").response.headers.getlist("Set-Cookie")[-1]
@@ -124,7 +124,7 @@ def test_idle_time_depends_on_the_roles(in_db, visitor, login, minutes):
     person.open("/me", status=303)
 
 
-def test_polling_is_no_activity(in_db, visitor):
+def test_polling_does_not_extend_the_session(in_db, visitor):
     person = visitor("feng")
     with in_db:
         one(Session).seen_at = last_seen = now() - timedelta(minutes=10)
@@ -139,7 +139,7 @@ def test_polling_is_no_activity(in_db, visitor):
     assert person.open("/sign-in", status=303).location == "/"
 
 
-def test_a_known_device_signs_in_again_without_a_cookie_of_the_refusal(app, visitor):
+def test_known_device_signs_in_again_although_the_401_sets_no_cookie(app, visitor):
     """Of what a page asks at once, one may be refused so late that its cookie would end the new sign-in."""
     person, thief = visitor("feng"), visitor()
     for browser, device in ((person, "one"), (thief, "another")):
@@ -154,7 +154,7 @@ def test_a_known_device_signs_in_again_without_a_cookie_of_the_refusal(app, visi
     person.open("/me")
 
 
-def test_polling_opens_no_sign_in(in_db, visitor):
+def test_expired_session_opens_the_dialog_for_autosave_but_not_for_polling(in_db, visitor):
     person = visitor("feng")
     with in_db:
         one(Session).expires_at = now()
@@ -166,7 +166,7 @@ def test_polling_opens_no_sign_in(in_db, visitor):
     assert (polled.status_code, polled.headers["HX-Reswap"], polled.data) == (401, "none", b"")
 
 
-def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
+def test_user_can_list_their_sessions_and_end_the_others(visitor, in_db):
     visitor("feng")
     with in_db:
         one(Session).expires_at = now()
@@ -180,7 +180,7 @@ def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
     assert "已退出其他 1 处登录" in this_browser.open("/me")
 
 
-def test_one_session_is_ended_by_its_owner_alone(visitor, in_db):
+def test_session_can_be_ended_only_by_its_owner(visitor, in_db):
     other_browser = visitor("feng")
     path = f"/me/sessions/{in_db(lambda: one(Session).id)}/end"
     for login, status in (("jie", 404), ("feng", 303), ("feng", 303)):
@@ -189,7 +189,7 @@ def test_one_session_is_ended_by_its_owner_alone(visitor, in_db):
     assert in_db(lambda: one(Entry, act="account.sessions_ended"))
 
 
-def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visitor):
+def test_password_change_needs_the_old_password_and_ends_other_sessions(visitor):
     this_browser, other_browser = visitor("feng"), visitor("feng")
     assert "至少 12 位，" in visitor("axi").post("/me/password", current=PASSWORD, **NEW_PASSWORD)
     this_browser.fill_in("/me/password", current=PASSWORD, **NEW_PASSWORD)
@@ -235,7 +235,7 @@ def test_signing_in_again_within_a_page_asks_for_the_second_factor(visitor, auth
         feng.submit(dialog, "/sign-in/again", htmx=True, password=PASSWORD, code=code, status=status)
 
 
-def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled(app, in_db, visitor):
+def test_totp_code_allows_30_seconds_of_drift_and_guesses_are_throttled(app, in_db, visitor):
     secret, at = "A" * 32, now()
     with app.test_request_context():
         feng = account("feng")
