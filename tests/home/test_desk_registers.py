@@ -32,7 +32,7 @@ def move(to="东二", days_ago=0, login="mai"):
     transfer_member(member_by_login(login), unit(to), since=ago(days_ago), basis="介绍信", by=None, at=now())
 
 
-def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administrators(visitor, in_db):
+def test_transfer_or_death_of_a_plain_member_adds_no_administrator_todo(visitor, in_db):
     people = [visitor(login) for login in ("axi", "aan")]
     old_lines = [lines(person) for person in people]
     for leaves in (move, lambda: die("mai")):
@@ -58,7 +58,7 @@ def test_the_account_follows_a_member_to_another_branch_and_back(context):
     assert (account("zhou").unit_id, cast.one(Grant, account_id=3).unit_id) == (2, 1), "neither is at a branch"
 
 
-def test_the_clerk_is_reminded_of_the_post_of_who_left_the_town(visitor, in_db):
+def test_clerk_is_reminded_of_a_post_whose_holder_left_the_town(visitor, in_db):
     with in_db:
         take_post(
             member_by_login("hebo"), unit("东一"), PostKind.ORGANISATION_OFFICER, since=today(), basis="选举", by=None
@@ -163,7 +163,7 @@ def line_text(line):
     return f"{days}{line.title}；{line.detail} {line.url}"
 
 
-def test_desks_say_all_that_accounts_and_roles_need(app, person):
+def test_desks_show_the_expected_account_and_role_todos(app, person):
     with app.test_request_context():
         for number, (happens, desks) in enumerate(DESKS):
             happens()
@@ -175,7 +175,7 @@ def test_desks_say_all_that_accounts_and_roles_need(app, person):
         assert [(line.detail, line.due) for line in waiting_for(person("ashen"), [])] == [(detail, today())]
 
 
-def test_an_activity_stays_among_the_next_days_until_it_is_over(context):
+def test_event_stays_in_the_upcoming_list_until_it_ends(context):
     event, mai = published("东一"), account("mai")
     for at, is_told in ((event.starts_at + timedelta(minutes=1), True), (event.ends_at, False)):
         told = [line.event_id for line in coming_lines(mai, viewer_of(mai), at)]
@@ -189,7 +189,7 @@ def test_an_activity_stays_among_the_next_days_until_it_is_over(context):
     assert [event.id in each for each in told] == [True, False], "the office looks a week ahead"
 
 
-def test_the_office_sees_what_comes_after_a_day_of_many_events(person):
+def test_office_desk_shows_the_next_day_after_a_day_with_many_events(person):
     events = [published("西樵镇", title=f"第{number}场") for number in range(10)]
     published("西樵镇", title="次日", day=events[0].day + timedelta(days=1))
     lin = person("lin")

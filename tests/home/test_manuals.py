@@ -8,7 +8,7 @@ from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import SUFFIX, manuals, read_manual
 
 
-def test_each_chinese_manual_is_a_page_and_its_links_arrive(visitor):
+def test_each_chinese_manual_is_a_page_and_its_links_resolve(visitor):
     member = visitor("hebo")
     paths = links_on(member.open("/help"), "/help/")
     assert sorted(paths) == sorted(f"/help/{path.name.removesuffix(SUFFIX)}" for path in ROOT.glob(f"docs/*{SUFFIX}"))
@@ -23,7 +23,7 @@ def test_each_chinese_manual_is_a_page_and_its_links_arrive(visitor):
     member.open("/help/rules", status=404)
 
 
-def test_no_manual_shows_marks_of_markdown():
+def test_no_manual_shows_raw_markdown():
     """The library needs an empty line before a table."""
     for manual in manuals().values():
         text = re.sub(r"<code.*?</code>", "", str(manual.html), flags=re.DOTALL)
@@ -44,7 +44,7 @@ def test_the_search_finds_the_manuals_and_their_headings(visitor):
         assert f'href="{path}"' in unquote(results), words
 
 
-def test_links_html_and_line_breaks_are_fitted_to_a_page():
+def test_read_manual_rewrites_links_escapes_html_and_joins_lines():
     text = "# 题目\n\n## 第一步，先看\n\n见[那一页](other@#恢复)和[配置](english$#net)，\n填 <b>地址</b>。"
     manual = read_manual("this", text.replace("@", SUFFIX).replace("$", ".txt"), linked_names=["this", "other"])
     assert (manual.title, manual.sections) == ("题目", [("第一步，先看", "第一步先看")])
@@ -53,7 +53,7 @@ def test_links_html_and_line_breaks_are_fitted_to_a_page():
     )
 
 
-def test_commands_and_paragraphs_within_a_list_are_drawn_as_code_hosts_draw_them():
+def test_code_blocks_and_paragraphs_render_inside_list_items():
     text = "# 题目\n\n步骤：\n1. 安装\n\n       sh install.sh\n\n   再启动\n2. 打开\n\n完"
     assert str(read_manual("this", text, linked_names=[]).html).replace("\n", "") == (
         "<p>步骤：</p><ol><li><p>安装</p><pre><code>sh install.sh</code></pre><p>再启动</p></li>"

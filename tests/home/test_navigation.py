@@ -37,7 +37,7 @@ def arrive(person, path):
     return person.open(person.client.get(path).headers.get("Location", path))
 
 
-def test_the_bar_has_the_entries_that_hold_something_for_the_person_and_four_of_them_on_a_phone(visitor):
+def test_navigation_bar_depends_on_the_role_and_shows_four_entries_on_a_phone(visitor):
     for login, words in (
         ("lin", "工作台 日程 会议 评定 办事 组织 更多"),
         ("feng", "工作台 日程 会议 评定 办事 组织 更多"),
@@ -50,14 +50,14 @@ def test_the_bar_has_the_entries_that_hold_something_for_the_person_and_four_of_
         assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*labels[:4], last], login
 
 
-def test_a_judge_who_also_has_meetings_finds_the_rounds_behind_more(visitor, in_db):
+def test_judge_with_meetings_finds_the_rounds_in_the_more_menu(visitor, in_db):
     in_db(lambda: give("feng", Role.JUDGE, "西樵镇"))
     page = visitor("feng").open("/more")
     assert " ".join(entries(page)) == "工作台 日程 会议 评分 办事 组织 更多"
     assert '<li><a href="/rounds">评定</a></li>' in page
 
 
-def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
+def test_members_more_page_is_personal_and_starts_with_the_large_font_switch(visitor):
     member = visitor("hebo")
     page = member.open("/more")
     assert re.fullmatch(
@@ -71,14 +71,14 @@ def test_a_member_has_a_page_of_their_own_with_large_letters_first(visitor):
     assert "大字 已开启" in member.open("/more").words
 
 
-def test_a_member_still_finds_and_opens_what_their_bar_leaves_out(visitor):
+def test_member_can_find_and_open_pages_that_are_not_in_their_navigation(visitor):
     member = visitor("hebo")
     for words, path in (("现有星级", "/stars"), ("权限一览", "/permissions"), ("整改清单", "/tasks?rectify=y")):
         assert path in links_on(member.open(f"/find?words={words}"))
         assert words in member.open(path).words
 
 
-def test_judges_and_clerks_find_the_reference_pages_of_the_office_by_the_search_alone(visitor):
+def test_judges_and_clerks_reach_reference_pages_only_through_the_search(visitor):
     pages = {"规则": "/rules", "权限一览": "/permissions"}
     for login, left_out in (("feng", pages), ("gu", pages | {"各轮评定": "/rounds", "三级网络": "/network"})):
         person = visitor(login)
@@ -89,7 +89,7 @@ def test_judges_and_clerks_find_the_reference_pages_of_the_office_by_the_search_
             assert path in links_on(person.open(f"/find?words={words}")), (login, path)
 
 
-def test_one_entry_is_current_on_every_page(visitor):
+def test_exactly_one_navigation_entry_is_current_on_every_page(visitor):
     person = visitor("lin")
     pages = "/:工作台 /calendar/bell:日程 /tasks:会议 /rounds:评定 /stars:评定 /outreach:办事 /members:组织 /units/4:组织 /places:更多 /me:更多"
     for path, current in (page.split(":") for page in pages.split()):
@@ -98,7 +98,7 @@ def test_one_entry_is_current_on_every_page(visitor):
     assert 'class="here"' in entries(person.open("/members"))["更多"][1], "a phone has no room for 组织"
 
 
-def test_more_has_the_pages_of_the_two_other_administrators(visitor):
+def test_more_menu_has_the_pages_of_the_security_and_audit_administrators(visitor):
     """The approved pages have it for everybody else."""
     inspector = set(visitor("ji").open("/more").words.split())
     for login, words in (("aan", {"授权复核", "账号管理"}), ("ashen", {"审计日志", "系统状态"})):
@@ -134,20 +134,20 @@ def test_a_filtered_list_keeps_the_tab_of_its_whole_list(visitor):
         assert (tab in tabs_of(page), page.document.text("h1")) == (True, heading), path
 
 
-def test_the_entry_of_the_stars_opens_the_present_ones_below_a_running_round(visitor, in_db):
+def test_appraisal_entry_opens_the_current_stars_with_the_running_round(visitor, in_db):
     in_db(scoring)
     office = visitor("lin")
     assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)
     assert re.match("现有星级 发起评定 2026年星级评定 .* 还没有可以查看的星级", office.open("/stars").words)
 
 
-def test_the_entry_opens_the_rounds_for_people_who_see_only_published_stars(visitor):
+def test_appraisal_entry_opens_rounds_or_stars_depending_on_the_role(visitor):
     for login, path in (("axi", "/rounds"), ("feng", "/stars"), ("ji", "/stars")):
         page = visitor(login).open(path)
         assert re.search(f'<a href="{path}" aria-current="page"><svg((?!<a ).)*评定</a>', page.html), login
 
 
-def test_each_part_that_the_readme_places_in_a_menu_opens_from_there(visitor):
+def test_every_menu_path_named_in_the_readme_opens_its_page(visitor):
     places = re.findall(r"(更多|办事|组织) → ([^ ;；|，]+)", (ROOT / "README.zh-CN.md").read_text("utf-8"))
     office = visitor("lin")
     more = {label: url for url, label in re.findall(r'<li><a href="([^"]+)">([^<]+)</a>', office.open("/more").html)}

@@ -93,7 +93,7 @@ def test_a_letter_alone_finds_only_names_that_begin_with_it(groups):
     assert [hit.title for hit in hits if " w" not in f" {hit.names}"] == []
 
 
-def test_a_name_is_found_that_was_written_with_other_characters(groups, found):
+def test_name_is_found_by_homophones(groups, found):
     for words, group, title in (
         ("文加星", "人", "温家兴"),
         ("何丙坤 东一", "人", "何炳坤"),
@@ -107,7 +107,7 @@ def test_a_name_is_found_that_was_written_with_other_characters(groups, found):
     assert found("hebo", "潘秀真") == {}, "nor is 潘秀珍"
 
 
-def test_what_the_calendar_tells_everybody_of_outreach_is_found_and_no_more(groups, found):
+def test_search_reveals_only_the_public_details_of_an_outreach_event(groups, found):
     event = loaded_event(1)
     event.title, event.audience, event.kinds = "反诈宣传", Audience.INVITED, [kind_of(OUTREACH)]
     event.lecturer_id = None
@@ -140,7 +140,7 @@ def test_pages_are_found_by_what_people_call_them(found):
     assert "党员名单" not in str(found("hebo", "花名册"))
 
 
-def test_a_day_finds_its_events_and_records_and_its_page(found):
+def test_searching_a_date_finds_its_events_records_and_calendar_page(found):
     event, meeting = loaded_event(1), task_given("东一").meeting
     event.day = event.last_day = day = meeting.day
     word = f"{day.month}月{day.day}日"
@@ -153,7 +153,7 @@ def test_a_day_finds_its_events_and_records_and_its_page(found):
     assert "会议" not in found("jie", word), "a record of another village"
 
 
-def test_the_list_of_records_and_the_calendar_have_the_day_that_was_looked_for(visitor, in_db):
+def test_meeting_list_and_calendar_link_follow_the_searched_date(visitor, in_db):
     meeting, day = in_db(lambda: ((task := task_given("东一")).meeting.id, task.meeting.day))
     lin, link = visitor("lin"), f'href="/meetings/{meeting}"'
     assert link in lin.open(f"/meetings?search={day.month}月{day.day}日")
@@ -182,18 +182,18 @@ def test_people_are_found_by_their_name_with_their_unit_or_post(found, person):
     assert "人" not in found("hebo", "潘秀珍 东一")
 
 
-def test_february_is_not_looked_for_in_the_title_of_december():
+def test_search_for_february_does_not_match_december_titles():
     assert [word_parameters([word])["within0"] for word in ("2月", "3月")] == [None, "%3月%"]
 
 
-def test_a_hit_is_nearer_the_more_of_a_name_was_typed():
+def test_hit_distance_ranks_exact_before_prefix_before_substring():
     hit = Hit("温家兴", "/", names="wenjiaxing wjx")
     typed = ["温家兴", "wjx", "温家", "wen", "家兴", "jia", "罗"]
     assert [hit.distance([words]) for words in typed] == [0, 0, 1, 1, 2, 2, 3]
 
 
 @pytest.mark.parametrize(("login", "most"), [("lin", 13), ("feng", 17), ("hebo", 10)])
-def test_few_statements_are_sent_whatever_the_word(visitor, statements, login, most):
+def test_search_runs_few_sql_statements_for_any_word(visitor, statements, login, most):
     """The search is asked again at each typed word."""
     someone, sent = visitor(login), {}
     for words in ("东一", "温家兴", "wjx", "w", "东", "党课", "12月28日", "东一党课", "东一12月党课", "老温", "温佳兴"):
@@ -204,13 +204,13 @@ def test_few_statements_are_sent_whatever_the_word(visitor, statements, login, m
     assert max(sent.values()) <= most, sent
 
 
-def test_signs_and_nonsense_find_nothing(groups):
+def test_punctuation_and_nonsense_find_nothing(groups):
     for words in ("", "  ", "！？", "%", "_", "\\", "'", "a-b-c-d-e-f-g-h-i-j", "东" * 5000):
         assert groups("lin", words) == [], words
 
 
 @pytest.mark.parametrize("login", ["hebo", "feng", "jie", "wen", "gu", "ji", "axi", "aan"])
-def test_everything_that_somebody_finds_opens(app, visitor, in_db, person, login):
+def test_every_search_result_opens_for_the_user_who_found_it(app, visitor, in_db, person, login):
     in_db(lambda: task_given("东一"))
     browser = visitor(login)
     with app.test_request_context(), reading():
@@ -227,7 +227,7 @@ def test_an_event_for_invited_people_is_not_found_by_others(found):
     assert found("hebo", "约谈") == {}
 
 
-def test_the_page_works_without_a_script_and_a_part_of_it_with_one(visitor):
+def test_search_returns_a_full_page_or_an_htmx_partial(visitor):
     lin = visitor("lin")
     for is_part in (False, True):
         page = lin.open("/find?words=wjx", htmx=is_part)

@@ -86,9 +86,7 @@ def test_an_election_leads_to_a_handover_that_gives_the_new_secretary_role_and_t
     ("leaving", "values", "undoing"),
     [("facts/new/died", {}, "withdraw"), ("transfer", {"to_id": "0", "destination": "乐从镇"}, "correct")],
 )
-def test_work_of_a_member_who_left_by_a_wrong_entry_goes_and_comes_back(
-    visitor, in_db, roles, leaving, values, undoing
-):
+def test_handover_after_a_mistaken_departure_can_be_withdrawn(visitor, in_db, roles, leaving, values, undoing):
     with in_db:
         issue_card(member("冯月好"), by=account("lin"), at=now())
         page_of_member, heir = f"/members/{member('冯月好').id}", account("mai").id
@@ -127,7 +125,7 @@ def test_a_stand_in_hands_back_only_the_work_that_was_taken_over(visitor, in_db,
     assert in_db(lambda: db.session.scalars(select(Task.owner_name)).all()) == ["冯月好", "麦小苗"]
 
 
-def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(visitor, in_db):
+def test_handover_without_roles_needs_no_confirmation_and_can_be_withdrawn(visitor, in_db):
     with in_db:
         for owner in ("潘秀珍", "罗耀祥"):
             task_given("东一", owner=owner).text = f"{owner}的事"
@@ -154,13 +152,13 @@ def test_the_undo_of_a_handover_is_offered_for_a_week(visitor, in_db):
         assert ("撤回交接" in aan.open(f"/handovers/{key}")) is is_offered
 
 
-def test_the_list_keeps_a_task_that_went_on_or_left_the_branch(visitor, in_db):
+def test_handover_list_keeps_a_task_that_was_passed_on_again(visitor, in_db):
     in_db(lambda: task_given("东一", owner="冯月好"))
     for key in in_db(lambda: (handed_over("feng", "mai").id, handed_over("mai", "gu").id)):
         assert "把路量好" in visitor("lin").open(f"/handovers/{key}/list")
 
 
-def test_the_list_gains_no_task_of_a_later_handover(visitor, in_db):
+def test_handover_list_omits_tasks_of_a_later_handover(visitor, in_db):
     feng, path = visitor("feng"), in_db(lambda: f"/members/{member('潘秀珍').id}/handover")
     for _ in range(2):
         in_db(lambda: task_given("东一", owner="潘秀珍"))
@@ -168,7 +166,7 @@ def test_the_list_gains_no_task_of_a_later_handover(visitor, in_db):
     assert feng.open("/handovers/1/list").html.count("把路量好") == 1
 
 
-def test_the_list_gains_no_task_that_stayed_and_went_on_a_later_day(visitor, in_db):
+def test_handover_list_omits_a_task_reassigned_on_a_later_day(visitor, in_db):
     with in_db:
         task = task_given("东一", owner="麦小苗")
         key = handed_over("feng", "mai").id
@@ -202,7 +200,7 @@ def test_only_work_that_was_really_taken_over_is_proposed_to_go_back(context):
     assert staying() == set()
 
 
-def test_who_reads_confirms_and_withdraws_a_handover(context, person):
+def test_read_confirm_and_withdraw_permissions_of_a_handover_are_as_expected(context, person):
     """People who are replaced withdraw only a handover that they sent, and nobody else's authority."""
     logins = sorted(db.session.scalars(select(Account.login)))
 
@@ -230,7 +228,7 @@ def test_neither_side_confirms_a_handover(visitor, in_db):
         assert "不能确认自己的交接" in visitor(login).post(f"{path}/confirmation"), login
 
 
-def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
+def test_handover_can_be_withdrawn_until_the_end_of_its_seventh_day(context):
     handover = handed_over("feng", "mai")
     assert db.session.scalar(undoable_handovers(account("hebo"), today())) is None
     for days, last in ((WITHDRAWN_WITHIN, today()), (WITHDRAWN_WITHIN + timedelta(days=1), None)):
@@ -265,7 +263,7 @@ CLERKS = (
 
 
 @pytest.mark.parametrize(("ends", "before", "after"), CLERKS)
-def test_the_successor_has_a_role_once_and_for_the_longer_time(context, ends, before, after):
+def test_successor_gets_a_role_once_with_the_later_end_date(context, ends, before, after):
     held(Role.RECORDER, "feng").until = ends
     for short, until in before:
         give("mai", Role.RECORDER, short, until=until)
@@ -275,7 +273,7 @@ def test_the_successor_has_a_role_once_and_for_the_longer_time(context, ends, be
     assert {grant.since for grant in grants} == {today()}
 
 
-def test_a_role_that_begins_later_neither_begins_early_nor_is_lost(context):
+def test_future_role_is_handed_over_with_its_start_date(context):
     later = soon(21)
     held(Role.RECORDER, "feng").until = soon(20)
     give("feng", Role.RECORDER, "东二", since=later)
@@ -323,7 +321,7 @@ def test_the_form_lists_all_work_of_a_person_that_its_reader_may_hand_over(visit
     assert lin.open(f"/members/{key}/handover").words == first_page.words
 
 
-def test_all_work_of_a_person_goes_or_ends_and_comes_back(visitor, in_db):
+def test_handover_moves_or_ends_all_work_and_withdrawal_restores_it(visitor, in_db):
     in_db(work_of_every_kind)
     path, lin, aan = FENG, visitor("lin"), visitor("aan")
     first_page, heir = lin.open(path), in_db(lambda: str(account("hebo").id))
@@ -359,14 +357,14 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 
-def test_a_successor_who_had_the_role_on_loan_or_for_later_gets_it_now(context):
+def test_successor_with_a_delegated_or_future_role_gets_it_at_once(context):
     give("zhou", Role.VERIFIER, "西樵镇", since=soon(30))
     lend(to="zhou", by="wu")
     handed_over("wu", "zhou")
     assert (roles_of("wu"), roles_of("zhou")) == (set(), {"党建办干事（西樵镇）", "复核人（西樵镇）"})
 
 
-def test_nobody_is_followed_by_an_administrator_by_two_or_by_a_closed_account(context):
+def test_handover_is_refused_for_an_admin_a_disabled_account_or_a_second_time(context):
     sent = handover_sent()
     for login, heir, sentence in (("wen", "axi", "系统管理员不能兼任"), ("feng", "hebo", "还在等确认")):
         with pytest.raises(RuleBroken, match=sentence):
@@ -401,7 +399,7 @@ def test_a_handover_is_not_undone_if_the_leaver_can_no_longer_have_the_role(cont
     assert handover.withdrawn_at is None
 
 
-def test_without_a_successor_by_the_register_nobody_is_proposed(visitor, in_db):
+def test_handover_without_a_known_successor_can_only_end_the_role(visitor, in_db):
     in_db(secretary)
     lin, post = visitor("lin"), in_db(lambda: posts_held(EAST, today())[0].id)
     path = lin.fill_in(f"/posts/{post}/end", until=ago(2), basis="免职").location

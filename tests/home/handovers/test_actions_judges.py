@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.home.handovers.parts import parts_of
 
 
-def test_the_chair_is_followed_as_chair(context):
+def test_successor_of_the_panel_chair_becomes_chair(context):
     round_ = planned()
     judge_of(round_, JUDGES[0]).background = "党代表"
     handed_over(JUDGES[0], "gu")
@@ -18,7 +18,7 @@ def test_the_chair_is_followed_as_chair(context):
     assert (heir.is_chair, heir.background) == (True, "党代表")
 
 
-def test_once_judges_score_nobody_takes_the_seat_over(context):
+def test_judge_seat_is_ended_not_handed_over_once_scoring_has_begun(context):
     round_, stations = scoring()
     submitted(round_, stations[0], JUDGES[1])
     db.session.commit()
@@ -31,7 +31,7 @@ def test_once_judges_score_nobody_takes_the_seat_over(context):
     assert judge_of(loaded(round_.id), JUDGES[1]).is_active
 
 
-def test_a_seat_is_not_skipped_if_scoring_began_while_the_handover_waited(context):
+def test_handover_is_refused_if_scoring_began_while_it_waited(context):
     round_ = planned()
     sent = sent_for(JUDGES[1], "gu")
     round_.stage = Stage.SCORING
@@ -39,7 +39,7 @@ def test_a_seat_is_not_skipped_if_scoring_began_while_the_handover_waited(contex
         confirmed(f"/{sent.id}")
 
 
-def test_a_judge_of_the_round_gets_no_second_seat_and_a_closed_round_is_no_work(context):
+def test_successor_gets_no_second_seat_and_closed_rounds_are_not_handed_over(context):
     round_ = planned()
     handed_over(JUDGES[1], JUDGES[2])
     assert sum(judge.is_active for judge in loaded(round_.id).judges) == len(JUDGES) - 1

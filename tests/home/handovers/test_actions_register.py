@@ -54,7 +54,7 @@ def test_an_election_for_next_monday_hands_over_on_that_day_and_can_be_undone(vi
         )
 
 
-def test_a_withdrawn_election_takes_its_handover_along(visitor, in_db, monday_comes):
+def test_withdrawing_an_election_also_withdraws_its_pending_handover(visitor, in_db, monday_comes):
     in_db(secretary)
     lin = visitor("lin")
     sent = lin.fill_in(elect(lin, "何炳坤", MONDAY)).location
@@ -66,7 +66,7 @@ def test_a_withdrawn_election_takes_its_handover_along(visitor, in_db, monday_co
     assert in_db(lambda: (roles_of("wen"), roles_of("hebo"))) == ({"书记（樵东村）"}, set())
 
 
-def test_a_withdrawn_election_leads_back_from_a_handover_that_is_done(visitor, in_db):
+def test_withdrawing_an_election_redirects_to_its_completed_handover(visitor, in_db):
     """The register knows no earlier 书记, so nothing else would tell of the authority."""
     lin = visitor("lin")
     sent = lin.fill_in(elect(lin, "何炳坤"), heir_id=in_db(lambda: account("hebo").id), basis="批复").location
@@ -80,7 +80,7 @@ def test_a_withdrawn_election_leads_back_from_a_handover_that_is_done(visitor, i
         assert withdraw_with_post(post, account("lin")) == "", "it is back already"
 
 
-def test_a_withdrawn_post_leaves_the_handovers_that_did_not_come_from_it(context):
+def test_withdrawing_a_post_keeps_unrelated_handovers(context):
     post = secretary("何炳坤")
     of_clerk, of_secretary = sent_for("feng", "hebo"), sent_for("wen", "hebo", post.since - timedelta(days=1))
     withdraw_with_post(post, account("lin"))
@@ -119,7 +119,7 @@ def test_a_clerk_who_moved_to_another_village_hands_over_in_her_former_branch(vi
         assert (roles_of("hebo"), count_of(Place, Place.contact == "冯月好")) == ({"支部文书（东一）"}, 0)
 
 
-def test_the_next_handover_is_that_of_the_leaver_and_offered_only_to_its_sender(app, person):
+def test_next_handover_url_is_the_leavers_and_only_for_users_who_may_send_it(app, person):
     disable("feng")
     feng, wen, village = [member("冯月好").id], [member("温家兴").id], unit("樵东村")
     with app.test_request_context():

@@ -29,7 +29,7 @@ def activate_with_slip(login, issuer="lin"):
     activate_account(account(login), usable_slip(code, now()).id, FRESH, now())
 
 
-def test_she_is_asked_to_confirm_only_her_handovers_and_can_take_them_back(lin, in_db):
+def test_manager_confirms_and_withdraws_only_handovers_of_local_roles(lin, in_db):
     with in_db:
         hers, other = (f"/handovers/{sent_for(*logins).id}" for logins in (("feng", "mai"), ("wen", "gu")))
     desk = lin.open("/")
@@ -52,7 +52,7 @@ CHANGES = {
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_her_confirmation_must_still_hold_on_the_day(context, change):
+def test_managers_confirmation_is_checked_again_on_the_handover_date(context, change):
     handover = sent_for("feng", "mai", soon(7))
     confirm_handover(handover, by=person("lin"), at=now())
     CHANGES[change]()
@@ -66,7 +66,7 @@ def test_her_confirmation_must_still_hold_on_the_day(context, change):
 
 
 @pytest.mark.parametrize("has_new_password", [False, True])
-def test_a_reserved_role_ends_her_password_on_the_way_there_and_back(context, has_new_password):
+def test_handing_over_a_reserved_role_voids_passwords_from_manager_slips(context, has_new_password):
     activate_with_slip("mai")
     handover = sent_for("gu", "mai")
     assert "麦小苗的激活条" in warnings_of(handover)[0]
@@ -80,7 +80,7 @@ def test_a_reserved_role_ends_her_password_on_the_way_there_and_back(context, ha
     assert (account("gu").is_activated, account("mai").is_activated) == (False, has_new_password)
 
 
-def test_she_cannot_bring_back_a_reserved_role(context):
+def test_manager_cannot_withdraw_the_handover_of_a_reserved_role(context):
     handover = handed_over("gu", "jie")
     end_role("jie")
     end_role("jie")

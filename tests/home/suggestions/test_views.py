@@ -5,7 +5,7 @@ import re
 import pytest
 
 
-def test_every_page_leads_to_a_note_that_knows_the_page(visitor):
+def test_suggestion_records_the_page_that_it_was_sent_from(visitor):
     person = visitor("hebo")
     link = next(a["href"] for a in person.open("/rules").document.all("a") if a["href"].startswith("/suggestions/new"))
     person.fill_in(link, "/suggestions/new", text="看不懂")
@@ -13,12 +13,12 @@ def test_every_page_leads_to_a_note_that_knows_the_page(visitor):
     assert ("提出人 何炳坤" in words, "所在页面 /rules" in words) == (True, True)
 
 
-def test_an_empty_or_endless_note_is_refused(visitor):
+def test_empty_or_overlong_suggestion_is_refused(visitor):
     for text in (" ", "长" * 5001):
         visitor("hebo").fill_in("/suggestions/new", text=text, status=422)
 
 
-def test_only_the_author_and_the_office_see_it(visitor, monkeypatch):
+def test_suggestion_is_visible_only_to_its_author_and_the_office(visitor, monkeypatch):
     for login, authors in (("zhou", ["何炳坤", "冯月好"]), ("hebo", ["何炳坤"]), ("feng", ["冯月好"])):
         assert re.findall(r"(\w+)，\d+年", visitor(login).open("/suggestions").words) == authors
     monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 1))
@@ -38,7 +38,7 @@ def test_the_office_answers_and_the_author_reads_it(visitor):
     assert "1 条意见建议待答复" in office.open("/"), "so their own note is no work of theirs"
 
 
-def test_the_look_is_kept_in_the_browser(visitor):
+def test_appearance_settings_are_stored_in_a_cookie(visitor):
     person = visitor()
     answer = person.post("/appearance", large="1", theme="dark", next="/sign-in", login="zhou")
     assert answer.location == "/sign-in"

@@ -35,7 +35,7 @@ def test_the_desk_of_the_town_staff_and_the_overview_begin_with_the_cards(visito
         assert "个站有星级" not in visitor(login).open("/"), login
 
 
-def test_a_branch_has_held_all_when_it_and_its_groups_lack_nothing_that_is_due_with_the_month(context):
+def test_branch_is_complete_when_it_and_its_groups_held_all_due_meetings(context):
     bare()
     enable("东一", "东二", "西一")
     for name in ("东一", "东二"):
@@ -114,7 +114,7 @@ def test_a_party_day_of_the_town_counts_only_for_the_branches_that_are_expected(
     assert next_party_day(day).planned == 2
 
 
-def test_the_coming_events_do_not_deny_a_party_day_that_the_card_counts(visitor, in_db):
+def test_upcoming_events_panel_does_not_contradict_the_party_day_card(visitor, in_db):
     with in_db:
         bare()
         published("西一", today() + timedelta(days=20), title="走访老党员")
