@@ -59,7 +59,7 @@ def outcome():
     }
 
 
-def test_all_six_orders_end_alike_and_the_first_roster_can_be_taken_back(app, visitor, in_db):
+def test_setup_steps_give_the_same_result_in_any_order(app, visitor, in_db):
     empty = engines.keep(app.config["SETTINGS"])
 
     def new_office():

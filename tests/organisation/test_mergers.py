@@ -39,7 +39,7 @@ MERGERS = """
 """
 
 
-def test_a_unit_does_not_end_before_its_last_change_or_before_its_last_lower_unit_left(context):
+def test_unit_cannot_end_before_its_last_change_or_while_it_has_subunits(context):
     village = branch("新涌村", "西樵镇", UnitKind.VILLAGE)
     change(village, name="新涌村党总支", since=ago(9), basis=BASIS)
     move(branch("新一", "新涌村"), "樵西村")
@@ -50,7 +50,7 @@ def test_a_unit_does_not_end_before_its_last_change_or_before_its_last_lower_uni
     assert [state.until for state in states_of(village)] == [ago(1), ago(10)]
 
 
-def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(context):
+def test_only_a_unit_without_members_subunits_and_grants_can_be_dissolved(context):
     place = branch("西二")
     member = member_of(place)
     enter(member_of(place, "莫去世"), FactKind.DIED, str(ago(9)))
@@ -71,7 +71,7 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(context):
     assert_refused("已经撤销", move, place, "樵东村")
 
 
-def test_a_unit_does_not_come_back_below_an_ended_one_or_beside_a_namesake(office):
+def test_ending_cannot_be_undone_below_an_ended_parent_or_beside_a_namesake(office):
     old_branch, other_branch = branch("西二", founded_on=today()), branch("西三")
     group = group_of(other_branch)
     end(group)
@@ -84,7 +84,7 @@ def test_a_unit_does_not_come_back_below_an_ended_one_or_beside_a_namesake(offic
         assert_refused("又有变动", undo_ending, ended_unit, by=office, at=now())
 
 
-def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, person):
+def test_merger_moves_members_and_subunits_from_the_next_day(office, person):
     old, joint = branch("西二"), branch("联合一", form=UnitForm.JOINT_BRANCH, founded_on=today())
     group, member = group_of(old), member_of(old)
     for began_on in (date(2021, 3, 2), date(2026, 3, 2), ago(-9)):
@@ -108,14 +108,14 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, per
     )
 
 
-def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_branch(context):
+def test_merger_refuses_an_unsuitable_successor(context):
     group_of(unit("西一"), "西一小组")
     for short, successor, sentence in cases(MERGERS):
         assert_refused(sentence, end, unit(short), unit(successor))
     end(unit("第二小组"), unit("第一小组"))
 
 
-def test_a_merger_by_mistake_is_taken_back_whole_within_thirty_days_and_once(office):
+def test_merger_can_be_undone_completely_once_within_thirty_days(office):
     task_given("东一", owner="何炳坤")
     old_branch, old_rows = unit("东一"), stored_rows()
     end(old_branch, unit("东二"))
@@ -130,7 +130,7 @@ def test_a_merger_by_mistake_is_taken_back_whole_within_thirty_days_and_once(off
     assert_refused("三十天以内", undo_ending, old_branch, by=office, at=now())
 
 
-def test_a_merger_is_taken_back_after_a_later_change_was_taken_back_too(office):
+def test_merger_can_be_undone_after_a_later_change_was_reverted(office):
     old = unit("东一")
     coming_ids = db.session.scalars(select(Event.id).where(Event.unit_id == old.id, Event.starts_at > now())).all()
     end(old, unit("东二"))
@@ -142,7 +142,7 @@ def test_a_merger_is_taken_back_after_a_later_change_was_taken_back_too(office):
     assert (old.ended_on, event.unit_id) == (None, old.id)
 
 
-def test_a_merger_with_which_somebody_went_on_is_not_taken_back(office):
+def test_merger_cannot_be_undone_after_a_later_change(office):
     old_branch = branch("西二")
     member_of(old_branch)
     group = group_of(old_branch)
@@ -156,7 +156,7 @@ def test_a_merger_with_which_somebody_went_on_is_not_taken_back(office):
     assert stored_rows() == merged
 
 
-def test_nobody_reads_more_after_a_merger(visitor, in_db):
+def test_merger_carries_over_the_member_role_but_no_working_roles(visitor, in_db):
     def held(short):
         accounts = [person(login) for login in ("feng", "hebo")]
         roles = Role.RECORDER, Role.MEMBER

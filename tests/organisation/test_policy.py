@@ -19,7 +19,7 @@ read_first_week           .    o   o    .  o   .   .     .  .     .   .   .    .
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_unit_permissions_match_the_expected_table(person):
     things = {
         "village": lambda: (unit("樵东村"),),
         "branch": lambda: (unit("东一"),),

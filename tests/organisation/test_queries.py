@@ -50,7 +50,7 @@ def test_the_work_of_an_ended_unit_passes_to_its_successor_or_else_to_its_parent
     assert names(queries.successors_of(unit("西二"))) == "西三 西一"
 
 
-def test_an_earlier_day_has_the_units_and_names_of_that_day(village):
+def test_queries_for_a_past_date_return_the_units_and_names_of_that_date(village):
     change(village, short_name="西村", since=ago(2), basis="批复")
     states = sorted(queries.states_below(village, ago(2)), key=lambda state: state.unit_id)
     assert names(states) == "西村 西一 西厂 西三 西五 老组 新组"
@@ -70,7 +70,7 @@ def test_a_present_unit_is_found_by_parts_of_its_name_and_by_pinyin():
     assert [where(queries.of_units(Unit.id, words)) for words in ("西五支部", "西四")] == ["西五 老组 新组", ""]
 
 
-def test_a_unit_belongs_to_its_village_even_to_an_ended_one_and_an_organ_to_none():
+def test_village_names_covers_ended_villages_but_not_town_organs():
     end(branch("新涌社区", "西樵镇", UnitKind.COMMUNITY))
     places = map(unit, ("新组", "新涌社区", "机关一支部", "西樵镇"))
     villages = [queries.village_names().get(first_level_of(place.path)) for place in places]
@@ -78,7 +78,7 @@ def test_a_unit_belongs_to_its_village_even_to_an_ended_one_and_an_organ_to_none
 
 
 @pytest.mark.both_engines
-def test_siblings_keep_the_order_of_entry_where_their_ids_gain_a_digit(village):
+def test_siblings_are_sorted_by_numeric_id_not_by_path_text(village):
     for name, ids in (("西五", "1000/"), ("西厂", "999/"), ("新组", "1000/1001/")):
         unit(name).path = village.path + ids
     listed = [row.short_name for row in db.session.scalars(queries.all_units()) if village.contains(row)]

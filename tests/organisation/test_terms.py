@@ -24,7 +24,7 @@ def due(until):
     return names(place for _, place in db.session.execute(terms_due(until)))
 
 
-def test_villages_have_five_years_and_others_three_by_the_rule_of_the_election_day(office):
+def test_term_length_depends_on_the_unit_and_the_rule_on_election_day(office):
     set_rule(TERM_YEARS, 4, date(2026, 3, 11))
     places = ["樵东村", "樵园社区", "东一", "樵园花园", "机关一支部"]
     assert [elect(unit(short), MARCH).due_on for short in places] == [date(2031, 3, 10)] * 4 + [date(2029, 3, 10)]
@@ -33,7 +33,7 @@ def test_villages_have_five_years_and_others_three_by_the_rule_of_the_election_d
     )
 
 
-def test_a_new_term_ends_the_one_before_the_day_before():
+def test_new_term_ends_the_previous_term_one_day_earlier():
     place = branch("西二")
     first, second = elect(place, date(2023, 3, 1)), elect(place, MARCH)
     assert (first.ended_on, second.ended_on, second.basis) == (date(2026, 3, 9), None, BASIS)

@@ -26,7 +26,7 @@ NAMES = f"""
 """
 
 
-def test_the_name_tells_the_words():
+def test_intranet_name_and_wording_are_derived_from_the_town_name():
     for name, *words in cases(NAMES):
         names = TownNames(name)
         assert [names.intranet, names.committee, names.wording(SENTENCE)] == words, name
@@ -36,7 +36,7 @@ def become_a_street(**more):
     change(unit("西樵镇"), short_name="白沙街道", name="中共白沙街道工作委员会", **more)
 
 
-def test_pages_take_a_new_name_at_once(visitor, in_db):
+def test_pages_show_a_new_town_name_at_once(visitor, in_db):
     assert "<b>西樵镇</b>" in visitor().open("/sign-in")
     in_db(become_a_street)
     page = visitor().open("/sign-in")
@@ -44,7 +44,7 @@ def test_pages_take_a_new_name_at_once(visitor, in_db):
     assert "直接交街道里办" in visitor("hebo").open("/matters/new")
 
 
-def test_labels_speak_of_the_street_and_names_stay(visitor, in_db):
+def test_labels_switch_to_subdistrict_wording_but_unit_names_do_not(visitor, in_db):
     assert "全镇概览" in visitor("chen").open("/")
     in_db(become_a_street)
     in_db(lambda: change(unit("东一"), short_name="镇南"))
@@ -62,7 +62,7 @@ def test_labels_speak_of_the_street_and_names_stay(visitor, in_db):
         assert (label in words, re.findall(".?(?<!西樵)镇(?!南).?", words)) == (True, []), path
 
 
-def test_texts_that_leave_the_office_speak_of_the_street(context):
+def test_announcements_and_feeds_use_subdistrict_wording(context):
     event = published("西樵镇")
     assert in_force(CONTACT) == "西樵镇党建工作办公室"
     become_a_street()
@@ -76,12 +76,12 @@ def test_a_contact_that_the_office_wrote_stays_as_written(person):
     assert in_force(CONTACT) == "组织办"
 
 
-def test_papers_from_before_the_town_became_a_street_keep_their_words(context):
+def test_wording_for_dates_before_the_change_to_a_subdistrict_is_unchanged(context):
     become_a_street(since=ago(1), basis="撤镇设街道")
     assert [town_wording("上级党委", day) for day in (date(2020, 1, 1), today())] == ["上级党委", "上级党工委"]
 
 
-def test_the_form_and_the_figures_of_a_street_name_its_committee(visitor, in_db):
+def test_subdistrict_form_and_figures_use_its_working_committee_name(visitor, in_db):
     in_db(become_a_street)
     town_id, community_id = in_db(lambda: (unit("白沙街道").id, unit("樵园社区").id))
     office = visitor("lin")

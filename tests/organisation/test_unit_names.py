@@ -61,7 +61,7 @@ REFUSALS = """
 """
 
 
-def test_a_unit_is_found_as_people_write_it():
+def test_unit_finder_matches_common_spellings_of_a_name():
     finder = UnitFinder(reversed(units().values()))
     for short, *words in cases(MEANT):
         for word in words:
@@ -72,7 +72,7 @@ def test_numbers_up_to_99_are_read_as_words():
     assert [normalised_name(name) for name in ("第12支部", "101厂", "门第")] == ["十二支部", "101厂", "门第"]
 
 
-def test_what_is_only_similar_is_proposed_and_never_taken():
+def test_similar_unit_name_is_proposed_but_never_matched():
     finder = UnitFinder(units().values())
     assert finder.find("樵东村").unit
     assert finder.find("机关").asks == {"机关": ["中共西樵镇机关第一支部委员会"]}
@@ -80,14 +80,14 @@ def test_what_is_only_similar_is_proposed_and_never_taken():
         assert finder.find(word, is_branch).why_not("支部") == sentence
 
 
-def test_of_a_column_of_unknown_words_only_the_first_forty_get_proposals():
+def test_only_the_first_forty_unknown_names_get_proposals():
     finder = UnitFinder(units().values())
     proposals = [names(finder.find("机关" + " " * number).similar) for number in range(41)]
     assert proposals == ["机关一支部"] * 40 + [""]
     assert names(finder.find("樵东村党支部").similar) == "樵东村"
 
 
-def test_village_branch_and_ending_tell_namesakes_apart():
+def test_unit_finder_tells_namesakes_apart_by_parent_and_suffix():
     units_by_name = units(NAMESAKES)
     finder = UnitFinder(units_by_name.values())
     for word, above, found in cases(CHOSEN):

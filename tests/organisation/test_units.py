@@ -51,7 +51,7 @@ def history(place):
     return [(state.short_name, state.since, state.until, state.basis) for state in states_of(place)]
 
 
-def test_each_kind_has_its_forms_and_its_parents():
+def test_each_unit_kind_allows_only_certain_forms_and_parents():
     for value, forms, sentence in cases(KINDS):
         kind = UnitKind(value)
         assert why_not_form(kind, None) == f"{kind.label}的组织形式应是{forms}。"
@@ -60,7 +60,7 @@ def test_each_kind_has_its_forms_and_its_parents():
     assert (organ.may_be_below(unit("西樵镇")), organ.may_be_below(organ)) == (True, False)
 
 
-def test_what_cannot_be_is_neither_founded_nor_the_result_of_a_change():
+def test_invalid_values_are_refused_when_creating_or_changing_a_unit():
     for values, sentence in [
         ({"form": UnitForm.OFFICE}, "组织形式应是"),
         ({"is_functional": True}, "只有小区党支部"),
@@ -86,7 +86,7 @@ def test_a_branch_with_groups_may_become_a_joint_one_and_still_has_members():
     assert place in db.session.scalars(branches()).all()
 
 
-def test_a_move_that_cannot_be_is_refused():
+def test_invalid_unit_move_is_refused():
     branch("西二", founded_on=today())
     branch("新村", "西樵镇", UnitKind.VILLAGE, founded_on=today())
     for short, parent, sentence in cases(MOVES):
@@ -100,7 +100,7 @@ def test_a_move_that_cannot_be_is_refused():
     move(lower, "公司", MARCH)
 
 
-def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not():
+def test_dated_change_keeps_the_name_history_and_a_correction_rewrites_it():
     place = branch("西二", founded_on=date(2020, 1, 1))
     change(place, short_name="改错了", since=MARCH, basis=BASIS)
     assert one(Entry, act="unit.edited", ref_id=place.id).facts["changes"] == {"简称": ["西二", "改错了"]}
@@ -117,7 +117,7 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     assert state_on(place, BEGINNING), "no day of it is lost"
 
 
-def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
+def test_move_takes_subunits_along_and_keeps_the_earlier_history(office):
     place, group, old, new = map(unit, ("东一", "第一小组", "樵东村", "樵西村"))
     move(place, "樵西村", MARCH)
     assert (place.parent_id, group.path, group.version) == (new.id, f"{new.path}{place.id}/{group.id}/", 2)
@@ -144,7 +144,7 @@ def test_a_branch_with_affiliations_does_not_become_functional():
     assert (place.is_branch, [state.is_functional for state in states_of(place)]) == (False, [True, False])
 
 
-def test_the_tree_is_not_endless():
+def test_unit_tree_is_limited_to_eight_levels():
     top = "西樵镇"
     for level in range(8):
         top = branch(f"机关{level}", top, UnitKind.ORGAN_BRANCH).short_name
@@ -155,7 +155,7 @@ def test_the_sizes_of_branches_are_those_of_the_regulation():
     assert [in_force(rule) for rule in (BRANCH_LEAST, COMMITTEE_FROM, BRANCH_MOST)] == [3, 7, 50]
 
 
-def test_a_unit_that_is_dated_back_counts_where_its_parent_stood_then():
+def test_backdated_unit_follows_the_earlier_moves_of_its_parent():
     chamber = branch("商会", "樵东村", UnitKind.ENTERPRISE_BRANCH, form=UnitForm.GENERAL_BRANCH)
     move(chamber, "樵西村", since=ago(60))
     move(chamber, "山根社区", since=ago(30))
@@ -169,7 +169,7 @@ def test_a_unit_that_is_dated_back_counts_where_its_parent_stood_then():
             assert firms & {*unit_ids_below(unit(short), ago(days))} == expected, (days, short)
 
 
-def test_a_general_branch_within_a_village_has_branches_and_stays_one_while_it_does():
+def test_general_branch_keeps_its_form_while_it_has_branches():
     area = branch("东片", form=UnitForm.GENERAL_BRANCH)
     assert_refused("只能设党小组", branch, "某", branch("东片一", "东片").short_name)
     assert_refused("请先移走", change, area, form=UnitForm.BRANCH)

@@ -23,7 +23,7 @@ def stored_fields(short_name):
     return {key: str(to_json_value(getattr(unit(short_name), key))) for key in NEW}
 
 
-def test_a_unit_is_founded(visitor, in_db):
+def test_office_creates_a_unit_with_the_form(visitor, in_db):
     person, path = visitor("lin"), f"/units/{EAST}/units/new"
     page = person.open(path)
     assert "请选择 经济社党支部 机关党支部 两新组织党支部 小区党支部 " in page.words
@@ -36,7 +36,7 @@ def test_a_unit_is_founded(visitor, in_db):
         assert logged("unit.founded")[-1] == f"林素芬设立了经济社党支部 {NEW['name']}（联合党支部）"
 
 
-def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in_db):
+def test_recorder_can_create_only_groups_in_their_own_branch(visitor, in_db):
     person = visitor("feng")
     path = f"/units/{BRANCH}/units/new"
     group = {"name": "东一经济社党支部第三小组", "short_name": "第三小组", "form": "group", "kind": "party_group"}
@@ -47,7 +47,7 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
     person.open("/units/7/units/new", status=403)
 
 
-def test_a_recorder_enters_the_phone_of_the_own_branch_alone(visitor, in_db):
+def test_recorder_can_edit_the_phone_of_their_own_branch_only(visitor, in_db):
     person, path = visitor("feng"), f"/units/{BRANCH}/phone"
     with in_db:
         before = stored_fields("东一")
@@ -59,7 +59,7 @@ def test_a_recorder_enters_the_phone_of_the_own_branch_alone(visitor, in_db):
     person.open(f"/units/{SECOND}/phone", status=403)
 
 
-def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, in_db):
+def test_edit_form_rewrites_history_unless_a_start_date_is_given(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
     assert "只有小区" in person.fill_in(path, is_functional="y", status=422)
     form = person.open(path)
@@ -95,7 +95,7 @@ def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
         assert logged("unit.moved")[-1].startswith("林素芬")
 
 
-def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_db):
+def test_merger_form_moves_the_members_and_can_be_undone(visitor, in_db):
     person, path = visitor("lin"), f"/units/{SECOND}/end"
     assert "直接撤销 樵东村 / 东一 樵西村 / 西一 机关一支部 最后" in person.open(path).words
     assert "2 名党员" in person.fill_in(path, successor_id="0", on=str(today()), basis="撤并", status=422)

@@ -14,7 +14,7 @@ from xiqiao.imports.importers import Action
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_units_below_a_bare_name_stay_below_the_town():
+def test_units_listed_after_a_row_with_only_a_name_stay_below_the_town():
     rows = [
         ["党组织名称", "成立日期"],
         ["岩门村党总支", "2020-3-1"],
@@ -25,7 +25,7 @@ def test_units_below_a_bare_name_stay_below_the_town():
     assert unit("大湾村").parent_id == unit("坪上村").parent_id == unit("岩门村").parent_id
 
 
-def test_a_bare_name_is_left_out_in_the_preview_and_taken_in_again():
+def test_row_with_only_a_name_can_be_left_out_and_included_again():
     batch = taken_in(
         book([["党组织名称", "成立日期"], ["各村党组织", None], ["大湾村党支部", "2021-3-1"]]), "单位.xlsx", "units"
     )

@@ -10,7 +10,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
 
-def test_a_change_outdates_the_previews_that_read_it(context):
+def test_changing_a_source_row_outdates_the_preview(context):
     for model, kind in (
         (Unit, "units"),
         (Unit, "lecturers"),

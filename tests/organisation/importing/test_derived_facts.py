@@ -97,35 +97,35 @@ FORMS = """
 """
 
 
-def test_the_full_name_tells_kind_form_and_short_name():
+def test_kind_form_and_short_name_are_derived_from_the_full_name():
     for name, above, facts in cases(FACTS):
         kind = kind_by_name(name, UNITS[above])
         short = short_name_of(name, kind, UNITS[above], FINDER)
         assert f"{kind.label} {form_by_names(kind, name).label} {short}" == facts, name
 
 
-def test_the_parent_is_the_only_unit_with_which_the_name_begins():
+def test_parent_is_the_one_unit_whose_name_is_a_prefix():
     for name, above in cases(PARENTS):
         assert unit_above(name, FINDER) is UNITS.get(above), name
 
 
-def test_where_a_branch_stands_decides_what_its_type_means():
+def test_unit_kind_is_derived_from_its_type_and_its_parent():
     for name, word, above, kind in cases(TYPES):
         assert (likely_kind(word, name, UNITS[above]) or "") == (kind and UnitKind(kind)), (name, word)
 
 
-def test_the_type_tells_the_form_before_the_name_does():
+def test_form_is_derived_from_the_type_before_the_name():
     for word, name, form in cases(FORMS):
         assert form_by_names(UnitKind.ENTERPRISE_BRANCH, word, name).label == form, name
 
 
-def test_a_parent_cell_may_only_repeat_the_village():
+def test_is_same_unit_recognises_the_party_names_of_a_village():
     same = ["新涌村党支部", "新涌党委", "新涌党总支"]
     others = ["新涌党支部", "新涌村联合党支部", "新河党委"]
     assert [name for name in same + others if is_same_unit("新涌村", name, FINDER)] == same
 
 
-def test_a_town_whose_short_name_is_no_place_is_not_cut_from_names():
+def test_generic_town_short_name_is_not_stripped_from_unit_names():
     places = units()
     town = places["西樵镇"]
     town.short_name = "党委"

@@ -46,7 +46,7 @@ NEW = f"""
 """
 
 
-def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(office):
+def test_nested_units_are_imported_with_first_terms_and_rolled_back(office):
     db.session.execute(delete(Term).where(Term.unit_id.in_([unit("东二").id, unit("西一").id])))
     old_rows = stored_rows()
     batch = confirmed(previewed(NEW, take_in))
@@ -104,7 +104,7 @@ DERIVED = """
 """
 
 
-def test_a_list_of_full_names_tells_parents_forms_and_new_names():
+def test_import_derives_parents_and_forms_from_full_names():
     confirmed(previewed(DERIVED, take_in, unsaid=["asks"]))
     assert [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")] == ["联合党支部", "党支部", "联合党支部"]
     full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
@@ -134,7 +134,7 @@ ANSWERS = {
 }
 
 
-def test_a_parent_or_a_kind_that_the_name_does_not_tell_is_asked_for():
+def test_import_asks_for_a_parent_or_kind_that_cannot_be_derived():
     group_of(branch("老人"), "先锋小组")
     batch = previewed(UNCLEAR, take_in)
     assert ANSWERS.keys() <= set(batch.questions)
@@ -172,7 +172,7 @@ CONTRADICTIONS = f"""
 """
 
 
-def test_a_row_that_contradicts_the_units_is_a_conflict_and_a_vaguer_one_changes_nothing():
+def test_contradicting_row_is_a_conflict_and_a_vaguer_row_changes_nothing():
     for short in ("西二", "西三", "西四"):
         branch(short, founded_on=date(2012, 7, 15))
     previewed(CONTRADICTIONS, take_in)
@@ -185,7 +185,7 @@ def test_a_rule_that_is_broken_on_writing_names_its_row_and_stops_the_import():
         confirmed(batch)
 
 
-def test_units_that_were_changed_since_are_not_taken_back(office):
+def test_roll_back_is_refused_for_units_changed_after_the_import(office):
     batch = confirmed(take_in(f"党组织全称,成立日期\n新涌村党总支,{today()}"))
     assert unit("新涌村").founded_on == today()
     elect(unit("新涌村"), today())

@@ -67,7 +67,7 @@ def result(match):
     return match.unit.short_name if match.unit else match.question or match.why_not()
 
 
-def test_a_title_says_whose_list_it_is_before_the_sheet_and_the_file():
+def test_list_owner_comes_from_the_title_before_the_sheet_and_file_name():
     finder = ListedUnits(UNITS.values())
     for titles, found in cases(OWNERS):
         assert result(finder.find_owner(row(titles), is_branch)) == found, titles
@@ -77,7 +77,7 @@ def test_a_title_says_whose_list_it_is_before_the_sheet_and_the_file():
     ]
 
 
-def test_a_word_is_looked_for_in_the_village_of_the_title():
+def test_unit_name_is_looked_up_within_the_village_of_the_title():
     finder = ListedUnits(UNITS.values())
     for title, word, found in cases(WORDS):
         assert result(finder.find_for_row(row(title), word)) == found, title
@@ -87,7 +87,7 @@ def test_a_word_is_looked_for_in_the_village_of_the_title():
     assert result(unfit).startswith("没有找到单位“榕树头”")
 
 
-def test_what_was_said_of_a_word_holds_where_nothing_else_is_called_so():
+def test_answer_about_a_unit_name_applies_if_no_unit_has_that_name():
     finder = ListedUnits(UNITS.values())
     answers = dict.fromkeys(["榕树头", "西一", "“名单”是哪个单位的名单？"], "东二")
     for title, kind, word, found in cases(ANSWERED):

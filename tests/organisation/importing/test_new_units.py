@@ -40,7 +40,7 @@ def roster_of(*branches):
     return book([[*HEAD, "所在支部"], *rows], "Sheet1")
 
 
-def test_one_answer_founds_the_branch_of_the_title_and_the_roll_back_takes_it_away(lin, in_db, new_units):
+def test_roster_creates_the_branch_in_its_title_and_roll_back_removes_it(lin, in_db, new_units):
     path = uploaded(lin, book([["西樵镇岩门村党支部党员花名册"], HEAD, ["田启明", *FACTS]], "Sheet"))
     page = lin.open(path)
     assert ("要一起设立吗" in page, "/imports/units/new" in page, new_units()) == (True, False, [])
@@ -52,7 +52,7 @@ def test_one_answer_founds_the_branch_of_the_title_and_the_roll_back_takes_it_aw
     assert new_units() == []
 
 
-def test_parents_come_from_the_names_and_the_same_roster_finds_its_units_again(lin, new_units):
+def test_new_units_get_parents_from_their_names_and_match_on_reimport(lin, new_units):
     content = roster_of(
         "岩门村第一党支部", "岩门村一支部", "岩门村第二党支部", "湖滨社区第一网格党支部", "樵东村东九经济社党支部",
         "中心小学党支部", "离退休干部党支部", "农村商业银行党支部", "大湾村", "东一",
@@ -77,7 +77,7 @@ def test_parents_come_from_the_names_and_the_same_roster_finds_its_units_again(l
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_she_corrects_a_parent_names_an_existing_unit_or_leaves_one_out(lin, in_db, new_units):
+def test_clerk_can_reparent_map_or_decline_a_proposed_unit(lin, in_db, new_units):
     path = uploaded(lin, roster_of("榕树党支部", "老祠堂党支部", "无名党支部", "河口党支部"))
     page = answered_page(lin, path, parent_0="岩门村", unit_1="东一", without_2="y", parent_3="东二")
     assert "不能按“东二”设立" in page
@@ -114,7 +114,7 @@ def test_a_roster_that_names_no_branch_takes_a_new_one_from_the_answer(lin, new_
     assert new_units() == ["岩门村党支部 村党组织 党支部 西樵镇"]
 
 
-def test_thirty_branches_take_one_answer(lin, new_units):
+def test_thirty_new_branches_are_created_with_one_answer(lin, new_units):
     path = uploaded(
         lin, roster_of(*(f"{place}湖村第{number}党支部" for place in "青白红金银" for number in "一二三四五六"))
     )
@@ -123,7 +123,7 @@ def test_thirty_branches_take_one_answer(lin, new_units):
     assert len(new_units()) == 35
 
 
-def test_stations_bring_their_villages(lin, in_db, new_units):
+def test_station_import_creates_missing_villages(lin, in_db, new_units):
     rows = "村（社区） 站点名称|湖滨社区 湖滨社区党群服务中心|荷塘村 荷塘村党群服务中心|东一 榕树头党群服务站"
     path = uploaded(lin, book(rows, "Sheet"), "places")
     assert "3 个都读好了" in answered_page(lin, path)
@@ -172,7 +172,7 @@ def test_the_column_of_villages_keeps_branches_of_one_name_apart(lin, new_units)
     assert new_units() == []
 
 
-def test_the_column_of_parents_founds_them_as_written(lin, new_units):
+def test_parent_column_creates_the_parents_as_written(lin, new_units):
     places = "中共西樵镇岩门村委员会/岩门村第一支部", "教育党总支/第一支部", "西樵镇党委/卫生院党支部"
     import_as_proposed(lin, roster_with("所属党总支", *places))
     assert set(new_units()) == {
@@ -184,7 +184,7 @@ def test_the_column_of_parents_founds_them_as_written(lin, new_units):
     }
 
 
-def test_a_row_without_a_village_takes_its_parent_and_bare_villages_are_found_by_their_full_names(lin, new_units):
+def test_parent_column_stands_in_for_an_empty_village_cell(lin, new_units):
     places = "岩门//第一支部", "/教育党总支/第一支部", "/卫生党总支/第一支部", "大湾//村党支部"
     import_as_proposed(lin, roster_with("行政村 所属党总支", *places))
     assert {line for line in new_units() if " 党支部 " in line} == {
@@ -196,7 +196,7 @@ def test_a_row_without_a_village_takes_its_parent_and_bare_villages_are_found_by
     assert "系统里都有了" in lin.open(uploaded(lin, roster_of("岩门村第一党支部")))
 
 
-def test_she_names_the_column_of_villages_and_answers_for_each_village(lin, in_db, new_units):
+def test_clerk_can_map_the_village_column_and_answer_for_each_village(lin, in_db, new_units):
     content = roster_with("片别", "岩门村/第一支部", "坪上村/第一支部", "大湾村/第一支部")
     path = uploaded(lin, content)
     assert "指明是哪一列" in lin.open(path)
@@ -212,7 +212,7 @@ def test_she_names_the_column_of_villages_and_answers_for_each_village(lin, in_d
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_the_roster_of_the_next_village_does_not_fill_the_branch_of_the_first(lin, in_db):
+def test_same_branch_name_in_another_villages_roster_creates_a_new_branch(lin, in_db):
     def titled(village, name):
         return book([[f"{village}党员名册"], [*HEAD, "所在支部"], [name, *FACTS, "第九支部"]], "Sheet1")
 
@@ -223,7 +223,7 @@ def test_the_roster_of_the_next_village_does_not_fill_the_branch_of_the_first(li
         assert parent_ids == [unit(village).id for village in ("岩门村", "坪上村", "大湾村")]
 
 
-def test_stations_go_to_the_branch_of_their_village_and_known_ones_stay(lin, in_db, new_units):
+def test_new_stations_go_to_their_villages_branch_and_known_ones_stay(lin, in_db, new_units):
     import_as_proposed(lin, book("所属村 站点名称|岩门 桥头党群服务站|湖滨居委会 湖滨党群服务中心", "Sheet"), "places")
     assert new_units() == ["岩门 村党组织 党总支 西樵镇", "湖滨居委会 社区党组织 党委 西樵镇"]
     rows = [
@@ -239,7 +239,7 @@ def test_stations_go_to_the_branch_of_their_village_and_known_ones_stay(lin, in_
     assert names == ["岩门", "岩门第一支部", "坪上村第一支部", "坪上村"]
 
 
-def test_a_roster_among_the_units_is_shown_its_way(lin):
+def test_roster_uploaded_as_units_links_to_the_member_import(lin):
     assert 'href="/imports/members/new"' in lin.open(uploaded(lin, roster_of("岩门村党支部"), "units")).html
 
 
@@ -266,7 +266,7 @@ def test_an_answer_that_is_not_accepted_says_why(lin):
         assert f"“{answer}”没有采用：樵东村在系统里是党" in answered_page(lin, path, unit_0=answer)
 
 
-def test_the_name_of_a_file_founds_no_unit_for_stations(lin, in_db, new_units):
+def test_station_import_creates_no_unit_from_the_file_name(lin, in_db, new_units):
     for name, station in (("党群服务站一览表.xlsx", "柳塘党群服务站"), ("岩门村党支部.xlsx", "锦华党群服务站")):
         content = book(f"序号 名称 地址|1 {station} 沿河路1号", "Sheet")
         path = uploaded(lin, content, "places", name=name)
@@ -278,7 +278,7 @@ def test_the_name_of_a_file_founds_no_unit_for_stations(lin, in_db, new_units):
     assert new_units() == []
 
 
-def test_a_unit_that_she_declined_stays_declined_until_she_removes_the_tick(lin, new_units):
+def test_declined_unit_stays_declined_until_it_is_unticked(lin, new_units):
     path = uploaded(lin, roster_of("榕树党支部", "无名党支部"))
     page = answered_page(lin, path, without_1="y")
     assert ("已选不设立" in page, "修改上级，或者" in page) == (True, False)
