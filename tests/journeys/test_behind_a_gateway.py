@@ -48,7 +48,7 @@ def phone(prefix, browser, tmp_path, request):
             yield user
 
 
-def test_a_member_replies_and_a_judge_hands_in_with_the_network_cut_half_way(phone, prefix):
+def test_member_reply_and_offline_scoring_work_behind_a_gateway(phone, prefix):
     server = phone.house
     prepare(server.app, *SHORT)
     with server.app.test_request_context():

@@ -16,7 +16,7 @@ from xiqiao.core.db import db
 SOON = today() + timedelta(days=12)
 
 
-def test_redrawing_the_month_leaves_a_half_typed_day_alone(walker):
+def test_redrawing_the_month_keeps_a_half_typed_date(walker):
     feng, late = walker("feng").open("/calendar/events/new"), []
     day, turn = feng.page.locator("#day"), feng.page.locator("#day-turn-1")
     feng.page.route("**/*starts=*", lambda route: late.append(route), times=1)
@@ -32,7 +32,7 @@ def test_redrawing_the_month_leaves_a_half_typed_day_alone(walker):
     expect(turn).to_be_focused()
 
 
-def test_months_turn_in_place_and_cancelled_events_are_struck_out(walker, house):
+def test_month_navigation_works_and_cancelled_events_are_struck_out(walker, house):
     with house.app.app_context():
         event = published("西樵镇", SOON, ends_at=at(SOON + timedelta(days=2)), title="防汛行动")
         cancel_event(event, "台风")
@@ -49,7 +49,7 @@ def test_months_turn_in_place_and_cancelled_events_are_struck_out(walker, house)
     hebo.arrives(here)
 
 
-def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walker, house):
+def test_notice_is_saved_as_a_picture_and_a_pasted_chain_becomes_replies(walker, house):
     with house.app.app_context():
         key = published("东一", SOON, title="走访老党员", wants_reply=True).id
         names = [member.name for member in expected_people(loaded(key))]
@@ -73,7 +73,7 @@ def test_a_notice_goes_to_the_group_and_its_chain_comes_back_with_one_press(walk
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)
 
 
-def test_a_branch_of_thirty_with_two_leaves_is_ticked_in_three_taps(walker, house):
+def test_arrival_of_thirty_with_two_excused_is_recorded_in_three_taps(walker, house):
     with house.app.app_context():
         for given_name in "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉":
             enrol(f"陆{given_name}", short="东一")

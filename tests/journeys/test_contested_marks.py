@@ -94,7 +94,7 @@ class TestTwoMarksOfOneIndicator:
 
 
 class TestWhatWasRefused:
-    def test_can_be_sent_again_or_given_up(self, gu, house):
+    def test_refused_mark_can_be_resent_or_discarded(self, gu, house):
         """The judge was marked as absent by mistake while the phone was offline."""
 
         def judge(session):
@@ -127,7 +127,7 @@ class TestWhatWasRefused:
             expect(field).to_have_value("0.5")
         calm(gu)
 
-    def test_for_an_inapplicable_indicator_can_be_given_up(self, gu, house):
+    def test_refused_mark_for_an_inapplicable_indicator_can_be_discarded(self, gu, house):
         with gu.without_network():
             card(gu, "无障碍与适老").locator("summary").click()
             go_on(card(gu, "无障碍与适老").locator("[data-reason]"), "坡道太陡")
@@ -154,7 +154,7 @@ class TestWhatWasRefused:
 
 
 class TestHandingIn:
-    def test_waits_for_marks_that_were_not_sent(self, gu, house):
+    def test_sheet_submission_waits_for_unsent_marks(self, gu, house):
         with house.app.app_context():
             (sheet,) = db.session.scalars(whole_sheets())
             for indicator in judged_indicators(sheet.station.round):

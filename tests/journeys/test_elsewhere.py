@@ -6,7 +6,7 @@ from tests.journeys.browser_user import PHONE
 from tests.meetings.ready import finalised
 
 
-def test_each_field_goes_to_the_clipboard_on_plain_http(by_name, walker, house):
+def test_each_record_field_can_be_copied_to_the_clipboard_on_plain_http(by_name, walker, house):
     """The platform has no import: people paste field by field."""
     with house.app.app_context():
         meeting_id = finalised("东一").id

@@ -216,7 +216,7 @@ def open_to_strangers(app):
     return [("", path) for path in paths]
 
 
-def test_pages_of_everybody_read_well(walker, house, is_soak):
+def test_general_pages_pass_the_readability_checks(walker, house, is_soak):
     pages = [*open_to_strangers(house.app), *in_the_navigation(house.app, is_soak), *pages_of(OTHERS, {})]
     faults = faults_of(walker(), pages, is_soak)
     assert not faults, faults
@@ -284,12 +284,12 @@ def rounds_told(house):
 @pytest.mark.parametrize(
     ("tell", "table"), [(records_told, MEETINGS), (rounds_told, ROUNDS)], ids=["records", "rounds"]
 )
-def test_pages_of_records_or_rounds_read_well(walker, house, tell, table, is_soak):
+def test_meeting_and_round_pages_pass_the_readability_checks(walker, house, tell, table, is_soak):
     faults = faults_of(walker(), pages_of(table, tell(house)), is_soak)
     assert not faults, faults
 
 
-def test_components_read_well_in_each_look(walker):
+def test_components_page_passes_the_readability_checks_in_each_look(walker):
     """The page that shows all components exists in development only."""
     house = Server(replace(engines.fresh("sqlite"), development=True))
     try:
@@ -298,7 +298,7 @@ def test_components_read_well_in_each_look(walker):
         house.close()
 
 
-def test_crushed_text_is_found_and_hidden_text_is_not(browser):
+def test_layout_check_detects_squeezed_text_and_ignores_hidden_text(browser):
     with browser.new_page() as page:
         page.set_content("""
             <p style="width: 30em; max-width: calc(100vw - 310px)">赞成六票反对零票弃权一票</p>

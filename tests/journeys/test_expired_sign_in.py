@@ -53,7 +53,7 @@ def test_a_long_text_survives_an_expired_sign_in(walker, house):
     assert texts(house).count(LONG) == 1
 
 
-def test_a_late_refusal_does_not_end_the_new_sign_in(walker, house):
+def test_late_401_response_does_not_end_the_new_session(walker, house):
     """The browser was closed and has lost its session; one refusal arrives after the new sign-in."""
     feng = walker("feng").open("/suggestions/new")
     feng.forget_session()

@@ -9,7 +9,7 @@ IDLE = 30 * 60
 WARNING = "还有约 2 分钟将自动退出"
 
 
-def test_pages_have_the_clock_of_the_run(walker):
+def test_browser_uses_the_clock_of_the_test_run(walker):
     page = walker().open("/sign-in").page
     for reading in ("Date.now()", "new Date().getTime()"):
         assert now().timestamp() - 1 < page.evaluate(reading) / 1000 < now().timestamp() + 1

@@ -53,7 +53,7 @@ def phone(browser, house, profile, offline: bool = False) -> Iterator[Page]:
     assert not faults
 
 
-def test_on_plain_http(browser, house, by_name, tmp_path):
+def test_day_page_works_offline_after_a_browser_restart_on_plain_http(browser, house, by_name, tmp_path):
     prepare(house.app, *SHORT)
     with phone(browser, house, tmp_path / "profile") as page:
         page.goto("/sheets/day")
@@ -169,7 +169,7 @@ def test_a_redraw_begun_before_the_submission_does_not_reopen_the_sheet(walker, 
     expect(gu.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交")
 
 
-def test_an_interrupted_renewal_keeps_the_older_copy(walker, house, by_name):
+def test_interrupted_refresh_keeps_the_older_offline_copy(walker, house, by_name):
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE, has_touch=True, is_mobile=True).open("/sheets/day")
     gu.sees("✓ 2 站的评分表已下载")
@@ -241,7 +241,7 @@ def test_a_mark_changed_elsewhere_is_seen_before_the_sheet_is_handed_in(walker, 
     assert marks_of(house.app)["无障碍与适老"] == "B"
 
 
-def test_two_phones_of_one_judge(walker, house):
+def test_judge_resolves_conflicting_marks_from_two_phones(walker, house):
     """The judge chooses between differing marks; a mark that comes after the submission is not lost."""
     prepare(house.app, *SHORT)
     first, second = (walker("gu", size=PHONE) for _ in range(2))
@@ -303,7 +303,7 @@ def test_a_skipped_station_is_proposed_last(walker, house):
         judge.page.get_by_role("link", name="下一站").click()
 
 
-def test_a_sheet_is_handed_in_after_a_figure_of_the_table_changed(walker, house, lin):
+def test_sheet_can_be_submitted_after_a_rubric_figure_changed(walker, house, lin):
     with house.app.app_context():
         short_round()
     judge = walker("judge-a", size=PHONE).open("/sheets/day#s1")

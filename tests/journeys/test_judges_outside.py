@@ -110,7 +110,7 @@ def test_the_offline_copy_follows_the_slip_that_was_scanned_last(phone, slips, h
     is_named(phone, "麦小苗")
 
 
-def test_signing_out_keeps_a_waiting_mark_that_the_page_could_not_show(phone, slips, house):
+def test_signing_out_keeps_unsent_marks_if_the_device_store_is_unreadable(phone, slips, house):
     house.server.app = without_marks(house.app)
     tap(phone, "站点标识", "不扣")
     line(phone, "待上传 1")
@@ -124,7 +124,7 @@ def test_signing_out_keeps_a_waiting_mark_that_the_page_could_not_show(phone, sl
     assert marks_of(house.app) == {"站点标识": "0"}
 
 
-def test_a_sheet_waits_while_the_rule_is_off_and_a_stopped_round_is_named(phone, house):
+def test_sheet_waits_while_outside_scoring_is_off_or_the_round_is_stopped(phone, house):
     switch(house, False)
     rate(phone.page)
     card(phone, "站点标识").locator("input[type=file]").set_input_files(noisy_photograph(1, (200, 250)))

@@ -72,7 +72,7 @@ TROUBLES = """([width, height, look]) => {
 }"""
 
 
-def test_everything_can_be_reached_and_read_in_large_letters(walker, house):
+def test_pages_stay_readable_and_usable_with_a_large_font(walker, house):
     prepare(house.app)
     begin(house.app)
     with house.app.app_context():

@@ -36,7 +36,7 @@ FIRST_SCREEN = """look => {
 }"""
 
 
-def test_the_first_screen_of_a_list_is_its_rows(walker, house):
+def test_first_phone_screen_of_a_list_shows_enough_rows(walker, house):
     with house.app.app_context():
         decided()
         for _ in range(6):
@@ -64,7 +64,7 @@ TOO_SMALL = """look => {
 }"""
 
 
-def test_links_of_tables_fit_a_thumb_and_more_conditions_unfold(walker):
+def test_table_links_are_large_enough_to_tap_and_extra_filters_unfold(walker):
     lin, wrong = walker("lin", size=PHONE).open("/calendar/events/1/replies"), {}
     hidden = "bar => bar.scrollWidth - bar.clientWidth"
     assert lin.page.locator(".action-bar .buttons").evaluate(hidden) == 0, (

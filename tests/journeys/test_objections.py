@@ -6,7 +6,7 @@ from tests.appraisal.results.helpers import announced
 from xiqiao.core.db import db
 
 
-def test_an_objection_and_its_faults_appear_where_it_was_written(walker, house):
+def test_objection_and_its_errors_appear_within_the_viewport(walker, house):
     with house.app.app_context():
         announced()
         db.session.commit()

@@ -16,7 +16,7 @@ def other(person, title, figure):
     person.page.keyboard.type(figure)
 
 
-def test_other_points_are_given_without_a_network(walker, house):
+def test_custom_points_can_be_entered_offline(walker, house):
     prepare(house.app, *read_lines(*zip("甲乙丙丁戊", (60, 10, 10, 10, 10), CRITERIA, strict=True)))
     gu = walker("gu", size=PHONE).open("/sheets/day#s1")
     line(gu, "已保存")
@@ -47,7 +47,7 @@ def test_other_points_are_given_without_a_network(walker, house):
     assert float(sum(house.ask(select(Mark.points).where(Mark.is_current)))) == 90.15
 
 
-def test_fifteen_lines_take_one_tap_each_and_two_more(walker, house):
+def test_sheet_of_fifteen_indicators_takes_one_tap_each_plus_two(walker, house):
     rows = [(f"第{number:02}项", 10 if number < 5 else 5, CRITERIA[number % 5]) for number in range(15)]
     prepare(house.app, *read_lines(*rows[:5], *((title, most, CRITERIA[0]) for title, most, _ in rows[5:])))
     gu = walker("gu", size=PHONE).open("/sheets/day")

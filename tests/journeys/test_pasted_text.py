@@ -52,7 +52,7 @@ PASTE = """([selector, html, text]) => {
 }"""
 
 
-def test_pasted_minutes_keep_their_form(walker, house):
+def test_pasted_minutes_keep_their_formatting(walker, house):
     with house.app.app_context():
         meeting = started("东一", headings=["修缮"])
         key, item = meeting.id, meeting.sitting.items[-1].id

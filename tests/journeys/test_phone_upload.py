@@ -9,7 +9,7 @@ from tests.journeys.hands import noisy_photograph
 from tests.meetings.ready import ready
 
 
-def test_pages_photographed_with_a_phone_appear_on_the_desk(walker, house):
+def test_photographs_uploaded_from_a_phone_appear_on_the_desktop_page(walker, house):
     with house.app.app_context():
         record = ready("东一").id
     feng = walker("feng").open(f"/meetings/{record}/files")

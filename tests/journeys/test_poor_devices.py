@@ -41,7 +41,7 @@ def test_a_full_disk_loses_no_mark(gu, house):
     assert marks_of(house.app) == {"公开栏": "1", "无障碍与适老": "B"}
 
 
-def test_a_full_phone_still_hands_in(walker, house):
+def test_sheet_can_be_submitted_from_a_phone_with_full_storage(walker, house):
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE).open("/sheets/day#s1")
     gu.page.evaluate("() => { IDBObjectStore.prototype.put = function () { this.transaction.abort(); }; }")
@@ -55,7 +55,7 @@ def test_a_full_phone_still_hands_in(walker, house):
     assert len(marks_of(house.app)) == 4
 
 
-def test_a_hanging_store_confuses_no_stations(walker, house):
+def test_hanging_device_store_does_not_mix_up_stations(walker, house):
     """The judge is not sent to the plain sheet either, which needs a network."""
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE)

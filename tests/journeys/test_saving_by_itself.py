@@ -28,7 +28,7 @@ def item(house, record):
     return ask
 
 
-def test_only_an_answer_of_the_server_counts_as_saved(walker, record, item):
+def test_autosave_counts_as_saved_only_after_a_real_server_response(walker, record, item):
     """Without a network; the answer is lost after the server did its work, or the attempt on its way; then a proxy and the
     gate of a foreign network speak instead. It is saved without another key."""
     feng = walker("feng").open(f"/meetings/{record}/minutes")
@@ -89,7 +89,7 @@ def test_text_typed_before_the_scripts_load_is_saved(walker, record, item):
     assert item().text == "先学习文件。"
 
 
-def test_saving_and_signing_in_wait_for_the_end_of_a_word(walker, house, record, item):
+def test_autosave_and_sign_in_dialog_wait_for_ime_composition_to_end(walker, house, record, item):
     feng = walker("feng").open(f"/meetings/{record}/minutes")
     sent = []
     feng.page.on("request", lambda request: sent.append(request.post_data or ""))

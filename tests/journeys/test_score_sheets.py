@@ -72,7 +72,7 @@ class TestWithoutANetwork:
         line(gu, "已保存")
         assert marks_of(house.app, "gu") == {"无障碍与适老": "B"}
 
-    def test_links_and_buttons_stay_on_the_page(self, gu):
+    def test_offline_links_and_buttons_show_a_notice_and_stay_on_the_page(self, gu):
         tap(gu, "无障碍与适老", "B")
         line(gu, "已保存")
         with gu.without_network():
@@ -83,7 +83,7 @@ class TestWithoutANetwork:
             expect(card(gu, "无障碍与适老")).to_be_visible()
         calm(gu)
 
-    def test_marks_can_be_taken_along_in_a_file(self, gu, house):
+    def test_unsent_marks_can_be_exported_to_a_file_and_imported(self, gu, house):
         gu.context.route("**/marks/**", lambda route: route.abort())
         tap(gu, "无障碍与适老", "B")
         line(gu, "待上传 1")
@@ -108,7 +108,7 @@ class TestWithoutANetwork:
         gu.step("imported")
         assert marks_of(house.app) == {"无障碍与适老": "B"}
 
-    def test_a_lost_answer_leaves_one_mark_and_one_sheet(self, gu, house):
+    def test_lost_response_creates_no_duplicate_mark_or_sheet(self, gu, house):
         stored, is_cut_off, answer = [], Event(), house.server.app
 
         def break_off(environ, start_response):

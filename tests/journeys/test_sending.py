@@ -23,7 +23,7 @@ PRESS_TWICE = """async name => {
 }"""
 
 
-def test_a_press_is_confirmed_at_once_and_a_second_one_ignored(walker, house):
+def test_button_shows_progress_at_once_and_ignores_a_second_press(walker, house):
     """The form for signing in, one that htmx sends, and a link."""
     guest, feng = walker(size=PHONE), walker("feng")
     guest.open("/sign-in")
@@ -45,7 +45,7 @@ def test_a_press_is_confirmed_at_once_and_a_second_one_ignored(walker, house):
         assert asked.count(f"{house.address}{path}") == 1, (name, asked)
 
 
-def test_back_leads_to_the_page_of_the_button(walker, house):
+def test_browser_back_returns_to_the_page_with_the_pressed_button(walker, house):
     (hebo,) = house.ask(select(Account.member_id).where(Account.login == "hebo"))
     feng = walker("feng").open(f"/members/{hebo}")
     name = feng.page.locator("h1").inner_text()
@@ -55,7 +55,7 @@ def test_back_leads_to_the_page_of_the_button(walker, house):
     feng.arrives(name)
 
 
-def test_photographs_of_a_report_are_shrunk_and_go_on_after_a_break(walker, house):
+def test_report_photographs_are_shrunk_and_resume_after_a_network_failure(walker, house):
     """One picture is larger than the server accepts."""
     with house.app.app_context():
         switch(True)

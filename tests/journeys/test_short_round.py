@@ -16,7 +16,7 @@ LINES = (
 TITLE = "西樵镇经济社党群服务站星级评定考评表"
 
 
-def test_a_round_begins_with_the_table_of_the_office(walker, house, tmp_path):
+def test_short_round_starts_from_an_uploaded_rubric(walker, house, tmp_path):
     with house.app.app_context():
         people_and_places()
     head = ["考评指标", None, "评分标准", "分值"], ["一级指标", "二级指标", None, None]

@@ -12,7 +12,7 @@ from xiqiao.meetings.models import TaskNote
 GATE = {"content_type": "text/html", "body": "<html><title>gate</title><form></form></html>"}
 
 
-def test_uploads_go_on_after_a_break(walker, house):
+def test_uploads_resume_after_a_network_failure(walker, house):
     with house.app.app_context():
         key = ready("东一").id
     feng = walker("feng", size=PHONE).open(f"/meetings/{key}/files").on_a_slow_line()

@@ -212,7 +212,7 @@ def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
     assert Counter(reasons) == {AbsenceReason.ILLNESS: 6, AbsenceReason.WORK_AWAY: 6}
 
 
-def test_a_word_file_is_read_when_it_is_chosen_and_photographs_outlast_a_refusal(walker):
+def test_word_file_is_read_on_selection_and_photographs_survive_a_form_error(walker):
     document = Document()
     document.add_paragraph(minutes("summary-decisions"))
     document.save(content := BytesIO())
@@ -236,7 +236,7 @@ def test_a_word_file_is_read_when_it_is_chosen_and_photographs_outlast_a_refusal
     feng.step("book")
 
 
-def test_criticism_is_answered_on_the_same_page_after_a_photograph_closed_the_text(walker):
+def test_criticism_question_is_answered_in_place_after_adding_a_photograph(walker):
     feng = walker("feng", size=PHONE).open("/meetings/new")
     feng.page.get_by_text("支委会", exact=True).click()
     feng.page.get_by_role("button", name="今天").click()

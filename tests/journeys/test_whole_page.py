@@ -44,7 +44,7 @@ def texts(meeting):
     return [item.text for item in meeting.sitting.items]
 
 
-def test_the_last_sentence_is_part_of_the_record(feng, stored):
+def test_text_typed_just_before_printing_or_submitting_is_saved(feng, stored):
     for button, sentence in (("打印送签", SENTENCE), ("提交主持人确认", f"{SENTENCE}大家都同意。")):
         last_text(feng).fill(sentence)
         feng.page.locator("#finish").get_by_text(button, exact=True).click()

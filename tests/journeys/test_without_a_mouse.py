@@ -23,7 +23,7 @@ COVERED = """() => {
 }"""
 
 
-def test_the_first_key_leads_past_the_navigation_and_the_focus_is_visible(walker):
+def test_first_tab_reaches_the_skip_link_and_the_focus_is_visible(walker):
     hebo = walker("hebo")
     keyboard, page = hebo.page.keyboard, hebo.page
     hebo.open("/suggestions")
@@ -42,7 +42,7 @@ def test_the_first_key_leads_past_the_navigation_and_the_focus_is_visible(walker
     hebo.look("focus")
 
 
-def test_screen_readers_announce_what_was_done(walker):
+def test_success_notice_gets_the_focus_and_prefixes_the_page_title(walker):
     mai = walker("mai")
     mai.open("/calendar/events/1")
     mai.page.get_by_role("button", name="参加", exact=True).press("Enter")
@@ -119,7 +119,7 @@ def test_no_bar_covers_a_field_above_the_keyboard_of_a_phone(walker, gu, house):
     assert field.bounding_box() == before, "what is saved moves nothing"
 
 
-def test_a_chosen_mark_is_visible_in_the_readers_own_colours(gu):
+def test_chosen_mark_and_current_tab_are_visible_in_forced_colours(gu):
     gu.page.emulate_media(forced_colors="active")
     gu.page.locator("fieldset.score-card label", has_text="不扣").first.click()
     drawn = "label => getComputedStyle(label, '::after').content"
