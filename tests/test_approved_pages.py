@@ -122,7 +122,7 @@ def previews(visitor):
     return pages
 
 
-def test_pages_read_as_approved(demonstration):
+def test_page_texts_match_the_approved_snapshots(demonstration):
     read_by_any, texts = set(), {}
     for login in READERS:
         visitor = Visitor(demonstration)

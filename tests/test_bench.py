@@ -11,7 +11,7 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search.repair import meeting_differences
 
 
-def test_an_installation_that_is_kept_can_be_opened_again(monkeypatch, tmp_path):
+def test_kept_benchmark_installation_can_be_opened_again(monkeypatch, tmp_path):
     monkeypatch.setattr(data, "migrate", lambda: None)
     monkeypatch.setattr(data, "install", lambda *_, **__: None)
     monkeypatch.setattr(data.tempfile, "mkdtemp", lambda prefix: str(tmp_path / prefix))

@@ -16,7 +16,7 @@ def load(instance, **environment):
     return load_settings({"XIQIAO_INSTANCE": str(instance), **environment})
 
 
-def test_without_anything_it_is_sqlite_in_the_instance_folder(instance):
+def test_default_settings_use_sqlite_in_the_instance_folder(instance):
     settings = load(instance)
     assert settings.is_sqlite
     assert (settings.sqlite_path, settings.backups) == (instance / "xiqiao.sqlite3", instance / "backups")
@@ -24,11 +24,11 @@ def test_without_anything_it_is_sqlite_in_the_instance_folder(instance):
 
 
 @pytest.mark.parametrize("url", ["postgres://u:p@h/d", "postgresql://u:p@h/d", "postgresql+psycopg://u:p@h/d"])
-def test_a_postgresql_address_is_understood_however_it_begins(instance, url):
+def test_all_postgresql_url_schemes_are_accepted(instance, url):
     assert load(instance, DATABASE_URL=url).sqlalchemy_url == "postgresql+psycopg://u:p@h/d"
 
 
-def test_the_environment_stands_above_the_file(instance):
+def test_environment_overrides_the_config_file(instance):
     (instance / "config.toml").write_text("https = false\ntrusted_proxies = 1\n")
     settings = load(instance, XIQIAO_HTTPS="1")
     assert (settings.https, settings.trusted_proxies) == (True, 1)
@@ -52,19 +52,19 @@ def test_the_environment_stands_above_the_file(instance):
         ("", {"DATABASE_URL": "mysql://x"}, "DATABASE_URL"),
     ],
 )
-def test_what_is_not_understood_stops_the_start(instance, file, environment, sentence):
+def test_invalid_setting_stops_the_start_with_a_message(instance, file, environment, sentence):
     (instance / "config.toml").write_text(file)
     with pytest.raises(BadSettings, match=sentence) as refusal:
         load(instance, **environment)
     assert refusal.value.message.splitlines()[1].isascii(), "it is said in English too"
 
 
-def test_the_public_folder_of_windows_is_no_setting(instance):
+def test_windows_public_environment_variable_is_ignored(instance):
     assert not load(instance, PUBLIC=r"C:\Users\Public").public
     assert load(instance, PUBLIC=r"C:\Users\Public", XIQIAO_PUBLIC="1").public
 
 
-def test_no_secret_no_start(tmp_path):
+def test_missing_or_short_secret_key_stops_the_start(tmp_path):
     with pytest.raises(BadSettings, match="make run"):
         load(tmp_path)
     (tmp_path / "secret_key").write_text("short")
@@ -72,7 +72,7 @@ def test_no_secret_no_start(tmp_path):
         load(tmp_path)
 
 
-def test_a_configuration_as_editors_save_it(instance):
+def test_config_file_may_have_a_bom_but_must_be_utf8(instance):
     (instance / "config.toml").write_text("https = true\n", "utf-8-sig")
     assert load(instance).https
     (instance / "config.toml").write_text("# 证书\nhttps = true\n", "gbk")
@@ -91,7 +91,7 @@ def test_a_configuration_as_editors_save_it(instance):
         (r"'D:\backup'", r"D:\backup"),
     ],
 )
-def test_a_path_is_read_as_windows_shows_it_and_as_toml_writes_it(instance, written, path):
+def test_windows_path_is_read_with_or_without_toml_escapes(instance, written, path):
     (instance / "config.toml").write_text(f"https = true\nbackup_folder = {written}\n", "utf-8", newline="\r\n")
     assert load(instance).backup_folder == path
 
@@ -102,7 +102,7 @@ def test_a_configuration_that_cannot_be_read_is_named(instance):
         load(instance)
 
 
-def test_the_instance_lies_in_the_checkout_or_in_the_home_folder_of_who_installed_it(tmp_path, monkeypatch):
+def test_instance_folder_defaults_to_the_checkout_or_the_home_folder(tmp_path, monkeypatch):
     assert instance_folder({}) == ROOT / "instance"
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setattr(config, "ROOT", config.INSTALLED)

@@ -52,7 +52,7 @@ class Fixed(random.Random):
 
 @pytest.mark.parametrize("days", [1, 100, 101, 300])
 @pytest.mark.parametrize("fate", [0.01, 0.025, 0.035], ids=["away", "died", "moved"])
-def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(context, fate, days):
+def test_demo_life_events_do_not_contradict_a_recent_confirmation(context, fate, days):
     def before(count):
         return PartialDate.of(ago(count))
 
@@ -72,7 +72,7 @@ def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(
     assert next(contradictions(facts_of(member.id), member.birth), None) is None
 
 
-def test_roles_of_the_cast_begin_with_the_year_of_the_township(context):
+def test_cast_roles_start_in_the_year_of_the_demo_data(context):
     character = replace(CAST[-1], login="another", phone=None)
     new_year = date(today().year + 1, 1, 1)
     units = {name: unit(name) for name in (character.unit, character.role_at)}
@@ -81,7 +81,7 @@ def test_roles_of_the_cast_begin_with_the_year_of_the_township(context):
 
 
 @pytest.mark.own_app
-def test_a_round_is_told_in_each_stage(context):
+def test_demo_has_an_appraisal_round_in_each_stage(context):
     """What is told obeys the rules, and every room of a round has something to show; so it is in the first days of a year,
     when its judges had their part in the years before. On PostgreSQL tests/appraisal/rounds/test_whole_round.py tells one.
     """

@@ -45,13 +45,13 @@ DAYS = (date(2027, 1, 1), date(2027, 2, 10), date(2027, 7, 1), date(2028, 10, 3)
 
 
 @pytest.mark.parametrize("day", DAYS, ids=str)
-def test_the_story_holds(day, monkeypatch):
+def test_demo_story_is_consistent_on_each_sample_date(day, monkeypatch):
     stop_clock(monkeypatch, at_hour(day, 10))
     check_story(engines.empty("sqlite"))
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_the_story_holds_on_the_other_engine(engine, monkeypatch):
+def test_demo_story_is_consistent_on_postgresql(engine, monkeypatch):
     stop_clock(monkeypatch, at_hour(date(2026, 12, 26), 23))
     check_story(engines.empty(engine))
 

@@ -17,7 +17,7 @@ from xiqiao.organisation.models import Unit
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("values", [{"name": "长" * 1000}, {"name": "\0"}, {"version": 2**31}], ids=str)
-def test_a_value_that_a_column_of_postgresql_does_not_hold_is_refused(context, values):
+def test_value_that_postgresql_cannot_hold_is_refused_on_each_engine(context, values):
     unit = db.session.scalars(select(Unit).limit(1)).one()
     with pytest.raises(DataError), db.session.begin_nested():
         db.session.execute(update(Unit).where(Unit.id == unit.id).values(values))
@@ -28,7 +28,7 @@ def test_a_value_that_a_column_of_postgresql_does_not_hold_is_refused(context, v
 
 
 @pytest.mark.parametrize("change", ["UPDATE unit SET name = 'x'", "DELETE FROM unit_state", "DROP TABLE suggestion"])
-def test_each_connection_begins_anew_with_the_cast_and_nothing_else(app, settings, change):
+def test_renewed_test_database_contains_only_the_cast(app, settings, change):
     """Also those that stay from one test to the next."""
 
     def found():

@@ -26,14 +26,14 @@ def logins_on(page):
     return [button["value"] for button in page.document.all("button") if button.get("name") == "login"]
 
 
-def test_a_real_installation_has_no_door_strip_or_password(visitor):
+def test_real_installation_shows_no_demo_buttons_banner_or_password(visitor):
     judge = visitor("gu", address="10.0.0.8")
     for page in (visitor().open("/sign-in"), judge.open("/"), judge.open("/sheets/day"), judge.open(JOB, 404)):
         assert not logins_on(page)
         assert not [text for text in (PASSWORD, "entrance.css", "演示") if text in page]
 
 
-def test_the_sign_in_page_offers_the_whole_cast_and_the_strip_switches(demonstration, visitor):
+def test_demo_sign_in_page_offers_the_cast_and_the_banner_switches_users(demonstration, visitor):
     guest = visitor()
     entrance = guest.open("/sign-in")
     assert logins_on(entrance)[:4] == ["gu", "feng", "hebo", "zhou"]
@@ -62,7 +62,7 @@ def test_sample_minutes_lead_to_a_record_without_differences(demonstration, visi
     assert "待温家兴确认" in feng.press("提交主持人确认").page
 
 
-def test_a_door_is_refused_like_any_sign_in_with_a_wrong_password(demonstration, visitor):
+def test_demo_button_with_a_wrong_password_is_refused(demonstration, visitor):
     guest = visitor()
     refusal = guest.submit(guest.open("/sign-in"), "/sign-in", status=422, login="gu", password="changed since")
     assert {"open": ""} in refusal.document.all("details"), "the error stands in the folded form"

@@ -49,7 +49,7 @@ def test_the_demonstration_is_served_to_this_computer_only(monkeypatch, host, is
             launcher.refuse_public_demo()
 
 
-def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
+def test_printed_url_is_reachable_from_the_network(monkeypatch):
     monkeypatch.setenv("HOST", "0.0.0.0")
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
@@ -59,7 +59,7 @@ def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
     assert launcher.address_text() == "http://[fd00::2]:5000/"
 
 
-def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):
+def test_secret_key_is_created_once_with_mode_600(tmp_path):
     folder = tmp_path / "instance"
     launcher.prepare_instance(folder)
     key = folder / "secret_key"
@@ -101,7 +101,7 @@ def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothi
     assert rows(new_instance) == before
 
 
-def test_a_demonstration_is_not_served_to_who_asks_for_none(new_instance, monkeypatch):
+def test_demo_database_is_refused_when_started_without_demo(new_instance, monkeypatch):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     with closing(sqlite3.connect(new_instance / "xiqiao.sqlite3")) as connection, connection:
         connection.execute("UPDATE installation SET demo = 1")
@@ -130,7 +130,7 @@ def rows(folder):
     return dump
 
 
-def test_without_the_demonstration_three_slips_are_printed_once(new_instance, monkeypatch, capsys):
+def test_first_start_without_demo_prints_the_activation_slips_once(new_instance, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
     launcher.prepare_intranet(app)
@@ -159,7 +159,7 @@ def test_a_schema_that_the_code_does_not_know_is_not_served(app, monkeypatch):
         run_worker(app)
 
 
-def test_a_taken_port_is_said_so(monkeypatch):
+def test_port_in_use_stops_the_start_with_advice(monkeypatch):
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()
@@ -252,7 +252,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         os.killpg(started[0].pid, signal.SIGKILL)
 
 
-def test_a_killed_server_comes_back_and_all_end_with_a_killed_launcher(new_instance, launched_here):
+def test_killed_server_is_restarted_and_children_end_with_a_killed_launcher(new_instance, launched_here):
     started, port, _ = launched_here(DEMO="0")
     launcher = psutil.Process(started.pid)
     until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
@@ -281,7 +281,7 @@ def test_without_fork_one_process_serves_and_works_and_leaves_the_database_whole
     assert "Traceback" not in said.read_text("utf-8")
 
 
-def test_in_development_a_changed_python_file_begins_everything_anew_unless_it_is_broken(
+def test_development_reloads_on_a_file_change_unless_the_code_is_broken(
     new_instance, launched_here, monkeypatch, tmp_path
 ):
     module = tmp_path / "module.py"
@@ -299,7 +299,7 @@ def test_in_development_a_changed_python_file_begins_everything_anew_unless_it_i
     assert f"begins anew: {sys.executable}" in said.read_text("utf-8")
 
 
-def test_a_first_start_that_was_broken_off_is_made_good(new_instance, monkeypatch, capsys):
+def test_interrupted_first_start_is_completed_by_the_next(new_instance, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     with create_app().app_context():
         migrate()
@@ -309,7 +309,7 @@ def test_a_first_start_that_was_broken_off_is_made_good(new_instance, monkeypatc
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_a_new_postgresql_beside_data_in_sqlite_is_said(new_instance, engine, monkeypatch, capsys):
+def test_new_postgresql_database_warns_of_data_left_in_sqlite(new_instance, engine, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     monkeypatch.setenv("DATABASE_URL", engines.empty(engine).database_url)
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
@@ -317,7 +317,7 @@ def test_a_new_postgresql_beside_data_in_sqlite_is_said(new_instance, engine, mo
     assert f"{new_instance}/xiqiao.sqlite3 里的数据没有带过来" in capsys.readouterr().out
 
 
-def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkeypatch, capsys):
+def test_changed_secret_key_is_reported_once(new_instance, monkeypatch, capsys):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     launcher.prepare_intranet(create_app())
     first = (new_instance / "secret_key").read_text()
@@ -343,7 +343,7 @@ def test_another_secret_key_than_the_data_know_is_said_once(new_instance, monkey
 # -- the process that faces the open net
 
 
-def test_outward_the_server_alone_is_started_and_answers_nothing_else(new_instance, launched_here):
+def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance, launched_here):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     before = rows(new_instance)
     started, port, said = launched_here(PUBLIC="1")
@@ -380,7 +380,7 @@ def test_the_start_for_windows_runs_the_public_server_on_the_next_port_and_ends_
         (lambda folder: folder.joinpath("xiqiao.sqlite3").touch(), "数据库还是空的"),
     ],
 )
-def test_outward_nothing_is_served_where_no_house_stands(new_instance, launched_here, prepare, sentence):
+def test_public_server_refuses_to_start_without_an_installation(new_instance, launched_here, prepare, sentence):
     prepare(new_instance)
     before = {path.name for path in new_instance.iterdir()}
     started, _, said = launched_here(PUBLIC="1")
@@ -393,7 +393,7 @@ def test_outward_nothing_is_served_where_no_house_stands(new_instance, launched_
     assert before <= after <= before | {"xiqiao.sqlite3-wal", "xiqiao.sqlite3-shm"}
 
 
-def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monkeypatch):
+def test_public_variable_must_be_1_or_0_and_selects_the_default_port(new_instance, monkeypatch):
     monkeypatch.delenv("PORT", raising=False)
     for name in ("XIQIAO_PUBLIC", "PUBLIC"):
         for public, port in (("1", "5001"), ("0", "5000"), ("", "5000")):

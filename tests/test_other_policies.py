@@ -45,7 +45,7 @@ withdraw_handover@to-mai     .    o   o    .  .   o   .     .  o     o   .   o  
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_remaining_permissions_match_the_expected_table(person):
     def suggestion_by(login):
         return (Suggestion(author_id=person(login).id),)
 
@@ -64,7 +64,7 @@ def test_each_cell_of_the_table(person):
         policy.check(TABLE, things, person)
 
 
-def test_every_rule_has_a_row():
+def test_every_permission_has_a_row_in_a_policy_table():
     others = Path(__file__).parent.glob("*/test_policy*.py")
     tables = [import_module(f"tests.{path.parent.name}.{path.stem}").TABLE for path in others]
     assert set().union(*map(policy.rules_in, [TABLE, *tables])) == set(rules())

@@ -67,7 +67,7 @@ def begun_form(port: str, announced: int, sent: bytes = b"login=a") -> socket.so
     return line
 
 
-def test_forty_who_begin_a_form_and_never_finish_keep_nobody_waiting_nor_does_a_slow_photograph(port):
+def test_stalled_and_slow_uploads_do_not_block_other_requests(port):
     with ExitStack() as lines:
         for _ in range(40):
             lines.enter_context(begun_form(port, 900_000))
@@ -83,7 +83,7 @@ def test_forty_who_begin_a_form_and_never_finish_keep_nobody_waiting_nor_does_a_
         assert answer.read() == b"100000 None"
 
 
-def test_idle_connections_make_room_for_new_visitors_and_a_form_under_way_stays(tmp_path, monkeypatch):
+def test_idle_connections_are_closed_for_new_ones_but_active_uploads_stay(tmp_path, monkeypatch):
     monkeypatch.setitem(serving.OPTIONS, "connection_limit", 30)
     monkeypatch.setattr(connections, "MOST_IDLE", 10)
     with served(tmp_path) as (port, _), ExitStack() as lines:
@@ -100,13 +100,13 @@ def test_idle_connections_make_room_for_new_visitors_and_a_form_under_way_stays(
         assert answer.read() == b"2 None"
 
 
-def test_the_connections_fit_the_descriptors_of_a_service_and_those_of_select():
+def test_connection_limit_fits_the_file_descriptor_and_select_limits():
     limit = serving.OPTIONS["connection_limit"]
     assert connections.MOST_IDLE < limit < 512
     assert 3 * limit + 100 <= 1024  # a socket and two buffers each; the rest is for the database
 
 
-def test_one_process_answers_pages_beside_two_downloads_and_a_crowd_of_waiting_writers(tmp_path, monkeypatch):
+def test_pages_are_served_during_slow_downloads_and_many_waiting_writers(tmp_path, monkeypatch):
     monkeypatch.setattr(serving, "PROCESSES", 1)
     monkeypatch.setenv("HELD_IN", str(tmp_path))
     with served(tmp_path) as (port, _), ExitStack() as lines:
@@ -127,14 +127,14 @@ def test_a_malformed_request_is_refused(port):
         assert b" 400 " in line.recv(100)
 
 
-def test_what_a_proxy_says_of_the_visitor_reaches_the_program(port):
+def test_x_forwarded_for_header_reaches_the_application(port):
     connection = http.client.HTTPConnection("127.0.0.1", int(port), timeout=30)
     connection.request("GET", "/", headers={"X-Forwarded-For": "10.1.2.3"})
     assert connection.getresponse().read() == b"0 10.1.2.3"
     connection.close()
 
 
-def test_what_was_begun_is_answered_when_the_server_is_told_to_stop(tmp_path, monkeypatch):
+def test_running_request_is_answered_during_shutdown(tmp_path, monkeypatch):
     monkeypatch.setenv("HELD_IN", str(tmp_path))
     with served(tmp_path) as (port, started):
         connection = http.client.HTTPConnection("127.0.0.1", int(port), timeout=30)
@@ -182,7 +182,7 @@ notes.write_text(" ".join(signals))
         ("hangs", [signal.SIGINT], ""),
     ],
 )
-def test_a_program_is_told_once_to_stop_and_leaves_no_child_behind(tmp_path, monkeypatch, manner, signals, noted):
+def test_child_program_gets_one_stop_signal_and_leaves_no_process_behind(tmp_path, monkeypatch, manner, signals, noted):
     notes = tmp_path / "notes"
     (tmp_path / "program.py").write_text(PROGRAM)
     monkeypatch.setattr(serving, "ROOT", tmp_path)

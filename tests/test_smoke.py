@@ -6,7 +6,7 @@ from tests import engines
 from tests.visitor import Visitor
 
 
-def test_the_page_of_components_stands_in_development_only(app, visitor, settings):
+def test_components_page_exists_only_in_development(app, visitor, settings):
     visitor().open("/ui", status=404)
     with engines.running(replace(engines.fresh("sqlite"), development=True)) as development:
         page = Visitor(development).open("/ui")

@@ -79,12 +79,12 @@ def taken(statements: dict[str, str]) -> list[str]:
     return found
 
 
-def test_the_database_refuses(context, engine):
+def test_database_refuses_statements_that_alter_the_audit_log(context, engine):
     assert not taken(REFUSED | (SQLITE_ONLY if engine == "sqlite" else POSTGRESQL_ONLY))
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_connection_without_our_pragmas_is_refused_too(settings):
+def test_audit_triggers_also_stop_a_plain_sqlite_connection(settings):
     """Whoever opens the file with another program: recursive_triggers is off there, as SQLite has it."""
     library = sqlite_driver().get("module", sqlite3)  # within a process, another one would take the locks from this one
     with closing(library.connect(settings.sqlite_path)) as raw:
@@ -96,7 +96,7 @@ def test_a_connection_without_our_pragmas_is_refused_too(settings):
             assert raw.execute("SELECT * FROM audit_entry").fetchall() == entries, name
 
 
-def test_the_same_insert_at_the_right_place_is_taken(context):
+def test_insert_at_the_end_of_the_chain_is_accepted(context):
     """The control: it is the place that is refused above, not the statement."""
     last_number = head().seq
     db.session.execute(text(RIGHT))
@@ -128,7 +128,7 @@ SQLITE_TAMPERED = {
 }
 
 
-def test_the_first_broken_row_is_named(context, engine):
+def test_first_fault_names_the_first_tampered_entry(context, engine):
     for name, (statement, words) in (TAMPERED | (SQLITE_TAMPERED if engine == "sqlite" else {})).items():
         drop_guards(engine)
         db.session.execute(text(statement))
@@ -158,7 +158,7 @@ def test_an_empty_log_has_no_fault(context, engine):
     assert first_fault() is None
 
 
-def test_an_entry_vanishes_with_its_transaction(context):
+def test_audit_entry_is_rolled_back_with_its_transaction(context):
     former_head = head()
     audit_log("backup.made", by=None, name="x", octets=1)
     assert head().seq == former_head.seq + 1

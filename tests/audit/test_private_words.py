@@ -28,14 +28,14 @@ def secrets_in(text):
     return [secret for secret in SECRETS if secret in text]
 
 
-def test_grounds_and_notes_of_the_register_are_not_stored(visitor, in_db):
+def test_private_member_reasons_and_notes_are_not_stored_in_the_log(visitor, in_db):
     enter_private_words(visitor, in_db)
     assert secrets_in(in_db(lambda: "".join(entry.details for entry in log_entries()))) == []
     page = visitor("ashen").open("/log")
     assert all(words in page for words in ("登记 黄国权：不计入应到会人数，", "改为 撤回", "备注：已修改"))
 
 
-def test_older_entries_keep_their_words_and_no_page_shows_them(visitor, in_db, monkeypatch):
+def test_private_text_in_older_entries_stays_stored_but_is_not_shown(visitor, in_db, monkeypatch):
     monkeypatch.setattr(recording, "facts_to_store", lambda _act, facts: facts)
     enter_private_words(visitor, in_db)
     assert secrets_in(visitor("ashen").open("/log").html) == []
@@ -43,7 +43,7 @@ def test_older_entries_keep_their_words_and_no_page_shows_them(visitor, in_db, m
     assert in_db(first_fault) is None
 
 
-def test_why_a_judge_stands_aside_is_not_shown(visitor, in_db):
+def test_log_page_hides_why_a_judge_is_recused_or_absent(visitor, in_db):
     with in_db:
         facts = {"by": None, "station": "东一站", "reason": "正在住院"}
         recording.audit_log("recusal.settled", kind="近亲属", state="回避", **facts)
@@ -52,7 +52,7 @@ def test_why_a_judge_stands_aside_is_not_shown(visitor, in_db):
     assert ("对东一站回避（近亲属）" in page, "未到东一站" in page, secrets_in(page.html)) == (True, True, [])
 
 
-def test_private_words_of_other_features_are_on_no_page(visitor, in_db):
+def test_log_page_hides_every_value_that_is_listed_as_private(visitor, in_db):
     with in_db:
         for act in {*NOT_STORED, *NOT_SHOWN, *CHANGES_NOT_SHOWN}:
             facts = dict.fromkeys(CATALOGUE[act].keys, "公开的话")

@@ -40,7 +40,7 @@ ACTS = {
 
 
 @pytest.mark.parametrize("name", ACTS)
-def test_an_act_of_ones_own_is_taken_back_whole_and_once(visitor, in_db, name):
+def test_own_action_can_be_undone_completely_and_only_once(visitor, in_db, name):
     login, path, action, answers = in_db(ACTS[name])
     person = visitor(login)
     page = person.open(path)
@@ -57,7 +57,7 @@ def test_an_act_of_ones_own_is_taken_back_whole_and_once(visitor, in_db, name):
     person.open(address, 404)
 
 
-def test_a_move_is_not_taken_back_from_under_a_unit_that_was_founded_since(visitor, in_db):
+def test_unit_move_cannot_be_undone_after_a_subunit_was_added(visitor, in_db):
     login, path, _, answers = in_db(ACTS["移动"])
     zhou = visitor(login)
     address = link_in(zhou.open(zhou.fill_in(path, **answers).location))
@@ -67,7 +67,7 @@ def test_a_move_is_not_taken_back_from_under_a_unit_that_was_founded_since(visit
     assert in_db(stored_rows) == before
 
 
-def test_a_transfer_is_not_taken_back_from_under_a_post_that_was_taken_since(visitor, in_db):
+def test_transfer_cannot_be_undone_after_the_member_took_a_post(visitor, in_db):
     key, branch = in_db(lambda: (member("李丽华").id, unit("西一").id))
     zhou = visitor("zhou")
     answer = zhou.fill_in(f"/members/{key}/transfer", to_id=branch, since=today(), basis="介绍信")
@@ -76,7 +76,7 @@ def test_a_transfer_is_not_taken_back_from_under_a_post_that_was_taken_since(vis
     assert "又有变动" in zhou.fill_in(address, status=422)
 
 
-def test_an_act_that_others_went_on_with_is_not_taken_back(visitor, in_db):
+def test_action_cannot_be_undone_after_a_later_action_on_the_record(visitor, in_db):
     login, path, action, _ = in_db(ACTS["归档"])
     feng = visitor(login)
     address = link_in(feng.open(feng.fill_in(path, action).location))
@@ -105,7 +105,7 @@ LOSSES = {
 
 
 @pytest.mark.parametrize("loss", LOSSES)
-def test_an_act_is_not_taken_back_after_the_right_to_it_has_ended(visitor, in_db, loss):
+def test_action_cannot_be_undone_after_losing_the_permission(visitor, in_db, loss):
     login, lose = LOSSES[loss]
     in_db(lend)
     person = visitor(login)
@@ -122,7 +122,7 @@ def test_a_role_that_expired_at_midnight_counts_as_ended(person):
     assert not has_lost_rights(person("feng"), now())
 
 
-def test_a_further_role_leaves_the_undo_whose_entry_names_the_subject(visitor, in_db):
+def test_undo_still_works_after_gaining_a_role_and_logs_its_subject(visitor, in_db):
     feng = visitor("feng")
     address = transferred_by(feng, in_db)
     in_db(lambda: give("feng", Role.JUDGE, "东一"))

@@ -7,7 +7,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.db import Reference
 
 
-def test_each_condition_of_the_filter_holds(visitor, in_db):
+def test_log_page_applies_each_filter(visitor, in_db):
     visitor("feng").post("/suggestions/new", text="字太小")
     number = in_db(lambda: head().seq)
     auditor = visitor("ashen")
@@ -32,19 +32,19 @@ def test_each_condition_of_the_filter_holds(visitor, in_db):
         assert ("<strong>冯月好</strong>　提了意见建议" in auditor.open(f"/log?{query}").html) is is_found, query
 
 
-def test_a_thing_is_found_as_the_log_names_it_and_every_page_that_is_read_is_recorded(visitor, in_db):
+def test_log_is_filtered_by_record_reference_and_reading_it_is_logged(visitor, in_db):
     in_db(lambda: audit_log("suggestion.made", by=None, about=Reference("score_sheet", 7, "评分表")))
     auditor = visitor("ashen")
     assert "（score_sheet 7）" in auditor.open("/log?thing=score_sheet+7&before=999999")
     assert "=score_sheet 7）" in auditor.open("/log?act=access.log_read")
 
 
-def test_latin_letters_are_also_looked_for_in_titles(visitor, in_db):
+def test_log_filter_also_matches_latin_text_in_titles(visitor, in_db):
     in_db(lambda: audit_log("suggestion.made", by=None, about=Reference("file", 7, "通知.pdf")))
     assert "通知.pdf（file 7）" in visitor("ashen").open("/log?thing=pdf")
 
 
-def test_who_was_refused_stands_in_the_log_with_the_reason_and_the_address(visitor):
+def test_denied_request_is_logged_with_user_reason_and_url(visitor):
     visitor("mai").open("/system", status=403)
     html = visitor("ashen").open("/log?act=access.refused").html
     assert "<strong>麦" in html

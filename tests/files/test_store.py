@@ -49,17 +49,17 @@ GOOD = {
 }
 
 
-def test_what_is_allowed_comes_in_by_its_content_whatever_its_name():
+def test_upload_type_is_detected_from_content_not_from_the_name():
     for name, (content, mime) in GOOD.items():
         assert inspect(content, name).mime == mime, name
 
 
-def test_the_first_slide_is_searched_for_a_marking():
+def test_first_slide_is_checked_for_a_secrecy_marking():
     slides = archive({"ppt/presentation.xml": "", "ppt/slides/slide1.xml": "<a:p>秘密</a:p><a:p>党课</a:p>"})
     assert inspect(slides, "课件").warning
 
 
-def test_what_is_hostile_or_broken_is_refused_with_a_sentence():
+def test_dangerous_or_broken_upload_is_refused_with_a_message():
     for kind, content, sentence in [
         ("empty", b"", "空的"),
         ("html", b"<!doctype html><script>alert(1)</script>", "只能上传"),
@@ -91,7 +91,7 @@ def test_a_picture_of_too_many_pixels_is_refused_before_it_is_decoded(monkeypatc
         inspect(picture(), "x.jpg")
 
 
-def test_place_time_and_device_vanish_from_a_photo_and_it_stands_upright():
+def test_photograph_is_stripped_of_metadata_and_rotated_upright():
     exif = Image.Exif()
     exif[0x010F], exif[0x0112], exif[0x8825] = "SecretPhone", 6, {1: "N", 2: (22.9, 0, 0)}
     photograph = picture(exif=exif.tobytes(), comment=b"hidden words") + b"PK\x03\x04 a polyglot's tail"
@@ -103,7 +103,7 @@ def test_place_time_and_device_vanish_from_a_photo_and_it_stands_upright():
     assert image.size == (48, 64)  # turned as the camera said
 
 
-def test_large_pictures_are_made_small_one_at_a_time_and_before_anything_copies_them(monkeypatch):
+def test_large_pictures_are_scaled_down_one_at_a_time_before_rotation(monkeypatch):
     """Five scans sent at once took 3.4 GB."""
     turned, busy, exif_transpose = [], threading.Lock(), ImageOps.exif_transpose
 
@@ -125,7 +125,7 @@ def test_transparency_and_palettes_survive(image_format, mode):
     assert Image.open(io.BytesIO(inspect(transparent_picture(image_format, mode), "x").content)).has_transparency_data
 
 
-def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
+def test_first_upload_beyond_the_count_limit_gets_an_error(context):
     files = [FileStorage(io.BytesIO(picture()), name) for name in ("", "1.jpg", "2.jpg", "3.jpg", "4.jpg")]
     received = uploads.inspect_uploads(files, limit=2)
     assert [(file.name, "太多" in file.fault) for file in received] == [
@@ -135,7 +135,7 @@ def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
     ]
 
 
-def test_a_marking_in_the_name_or_on_the_first_page_is_warned_about():
+def test_secrecy_marking_in_the_name_or_on_the_first_page_gives_a_warning():
     names = ["机密★会议.docx", "内部秘密.docx", "纪要（秘密）.docx", "【秘密】纪要.docx", "纪要-秘密.docx"]
     for name in (*names, "保守党的秘密的规定.docx"):
         assert bool(inspect(packed("word/document.xml"), name).warning) is (name in names), name
@@ -144,13 +144,13 @@ def test_a_marking_in_the_name_or_on_the_first_page_is_warned_about():
         assert bool(inspect(packed("word/document.xml", text=text), "纪要.docx").warning) is (text in texts), text
 
 
-def test_the_text_of_a_drawing_is_not_read():
+def test_first_page_skips_a_pdf_with_too_many_text_fragments():
     """A plan of 200,000 pieces of text took 25 seconds."""
     for lines, text in ((1, "plan"), (60_000, "")):
         assert first_page(pdf("BT /F1 9 Tf (plan) Tj ET\n" * lines), "application/pdf") == text
 
 
-def test_signs_that_open_no_tag_cost_no_time():
+def test_document_full_of_unclosed_tags_is_checked_quickly():
     """Searched for the end of a tag from each of them, 371 octets took 12 seconds."""
     content = archive({"word/document.xml": "<" * 100_000})
     began = time.process_time()
@@ -163,12 +163,12 @@ def test_signs_that_open_no_tag_cost_no_time():
 @given(
     st.sampled_from([content for content, _ in GOOD.values()]), st.integers(0, 400), st.binary(min_size=1, max_size=8)
 )
-def test_a_damaged_file_is_taken_or_refused_and_raises_nothing_else(content, at, noise):
+def test_damaged_upload_is_accepted_or_refused_without_crashing(content, at, noise):
     with suppress(RuleBroken):
         inspect(content[:at] + noise + content[at + len(noise) :], "x")
 
 
-def test_a_name_loses_folders_and_control_characters_and_fits_its_column():
+def test_clean_file_name_strips_folders_and_control_characters_and_truncates():
     for sent_name, expected in {
         "../../etc/passwd": "passwd",
         "C:\\桌面\\名册.xlsx": "名册.xlsx",
@@ -194,7 +194,7 @@ def test_the_same_bytes_are_kept_once_with_a_row_for_each_upload(context):
     assert (entry.act, entry.ref_title) == ("file.stored", "二.pdf")
 
 
-def test_bytes_are_on_the_disk_before_they_have_their_name(context, monkeypatch):
+def test_stored_file_is_synced_before_the_rename_and_its_folder_after(context, monkeypatch):
     """The file is flushed before it is renamed, and its folder afterwards."""
     path, had_its_name = path_of(hashlib.sha256(b"some bytes").hexdigest()), []
     monkeypatch.setattr(os, "fsync", lambda _: had_its_name.append(path.exists()))
@@ -202,7 +202,7 @@ def test_bytes_are_on_the_disk_before_they_have_their_name(context, monkeypatch)
     assert (had_its_name, path.read_bytes()) == ([False, True], b"some bytes")
 
 
-def test_a_file_is_sent_sandboxed_under_both_names(context):
+def test_download_is_sandboxed_and_has_an_ascii_and_a_utf8_file_name(context):
     for name, disposition, added in [
         ("照片.jpg", "inline", ""),
         ("通知.pdf", "attachment", ""),
@@ -217,13 +217,13 @@ def test_a_file_is_sent_sandboxed_under_both_names(context):
         assert headers["Content-Disposition"].endswith(f"filename*=UTF-8''{quote(name)}{added}")
 
 
-def test_a_file_is_reached_only_through_what_it_belongs_to(app):
+def test_every_file_url_also_names_the_owning_record(app):
     to_files = [rule for rule in app.url_map.iter_rules() if {"file_id", "file_code"} & rule.arguments]
     assert to_files
     assert not [rule.rule for rule in to_files if len(rule.arguments) < 2]
 
 
-def test_the_sweep_of_waiting_photographs_passes_over_one_that_another_sweep_deleted(context, monkeypatch):
+def test_sweep_of_waiting_photographs_ignores_an_already_deleted_file(context, monkeypatch):
     gone = chosen.waiting_folder() / "gone"
     with monkeypatch.context() as patch:
         patch.setattr(Path, "iterdir", lambda _: [gone])

@@ -27,7 +27,7 @@ def filled(template: bytes, mark: str = "", **values) -> list[str]:
     return [paragraph.text for holder in (document, *cells) for paragraph in holder.paragraphs]
 
 
-def test_a_hostile_file_is_refused_with_what_to_do():
+def test_unsafe_template_is_refused_with_advice():
     for fault, (content, sentence) in hostile().items():
         with pytest.raises(RuleBroken, match=sentence) as refused:
             refuse_unsafe_template(content)
@@ -35,7 +35,7 @@ def test_a_hostile_file_is_refused_with_what_to_do():
         assert refused.value.field == "file", fault
 
 
-def test_a_web_address_and_a_page_number_pass():
+def test_template_with_a_hyperlink_or_page_number_is_accepted():
     refuse_unsafe_template(related("hyperlink", "https://www.12371.cn/"))
     refuse_unsafe_template(with_fields(SIMPLE_FIELD, " PAGE \\* MERGEFORMAT "))
 
@@ -60,16 +60,16 @@ def test_a_field_that_word_split_into_runs_is_found():
     assert filled(word(["{{ 会", "议名", "称 }", "}"])) == ['修路 & <桥> "一"']
 
 
-def test_what_people_typed_is_never_read_as_a_template_or_as_xml():
+def test_user_text_is_never_interpreted_as_template_code_or_xml():
     text = "{{ 7 * 7 }}{% endfor %}</w:t><w:evil/>]]>&amp;\x0b\x0c\x00"
     assert filled(word("{{ 会议名称 }}"), 会议名称=text) == ["{{ 7 * 7 }}{% endfor %}</w:t><w:evil/>]]>&amp;"]
 
 
-def test_several_lines_become_paragraphs_of_the_same_form():
+def test_multiline_value_becomes_several_paragraphs():
     assert filled(word("{{ 会议名称 }}"), 会议名称="一\a二") == ["一", "二"]
 
 
-def test_a_cell_that_a_loop_left_empty_still_opens():
+def test_table_cell_emptied_by_a_loop_still_gives_a_valid_document():
     document = Document(io.BytesIO(word(rows=[["议题"], ["x"]])))
     cell = document.tables[0].rows[1].cells[0]
     for text in ("{%p for 项 in 议程 %}", "{{ 项.标题 }}", "{%p endfor %}"):
@@ -78,7 +78,7 @@ def test_a_cell_that_a_loop_left_empty_still_opens():
     assert filled(saved(document), 议程=[]) == ["议题", ""]
 
 
-def test_a_draft_is_marked_above_all_whatever_the_template_says():
+def test_draft_mark_is_the_first_paragraph_with_any_template():
     assert filled(word("{{ 会议名称 }}"), "草稿，周小敏打印")[0] == "草稿，周小敏打印"
 
 
@@ -116,12 +116,12 @@ def test_a_draft_is_marked_above_all_whatever_the_template_says():
         ("{{r 会议名称 }}", "{{r …}}"),
     ],
 )
-def test_whatever_is_no_listed_field_is_refused_and_named(text, sentence):
+def test_unknown_template_field_is_refused_by_name(text, sentence):
     with pytest.raises(RuleBroken, match=re.escape(sentence)):
         filled(word(text))
 
 
-def test_a_wrong_field_is_found_in_a_branch_that_no_record_reaches_and_in_headers_and_properties():
+def test_unknown_field_in_a_header_or_document_property_is_refused():
     with pytest.raises(RuleBroken, match="甲"):
         filled(word("好", header="{{ 甲 }}"))
     document = Document(io.BytesIO(word("西樵镇")))
@@ -130,13 +130,13 @@ def test_a_wrong_field_is_found_in_a_branch_that_no_record_reaches_and_in_header
         filled(saved(document))
 
 
-def test_a_loop_that_cuts_through_a_table_is_said_and_not_mended_in_silence():
+def test_loop_that_crosses_a_table_boundary_is_refused():
     with pytest.raises(RuleBroken, match=r"{%tr"):
         filled(word("{% for 项 in 议程 %}", rows=[["x{% endfor %}"]]))
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_what_takes_too_long_is_stopped(monkeypatch):
+def test_too_expensive_template_is_stopped_with_a_message(monkeypatch):
     monkeypatch.setattr(templates, "FILLER_TIMEOUT_SECONDS", 3)
     loops = "{% for 项 in 议程 %}" + "字" * 1000 + "{% endfor %}"
     started_at = time.monotonic()
@@ -145,6 +145,6 @@ def test_what_takes_too_long_is_stopped(monkeypatch):
     assert time.monotonic() - started_at < 60
 
 
-def test_a_template_that_is_no_word_inside_is_answered_with_a_sentence():
+def test_template_without_a_document_body_is_refused_as_damaged():
     with pytest.raises(RuleBroken, match="损坏"):
         fill(with_part("word/document.xml", lambda part: re.sub(b"<w:body>.*</w:body>", b"", part)), FIELDS, VALUES)

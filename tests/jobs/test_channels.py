@@ -82,7 +82,7 @@ def test_a_message_arrives_as_it_was_written(group):
     assert group.received == [({"key": "Key-1"}, {"msgtype": "text", "text": {"content": "标题\n内容"}})]
 
 
-def test_a_robot_refuses_by_its_status_or_by_an_errcode(group):
+def test_robot_error_status_or_errcode_raises_not_sent(group):
     for answer, words in {
         b'{"errcode":93000,"errmsg":"invalid webhook url"}': "93000",
         b'{"errcode":45009,"errmsg":"api freq out of limit"}': "一分钟内发得太多",
@@ -94,7 +94,7 @@ def test_a_robot_refuses_by_its_status_or_by_an_errcode(group):
             send(ROBOT, "s", "b")
 
 
-def test_without_a_clear_answer_a_message_may_have_arrived(group, monkeypatch):
+def test_missing_or_unclear_robot_response_raises_unsure(group, monkeypatch):
     monkeypatch.setattr(robots, "ANSWER_SECONDS", 0.5)
     for answer in (None, b"<html>welcome</html>", b"{}", b"[]"):
         group.answers = [answer]
@@ -102,7 +102,7 @@ def test_without_a_clear_answer_a_message_may_have_arrived(group, monkeypatch):
             send(ROBOT, "s", "b")
 
 
-def test_a_robot_that_cannot_be_reached_has_not_got_the_message(group, monkeypatch):
+def test_unreachable_robot_raises_not_sent(group, monkeypatch):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # where nobody listens
         address = f"http://127.0.0.1:{closed.getsockname()[1]}/?key="
@@ -111,7 +111,7 @@ def test_a_robot_that_cannot_be_reached_has_not_got_the_message(group, monkeypat
             send(ROBOT, "s", "b")
 
 
-def test_dingtalk_gets_its_signature_and_the_mobiles(group):
+def test_dingtalk_request_has_a_signature_and_the_mentioned_mobiles(group):
     robot_of("dingtalk://SECxY+1@abc123/13800000000").post("s", "b")
     ((query, message),) = group.received
     proof = hmac.new(b"SECxY+1", f"{query['timestamp']}\nSECxY+1".encode(), hashlib.sha256).digest()
@@ -135,11 +135,11 @@ ADDRESSES = {
 }
 
 
-def test_the_addresses_of_apprise_and_of_the_robots_pages_are_known():
+def test_robot_of_parses_apprise_and_webhook_urls():
     assert {address: robot_of(address) for address in ADDRESSES} == ADDRESSES
 
 
-def test_a_text_is_cut_by_octets_between_lines():
+def test_long_message_is_cut_to_the_byte_limit_at_a_line_break():
     line = "09:00　主题党日　镇礼堂　全镇党员"
     text = "\n".join([line] * 100)
     cut = shorten_to_octets(text, WECOM.longest_octets)
@@ -163,7 +163,7 @@ def test_a_test_message_says_what_each_channel_answers(app, group, visitor):
     assert len(group.received) == 2
 
 
-def test_if_apprise_gets_no_answer_the_message_may_have_arrived(group, monkeypatch):
+def test_apprise_timeout_raises_unsure(group, monkeypatch):
     monkeypatch.setattr(sending, "ANSWER_SECONDS", 0.5)
     group.answers = [None]
     address = f"json://127.0.0.1:{group.server_port}/group"
@@ -174,7 +174,7 @@ def test_if_apprise_gets_no_answer_the_message_may_have_arrived(group, monkeypat
     assert [(message["title"], message["message"]) for _, message in group.received] == [("标题", "内容")]
 
 
-def test_an_email_has_the_lines_that_were_written(monkeypatch):
+def test_email_keeps_line_breaks_and_angle_brackets(monkeypatch):
     lines: list[str] = []
     mailbox = SimpleNamespace(sendmail=lambda _sender, _readers, mail: not lines.append(mail))
     monkeypatch.setattr("apprise.plugins.email.base.AppriseSMTPController", lambda **_: nullcontext(mailbox))

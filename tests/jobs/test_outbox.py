@@ -58,7 +58,7 @@ def test_a_message_with_the_same_key_is_sent_once(one_channel):
     assert one_channel.sent == [("one://", "标题", "内容")]
 
 
-def test_nothing_is_sent_before_it_is_due_or_of_an_action_that_was_undone(one_channel):
+def test_message_is_not_sent_before_it_is_due_or_after_a_rollback(one_channel):
     queue_message("a", subject="s", body="b", due_at=now() + timedelta(minutes=1))
     db.session.commit()
     queue_message("b", subject="s", body="b", due_at=now())
@@ -66,7 +66,7 @@ def test_nothing_is_sent_before_it_is_due_or_of_an_action_that_was_undone(one_ch
     assert not send_next_message()
 
 
-def test_a_channel_that_refuses_is_asked_again_later_and_later_then_left(one_channel, monkeypatch):
+def test_refused_message_is_retried_with_backoff_and_then_fails(one_channel, monkeypatch):
     one_channel.answers["one://"] = lambda: False
     put()
     clock, minutes = at_hour(soon(1), 9), []
@@ -83,7 +83,7 @@ def test_a_channel_that_refuses_is_asked_again_later_and_later_then_left(one_cha
     assert not send_next_message()
 
 
-def test_what_was_refused_late_in_the_evening_is_not_tried_again_before_the_morning(one_channel, monkeypatch):
+def test_message_refused_late_in_the_evening_is_retried_in_the_morning(one_channel, monkeypatch):
     one_channel.answers["one://"] = lambda: False
     put()
     evening = at_hour(soon(1), 21) - timedelta(seconds=30)
@@ -121,7 +121,7 @@ def test_only_one_worker_can_claim_a_message(context):
     assert [outbox._mark_as_sending(message().id) for _ in range(2)] == [True, False]
 
 
-def test_the_answer_counts_that_a_worker_brings_after_it_was_taken_for_dead(one_channel):
+def test_late_result_of_a_worker_presumed_dead_is_still_recorded(one_channel):
     """Meanwhile another worker finds the message 发送中, and marks it as unknown."""
     one_channel.answers["one://"] = send_next_message
     put()
@@ -130,7 +130,7 @@ def test_the_answer_counts_that_a_worker_brings_after_it_was_taken_for_dead(one_
 
 
 @pytest.mark.both_engines
-def test_a_message_whose_worker_was_killed_between_sending_and_noting_is_not_sent_again(one_channel, tmp_path):
+def test_message_is_not_resent_if_its_worker_was_killed_while_sending(one_channel, tmp_path):
     group = tmp_path / "group"
     one_channel.answers["one://"] = lambda: never_ends(group)
     put()

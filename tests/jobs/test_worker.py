@@ -64,7 +64,7 @@ def test_a_due_job_is_done_once_with_its_arguments():
     assert log_entries()[-1].facts == {"name": "名", "octets": 1}
 
 
-def test_the_job_of_an_action_that_was_undone_is_not_run():
+def test_job_queued_in_a_rolled_back_transaction_is_not_run():
     queue_job(KIND, now())
     db.session.rollback()
     assert not run_next_job()
@@ -96,13 +96,13 @@ def test_a_failure_is_listed_until_the_same_job_succeeds():
     assert [job.arguments for job in db.session.scalars(failed_jobs())] == [{"batch": 1}]
 
 
-def test_a_kind_without_a_function_is_refused_when_it_is_queued():
+def test_queueing_a_job_kind_without_a_handler_raises():
     with pytest.raises(KeyError):
         queue_job("no.such.kind", now())
 
 
 @pytest.mark.both_engines
-def test_a_failing_job_is_undone_and_tried_again_later_and_later_then_left(monkeypatch, caplog):
+def test_failing_job_is_rolled_back_and_retried_with_backoff_until_it_fails(monkeypatch, caplog):
     def writes_and_fails() -> None:
         write_entry()
         raise ValueError("难")
@@ -155,7 +155,7 @@ def endless_loop() -> None:
 
 
 @pytest.mark.parametrize(("endless", "is_in_thread"), [(endless_pattern, False), (endless_loop, True)])
-def test_a_job_that_never_ends_is_undone_and_given_up(app, monkeypatch, endless, is_in_thread):
+def test_job_over_its_time_limit_is_rolled_back_and_fails(app, monkeypatch, endless, is_in_thread):
     """On Windows the worker is a thread."""
     handlers[KIND] = endless
     monkeypatch.setitem(time_limits, KIND, timedelta(seconds=0.5))
@@ -259,7 +259,7 @@ def test_a_long_job_keeps_the_lock_by_its_heartbeat(app, monkeypatch):
 
 
 @pytest.mark.both_engines
-def test_an_idle_worker_keeps_nobody_from_writing(app):
+def test_idle_worker_does_not_block_writers(app):
     with working(app):
         time.sleep(0.2)  # until it pauses
         write_entry()  # raises Busy after five seconds

@@ -116,7 +116,7 @@ class Clerk(Visitor):
         self.press("/publication")
 
 
-def test_a_street_reaches_a_members_phone_and_no_page_names_another_town(app, slips):
+def test_subdistrict_is_set_up_end_to_end_and_no_page_mentions_xiqiao(app, slips):
     clerk = Clerk(app)
     clerk.arrive("/")
     clerk.follow("激活")
@@ -190,7 +190,7 @@ def test_a_list_of_another_town_asks_for_the_name_and_is_read_again(app):
         assert db.session.scalars(all_units()).first().name == "中共江州市滨湖区青河街道工作委员会"
 
 
-def test_a_name_without_its_level_is_refused_and_the_proposed_one_can_be_confirmed(app):
+def test_town_name_needs_its_level_and_the_default_can_be_confirmed(app):
     clerk = Clerk(app)
     clerk.sign_in_as("dangjian")
     assert "请写到“镇”" in clerk.fill_in("/first-week/town", short_name="白沙", status=422)

@@ -9,7 +9,7 @@ from tests.members.helpers import HEBO, VILLAGE
 PLEDGE = "每天早上扫一遍祠堂前的路。"
 
 
-def test_a_card_is_shown_with_its_branch_until_it_is_withdrawn_and_is_never_logged(visitor, in_db):
+def test_pledge_is_shown_until_withdrawn_and_its_text_is_never_logged(visitor, in_db):
     hebo = visitor("hebo")
     assert "还没有党员写" in hebo.open("/pledges")
     assert "请用自己的话写一句。" in hebo.fill_in("/pledges/own", status=422)
@@ -22,7 +22,7 @@ def test_a_card_is_shown_with_its_branch_until_it_is_withdrawn_and_is_never_logg
     assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visitor):
+def test_village_edits_its_brand_with_an_optional_photograph(visitor):
     wen, path = visitor("wen"), f"/units/{VILLAGE}/brand"
     assert "写樵东村的" in wen.open("/brands")
     fields = {"brand": "党群同心圆", "brand_text": "每月围一张圆桌。"}

@@ -18,7 +18,7 @@ from xiqiao.network.units import standing_counts
 from xiqiao.organisation.models import Term
 
 
-def test_what_is_due_is_told_with_its_reason_and_the_way_to_settle_it(visitor, in_db):
+def test_unit_page_lists_open_issues_with_their_reason_and_a_link(visitor, in_db):
     with in_db:
         one(Post, unit_id=BRANCH, kind="secretary").until = date(2026, 3, 2)
         elect(unit("东二"), date(2020, 1, 1), date(2023, 1, 1))
@@ -41,7 +41,7 @@ def test_what_is_due_is_told_with_its_reason_and_the_way_to_settle_it(visitor, i
     assert "任期已满" not in lin.open("/units/5")
 
 
-def test_posts_whose_holders_lost_them_are_told_to_those_who_keep_the_unit_alone(visitor, in_db):
+def test_lapsed_posts_are_shown_only_to_editors_of_the_unit(visitor, in_db):
     with in_db:
         transfer(member("温家兴"), "西一")
         enter(member("罗耀祥"), FactKind.DISCIPLINARY_PROBATION, "2026-12-01")
@@ -54,14 +54,14 @@ def test_posts_whose_holders_lost_them_are_told_to_those_who_keep_the_unit_alone
         assert "需要办理" not in visitor(login).open(f"/units/{BRANCH}"), login
 
 
-def test_a_first_secretary_and_a_first_term_to_come_are_no_lack(visitor, in_db):
+def test_upcoming_first_secretary_and_term_are_not_reported_as_missing(visitor, in_db):
     with in_db:
         elect(unit("樵东村"), ago(-7))
         appoint(member("何炳坤"), PostKind.SECRETARY, ago(-7), "樵东村")
     assert "还没有登记" not in visitor("lin").open(f"/units/{VILLAGE}")
 
 
-def test_nothing_is_due_in_a_branch_in_order_nor_in_a_functional_one(visitor, in_db):
+def test_well_kept_or_functional_branch_shows_no_open_issues(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = None  # or its meetings would be due
         member("郭美玲").group_id = unit("第二小组").id

@@ -8,7 +8,7 @@ from xiqiao.core.clock import today
 from xiqiao.network.settings import AGE_BANDS
 
 
-def test_each_kind_of_figure_leads_to_as_many_names(visitor):
+def test_each_figure_links_to_a_list_of_as_many_names(visitor):
     office = visitor("lin")
     page = office.open("/units/1/figures?on=2026-6-30")
     links = re.findall(r'href="(/units/1/figures/people[^"]*)">(\d+)<', page.html.replace("&amp;", "&"))
@@ -24,7 +24,7 @@ def test_a_leader_reads_figures_without_names_and_a_village_only_its_own(visitor
     visitor("liang").open("/units/6/figures", status=403)
 
 
-def test_a_day_before_the_unit_and_nonsense_are_answered_in_words(visitor, in_db):
+def test_figures_page_handles_dates_before_the_unit_and_invalid_queries(visitor, in_db):
     lin, key = visitor("lin"), in_db(lambda: branch("西二", founded_on=today()).id)
     assert "这一天没有这个单位" in lin.open(f"/units/{key}/figures?on=2020-1-1")
     lin.open(f"/units/{key}/figures/people?on=2020-1-1", status=404)
@@ -33,7 +33,7 @@ def test_a_day_before_the_unit_and_nonsense_are_answered_in_words(visitor, in_db
         lin.open(f"/units/1/figures/people?{query}")
 
 
-def test_the_names_are_called_after_what_they_have_in_common(visitor):
+def test_people_list_is_titled_by_its_filters(visitor):
     page = visitor("lin").open("/units/1/figures/people?on=2026-6-30&standing=full&sex=female&age=61")
     assert "正式党员、女、61岁及以上" in page
     assert "潘秀珍" in page
@@ -49,6 +49,6 @@ def test_the_figures_of_the_town_need_few_statements(visitor, statements):
         assert sum(statement.startswith(("SELECT", "WITH")) for statement in seen) <= 10, path
 
 
-def test_the_office_may_draw_the_bands_elsewhere(visitor, in_db):
+def test_figures_use_the_configured_age_bands(visitor, in_db):
     in_db(lambda: set_rule(AGE_BANDS, [60]))
     assert "59岁及以下" in visitor("lin").open("/units/1/figures")

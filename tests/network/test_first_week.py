@@ -16,14 +16,14 @@ from xiqiao.organisation.models import Unit
 NEVER_ACTIVATED = update(Account).values(password_hash=None, password_changed_at=None)
 
 
-def test_the_next_step_leads_to_its_import_or_else_to_the_imports_that_one_may_use(visitor):
+def test_setup_step_links_to_its_import_or_without_permission_to_the_list(visitor):
     for login, path in ("lin", "/imports/posts/new"), ("axi", "/imports"):
         page = visitor(login).open("/first-week")
         assert re.search(rf'href="{path}"[^>]*>导入职务', page.html)
     assert (page.html.count("/members/"), "郭美玲" in page) == (1, True), "she alone has no group"
 
 
-def test_all_units_without_a_first_day_of_duties_get_theirs_at_once(visitor, in_db):
+def test_start_date_of_duties_is_set_for_all_units_that_lack_one(visitor, in_db):
     in_db(lambda: setattr(unit("东一"), "enabled_on", None))
     lin = visitor("lin")
     lin.fill_in("/first-week/enable", enabled_on="2026-2-3")
@@ -41,7 +41,7 @@ def test_guests_and_people_who_left_do_not_wait_for_activation(app):
         assert (waiting_accounts_by_unit(), setup_steps(today())[-1].is_done) == ([], True)
 
 
-def test_without_units_only_the_name_is_done_and_the_step_of_groups_is_left_out(app):
+def test_empty_installation_has_only_the_name_step_done_and_no_group_step(app):
     with app.test_request_context():
         db.session.execute(update(Unit).values(ended_on=today(), ending="dissolved"))
         db.session.execute(NEVER_ACTIVATED)

@@ -15,7 +15,7 @@ from xiqiao.outreach.queries import arrangements, published_campaigns
 
 
 @pytest.mark.parametrize("days_left", [0, 30])
-def test_a_later_end_stays_and_a_team_that_ends_today_gets_a_successor(context, days_left):
+def test_successor_team_inherits_the_end_date_unless_that_is_today(context, days_left):
     last_day = soon(days_left)
     arranged().until = last_day
     series = arranged(names=["林素芬"])
@@ -41,7 +41,7 @@ def test_a_theme_needs_teams_and_reaches_all_of_them(context):
 
 
 @pytest.mark.both_engines
-def test_a_merged_village_hands_on_its_team_and_what_was_heard(context, person):
+def test_merger_moves_the_team_and_notes_of_a_village_to_its_successor(context, person):
     old, new = unit("樵泰社区"), unit("樵园社区")
     arranged(old.short_name)
     visit = heard(old.short_name)

@@ -25,13 +25,13 @@ read_themed_outreach         o    o   o    .  .   .   .     .  o     o   o   o  
 """
 
 
-def test_each_cell_of_the_table(context, person):
+def test_outreach_permissions_match_the_expected_table(context, person):
     arranged()
     arguments = {"village": lambda: (unit("樵东村"),), "other": lambda: (unit("樵西村"),)}
     policy.check(TABLE, arguments, person)
 
 
-def test_lists_hold_what_the_rule_allows(context, person):
+def test_visible_notes_agrees_with_the_keep_outreach_permission(context, person):
     arranged()
     for village in ("樵东村", "樵西村"):
         heard(village, by="zhou")
@@ -51,7 +51,7 @@ def test_the_days_of_a_team_are_in_its_own_calendar_and_hidden_from_members(cont
     assert not db.session.scalar(visible_events(viewer_of(person("mai"))).where(is_of_team))
 
 
-def test_a_former_team_reads_no_more(context, person):
+def test_former_team_loses_access_to_the_village(context, person):
     series = arranged()
     series.since, series.until = ago(30), ago(1)
     assert not verdict("keep_outreach", person("chen"), unit("樵东村"))

@@ -114,7 +114,7 @@ def test_only_an_event_of_a_village_offers_the_note_of_its_team(visitor, in_db):
         assert ("填写驻点记录" in visitor("lin").open(f"/calendar/events/{key}")) == is_offered, holder
 
 
-def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(visitor, in_db, team):
+def test_new_team_starts_tomorrow_and_both_teams_may_write_until_then(visitor, in_db, team):
     zhou = visitor("zhou")
     zhou.fill_in(ARRANGEMENT, team="区文杰", weekday=3, starts_minute="晚上7点", ends_minute="9点")
     for path in (VILLAGE, "/outreach"):
@@ -127,7 +127,7 @@ def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(visit
         assert [guest.name for guest in series.invitees] == ["区文杰"]
 
 
-def test_an_arrangement_is_refused_if_it_takes_no_time_or_its_page_is_stale(visitor, team):
+def test_arrangement_with_zero_duration_or_a_stale_form_is_refused(visitor, team):
     zhou = visitor("zhou")
     page = zhou.open(ARRANGEMENT)
     assert 'href="#ends_minute"' in zhou.submit(page, ARRANGEMENT, status=422, ends_minute="15:00")
@@ -145,7 +145,7 @@ def test_the_team_stays_when_its_series_is_changed_in_the_calendar(visitor, in_d
         assert (series.rhythm_text, [guest.name for guest in series.invitees]) == ("每周二 14:00–18:30", ["陈立民"])
 
 
-def test_the_page_of_a_theme_says_who_has_been_where_and_shows_notes_to_their_readers(visitor, in_db, team):
+def test_theme_page_lists_visits_and_shows_notes_only_to_their_readers(visitor, in_db, team):
     with in_db:
         themed()
         for village in ("樵东村", "樵西村"):
@@ -173,7 +173,7 @@ def test_a_note_belongs_to_the_theme_of_its_day_unless_it_is_kept_apart(visitor,
     assert "陈立民，反诈宣传" in chen.open(VILLAGE)
 
 
-def test_the_office_makes_a_theme_known_in_one_form(visitor, team):
+def test_office_publishes_a_theme_with_one_form(visitor, team):
     zhou, path = visitor("zhou"), "/outreach/themes/new"
     fields = {"title": "防汛提醒", "since": "2027-5-1", "until": "2027-5-20"}
     for until in ("2027-4-30", "2027-12-1"):

@@ -40,13 +40,13 @@ def opened_again(resource):
     reopen(resource, drawn_from=resource.version, by=None)
 
 
-def test_every_fact_of_a_place_can_be_typed_imported_and_read_in_the_log():
+def test_every_place_attribute_has_a_label_form_field_and_import_column():
     labels = attribute_labels(Place)
     assert [*labels, "higher"] == [column.key for column in PlacesImporter.columns]
     assert not [name for name in labels if not {name, f"{name}_id"} & set(dir(PlaceForm))]
 
 
-def test_a_unit_gives_a_name_once(context):
+def test_place_names_are_unique_within_a_unit(context):
     first, namesake = room(address="大榕树旁"), room("东二")
     assert "大榕树" in first.search_key
     assert "已有叫这个名字的阵地。" in refusal(change, namesake, unit=first.unit)
@@ -67,7 +67,7 @@ def test_the_log_has_the_topics_of_a_lecturer_but_no_whole_phone(lecturer):
     assert (changes["课题"], changes["手机"][1]) == (["一、二、三", "三、一"], "139****0001")
 
 
-def test_only_a_present_member_is_linked_and_to_one_lecturer(context):
+def test_dead_or_already_linked_member_is_not_offered_for_a_lecturer(context):
     assert members_to_link(Lecturer(name="何炳坤")) == []
     member("谭永福").standing = Standing.DIED
     assert members_to_link(Lecturer(name="谭永福")) == []
@@ -105,7 +105,7 @@ def test_a_place_cannot_be_closed_before_the_last_event_there(place):
     shut(place(hall.name), days)
 
 
-def test_only_routes_in_use_pass_a_place(place):
+def test_routes_through_a_place_excludes_closed_routes(place):
     hall = place("红动西樵主题展馆")
     assert not routes_through(place("机关党员活动室").id, today())
     for route in routes_through(hall.id, today()):
@@ -113,7 +113,7 @@ def test_only_routes_in_use_pass_a_place(place):
     assert not routes_through(hall.id, soon(1))
 
 
-def test_places_and_lecturers_in_use_hinder_the_end_of_their_unit_and_go_to_a_successor(person, new_entries):
+def test_resources_in_use_block_dissolving_a_unit_and_move_in_a_merger(person, new_entries):
     old, successor = create_unit(UnitKind.COOPERATIVE_BRANCH, "东四支部", "东四", unit("樵东村")), unit("东二")
     closed = room("东四")
     change(closed, name="旧活动室")

@@ -28,6 +28,6 @@ def test_a_lecturers_phone_is_masked_without_permission(phone, may_read, expecte
         (True, ("讲解138****1234", "预约139****5678", "")),
     ],
 )
-def test_people_outside_read_a_stop_without_phones_and_notes(is_outward, expected):
+def test_outward_stop_texts_mask_phones_and_omit_notes(is_outward, expected):
     stop = Stop(story="讲解13800001234", teaching="预约13900005678", notes="钥匙找陈伯")
     assert stop_texts(stop, is_outward) == expected

@@ -21,7 +21,7 @@ read_lecturer_phone@hebo      .    o   o    .  .   .   .     .  o     o   o   o 
 """
 
 
-def test_each_cell_of_the_table(person):
+def test_resource_permissions_match_the_expected_table(person):
     arguments = {
         "branch": lambda: (unit("东一"),),
         "town": lambda: (unit("西樵镇"),),

@@ -31,7 +31,7 @@ def read_row(app):
     return read
 
 
-def test_nonsense_in_the_address_is_the_whole_list(visitor):
+def test_invalid_filter_values_do_not_break_the_lists(visitor):
     mai = visitor("mai")
     for path in ["/places", "/routes", "/lecturers"]:
         for query in (
@@ -93,7 +93,7 @@ def test_a_secretary_enters_a_place_of_the_own_village(visitor, read_row):
     assert "需要预约" in wen.open(f"/places/{new_place.id}").words.partition("修改记录")[0]
 
 
-def test_forms_refuse_what_cannot_be(visitor):
+def test_resource_forms_refuse_invalid_values(visitor):
     lin = visitor("lin")
     for path, values, sentence in [
         ("/places/7/edit", {"capacity": "0"}, "1 到 100000"),
@@ -123,7 +123,7 @@ def test_everybody_sees_the_photographs_that_the_keepers_of_a_place_add(visitor)
     assert not mai.open("/places/6").document.all("img")
 
 
-def test_a_change_of_a_place_refuses_older_forms_and_is_in_the_history_for_its_keepers(visitor):
+def test_place_edit_detects_stale_forms_and_shows_its_history_only_to_editors(visitor):
     wen, path = visitor("wen"), "/places/7/edit"
     old_page = wen.open(path)
     wen.fill_in(path, kind="meeting_room", address="榕树南")
@@ -136,7 +136,7 @@ def test_a_change_of_a_place_refuses_older_forms_and_is_in_the_history_for_its_k
     assert "修改记录" not in visitor("mai").open("/places/7")
 
 
-def test_a_place_is_closed_in_sight_of_what_counts_on_it_and_reopened(lin, in_db, read_row):
+def test_closing_a_place_shows_what_depends_on_it_and_it_can_be_reopened(lin, in_db, read_row):
     page = lin.open("/places/3/close")
     assert "经过这里" in page
     assert "经过这里" not in lin.open("/lecturers/3/close")
@@ -221,7 +221,7 @@ def test_a_lecturer_is_entered_linked_to_a_member_and_unlinked(visitor, read_row
     assert read_row(Lecturer, id=key).member_id is None
 
 
-def test_the_phone_is_whole_for_those_who_book_and_masked_for_others(visitor):
+def test_lecturer_phone_is_unmasked_only_for_bookers_and_the_lecturer(visitor):
     assert "13800001022" in visitor("feng").open("/lecturers/5")
     masked = visitor("mai").open("/lecturers/5")
     assert "138****1022" in masked
@@ -229,7 +229,7 @@ def test_the_phone_is_whole_for_those_who_book_and_masked_for_others(visitor):
     assert "13800001014" in visitor("hebo").open("/lecturers/1"), "their own"
 
 
-def test_a_place_and_a_lecturer_say_when_they_are_taken(visitor, lin, in_db):
+def test_place_and_lecturer_pages_list_their_bookings(visitor, lin, in_db):
     with in_db:
         last = published("西一", title="老党员讲传统", place=one(Place, id=1), lecturer=one(Lecturer, id=1)).day
     for path in ("/places/1", "/lecturers/1"):
@@ -239,7 +239,7 @@ def test_a_place_and_a_lecturer_say_when_they_are_taken(visitor, lin, in_db):
     assert "老党员讲传统" not in page, "an event on the last day may stay"
 
 
-def test_a_school_reads_a_route_by_its_address_without_notes_and_phones(visitor, in_db):
+def test_public_route_url_hides_notes_and_phones(visitor, in_db):
     with in_db:
         stop = one(Stop, id=1)
         stop.notes, stop.story = "提前三天找冯月好", "一九三八年的故事，问 13800001012"
@@ -259,7 +259,7 @@ def test_a_school_reads_a_route_by_its_address_without_notes_and_phones(visitor,
     visitor().open(address)
 
 
-def test_the_former_page_of_all_lists_leads_to_the_places_or_searches_them_all(visitor):
+def test_former_resources_url_redirects_to_places_or_to_the_search(visitor):
     hebo = visitor("hebo")
     assert hebo.open("/resources", status=303).location == "/places"
     assert hebo.open("/resources?words=东一", status=303).location.startswith("/find?words=")
@@ -274,7 +274,7 @@ def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
         assert next(find_routes(None, ["初心"])).note == "红色线路，红色岁月"
 
 
-def test_a_closed_place_former_choices_and_an_ended_unit_stay_when_editing(visitor, in_db, read_row):
+def test_editing_keeps_values_that_are_no_longer_offered(visitor, in_db, read_row):
     place = read_row(Place, id=read_row(Stop, id=1).place_id)
     with in_db:
         close_on(place.name, ago(1))

@@ -21,7 +21,7 @@ from xiqiao.rulebook.settings import APPRAISAL_LABEL
 ON = date(2026, 7, 1)
 
 
-def test_the_value_of_a_day_is_the_last_one_entered_among_those_that_began_last(context):
+def test_rule_in_force_is_the_last_entered_with_the_latest_start_date(context):
     september = date(2026, 9, 1)
     for value, valid_from in (14, september), (10, ON), (12, ON):
         set_rule(SLIP_DAYS, value, valid_from)
@@ -30,11 +30,11 @@ def test_the_value_of_a_day_is_the_last_one_entered_among_those_that_began_last(
     assert [line.value for line in history(SLIP_DAYS)] == [14, 12, 10, 7]
 
 
-def test_the_appraisal_is_not_called_a_demonstration_campaign(context):
+def test_default_appraisal_label_is_star_rating(context):
     assert in_force(APPRAISAL_LABEL) == "星级评定"
 
 
-def test_later_first_values_hold_from_their_own_day(context):
+def test_dated_default_value_applies_from_its_own_date(context):
     """As with the yearly notice of holidays: each year is a first value of its own."""
     yearly = Definition(
         "test.yearly", "年度", "试验", Number("天", 0, 99), (First(1, "甲"), First(2, "乙", ON)), "office", ""
@@ -42,7 +42,7 @@ def test_later_first_values_hold_from_their_own_day(context):
     assert [in_force(yearly, day) for day in (ON - timedelta(days=1), ON)] == [1, 2]
 
 
-def test_a_new_source_alone_is_a_change_and_the_same_once_more_is_refused(context):
+def test_changing_only_the_source_is_saved_but_a_repeat_is_refused(context):
     set_rule(SLIP_DAYS, 7)
     assert_refused("相同", set_rule, SLIP_DAYS, 7)
 
@@ -51,7 +51,7 @@ VALUES = {"value": "45", "source": "等保测评意见", "reason": "老同志反
 PATH = "/rules/accounts.idle_minutes"
 
 
-def test_the_administrator_previews_and_then_changes(in_db, visitor):
+def test_administrator_previews_a_rule_change_before_saving_it(in_db, visitor):
     admin = visitor("axi")
     page = admin.open(f"{PATH}/change")
     assert "今天以前" in admin.submit(page, f"{PATH}/preview", **VALUES, valid_from="2026-1-1", status=200)
@@ -70,7 +70,7 @@ def test_the_administrator_previews_and_then_changes(in_db, visitor):
     assert "老同志反映太短" in admin.open(PATH)
 
 
-def test_a_faulty_change_comes_back_whole(visitor):
+def test_invalid_rule_change_returns_422_and_keeps_the_input(visitor):
     admin = visitor("axi")
     page = admin.open(f"{PATH}/change")
     for change, sentence in [
@@ -96,18 +96,18 @@ def test_a_stale_change_shows_both_values(visitor, in_db):
     admin.submit(admin.submit(answer, f"{PATH}/preview"), f"{PATH}/change", status=303)
 
 
-def test_the_address_of_a_former_rule_leads_to_the_list(visitor):
+def test_url_of_a_removed_rule_redirects_to_the_list(visitor):
     assert visitor("axi").open("/rules/accounts.card_days", status=303).location == "/rules"
 
 
-def test_all_rules_cost_one_read(visitor, statements):
+def test_rules_page_reads_all_rules_in_one_query(visitor, statements):
     person = visitor("axi")
     with statements() as seen:
         person.open("/rules")
     assert sum("rule_row" in statement for statement in seen) == 1
 
 
-def test_a_process_that_lives_long_sees_a_change_of_another(app, settings):
+def test_long_running_process_sees_a_rule_changed_by_another_process(app, settings):
     """The worker keeps one session for weeks; each transaction reads the rules anew."""
     with app.app_context():
         assert in_force(SLIP_DAYS) == 7
@@ -120,13 +120,13 @@ def test_a_process_that_lives_long_sees_a_change_of_another(app, settings):
         assert in_force(SLIP_DAYS) == 10
 
 
-def test_who_does_not_keep_a_rule_has_no_button_and_is_told_who_does(visitor):
+def test_user_who_may_not_edit_a_rule_gets_no_button_and_a_403(visitor):
     security = visitor("aan")
     assert f'href="{PATH}/change"' not in security.open(PATH).html
     assert "系统管理员" in security.open(f"{PATH}/change", status=403)
 
 
-def test_an_earlier_value_is_offered_again_to_who_keeps_the_rule(visitor, in_db):
+def test_only_editors_of_a_rule_can_revert_to_an_earlier_value(visitor, in_db):
     path = f"/rules/{SLIP_DAYS.key}"
     in_db(lambda: set_rule(SLIP_DAYS, 10, ago(-30)))
     axi = visitor("axi")
@@ -136,7 +136,7 @@ def test_an_earlier_value_is_offered_again_to_who_keeps_the_rule(visitor, in_db)
     assert "改回这样" not in visitor("hebo").open(path)
 
 
-def test_a_rule_is_found_on_its_page_by_what_it_says_now(visitor):
+def test_rules_search_matches_the_current_value(visitor):
     hebo = visitor("hebo")
     page = hebo.open("/rules?words=党小组会 每月")
     assert "会议频次" in page

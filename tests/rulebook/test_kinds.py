@@ -32,7 +32,7 @@ KINDS = {
         ("lines", "机关\n\n  村（社区） \n校园", ["机关", "村（社区）", "校园"]),
     ],
 )  # fmt: skip
-def test_what_is_typed_is_understood_and_shown_in_a_form_that_is_understood_again(kind, text, value):
+def test_rule_value_is_parsed_and_round_trips_through_show(kind, text, value):
     assert KINDS[kind].parse(text) == value
     assert KINDS[kind].parse(KINDS[kind].show(value)) == value
 
@@ -52,6 +52,6 @@ def test_what_is_typed_is_understood_and_shown_in_a_form_that_is_understood_agai
         ("table", "2026-10-1 休 甲\n2026-10-2 休 甲\n2026-10-3 休 甲\n2026-10-4 休 甲", "最多 3 行"),
     ],
 )  # fmt: skip
-def test_what_is_refused_is_explained(kind, text, sentence):
+def test_invalid_rule_value_is_refused_with_a_message(kind, text, sentence):
     with pytest.raises(ValueError, match=sentence):
         KINDS[kind].parse(text)

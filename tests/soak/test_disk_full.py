@@ -82,5 +82,5 @@ class Fault(Exception):
         (Fault("Key (name)=(connection) already exists", "23505"), 500),
     ],
 )
-def test_each_fault_of_the_database_has_its_status(fault, status):
+def test_each_database_error_maps_to_its_http_status(fault, status):
     assert database_status(OperationalError("", None, fault)) == status

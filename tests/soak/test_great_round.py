@@ -21,7 +21,7 @@ RECOUNT = Path(__file__).parents[2] / "tools/recount.py"
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_is_told_in_the_verbs_of_everybody_and_recounted(engine, request, tmp_path):
+def test_full_size_demo_round_is_scored_and_recounted_without_differences(engine, request, tmp_path):
     if not request.config.getoption("--soak"):
         pytest.skip("the whole township is told under make soak")
     with engines.running(engines.empty(engine)) as app, app.app_context():

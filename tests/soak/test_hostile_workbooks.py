@@ -72,7 +72,7 @@ class Sender:
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_no_workbook_upsets_the_server_or_changes_the_register(app, visitor, seed, amount):
+def test_malformed_workbooks_cause_no_server_error_and_change_no_data(app, visitor, seed, amount):
     chance = random.Random(seed)
     app.testing = False  # a fault answers 500, as it would in the office
     sender = Sender(app, visitor)

@@ -29,7 +29,7 @@ class Suggester(Writer):
         self.answers += 1
 
 
-def test_nothing_answered_is_lost_when_the_server_is_killed(in_db, settings, amount):
+def test_acknowledged_writes_survive_a_killed_server(in_db, settings, amount):
     texts = select(Suggestion.text)
     former_texts = in_db(lambda: set(db.session.scalars(texts)))
     writers = [Suggester(login) for login in ("feng", "hebo", "mai", "gu")]

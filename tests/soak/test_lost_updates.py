@@ -98,7 +98,7 @@ def test_an_edit_is_either_saved_or_outdated_never_overwritten(app, amount):
     assert outcomes.total() == WRITERS * amount(10, 300)
 
 
-def test_threads_lose_no_update_and_none_starves(app, amount):
+def test_threads_lose_no_update_and_no_thread_starves(app, amount):
     """Each has its turn about as often as the others: the slowest at least a tenth of the quickest."""
     times = amount(240, 8000)
     left, turns, lock = [times], Counter(), threading.Lock()

@@ -40,7 +40,7 @@ def requests(app, chance: random.Random, count: int):
 
 
 @pytest.mark.parametrize("login", PEOPLE)
-def test_nothing_that_is_sent_upsets_the_server(app, visitor, amount, login):
+def test_random_requests_cause_no_server_error(app, visitor, amount, login):
     chance = random.Random(f"{login}")
     app.testing = False  # a fault answers 500, as it would in the office
     person = visitor(login)

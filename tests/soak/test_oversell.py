@@ -79,7 +79,7 @@ def is_fair(states, numbers, acts):
     assert acts.count("event.signed_up") == PEOPLE
 
 
-def test_fifty_at_once_get_seven_places_and_a_queue(app, codes, amount, monkeypatch):
+def test_fifty_concurrent_sign_ups_fill_seven_places_and_a_waiting_list(app, codes, amount, monkeypatch):
     def count_slowly(event_id):
         """Leave time for everybody else between counting and taking."""
         taken = count_taken(event_id)
@@ -93,7 +93,7 @@ def test_fifty_at_once_get_seven_places_and_a_queue(app, codes, amount, monkeypa
         is_fair(*looked_at(app, event_id))
 
 
-def test_fifty_at_two_programs_get_no_more(app, codes, amount):
+def test_sign_ups_from_several_processes_do_not_oversell(app, codes, amount):
     for _ in range(amount(1, 10)):
         event_id = open_activity(app)
         with app.app_context():
@@ -105,7 +105,7 @@ def test_fifty_at_two_programs_get_no_more(app, codes, amount):
         is_fair(*looked_at(app, event_id))
 
 
-def test_the_same_person_fifty_times_has_one_place(app, codes, amount):
+def test_fifty_sign_ups_by_the_same_person_take_one_place(app, codes, amount):
     for _ in range(amount(1, 10)):
         event_id = open_activity(app)
         tap_all(app, codes[:1] * PEOPLE, event_id)
@@ -113,7 +113,7 @@ def test_the_same_person_fifty_times_has_one_place(app, codes, amount):
         assert (states, numbers, acts.count("event.signed_up")) == (["confirmed"], [1], 1)
 
 
-def test_all_who_have_a_place_give_it_back_at_once_and_the_queue_moves_up_in_order(app, codes, amount):
+def test_concurrent_withdrawals_promote_the_waiting_list_in_order(app, codes, amount):
     for _ in range(amount(1, 10)):
         event_id = open_activity(app)
         for code in codes[: 2 * PLACES + 1]:

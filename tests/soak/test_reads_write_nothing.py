@@ -42,7 +42,7 @@ def test_the_database_itself_refuses_a_write_in_a_get_and_not_in_a_post(trespass
     assert is_written()
 
 
-def test_a_connection_that_read_can_write_afterwards_and_the_other_way_round(app):
+def test_connection_can_alternate_between_read_only_and_writing(app):
     change = text("UPDATE suggestion SET text = 'x' WHERE id = 1")
     with app.app_context():
         for _ in range(3):
@@ -53,7 +53,7 @@ def test_a_connection_that_read_can_write_afterwards_and_the_other_way_round(app
             db.session.rollback()
 
 
-def test_a_reader_sees_one_moment(app):
+def test_reader_sees_a_consistent_snapshot(app):
     with app.app_context(), reading():
         first = db.session.scalar(select(Suggestion.text).where(Suggestion.id == 1))
         with own_transaction(db.engine) as other:

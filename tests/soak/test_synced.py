@@ -8,7 +8,7 @@ from xiqiao.core.db import db
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_connections_ask_for_full_synchronisation(context):
+def test_sqlite_uses_wal_with_full_synchronisation(context):
     assert db.session.connection().exec_driver_sql("PRAGMA synchronous").scalar() == 2
     assert db.session.connection().exec_driver_sql("PRAGMA journal_mode").scalar() == "wal"
 

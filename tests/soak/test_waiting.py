@@ -62,7 +62,7 @@ def seen_at(app):
         return db.session.scalar(select(func.max(Session.seen_at)))
 
 
-def test_a_write_that_finds_no_turn_is_answered_503_with_the_text_kept(app, visitor):
+def test_write_lock_timeout_returns_503_and_keeps_the_text(app, visitor):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with held_queue(app):
@@ -87,7 +87,7 @@ def test_pages_do_not_wait_for_their_last_seen_stamp(app, visitor):
     assert seen_at(app) > before
 
 
-def test_a_sensitive_page_is_not_shown_without_its_trace(app, visitor):
+def test_audit_log_page_returns_503_if_its_access_cannot_be_logged(app, visitor):
     auditor = visitor("ashen")
     with held_queue(app):
         answer = auditor.open("/log", status=503)
@@ -97,7 +97,7 @@ def test_a_sensitive_page_is_not_shown_without_its_trace(app, visitor):
         assert count_of(Entry, Entry.act == "access.log_read") == 1
 
 
-def test_a_refused_post_does_not_stand_in_the_queue_before_its_own_traces(app, visitor):
+def test_refused_post_still_updates_the_last_seen_stamp(app, visitor):
     person = visitor("feng")
     token = person.token()
     age_sessions(app)
@@ -108,7 +108,7 @@ def test_a_refused_post_does_not_stand_in_the_queue_before_its_own_traces(app, v
     assert seen_at(app) > before
 
 
-def test_a_writer_inside_a_writer_gives_up_and_lets_go(context):
+def test_nested_write_transaction_times_out_and_releases_the_lock(context):
     with own_transaction(db.engine) as outer:
         outer.connection()
         with pytest.raises((Busy, OperationalError)), own_transaction(db.engine) as inner:
@@ -141,7 +141,7 @@ def fault_of_the_connection(session):
 
 
 @pytest.mark.parametrize("fault", [fault_at_begin, fault_in_a_statement, fault_of_the_connection])
-def test_the_queue_moves_on_after(app, fault):
+def test_write_lock_is_released_after_a_database_error(app, fault):
     with app.app_context():
         with pytest.raises((ConnectionError, DBAPIError)), own_transaction(db.engine) as session:
             fault(session)
@@ -150,7 +150,7 @@ def test_the_queue_moves_on_after(app, fault):
 
 
 @pytest.mark.parametrize("trouble", [PoolTimeout, OperationalError("", None, Exception("connection refused"))])
-def test_without_any_database_the_text_is_still_kept(app, visitor, monkeypatch, trouble):
+def test_unreachable_database_returns_503_and_keeps_the_text(app, visitor, monkeypatch, trouble):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with app.app_context():

@@ -36,12 +36,12 @@ MARKERS = {
 
 
 @pytest.mark.parametrize("marker", MARKERS)
-def test_markers_are_asked_of_the_platform_and_not_of_this_machine(bundle, marker):
+def test_markers_are_evaluated_for_the_target_platform(bundle, marker):
     for platform in bundle.PLATFORMS:
         assert platform.needs(marker) is MARKERS[marker][platform.facts["platform_system"]]
 
 
-def test_a_package_is_asked_for_only_on_its_processors_and_versions_of_python(bundle):
+def test_package_is_required_only_for_matching_processors_and_python_versions(bundle):
     markers = [marker for pin, marker in bundle.locked() if pin.startswith("pysqlite3==")]
     assert [platform.name for platform in bundle.PLATFORMS if not platform.needs(*markers)] == ["linux-aarch64"]
     assert not any(platform.needs("python_version >= '3.14'") for platform in bundle.PLATFORMS)
@@ -58,7 +58,7 @@ def test_each_platform_has_a_pinned_python_with_certificates_and_a_safe_sqlite(b
         assert sqlite_finding(versions["libsqlite"]).level == "good"
 
 
-def test_a_mirror_is_asked_and_a_file_with_another_hash_is_refused(bundle, tmp_path, monkeypatch):
+def test_download_uses_the_mirror_and_refuses_a_wrong_hash(bundle, tmp_path, monkeypatch):
     interpreter = importlib.import_module("interpreter")
     (tmp_path / "a.conda").write_bytes(b"package")
     package = {"file": "a.conda", "sha256": interpreter.digest(tmp_path / "a.conda")}
@@ -69,7 +69,7 @@ def test_a_mirror_is_asked_and_a_file_with_another_hash_is_refused(bundle, tmp_p
         interpreter.downloaded({**package, "sha256": "0" * 64})
 
 
-def test_batch_files_are_written_as_a_chinese_windows_reads_them(bundle, tmp_path):
+def test_batch_files_are_written_in_gbk_with_crlf(bundle, tmp_path):
     bundle.copy_loose_files(ROOT, tmp_path, "1")
     text = (tmp_path / "xiqiao.cmd").read_bytes().decode("gbk")
     assert "正在解开程序" in text
@@ -77,7 +77,7 @@ def test_batch_files_are_written_as_a_chinese_windows_reads_them(bundle, tmp_pat
 
 
 @pytest.mark.skipif(not (ROOT / ".git").exists() or not shutil.which("git"), reason="no checkout of git")
-def test_it_holds_the_project_as_committed(bundle, tmp_path):
+def test_bundle_contains_the_committed_project_files(bundle, tmp_path):
     bundle.copy_project(tmp_path)
     assert {path.name for path in tmp_path.iterdir()} == set(bundle.PROGRAM)
     assert list(tmp_path.glob("static/vendor/*/htmx.min.js"))

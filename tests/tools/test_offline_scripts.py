@@ -64,7 +64,7 @@ def run(tmp_path):
     return call
 
 
-def test_the_archive_is_unpacked_once_and_again_for_a_newer_one_or_a_broken_copy(stick, run):
+def test_archive_is_unpacked_again_only_if_newer_or_the_copy_is_broken(stick, run):
     folder = stick("old")
     calls, printed = run("sh", folder / "start.sh", "--port", "5002")
     assert (calls, "正在解开" in printed) == (["old run --port 5002"], True)
@@ -75,7 +75,7 @@ def test_the_archive_is_unpacked_once_and_again_for_a_newer_one_or_a_broken_copy
     assert run("sh", folder / "start.sh")[0] == ["new run"]
 
 
-def test_the_released_commands_put_the_program_where_a_released_service_looks_for_it(stick, run):
+def test_make_targets_and_the_venv_path_of_earlier_releases_still_work(stick, run):
     folder = stick("new")
     assert run("make", "-C", folder, "setup")[0] == []
     assert run(folder / ".venv/bin/xiqiao", "upgrade")[0] == ["new upgrade"]
@@ -92,7 +92,7 @@ def test_the_released_commands_put_the_program_where_a_released_service_looks_fo
         (f"U 盘/new/xiqiao-linux-{platform.machine()}.tar.gz", "half of it", "没有拷全"),
     ],
 )
-def test_what_cannot_run_is_refused_before_a_service_is_stopped(stick, run, tmp_path, name, text, sentence):
+def test_unsupported_machine_is_refused_before_a_service_is_stopped(stick, run, tmp_path, name, text, sentence):
     folder = stick("new")
     script(tmp_path / name, text)
     calls, printed = run("sh", folder / "install.sh", "opt/xiqiao", code=1)
@@ -100,7 +100,7 @@ def test_what_cannot_run_is_refused_before_a_service_is_stopped(stick, run, tmp_
     assert not (tmp_path / "opt/xiqiao").exists()
 
 
-def test_one_command_installs_and_upgrades_and_a_failure_brings_the_former_program_back(stick, run, tmp_path):
+def test_install_script_upgrades_and_restores_the_old_program_on_failure(stick, run, tmp_path):
     target, new = tmp_path / "opt/xiqiao", stick("new")
     assert run("sh", stick("old") / "install.sh", target)[0] == ["systemctl stop xiqiao", "old install --upgrade"]
     assert all(path.stat().st_mode & 0o004 for path in (target, *target.rglob("*"))), "the service's user reads it"
@@ -132,7 +132,7 @@ def test_the_new_program_stays_with_the_upgraded_data_if_only_the_start_fails(st
     assert (target / "VERSION").read_text() == "new\n"
 
 
-def test_the_program_of_the_service_works_on_the_data_of_the_service(stick, run, tmp_path):
+def test_script_of_the_installed_program_runs_through_the_service_wrapper(stick, run, tmp_path):
     folder, trial = stick("new"), stick("trial")
     script(tmp_path / "wrapper", PROGRAM.format(version="service") + f"# '{folder}/.venv/bin/xiqiao'\n")
     assert run("sh", folder / "xiqiao.sh", "doctor")[0] == ["service doctor"]

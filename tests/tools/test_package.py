@@ -33,7 +33,7 @@ def files_of_checkout(*folders):
     return {path.relative_to(ROOT).as_posix() for path in files if "__pycache__" not in path.parts}
 
 
-def test_the_wheel_holds_all_that_the_program_reads_and_nothing_else(wheel):
+def test_wheel_contains_exactly_the_files_that_the_program_needs(wheel):
     top_level = files_of_checkout("templates", "static") | BESIDE
     top_level |= {name for name in files_of_checkout("docs") if name.endswith(".md")}
     top_level |= set(re.findall(r'^target = "(.+)"', (ROOT / "vendor.lock").read_text("utf-8"), re.MULTILINE))
@@ -42,7 +42,7 @@ def test_the_wheel_holds_all_that_the_program_reads_and_nothing_else(wheel):
     assert held == files_of_checkout("xiqiao") | {f"xiqiao/root/{name}" for name in top_level}
 
 
-def test_the_wheel_asks_for_what_requirements_in_names(wheel):
+def test_wheel_dependencies_match_requirements_in(wheel):
     with zipfile.ZipFile(wheel) as archive:
         metadata = message_from_bytes(archive.read(next(n for n in archive.namelist() if n.endswith("/METADATA"))))
     named = re.findall(r"^[a-z0-9-]+", (ROOT / "requirements.in").read_text("utf-8"), re.MULTILINE)
@@ -57,7 +57,7 @@ def test_without_an_instance_the_command_says_where_it_looked(tmp_path, monkeypa
     assert "XIQIAO_INSTANCE" in answer.output
 
 
-def test_installed_it_serves_pages_and_backs_up_outside_the_checkout(wheel, tmp_path):
+def test_installed_wheel_serves_pages_and_backs_up_outside_the_checkout(wheel, tmp_path):
     with zipfile.ZipFile(wheel) as archive:
         archive.extractall(tmp_path / "site-packages")
     environment = {name: value for name, value in os.environ.items() if name not in ("XIQIAO_INSTANCE", "DATABASE_URL")}

@@ -55,7 +55,7 @@ def test_random_rounds_recount_to_the_same_result(request):
         assert difference(lines_of(seed)) is None, f"seed {seed}"
 
 
-def test_the_random_rounds_hold_what_is_hard():
+def test_random_rounds_cover_the_hard_cases():
     """Otherwise agreeing on them would mean little."""
     results = [line for seed in range(400) for line in lines_of(seed) if line["line"] == "result"]
     for is_hard in (
@@ -76,14 +76,14 @@ def test_the_random_rounds_hold_what_is_hard():
 @pytest.mark.parametrize(
     "name", ["totals", "dropped", "mean", "published", "place", "star", "joint", "bonus", "compared"]
 )
-def test_a_result_that_was_touched_is_found(name):
+def test_recount_detects_a_tampered_result(name):
     lines = lines_of(7)
     touched = next(line for line in lines if line["line"] == "result" and line["mean"])
     touched[name] = {"totals": {"A": "1"}, "dropped": ["Z"], "joint": not touched["joint"]}.get(name, "0.01")
     assert name in difference(lines)
 
 
-def test_a_mark_that_was_touched_is_found():
+def test_recount_detects_a_tampered_mark():
     lines = lines_of(7)
     sheet = next(line for line in lines if line["line"] == "sheet" and line["marks"])
     number = min(sheet["marks"])
@@ -91,7 +91,7 @@ def test_a_mark_that_was_touched_is_found():
     assert difference(lines) is not None
 
 
-def test_a_ledger_of_another_form_is_refused_in_words(tmp_path):
+def test_ledger_in_an_older_format_is_refused_with_a_message(tmp_path):
     """Earlier ones tell equal stations apart, or pass quotas on, by other rules."""
     path = tmp_path / "round.jsonl"
     path.write_text(ledger(3).replace(FORMAT, "xiqiao-ledger/1"), "utf-8")
@@ -100,7 +100,7 @@ def test_a_ledger_of_another_form_is_refused_in_words(tmp_path):
     assert "xiqiao-ledger/1" in done.stderr
 
 
-def test_from_the_command_line_it_says_whether_all_agrees(tmp_path):
+def test_recount_command_reports_whether_the_results_agree(tmp_path):
     path = tmp_path / "round.jsonl"
     path.write_text(ledger(3), "utf-8")
     done = run_tool(path)

@@ -50,7 +50,7 @@ def stand_in(set_up, has_pip):
         (True, "earlier-lock cpython-311 linux-aarch64", ["made anew", "install"]),  # copied from another machine
     ],
 )
-def test_an_environment_is_kept_unless_it_is_broken(set_up, has_pip, stamp, done):
+def test_virtualenv_is_reused_unless_it_is_broken(set_up, has_pip, stamp, done):
     if has_pip is not None:
         stand_in(set_up, has_pip)
     if stamp:
@@ -76,7 +76,7 @@ def test_a_failed_installation_names_its_likely_cause(set_up, said, sentence):
     assert english.isascii()
 
 
-def test_an_old_python_gets_a_sentence_in_both_languages():
+def test_old_python_gets_an_error_message_in_both_languages():
     """Python 3.10 has no `tomllib`, and 3.6, which CentOS 7 has, no `from __future__ import annotations`."""
     script = ROOT / "tools/set_up.py"
     old = "import runpy, sys; sys.version_info = (3, 10); sys.modules['tomllib'] = None; "

@@ -139,7 +139,7 @@ TAMPERED = {
 
 
 @pytest.mark.parametrize("how", TAMPERED)
-def test_what_was_done_to_the_file_is_named_with_its_row(ledger, verdict, how):
+def test_tampered_file_is_reported_with_its_row(ledger, verdict, how):
     tamper, row, word = TAMPERED[how]
     tamper(ledger)
     code, output = verdict(ledger)
@@ -161,7 +161,7 @@ SPELLINGS = {
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
-def test_another_spelling_of_the_same_content_is_named(ledger, verdict, spelling):
+def test_non_canonical_json_line_is_reported(ledger, verdict, spelling):
     line = SPELLINGS[spelling](json.loads(ledger[0]))
     assert line != ledger[0]
     code, output = verdict([line, *ledger[1:]])
@@ -170,7 +170,7 @@ def test_another_spelling_of_the_same_content_is_named(ledger, verdict, spelling
     assert "写法" in output
 
 
-def test_a_cut_tail_is_seen_when_the_head_is_given(ledger, head, verdict):
+def test_truncated_log_is_detected_when_the_head_is_given(ledger, head, verdict):
     seq, digest = head.split(":")
     for given in (head, digest):
         code, output = verdict(ledger[:-3], "--head", given)
@@ -178,20 +178,20 @@ def test_a_cut_tail_is_seen_when_the_head_is_given(ledger, head, verdict):
         assert f"只到第 {int(seq) - 3} 条，末尾被截去" in output
 
 
-def test_without_a_head_it_says_that_a_cut_tail_cannot_be_seen(ledger, verdict):
+def test_without_a_head_the_output_warns_that_truncation_is_undetectable(ledger, verdict):
     code, output = verdict(ledger[:-3])
     assert code == 0
     assert "没有给出链头" in output
 
 
-def test_an_earlier_head_covers_what_stood_before_it(ledger, verdict):
+def test_earlier_head_verifies_only_the_entries_up_to_it(ledger, verdict):
     row = json.loads(ledger[-4])
     code, output = verdict(ledger, "--head", f"{row['seq']}:{row['hash']}")
     assert code == 0
     assert "其后的 3 条" in output
 
 
-def test_an_insider_who_rehashes_everything_is_seen_by_the_head_only(ledger, head, verdict):
+def test_rehashed_forgery_is_detected_only_with_the_head(ledger, head, verdict):
     rows = [json.loads(line) for line in ledger]
     rows[4]["actor_name"] = "别人"
     forged = rehashed(rows)
@@ -208,13 +208,13 @@ def test_a_head_with_the_wrong_number_is_refused(ledger, head, verdict):
     assert verdict(ledger, "--head", f"{int(seq) + 1}:{digest}")[0] == 1
 
 
-def test_an_empty_file_is_broken(verdict):
+def test_empty_file_fails_verification(verdict):
     code, output = verdict([])
     assert code == 1
     assert "空的" in output
 
 
-def test_what_it_does_not_understand_is_exit_code_2(ledger, verdict, tmp_path):
+def test_invalid_arguments_or_a_missing_file_exit_with_code_2(ledger, verdict, tmp_path):
     for arguments in (("--head", "abc"), ("--head",), ("--tail", "x"), ("one", "more")):
         code, output = verdict(ledger, *arguments)
         assert (code, "用法" in output or "链头应是" in output) == (2, True), arguments

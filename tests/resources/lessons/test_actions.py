@@ -12,7 +12,7 @@ def add(office, status=303, **fields):
     return office.fill_in(NEW, **{"title": "读懂党章", "speaker": "程晓岚", **fields}, status=status)
 
 
-def test_a_member_finds_a_video_in_two_steps_and_by_its_topic(visitor):
+def test_member_finds_lessons_by_search_and_opens_their_video_or_file(visitor):
     office, hebo = visitor("zhou"), visitor("hebo")
     add(office, address=VIDEO, minutes="35")
     add(office, title="村史一页", speaker="何炳坤", upload=(io.BytesIO(photograph("red")), "讲稿.jpg"))
@@ -37,7 +37,7 @@ def test_a_lesson_needs_a_web_address_or_a_file(visitor):
     assert "请填写视频网址，或者选一个文件。" in add(office, status=422)
 
 
-def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
+def test_editing_and_removing_a_lesson_are_logged(visitor, in_db):
     office, edit = visitor("zhou"), "/lessons/1/edit"
     add(office, address=" example.cn/1 ")
     page = office.open(edit)

@@ -33,7 +33,7 @@ def take_in_lecturers(*rows):
     return taken_in(book(rows), "讲师团.xlsx", "lecturers")
 
 
-def test_new_places_come_in_and_known_ones_are_corrected(place):
+def test_import_adds_new_places_and_updates_known_ones(place):
     batch = take_in(NEW, KNOWN)
     assert actions(batch) == [Action.NEW, Action.UPDATE]
     assert staged_rows(batch)[1].changed == {"容纳人数": ["40", "45"]}
@@ -53,7 +53,7 @@ def test_new_places_come_in_and_known_ones_are_corrected(place):
     assert place("东一经济社党群服务站").capacity == 40
 
 
-def test_a_missing_or_ambiguous_kind_leaves_that_of_a_known_place(place):
+def test_missing_or_ambiguous_kind_keeps_the_kind_of_a_known_place(place):
     confirmed(
         take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"], ["东一之家", "党群服务中心", "东一"])
     )
@@ -62,7 +62,7 @@ def test_a_missing_or_ambiguous_kind_leaves_that_of_a_known_place(place):
     assert actions(batch) == [Action.SAME, Action.SAME, Action.UPDATE]
 
 
-def test_yes_means_what_the_header_asks():
+def test_access_value_yes_is_interpreted_by_its_header():
     assert [access_reader(header)("是") for header in ("是否预约", "是否开放")] == ["booking", "open"]
 
 
@@ -74,13 +74,13 @@ def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
     assert staged_rows(read_now(batch))[1].changed == {"所属单位": ["", unit("东一").name], "类别": ["", "会议室"]}
 
 
-def test_an_unreadable_number_leaves_out_its_cell_and_not_the_place(context):
+def test_invalid_number_skips_only_its_cell(context):
     (row,) = staged_rows(take_in([*NEW[:4], "0", None, "电话本上有"]))
     assert row.action is Action.NEW
     assert ["这一格没有读入" in finding.sentence for finding in row.row_findings] == [True, True]
 
 
-def test_a_place_is_found_as_people_write_it(context):
+def test_place_is_matched_by_common_spellings_of_its_name(context):
     for name, short in (
         ("东一党群服务站", "樵东村"),
         ("樵东村东一经济社党群服务站", "樵东"),
@@ -90,7 +90,7 @@ def test_a_place_is_found_as_people_write_it(context):
         assert actions(take_in([name, "服务站", short])) == [Action.SAME], name
 
 
-def test_a_name_that_several_places_below_a_village_have_is_a_question(context):
+def test_place_name_that_is_ambiguous_within_a_village_is_a_conflict(context):
     confirmed(take_in(["活动室", "其他", "东一"], ["活动室", "其他", "东二"]))
     batch = take_in(["活动室", "其他", "樵东村"])
     assert actions(batch) == [Action.CONFLICT]
@@ -104,7 +104,7 @@ def test_a_place_that_stands_twice_in_a_workbook_is_read_once(context):
     assert actions(take_in(KNOWN, [*KNOWN[:2], "樵东村", *KNOWN[3:]])) == [Action.UPDATE, Action.CONFLICT]
 
 
-def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(place):
+def test_roll_back_is_refused_for_a_place_that_was_edited_or_is_on_a_route(place):
     passed, changed = (confirmed(take_in([name, *NEW[1:]])) for name in ("甲站", "乙站"))
     corrected = confirmed(take_in(KNOWN))
     edit_resource(place(KNOWN[0]), {"capacity": 50}, drawn_from=2, by=None)
@@ -135,21 +135,21 @@ def test_a_topic_that_is_too_long_is_refused():
         read_topics("长" * 61)
 
 
-def test_a_short_name_finds_a_place_within_the_unit_alone(place):
+def test_short_name_finds_a_place_only_within_its_unit(place):
     station = place("东一经济社党群服务站")
     finder = PlaceFinder([station], UnitFinder([station.unit]))
     assert [finder.find_similar("东一经济社", unit(name)) for name in ("樵东村", "樵西村")] == [[station], []]
     assert finder.find_similar("党群服务站（新）", station.unit) == [station]
 
 
-def test_a_lone_preposition_names_no_audience(context):
+def test_audiences_in_ignores_a_lone_preposition(context):
     assert audiences_in("进 企业") == (["企业"], [])
 
 
 LECTURERS = ["讲师", "工作单位", "职务", "宣讲题目", "宣讲对象", "联系电话"]
 
 
-def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecturer, person):
+def test_import_adds_new_lecturers_and_updates_known_ones(lecturer, person):
     phone, old_topics = lecturer("何炳坤").phone, lecturer("何炳坤").topics
     rows = [
         ["陆静怡", "樵东村", "镇委党校教师", "1.读懂党章\n2、新时代的乡村", "学校、进企业、进农村、公园", 13800001999],
@@ -185,7 +185,7 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
     assert lecturer("何炳坤").topics == old_topics
 
 
-def test_a_post_in_the_cell_of_the_unit_leaves_a_known_introduction(context):
+def test_post_in_the_unit_cell_does_not_overwrite_a_known_introduction(context):
     batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记"])
     assert actions(batch) == [Action.SAME]
     batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"])
@@ -218,7 +218,7 @@ def test_two_lecturers_in_one_cell_are_two_people(context):
 
 
 @pytest.mark.parametrize("header", ["所属支部", "所在党支部"])
-def test_the_unit_of_a_place_may_be_headed_as_its_branch(place, header):
+def test_unit_column_of_places_accepts_branch_headers(place, header):
     rows = [["站点名称", "类型", header], ["东三服务站", "服务站", "东一"]]
     confirmed(taken_in(book(rows), "站点.xlsx", "places"))
     assert place("东三服务站").unit.short_name == "东一"

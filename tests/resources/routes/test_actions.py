@@ -57,7 +57,7 @@ def test_a_removed_stop_is_in_the_log_and_its_id_is_not_reused(route):
     assert added.id > stop.id
 
 
-def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_by_it(route, place):
+def test_stop_needs_a_name_or_a_place_and_updates_the_route_search_key(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
     edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
     assert "甲 西樵镇委党校 丙" in route.search_key
@@ -71,7 +71,7 @@ def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_
         edit_stop(stop, {"name": "旧页", "place": None}, drawn_from=2, by=None)
 
 
-def test_routes_stand_in_the_offices_order_of_themes_and_strange_ones_last(route):
+def test_routes_are_sorted_by_the_configured_themes_with_unknown_ones_last(route):
     with pytest.raises(RuleBroken, match="已有叫这个名字"):
         add_resource(Route(name="新线", theme="基层治理", stops=[]), by=None)
     add_resource(Route(name="旧题", theme="从前的主题", stops=[]), by=None)
@@ -97,10 +97,10 @@ def timed_stop(*figures):
         ([], ""),
     ],
 )
-def test_how_long_and_how_far_are_said_as_far_as_they_are_known(stops, words):
+def test_route_summary_gives_the_known_duration_and_distance(stops, words):
     assert journey_of([timed_stop(*figures) for figures in stops]).text == words
 
 
-def test_minutes_and_distances_are_said_as_people_say_them():
+def test_minutes_and_distances_are_formatted_in_natural_units():
     assert [minutes_text(minutes) for minutes in (59, 60, 61)] == ["59 分钟", "1 小时", "1 小时 1 分"]
     assert [distance_text(metres) for metres in (900, 1000, 2460)] == ["900 米", "1 公里", "2.5 公里"]

@@ -44,7 +44,7 @@ def route(name):
     return db.session.scalars(all_routes().where(Route.name == name)).unique().one_or_none()
 
 
-def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(context):
+def test_route_is_imported_with_its_stops_in_order_and_rolled_back(context):
     batch = confirmed(take_in(*ROWS))
     line = route("东村半日线")
     assert (line.theme, line.description, line.teaching) == ("乡村振兴", "半日", "东一经济社党群服务站：教")
@@ -67,7 +67,7 @@ def test_the_preview_says_that_several_places_have_the_name_of_a_stop(context):
     assert [row.changed["阵地"][1] for row in staged_rows(batch)] == ["有 2 处同名，请导入后选定", "不在名录里"]
 
 
-def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(context):
+def test_rows_of_one_route_are_merged_despite_differing_spelling_and_theme(context):
     rows = [["甲线（东）", "乡村振兴", "码头→书屋", 40], ["甲线(东)", "红色岁月", "祠堂", *[None] * 6, "半日"]]
     batch = take_in(*rows, ["甲线(东)", None, "桥→塔", *[None] * 6, "全日"])
     assert ["请核对" in row.changed for row in staged_rows(batch)] == [False, True, False, False, False]
@@ -77,7 +77,7 @@ def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(context
     assert actions(take_in(rows[0])) == [Action.SAME] * 2
 
 
-def test_a_route_that_was_worked_on_since_is_not_taken_back(context):
+def test_roll_back_is_refused_for_a_route_edited_after_the_import(context):
     batch = confirmed(take_in(*ROWS))
     added = add_stop(route("东村半日线"), Stop(name="后加的", place=None), by=None)
     db.session.commit()
@@ -98,14 +98,14 @@ def test_the_name_of_a_stop_loses_only_its_number_and_its_time():
     assert read_stop_name("2.官山书屋（40分钟）").remark == "表里是 官山书屋（40分钟），停留时间请补上"
 
 
-def test_a_theme_that_the_office_does_not_have_is_a_question(context):
+def test_import_asks_about_an_unknown_theme(context):
     batch = take_in(["东村线", "红色旅游", "码头→" * 31])
     assert batch.questions["“红色旅游”是哪个主题？"][:2] == ["红色岁月", "乡村振兴"]
     read_with_answers(batch, {}, dict.fromkeys(batch.questions, "红色岁月"), at=now())
     assert actions(read_now(batch)) == [*[Action.NEW] * 30, Action.CONFLICT], "a route has 30 stops at most"
 
 
-def test_lessons_come_in_with_the_address_of_their_video(context):
+def test_lessons_are_imported_with_their_video_url(context):
     head = ["课题", "主讲人", "时长", "视频链接"]
     rows = [["西樵往事", "何炳坤", "15分钟", "www.xuexi.cn/1"], ["没有视频", "何炳坤"], ["西樵往事", "何炳坤"]]
     batch = taken_in(book([head, *rows, ["坏链接", "何炳坤", None, "见群里"]]), "慕课.xlsx", "lessons")
