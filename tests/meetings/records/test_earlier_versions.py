@@ -56,6 +56,14 @@ def test_criticism_closed_by_a_correction_is_closed_in_earlier_versions(visitor,
     assert in_db(lambda: loaded(1).versions[0].content) == stored
 
 
+@pytest.mark.parametrize(("action", "shown_on"), [("reopening", VERSIONS), ("void", RECORD)])
+def test_reason_field_warns_that_outsiders_read_it(visitor, action, shown_on):
+    feng = sign(answered(begun(visitor, REMARK)).press("都没有")).visitor
+    assert "上级也看得到，不写批评的话" in feng.open(f"{RECORD}/{action}")
+    feng.fill_in(f"{RECORD}/{action}", reason="抄错了")
+    assert "抄错了" in visitor("ji").open(shown_on)
+
+
 def test_remark_stays_closed_after_a_later_version_without_it_is_opened(visitor):
     feng = sign(reopened(visitor).press("有 ", "criticism"))
     feng.visitor.fill_in(f"{RECORD}/reopening", reason="删去")

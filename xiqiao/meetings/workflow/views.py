@@ -176,7 +176,7 @@ def archive(meeting_id: int) -> Response:
 def reopen(meeting_id: int) -> Response:
     """Reopen the record and go to the page on which it is written."""
     meeting = meeting_for(meeting_id, "reopen_meeting")
-    form = reason_form(hint="例如：漏记一名请假人员")
+    form = reason_form(hint="例如：漏记一名请假人员。上级也看得到，不写批评的话")
     return form_view(
         form,
         lambda: transitions.reopen(meeting, form.reason.data, by=current_user, at=now()),
@@ -192,7 +192,7 @@ def reopen(meeting_id: int) -> Response:
 @bp.route("/void", methods=["GET", "POST"])
 def void(meeting_id: int) -> Response:
     meeting = meeting_for(meeting_id, "reopen_meeting")
-    form = reason_form(hint="例如：和另一份记录重复")
+    form = reason_form(hint="例如：和另一份记录重复。上级也看得到，不写批评的话")
     return form_view(
         form,
         lambda: transitions.void(meeting, form.reason.data, by=current_user, at=now()),
