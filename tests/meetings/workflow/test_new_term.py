@@ -79,6 +79,13 @@ def test_members_left_out_by_the_meeting_do_not_count_at_its_election(election, 
     assert INVALID in election.page
 
 
+def test_final_paper_names_the_members_left_out_of_the_election(election):
+    leave_out(election, "黄国权")
+    election.press("登记纸质签字").press("登记签字并定稿").open("/meetings/1/documents/print")
+    assert "黄国权：外出务工；本次大会在选举前通过，选举时不计入应到" in election.page
+    assert election.page.html.count("选举时不计入应到") == 1
+
+
 @pytest.mark.parametrize(
     ("since", "consent_on"), [(DAY, None), (DAY, date(2026, 12, 22)), ("2026-12-22", date(2026, 12, 1))]
 )

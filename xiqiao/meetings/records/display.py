@@ -25,6 +25,7 @@ from xiqiao.meetings.records.snapshot import (
     Content,
     content_in,
     content_of,
+    exclusion_in,
     moment_in,
     times_in,
 )
@@ -306,6 +307,8 @@ def _name_with_notes(line: Content) -> str:
     if line["standing"] != FULL_MEMBER:
         notes.append(line["standing"])
     notes += times_in(line)
+    if exclusion := exclusion_in(line):
+        notes.append(exclusion)
     return f"{line['name']}（{'，'.join(notes)}）" if notes else str(line["name"])
 
 
@@ -313,7 +316,7 @@ def _absence_text(line: Content) -> str:
     text = "，".join(filter(None, (line["absence"], line["note"]))) or "未写明原因"
     if line["made_up_on"]:
         text += f"；{day(date.fromisoformat(line['made_up_on']))}补课：{line['made_up_how']}"
-    return text
+    return "；".join(filter(None, (text, exclusion_in(line))))
 
 
 def read_record(meeting: Meeting) -> Record:

@@ -11,6 +11,7 @@ from xiqiao.meetings.records.snapshot import (
     ITEM_LABELS,
     VOTE_LABELS,
     Content,
+    exclusion_in,
     moment_in,
     times_in,
 )
@@ -118,7 +119,7 @@ def _presence_text(line: Content) -> str:
     if line["made_up_on"]:
         parts.append(f"{line['made_up_on']}补课：{line['made_up_how']}")
     parts += [line["standing"], "计入应到" if line["is_expected"] else "不计入应到"]
-    parts.append("有表决权" if line["is_entitled"] else "无表决权")
+    parts += ["有表决权" if line["is_entitled"] else "无表决权", exclusion_in(line)]
     return "，".join(filter(None, parts))
 
 
