@@ -9,6 +9,7 @@ from tests.appraisal.office_figures.helpers import begin
 from tests.appraisal.rounds.helpers import RULES, loaded, scale
 from tests.appraisal.short import chosen, hand_in, short_round
 from tests.log import logged
+from tests.visitor import links_on
 from xiqiao.appraisal.rubrics.contradictions import contradictions
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine, reworded
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
@@ -94,3 +95,14 @@ def test_heading_and_cap_are_pointed_out_and_can_be_corrected(lin, in_db):
     assert all(warning in page for warning in warnings for page in (later_round, corrected_round, lin.open(TABLE)))
     page = lin.open(lin.fill_in(TABLE, heading_1="业绩（60分）", bonus_cap="8").location)
     assert ("现在" not in lin.open(TABLE), "合计最多加 8 分" in page) == (True, True)
+
+
+def test_a_table_is_not_offered_as_it_was_before_its_correction(lin, in_db):
+    def offered():
+        return {link.rpartition("/")[2] for link in links_on(lin.open("/rounds/new"), "/rounds/short/rubrics/")}
+
+    begin(lin, in_db, (["考核内容", "评分标准", "分值"], ["业绩", "酌情给分", 40], ["保障", "酌情给分", 60]))
+    lin.fill_in(TABLE, most_1="60", most_2="40")
+    assert offered() == {"2"}
+    lin.fill_in("/rounds/short/rubrics/2", title="第二轮", most_1="70", most_2="30", **in_db(chosen))
+    assert offered() == {"2", "3"}

@@ -1,5 +1,6 @@
 """Defaults and choices of the page on which a round begins."""
 
+from collections.abc import Container
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -83,6 +84,21 @@ def last_rubric_id(category: Category) -> int | None:
     last_use = func.coalesce(Round.made_at, RubricVersion.made_at).desc()
     tables = select(RubricVersion.id).outerjoin(Round).where(RubricVersion.category == category)
     return db.session.scalar(tables.order_by(last_use).limit(1))
+
+
+def offered_rubrics(used_ids: Container[int]) -> list[RubricVersion]:
+    """Return the tables for a new round, the newest first.
+
+    A version that no round uses is left out once its table has a newer one: it has the points that were corrected.
+    """
+    rubrics = []
+    seen_tables = set()
+    for rubric in db.session.scalars(whole_rubrics()):
+        table = (rubric.category, rubric.name, rubric.source)
+        if rubric.id in used_ids or table not in seen_tables:
+            rubrics.append(rubric)
+        seen_tables.add(table)
+    return rubrics
 
 
 def offered_places(category: Category) -> dict[int, Place]:

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
-from xiqiao.appraisal.new_round.defaults import draft_from, last_rubric_id
+from xiqiao.appraisal.new_round.defaults import draft_from, last_rubric_id, offered_rubrics
 from xiqiao.appraisal.new_round.page import BeginPage
 from xiqiao.appraisal.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
@@ -62,14 +62,14 @@ def choose() -> Response:
     form = upload.form
     if upload.headings:
         return render_page("appraisal/new_round/short_columns.html", 422, form=form, headings=upload.headings)
-    rubrics = db.session.scalars(whole_rubrics()).all()
+    uses = uses_of_rubrics()
     drafts = db.session.scalars(newest_drafts().limit(MOST_DRAFTS)).all()
     return render_page(
         "appraisal/new_round/short_choose.html",
         form.status,
         form=form,
-        rubrics=rubrics,
-        uses=uses_of_rubrics(),
+        rubrics=offered_rubrics(uses),
+        uses=uses,
         drafts=drafts,
     )
 
