@@ -205,6 +205,7 @@ def check_judge_and_office(judge, office):
         submit_sheet(sheet, drawn_from=sheet.version, by=person("gu"), at=now())
         db.session.commit()
     latest_round = links_on(stars, "/rounds/")[0]
+    assert "又有变动" not in office.open(latest_round).words
     for step in ("advance", "signing"):
         office.fill_in(latest_round, f"{latest_round}/{step}")
     stars = office.open("/stars")

@@ -4,17 +4,21 @@ import random
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
 
+from sqlalchemy import select
+
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.new_round.actions import begin_round
 from xiqiao.appraisal.rounds.planning import new_round
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.shared_marks.system_figures import draw_anew
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
 from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.core.clock import at_hour
 from xiqiao.core.dates import ONE_DAY, later
+from xiqiao.core.db import db
 from xiqiao.demo.material import progress
 from xiqiao.demo.round_maker import SMALL_PANEL, RoundMaker, reload_round, stations_of
 from xiqiao.demo.story.days import working_day, working_days_ago
@@ -69,6 +73,12 @@ def make_stars(people: Mapping[str, Account], at: datetime) -> None:
         until=working_days_ago(1, maker.today),
         leaves_last_open=True,
     )
+
+
+def renew_figures(by: Account, at: datetime) -> None:
+    """Draw the 系统数据 of the 补评 again, since the branches of its stations get their records after it began."""
+    round_ = db.session.scalars(select(Round).where(Round.stage == Stage.SCORING)).one()
+    draw_anew(reload_round(round_), by=by, at=at)
 
 
 def draw_stars(category: Category) -> dict[Place, int]:

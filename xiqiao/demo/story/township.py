@@ -11,7 +11,7 @@ from xiqiao.demo.story.calendar import make_calendar
 from xiqiao.demo.story.days import first_recorded_day, working_day
 from xiqiao.demo.story.matters import make_matters
 from xiqiao.demo.story.records import make_records
-from xiqiao.demo.story.stars import make_stars
+from xiqiao.demo.story.stars import make_stars, renew_figures
 from xiqiao.demo.story.stations import make_stations
 from xiqiao.meetings.search.index import indexed_at_once
 from xiqiao.organisation.models import Unit
@@ -32,3 +32,4 @@ def tell_story(people: dict[str, Account], at: datetime) -> None:
         make_matters(people, at)
     make_stars(people, at)
     fill_branches(people["zhou"], at)
+    renew_figures(people["zhou"], at)
