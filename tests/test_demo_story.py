@@ -185,7 +185,8 @@ def check_clerk(clerk):
     action = next(form["action"] for form in draft.document.forms if "/proposals/" in form["action"])
     assert "下一步请点" not in draft.html
     clerk.submit(draft, action, status=303, act="take")
-    assert "祠堂前地坪改造 通过 赞成 6，反对 0，弃权 1" in clerk.open(path).words
+    words = clerk.open(path).words
+    assert re.search("赞成 6，反对 0，弃权 1 .*祠堂前地坪改造 .*通过 已记为党员大会决议", words), words
 
 
 def check_judge_and_office(judge, office):

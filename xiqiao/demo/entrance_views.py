@@ -137,7 +137,7 @@ DOORS = (
         colour="blue",
         url=_latest_record_url,
         is_done=_has_entered_votes,
-        ending=("表决已记好。", "Votes entered."),
+        ending=("表决已记好。“记录会议”里还有示例可试。", "Votes entered. 记录会议 has sample minutes to try."),
         next_login="hebo",
         hints={
             "minutes.edit": Hint(
