@@ -169,7 +169,7 @@ def repetitions_of(text: str) -> Iterator[str]:
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_a_known_input_with_any_piece_repeated_is_read_or_refused(name):
+def test_readers_do_not_crash_on_known_texts_with_a_repeated_part(name):
     for known_text in READERS[name].known_texts:
         for text in repetitions_of(known_text):
             read(READERS[name], text)

@@ -36,7 +36,7 @@ def event_with_record():
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("act", ["arrive", "undo"])
-def test_ticks_are_undone_although_the_record_was_marked_by_hand(visitor, in_db, act):
+def test_bulk_arrivals_are_undone_although_the_record_was_marked_by_hand(visitor, in_db, act):
     path, member_ids = in_db(event_with_record)
     feng = visitor("feng")
     assert_undo_restores(
@@ -56,7 +56,7 @@ def test_a_leave_that_removed_an_arrival_is_undone(visitor, in_db):
     )
 
 
-def test_a_move_is_undone_with_its_end_and_the_link_to_a_renamed_record_and_is_announced(visitor, in_db):
+def test_undo_of_a_move_restores_the_end_time_and_the_record_link_and_is_announced(visitor, in_db):
     path, _ = in_db(event_with_record)
     with in_db:
         sitting = one(Sitting)

@@ -172,7 +172,7 @@ def test_person_outside_the_roster_gets_no_duplicate_account(manager, in_db):
         manager.fill_in("/accounts/new", status=status, name="钟新", unit_id=first, birth_month="1990-07")
 
 
-def test_a_clerk_from_another_branch_is_shown_first_and_her_account_closes_when_she_leaves(manager, visitor, in_db):
+def test_clerk_from_another_branch_is_linked_after_confirmation_and_locked_out_when_she_leaves(manager, visitor, in_db):
     member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
     question = manager.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
     assert re.search("郭美玲（.*生），东一", question.words)
@@ -186,7 +186,7 @@ def test_a_clerk_from_another_branch_is_shown_first_and_her_account_closes_when_
     assert clerk.client.get("/members").location.startswith("/sign-in")
 
 
-def test_each_answer_about_the_holder_against_each_kind_of_existing_account(manager, in_db):
+def test_new_account_form_links_the_chosen_member_and_refuses_a_second_account(manager, in_db):
     with in_db:
         ids = {name: member(name).id for name in ("郭美玲", "潘秀珍", "黄国权", "冯月好", "陈立民", "罗耀祥")}
         unit_id = unit("东二").id
@@ -222,14 +222,14 @@ def test_the_administrator_is_also_shown_the_member_of_another_branch(visitor, i
     assert in_db(lambda: one(Account, name="郭美玲").member_id) == member_id
 
 
-def test_a_clerk_prints_no_slip_for_a_member_of_another_branch_who_worked_for_hers(person):
+def test_clerk_may_not_issue_a_slip_for_a_member_of_another_branch(person):
     subject = new_account(member=member("郭美玲"))
     assert verdict("issue_slip", person("feng"), subject)
     subject.member = member("谭永福")
     assert not verdict("issue_slip", person("feng"), subject)
 
 
-def test_her_list_keeps_a_clerk_who_became_a_judge_without_any_action(manager, impostor, in_db):
+def test_account_list_shows_a_clerk_who_became_a_judge_as_read_only(manager, impostor, in_db):
     account_id = in_db(lambda: give("feng", Role.JUDGE, "西樵镇").account.id)
     page = manager.open("/accounts")
     reserved = page.words.partition("由管理员办理的账号")[2]

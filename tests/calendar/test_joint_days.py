@@ -79,7 +79,7 @@ def test_only_the_guest_branch_can_replace_its_day_and_replies_move_until_undone
     assert event_text(loaded(own.id)).startswith("【活动恢复】")
 
 
-def test_the_released_form_means_what_its_buttons_said(visitor, todo):
+def test_released_keep_and_replace_buttons_keep_their_meaning(visitor, todo):
     own, feng = own_day(), visitor("feng")
     send_released_form(feng, clashing := joint_day(), own, "keep")
     assert (on_card(), loaded(clashing.id).co_holders) == (["自己"], [])
@@ -93,7 +93,7 @@ def test_the_released_form_means_what_its_buttons_said(visitor, todo):
 
 
 @pytest.mark.parametrize("own_date", [DAY, date(2031, 12, 20), None])
-def test_a_guest_who_declines_is_off_the_event_whatever_becomes_of_her_day(visitor, todo, own_date):
+def test_declining_guest_stays_off_the_joint_day_when_its_own_day_is_moved_or_cancelled(visitor, todo, own_date):
     joint, own, feng, host = joint_day(), own_date and own_day(own_date), visitor("feng"), visitor("jie")
     path = f"/calendar/events/{joint.id}"
     assert len(todo("feng", "是否一起办")) == 1
@@ -114,7 +114,7 @@ def test_a_guest_who_declines_is_off_the_event_whatever_becomes_of_her_day(visit
     assert (len(todo("feng", "是否一起办")), loaded(joint.id).co_holders) == (1, [unit("东一")])
 
 
-def test_a_guest_who_joins_stays_called_after_later_plans_and_moves(visitor, todo):
+def test_joining_guest_stays_on_the_joint_day_after_new_events_and_moves(visitor, todo):
     joint = joint_day()
     decide(visitor("feng"), joint)
     own_day()
@@ -153,7 +153,7 @@ def test_declining_is_refused_once_the_guest_has_arrivals_or_a_record(visitor):
     decide(feng, of_host, "decline")
 
 
-def test_another_hall_is_marked_for_the_guests_members_alone(visitor):
+def test_joining_announces_the_changed_place_only_to_the_guests_members(visitor):
     joint = joint_day(host="东二")
     edit(own_day(), place_words="祠堂")
     db.session.execute(delete(EventChange))
@@ -236,7 +236,7 @@ def test_a_day_with_a_record_is_not_replaced(visitor):
 
 
 @pytest.mark.parametrize("is_invited", [False, True])
-def test_joint_record_takes_each_branchs_arrivals_even_without_the_guests_answer(visitor, is_invited):
+def test_joint_record_marks_each_branch_present_from_its_own_event_of_that_day(visitor, is_invited):
     own, other_day = own_day(ago(500)), own_day(ago(540))
     host = joint_day(ago(500), "东二") if is_invited else published("东二", ago(500))
     for event, name in ((own, "何炳坤"), (other_day, "李丽华"), (host, "谭永福")):

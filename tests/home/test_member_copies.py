@@ -29,7 +29,7 @@ def edit(visitor, in_db):
 
 
 @pytest.mark.both_engines
-def test_lecturer_and_plain_account_follow_but_login_and_its_phone_stay(edit, in_db):
+def test_member_edit_updates_lecturer_and_account_name_but_not_the_sign_in_phone(edit, in_db):
     with in_db:
         member("麦小苗").phone = "13800001015"
         lecturer = Lecturer(name="麦小苗", unit=unit("东一"), member=member("麦小苗"), phone="13800001015", topics=())
@@ -62,7 +62,9 @@ def test_a_judges_account_keeps_its_name_and_shows_the_difference(edit, visitor,
 
 
 @pytest.mark.parametrize(("has_namesake", "expected"), [(False, "郭美铃"), (True, "郭美玲")])
-def test_the_contact_follows_in_coming_events_and_places_of_her_unit(lin, in_db, has_namesake, expected):
+def test_renaming_a_member_updates_the_contact_of_her_units_coming_events_and_places(
+    lin, in_db, has_namesake, expected
+):
     with in_db:
         event_ids = [published(place, contact="郭美玲").id for place in ("东一", "东一", "西一")]
         past = one(Event, id=event_ids[1])

@@ -158,7 +158,7 @@ def test_every_menu_path_named_in_the_readme_opens_its_page(visitor):
         assert label in office.open(menus[menu][label])
 
 
-def test_a_plain_member_reaches_the_own_pledge_by_links(visitor):
+def test_more_page_leads_a_plain_member_to_their_own_pledge(visitor):
     member = visitor("hebo")
     (pledges,) = links_on(member.open("/more"), "/pledges")
     assert f'href="{pledges}/own"' in member.open(pledges)

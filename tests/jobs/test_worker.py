@@ -70,7 +70,7 @@ def test_job_queued_in_a_rolled_back_transaction_is_not_run():
     assert not run_next_job()
 
 
-def test_an_ensured_job_is_queued_once_and_brought_forward():
+def test_ensure_job_keeps_one_job_with_the_earliest_due_time():
     at = now()
     for days in (400, 1, 2):
         ensure_job(KIND, at + timedelta(days=days))

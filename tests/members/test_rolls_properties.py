@@ -51,7 +51,7 @@ def flags(line):
 
 
 @given(histories, days, any_fact())
-def test_a_fact_that_begins_later_never_changes_the_roll(facts, on, later):
+def test_roll_of_a_day_ignores_facts_that_begin_after_it(facts, on, later):
     future = replace(later, since=on + timedelta(days=1), until=None, superseded_at=None)
     no_start = [entry for entry in facts if entry.kind not in (K.JOINED, K.CONFIRMED)]
     if future.kind in (K.JOINED, K.CONFIRMED):

@@ -251,7 +251,7 @@ def test_totp_code_allows_30_seconds_of_drift_and_guesses_are_throttled(app, in_
     assert in_db(lambda: count_of(FailedAttempt)) == 5, "later guesses are not even looked at"
 
 
-def test_a_remembered_member_who_becomes_a_recorder_signs_in_anew(in_db, visitor):
+def test_remembered_session_ends_when_a_member_becomes_a_recorder(in_db, visitor):
     person = visitor()
     sign_in(person, "hebo", remember="y")
     person.open("/")

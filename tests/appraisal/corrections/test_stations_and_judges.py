@@ -49,7 +49,7 @@ def paper(lin, name="signed-list", round_id=1):
     return words_of(lin.client.get(f"/rounds/{round_id}/{name}").data)
 
 
-def test_names_follow_place_unit_and_account_while_judges_score(places, lin, visitor, in_db):
+def test_renamed_places_units_and_judges_are_updated_in_the_round_during_scoring(places, lin, visitor, in_db):
     edit_place(lin, in_db, places[0], name="新村服务站")
     edit_account(visitor, in_db, "judge-a", name="黄淑芬")
     lin.fill_in(f"/units/{in_db(lambda: unit('东一').id)}/edit", name="东壹经济社党支部")
@@ -70,21 +70,23 @@ def test_the_route_of_a_coming_visit_follows_unless_it_was_edited(places, lin, i
     assert [re.search("..服务站", route)[0] for route in routes] == ["新村服务站", "东二服务站"]
 
 
-def test_a_corrected_name_that_has_a_namesake_gives_both_their_villages(places, lin, in_db):
+def test_station_renamed_like_another_gets_both_prefixed_with_their_villages(places, lin, in_db):
     edit_place(lin, in_db, places[0], name="西一服务站")
     names = in_db(lambda: [loaded_station(key).name for key in (1, 2, 3)])
     assert names == ["樵东村西一服务站", "东二服务站", "樵西村西一服务站"]
 
 
 @pytest.mark.parametrize(("editor", "is_outdated"), [("lin", False), ("wen", True)])
-def test_a_name_after_the_close_is_recomputed_only_by_the_office(places, closed, visitor, in_db, editor, is_outdated):
+def test_renaming_a_station_after_scoring_recomputes_results_only_if_the_office_did_it(
+    places, closed, visitor, in_db, editor, is_outdated
+):
     edit_place(visitor(editor), in_db, places[0], name="新村服务站")
     with in_db:
         results = valid_set(loaded(1))
         assert (bool(why_outdated(results)), "新村服务站" in results.ledger) == (is_outdated, not is_outdated)
 
 
-def test_signed_papers_stay_and_present_stars_show_the_place_as_it_is(places, closed, lin, visitor, in_db):
+def test_corrections_after_signing_reach_the_stars_page_but_not_the_signed_papers(places, closed, lin, visitor, in_db):
     lin.fill_in(ROUND, SIGNING)
     signed = [paper(lin, name) for name in PAPERS]
     edit_place(lin, in_db, places[0], "西一", name="新村服务站")
@@ -98,7 +100,7 @@ def test_signed_papers_stay_and_present_stars_show_the_place_as_it_is(places, cl
     assert in_db(lambda: (loaded_station(1).name, loaded(1).judges[0].name)) == ("新村服务站", "黄淑芬")
 
 
-def test_a_first_signature_holds_the_names_until_the_office_takes_them_over(places, closed, lin, visitor, in_db):
+def test_renaming_after_the_first_signature_waits_for_the_office_to_accept_it(places, closed, lin, visitor, in_db):
     lin.fill_in(ROUND, SIGNING, minute="评审〔2026〕4号")
     edit_place(visitor("wen"), in_db, places[0], name="新村服务站")
     assert "核对无误" in visitor("wu").open(ROUND)
@@ -108,7 +110,7 @@ def test_a_first_signature_holds_the_names_until_the_office_takes_them_over(plac
     assert "新村服务站" in paper(lin)
 
 
-def test_readers_follow_a_changed_unit_only_when_the_office_takes_it_over(places, lin, visitor, in_db):
+def test_access_to_a_station_changes_only_when_the_office_accepts_its_new_unit(places, lin, visitor, in_db):
     feng, jie = visitor("feng"), visitor("jie")
     edit_place(lin, in_db, places[2], "东二")
     old_page = lin.open(ROUND)
@@ -122,7 +124,7 @@ def test_readers_follow_a_changed_unit_only_when_the_office_takes_it_over(places
     assert re.search("西一服务站的所属单位已由.*西一.*改为.*东一", entry)
 
 
-def test_new_and_lost_grounds_of_a_judge_are_put_to_the_panels_lead(places, lin, visitor, in_db):
+def test_changing_a_judges_unit_proposes_the_affected_recusals_again(places, lin, visitor, in_db):
     edit_account(visitor, in_db, "judge-a", "西一")
     assert in_db(recusal_states) == {("评委a", 3): "proposed"}
     assert "1 项回避待您认定" in lin.open("/")
@@ -136,14 +138,14 @@ def test_new_and_lost_grounds_of_a_judge_are_put_to_the_panels_lead(places, lin,
     assert in_db(recusal_states) == decided, "nothing is asked twice"
 
 
-def test_a_ground_that_came_without_an_edit_is_put_before_scoring_closes(places, lin, in_db):
+def test_closing_the_scoring_is_refused_if_a_transferred_judge_needs_a_recusal(places, lin, in_db):
     in_db(lambda: hand_in_points(*MARKS))
     in_db(lambda: setattr(account("judge-a"), "unit_id", unit("西一").id))  # as after a transfer
     assert "1 项回避要认定" in lin.open(lin.fill_in(ROUND, ADVANCE).location)
     assert in_db(lambda: (loaded(1).switches.scores, recusal_states())) == (True, {("评委a", 3): "proposed"})
 
 
-def test_a_new_ground_after_the_close_blocks_the_signing_until_it_is_decided(places, closed, lin, visitor, in_db):
+def test_new_recusal_after_scoring_blocks_signing_until_it_is_decided(places, closed, lin, visitor, in_db):
     edit_account(visitor, in_db, "judge-a", "西一")
     assert "1 项回避没有认定" in lin.open(ROUND)
     in_db(recomputed)
@@ -153,7 +155,7 @@ def test_a_new_ground_after_the_close_blocks_the_signing_until_it_is_decided(pla
     lin.fill_in(ROUND, SIGNING)
 
 
-def test_a_closed_place_is_pointed_out_until_its_station_leaves(places, lin, in_db):
+def test_round_page_warns_of_a_closed_place_until_its_station_is_withdrawn(places, lin, in_db):
     in_db(lambda: close(place_of("东二"), on=today(), reason="拆除", drawn_from=1, today=today(), by=None))
     assert re.search("东二服务站已经停用.*退出参评", lin.open(ROUND).words)
     in_db(lambda: setattr(loaded_station(2), "state", StationState.LEFT))

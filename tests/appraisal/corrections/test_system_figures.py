@@ -45,12 +45,12 @@ def test_figures_that_changed_again_are_shown_again(lin):
     assert "又有变动，请看过再办" in lin.submit(page, ADVANCE, status=409)
 
 
-def test_a_changed_list_of_records_alone_asks_nothing(lin):
+def test_closing_asks_nothing_if_the_records_changed_but_the_figures_did_not(lin):
     FIGURES["东一"] = (6, 12, ("三月党员大会",))
     assert "figures" not in lin.open(ROUND).form(ADVANCE)["fields"]
 
 
-def test_scoring_stays_open_if_judges_have_to_mark_what_lost_its_data(lin, in_db):
+def test_scoring_stays_open_if_a_system_figure_is_gone_and_judges_must_mark_it(lin, in_db):
     del FIGURES["东一"]
     page = lin.open(lin.fill_in(ROUND, ADVANCE, figures="new").location)
     assert "在东一服务站的评分表没有评“三会一课”" in page
@@ -58,7 +58,7 @@ def test_scoring_stays_open_if_judges_have_to_mark_what_lost_its_data(lin, in_db
 
 
 @pytest.mark.parametrize(("is_closed", "expected"), [(False, "9/12"), (True, "6/12")])
-def test_figures_follow_a_unit_that_is_taken_over_only_during_scoring(lin, in_db, is_closed, expected):
+def test_accepting_a_stations_new_unit_updates_its_figures_only_during_scoring(lin, in_db, is_closed, expected):
     if is_closed:
         lin.fill_in(ROUND, ADVANCE)
     FIGURES["东二"] = (9, 12, ())

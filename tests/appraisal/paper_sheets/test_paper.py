@@ -127,7 +127,7 @@ class TestTheNumber:
 
 
 class TestWhoTypedAPaper:
-    def test_takes_no_sheet_that_she_typed_out_or_back_in_during_scoring(self, context):
+    def test_typist_cannot_change_whether_her_sheet_counts_during_scoring(self, context):
         round_, (first, second, _) = scoring()
         copied(first, B, "lin")
         sheet = copied(first, B, "zhou").sheet
@@ -152,7 +152,7 @@ class TestWhoTypedAPaper:
         with refused("另一个人"):
             recused(round_, first, B, RecusalState.DISMISSED)
 
-    def test_does_whatever_leaves_her_sheets_as_they_are(self, context):
+    def test_typist_may_take_actions_that_do_not_affect_the_sheets_she_typed(self, context):
         round_, (first, second, third) = scoring()
         copied(first, B, "lin")
         copied(first, B, "zhou")
@@ -165,7 +165,7 @@ class TestWhoTypedAPaper:
         reinstate_judge(judge, "点错了人", **office("zhou"))
         assert [sheet.judge for sheet in submitted_sheets(first.id)] == [judge]
 
-    def test_decides_a_recusal_and_returns_her_sheet_once_scoring_has_closed(self, context):
+    def test_typist_may_decide_a_recusal_and_reopen_her_sheet_after_scoring(self, context):
         round_, (station,) = scoring("东一")
         judge_of(round_, A).is_chair = False
         for login in JUDGES:

@@ -9,7 +9,7 @@ from xiqiao.appraisal.results.diagnostics import disagreements, leave_one_out, l
 from xiqiao.appraisal.results.ledger import outcomes_of
 
 
-def test_a_disagreement_lies_beyond_the_tolerance_from_the_median_of_three_or_more():
+def test_disagreements_are_totals_far_from_the_median_of_at_least_three_judges():
     totals = {"S1": judged([70, 80, 95]), "S2": judged([10, 90]), "S3": judged([75, 80, 85])}
     assert [*map(astuple, disagreements(totals, Fraction(5)))] == [("S1", "C", 95, 80, 15), ("S1", "A", 70, 80, 10)]
 

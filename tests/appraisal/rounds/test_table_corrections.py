@@ -34,7 +34,7 @@ def test_reworded_line_gets_the_buttons_of_its_words(per, limits, text, expected
     assert reworded(line, "标识", text).marking_text == expected
 
 
-def test_corrected_figures_keep_this_rounds_buttons_and_propose_those_of_later_rounds(lin, in_db):
+def test_corrected_criterion_changes_the_buttons_of_later_rounds_only(lin, in_db):
     in_db(short_round)
     in_db(lambda: hand_in("judge-b", "judge-c"))
     page = lin.open(TABLE)
@@ -48,7 +48,7 @@ def test_corrected_figures_keep_this_rounds_buttons_and_propose_those_of_later_r
 
 
 @pytest.mark.parametrize(("fields", "per"), [({}, 0.5), ({"figure_1": "2"}, 2)])
-def test_buttons_that_contradict_corrected_words_are_pointed_out_before_the_first_mark(lin, in_db, fields, per):
+def test_rewording_before_the_first_mark_warns_if_the_buttons_no_longer_match(lin, in_db, fields, per):
     in_db(short_round)
     page = lin.open(lin.fill_in(TABLE, text_1="不规范的每处扣3分", **fields).location)
     assert ("按钮还是“每处扣 0.5”" in page) == (not fields)
@@ -77,7 +77,7 @@ def line(heading, most, kind=MANUAL, weight=None):
         ([line("加分（5分）", 8, BONUS)], 2),
     ],
 )
-def test_contradictions_spare_scaled_parts_and_deliberate_caps(lines, count):
+def test_contradiction_check_ignores_scaled_parts_and_deliberate_caps(lines, count):
     assert len(contradictions(lines, replace(RULES, bonus_cap=Decimal(5)))) == count
 
 

@@ -121,7 +121,7 @@ def test_card_shows_only_time_place_and_contact_of_an_invitation_only_event(card
 # -- answering
 
 
-def test_attending_replaces_only_the_buttons_of_the_card_and_can_be_changed_there(card, nobody):
+def test_reply_on_the_card_is_confirmed_in_place_and_can_be_changed(card, nobody):
     url = f"{card}/events/{published(wants_reply=True).id}/reply"
     part = nobody.submit(nobody.open(card), url, htmx=True, status=200)
     assert ("✓ 已回复参加" in part.html, "改为请假" in part.html, "<main" in part.html) == (True, True, False)

@@ -73,7 +73,7 @@ def test_restoring_leads_to_the_notice(visitor):
     assert visitor("feng").fill_in(f"{path}/restoration", reason="来电了").location == f"{path}/text"
 
 
-def test_a_correction_costs_the_card_no_statement(card, visitor, statements):
+def test_restored_event_adds_no_sql_statement_to_the_card(card, visitor, statements):
     event, counts = published(), []
     for _ in range(2):
         db.session.commit()

@@ -127,7 +127,7 @@ def test_poster_qr_code_links_to_the_public_event_page(app, monkeypatch, visitor
     assert "已取消 春季党课 原因：台风" in poster.words
 
 
-def test_the_page_of_a_changed_event_has_one_notice_as_it_is_now(visitor):
+def test_notice_of_a_moved_event_shows_only_its_latest_move(visitor):
     event = published(
         day=DAY, title="党课", place=one(Place, name="听音湖广场"), place_words="东侧", co_holders=[unit("东二")]
     )

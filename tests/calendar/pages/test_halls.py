@@ -80,7 +80,7 @@ def test_the_message_of_a_bulk_change_names_the_station_if_all_its_events_share_
     assert selection_of(events).facts["where"] == EACH
 
 
-def test_one_tick_gives_a_typed_room_to_the_later_days_that_have_none_and_corrects_it(repeat, visitor):
+def test_usual_place_fills_later_events_without_a_place_and_can_be_corrected(repeat, visitor):
     db.session.execute(update(Place).values(closed_on=soon(-1), closing_reason="停用", opened_on=None))
     series = repeat("西樵镇", units=["东一", "东二"], since=soon(2), on=today(), until=soon(170), place_words=EACH)
     _, event, _, elsewhere, *_ = events_of(series, "东一")

@@ -125,7 +125,7 @@ def test_a_party_day_keeps_its_theme_when_it_moves_into_another_month(repeat):
     assert (theme[0], notice_facts(event)[0]) == (f"{first.month}月主题", theme)
 
 
-def test_a_title_that_names_the_kind_follows_another_kind(visitor):
+def test_changing_the_kind_changes_the_title_only_if_it_was_the_kinds_name(visitor):
     old_kind, new_kind = kind_of("talk"), kind_of("members_meeting")
     for title, new_title in ((old_kind.name, new_kind.name), ("年终会", "年终会")):
         key = published(day=week_without_holiday(7), title=title, kinds=("talk",)).id

@@ -220,7 +220,7 @@ def test_each_notice_kind_can_be_turned_off(bell, person):
     assert bell("mai") == []
 
 
-def test_card_lists_moves_and_cancellations_for_two_weeks_by_their_next_day(bell):
+def test_moves_and_cancellations_are_listed_for_two_weeks_in_order_of_day(bell):
     cancel_event(published(day=soon(30)), "台风")
     published(day=soon())
     for first, *days in ((25, 40, 50), (40, 27), (13, 35), (12, 36)):

@@ -33,7 +33,7 @@ def test_arrivals_are_ticked_from_the_first_day_on_and_scanned_until_the_last(co
         assert refusal_of(partial(act, of, member("罗耀祥"), by=None, at=at(event.day, clock))) == why
 
 
-def test_a_postponed_event_leaves_arrivals_and_draft_behind_until_it_is_moved_back(visitor):
+def test_postponing_detaches_arrivals_and_record_and_moving_back_restores_them(visitor):
     event, feng = published(day=soon(-1)), visitor("feng")
     arrive(event, member("罗耀祥"), by=None, at=now())
     sitting = start_record(outline_of(event, [event.unit]), event=event)[0].sitting

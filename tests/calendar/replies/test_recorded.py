@@ -143,7 +143,7 @@ def test_the_list_keeps_its_buttons_until_the_meeting_has_begun(day, monkeypatch
 
 
 @pytest.mark.parametrize("is_complete", [False, True])
-def test_only_a_press_for_one_person_changes_an_absence(day, is_complete):
+def test_recorded_absence_is_overridden_by_a_single_arrival_but_not_by_a_bulk_one(day, is_complete):
     day.begin()
     day.mark(is_complete=is_complete)
     everybody = [person.id for person in expected_people(loaded(day.key))]

@@ -266,7 +266,7 @@ def test_bulk_replies_keep_existing_reasons_and_can_be_undone(visitor):
     assert replies(event) == before | {member("潘秀珍").id: (Answer.EXCUSED, "")}
 
 
-def test_arrival_overrides_a_leave_only_explicitly_and_leave_is_entered_singly(visitor):
+def test_stale_form_keeps_a_new_leave_and_leaves_are_entered_one_at_a_time(visitor):
     event, feng = published(day=today(), starts="23:58", ends="23:59", wants_reply=True), visitor("feng")
     path, leave = path_of(event, "replies"), path_of(event, "leave")
     page = feng.open(path)

@@ -157,7 +157,7 @@ def test_kept_texts_returns_long_and_multiline_values_but_no_secrets(app):
         assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
 
 
-def test_the_hidden_time_of_an_event_is_not_shown_back_but_typed_opening_hours_are(app):
+def test_kept_texts_omit_an_events_hidden_time_but_include_typed_opening_hours(app):
     sent = {"hours": "2031-12-05T01:00:00+00:00/2031-12-05T03:00:00+00:00", "opening_hours": LONG}
     with app.test_request_context("/session/keep", method="POST", data=sent):
         assert kept_texts() == [LONG]

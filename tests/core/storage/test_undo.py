@@ -81,7 +81,7 @@ def test_a_guard_refuses_only_contradictions_that_the_undo_would_cause(context, 
 
 
 @pytest.mark.both_engines
-def test_an_undo_brings_back_contradictions_that_the_act_ended_but_causes_no_other(context, monkeypatch):
+def test_undo_may_restore_an_old_contradiction_but_not_cause_a_new_one(context, monkeypatch):
     monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
     is_feng = Account.name == "冯月好"
     guard_undo(Account, select(Account.id.label("named")).where(is_feng))

@@ -50,7 +50,7 @@ def papers(in_db, meeting_id):
         return texts, owner_ids, meeting.chair_id, [task.due_on for task in meeting.tasks]
 
 
-def test_minutes_with_corrected_name_day_and_task_give_the_papers_of_right_ones(visitor, in_db):
+def test_corrected_minutes_give_the_same_papers_as_minutes_entered_correctly(visitor, in_db):
     rename(in_db, "郭美玲", "郭美铃")
     feng = entered(visitor, WRONG, chair="郭美铃")
     rename(in_db, "郭美铃", "郭美玲")
@@ -67,7 +67,7 @@ def test_minutes_with_corrected_name_day_and_task_give_the_papers_of_right_ones(
     assert corrected_papers == papers(in_db, 2)
 
 
-def test_task_and_subject_that_left_the_text_are_objected_to_and_kept(visitor, in_db):
+def test_task_and_subject_removed_from_the_text_raise_differences_but_are_kept(visitor, in_db):
     feng = rewrite(
         entered(visitor, RIGHT), RIGHT.replace("一、修建村道\n大家同意。由罗耀祥负责联系施工队，月底前完成。\n", "")
     )

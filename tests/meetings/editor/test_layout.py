@@ -33,7 +33,9 @@ def test_vote_card_gives_its_figures_once_and_its_result_only_after_the_press(vi
 
 
 @pytest.mark.parametrize(("short", "login", "has_probationer"), [("东一", "feng", True), ("东二", "zhou", False)])
-def test_confirmation_is_in_sight_only_with_a_probationary_member(visitor, in_db, short, login, has_probationer):
+def test_转正_button_is_unfolded_only_if_the_roll_has_a_probationary_member(
+    visitor, in_db, short, login, has_probationer
+):
     in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
     clerk = begun(visitor, VOTE, login=login, path=f"/meetings/new?unit={in_db(lambda: unit(short).id)}")
     in_sight = [

@@ -64,7 +64,7 @@ def test_facts_can_be_corrected_and_a_new_kind_refreshes_the_roll(feng, in_db):
     assert shown(feng)["title"] == "商量修路"
 
 
-def test_concurrent_facts_edit_shows_both_versions_and_then_saves_all_values(visitor, feng):
+def test_concurrent_edit_of_the_place_shows_a_conflict_and_saves_once_it_is_resolved(visitor, feng):
     page, earlier = feng.open(MINUTES), str(ago(10))
     visitor("wen").fill_in(MINUTES, FACTS, place="新祠堂")
     both = feng.submit(page, FACTS, htmx=True, status=409, place="旧祠堂")

@@ -101,7 +101,7 @@ def test_changing_the_year_moves_all_joint_records_and_keeps_their_numbers(conte
     assert (sibling.day, sibling.number) == (earlier, 3)
 
 
-def test_a_void_record_leaves_its_joint_sitting_and_is_not_corrected(start):
+def test_void_record_cannot_be_corrected_and_is_not_listed_as_a_sibling(start):
     meeting = start("东一", "东二")
     void(meeting, "重复")
     assert "已作废" in field_refusal(correct, meeting, chair_name="何炳坤")

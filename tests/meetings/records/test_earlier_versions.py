@@ -64,7 +64,7 @@ def test_reason_field_warns_that_outsiders_read_it(visitor, action, shown_on):
     assert "抄错了" in visitor("ji").open(shown_on)
 
 
-def test_remark_stays_closed_after_a_later_version_without_it_is_opened(visitor):
+def test_deleted_criticism_stays_restricted_after_the_record_is_unrestricted(visitor):
     feng = sign(reopened(visitor).press("有 ", "criticism"))
     feng.visitor.fill_in(f"{RECORD}/reopening", reason="删去")
     sign(feng.open(EDITOR).press("保存", "items", **{"item1-text": "商量修路。"}).press("没有", "criticism"))
@@ -72,7 +72,9 @@ def test_remark_stays_closed_after_a_later_version_without_it_is_opened(visitor)
 
 
 @pytest.mark.parametrize(("closed_text", "is_shown"), [("一句批评。", True), ("一句批评。先修屋顶。", False)])
-def test_changed_open_item_is_shown_unless_the_closed_text_changed_too(visitor, in_db, closed_text, is_shown):
+def test_outsiders_see_an_earlier_open_item_unless_the_restricted_text_changed_too(
+    visitor, in_db, closed_text, is_shown
+):
     with in_db:
         meeting = ready("东一", headings=["互评"])
         closed_item, open_item = meeting.sitting.items
@@ -91,7 +93,7 @@ def test_ordinary_correction_stays_visible_to_outsiders(visitor):
     assert "党建办可以查看" not in page
 
 
-def test_deleted_file_is_closed_and_the_other_stays_open(visitor):
+def test_file_deleted_by_a_correction_is_restricted_and_the_other_stays_readable(visitor):
     pages = [(BytesIO(photograph(colour)), name) for colour, name in (("red", "拍错的.jpg"), ("blue", "对的.jpg"))]
     feng = reopened(visitor, "", file=pages)
     feng.visitor.post(f"{RECORD}/files/1/removal", status=303)

@@ -70,7 +70,7 @@ def test_corrected_name_reaches_the_task_of_a_member_outside_the_committee(conte
     assert refreshed(committed(meeting)).tasks[0].owner_name == "镇里小陈、黄国泉、罗耀祥"
 
 
-def test_name_that_was_typed_rightly_is_linked_once_the_register_is_corrected(context):
+def test_refresh_links_a_typed_name_once_the_register_is_corrected_to_match(context):
     meeting = started()
     meeting.chair_id, meeting.chair_name = None, "黄国泉"
     give_task(meeting, None, Task(text="张榜", owner_name="黄国泉"))
@@ -79,7 +79,7 @@ def test_name_that_was_typed_rightly_is_linked_once_the_register_is_corrected(co
     assert [meeting.chair_id] == [owner.member_id for owner in meeting.tasks[0].owners] == [member("黄国泉").id]
 
 
-def test_talk_announces_only_the_names_of_its_own_people(context):
+def test_talk_announces_name_changes_only_for_its_participants(context):
     meeting = mark(started(kinds=("talk",)))
     for line in meeting.attendance:
         line.presence = line.presence if line.name == "黄国权" else None
@@ -87,7 +87,7 @@ def test_talk_announces_only_the_names_of_its_own_people(context):
     assert pending_roll_changes(committed(meeting)) == ["黄国权改为黄国泉（原文不会跟着改）"]
 
 
-def test_grade_of_a_member_off_the_roll_is_named_not_counted_and_returns_with_him(context):
+def test_grade_is_not_counted_while_its_member_is_off_the_roll(context):
     meeting = grade_all(made_ready(started(kinds=("member_review",)), absent=0))
     stay = next(fact for fact in facts_of(member("黄国权").id) if fact.kind is FactKind.AFFILIATION)
     stay.until = stay.since

@@ -50,7 +50,7 @@ def test_next_joint_meeting_follows_up_only_joint_meeting_tasks(context):
     assert [each.id for each in started("樵东村", kinds=JOINT).sitting.items[0].followed] == [task.id]
 
 
-def test_guests_are_entered_beside_the_text_although_it_names_none(visitor, in_db, begin):
+def test_guests_can_be_entered_in_the_editor_even_if_the_text_names_none(visitor, in_db, begin):
     wen, key = visitor("wen"), begin("樵东村", kinds=JOINT)
     page = wen.open(f"/meetings/{key}/minutes")
     assert 'aria-label="列席"' in page

@@ -177,13 +177,13 @@ def test_unlisted_branch_counts_as_absent_only_in_a_village_or_town_roster(lin):
         assert [name for name in names if name in page] == missing, count
 
 
-def test_the_question_about_transfers_names_those_whose_new_branch_is_still_to_be_founded(lin, in_db):
+def test_transfer_question_also_names_members_moving_to_a_branch_not_yet_created(lin, in_db):
     birth = in_db(lambda: member("何炳坤").birth.iso)
     page = lin.open(uploaded(lin, roster(HUANG.format("东二"), f"何炳坤 男 {birth} 樵东村东九经济社党支部")))
     assert re.search("要一起转接吗？ *黄国权、何炳坤", page.words)
 
 
-def test_a_list_that_holds_no_member_reports_nobody_as_gone(lin):
+def test_roster_without_members_reports_nobody_as_missing(lin):
     head = "姓名 性别 所在支部 人员类别"
     for cell in "入党积极分子", "_":
         assert "名册里没有了" not in lin.open(uploaded(lin, roster(f"岑国栋 男 东一 {cell}", head=head)))

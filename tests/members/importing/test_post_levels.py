@@ -50,7 +50,7 @@ def test_a_post_goes_to_the_unit_of_its_level_or_is_left_out(context):
     assert holders("樵园社区") == {("陆金", "书记"), ("陆银", "副书记"), ("陆银", "委员"), ("陆金", "宣传委员")}
 
 
-def test_a_bare_post_behind_a_higher_one_in_the_same_cell_is_left_out(context):
+def test_post_without_a_level_is_skipped_after_a_higher_post_in_the_same_cell(context):
     found_grid()
     rows = f"单位 姓名 职务 任职日期|网格 陆金 党委副书记兼纪检委员、支部书记 {today()}"
     batch = confirmed(taken_in(book(rows), "名单.xlsx", "posts"))

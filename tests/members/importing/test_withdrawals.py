@@ -29,7 +29,7 @@ def records():
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("is_final", [False, True])
-def test_a_named_member_is_withdrawn_another_is_deleted_and_the_record_stays(lin, in_db, is_final):
+def test_roll_back_withdraws_members_named_in_a_record_and_deletes_the_others(lin, in_db, is_final):
     old_names = in_db(lambda: names_on_roll("东一"))
     path = bring(lin, roster("龙启明 东一|甄大川 东二"))
     with in_db:
@@ -47,7 +47,7 @@ def test_a_named_member_is_withdrawn_another_is_deleted_and_the_record_stays(lin
         assert "重新核对名册" in lin.open(f"/meetings/{key}/minutes")
 
 
-def test_a_new_branch_with_a_record_stays_and_a_corrected_roster_brings_its_people_back(lin, in_db):
+def test_roll_back_keeps_a_branch_with_a_record_and_a_later_roster_reuses_its_members(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部|卞守义 柳塘新村党支部|甄大川 枫树口村党支部"))
     key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")
@@ -85,7 +85,7 @@ def test_a_draft_warns_if_the_roll_back_leaves_nobody_on_its_roll(lin, in_db):
     assert "没有在册的人员，请先登记党员" in page
 
 
-def test_a_roster_stays_while_a_member_whom_it_brought_back_has_a_post_or_an_account(lin, in_db):
+def test_roll_back_is_refused_if_a_reimported_member_has_a_post_or_an_account(lin, in_db):
     path = bring(lin, roster("龙启明 东二"))
     in_db(lambda: started("东二", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")

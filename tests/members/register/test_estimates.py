@@ -52,7 +52,9 @@ def confirmation():
         ("1986", "1996-07", "1987-01", "1997-07"),
     ],
 )
-def test_an_estimate_follows_a_roster_until_that_is_taken_back(lin, in_db, estimated, wrong, right, before, after):
+def test_estimated_转正_follows_a_corrected_roster_and_its_roll_back(
+    lin, in_db, estimated, wrong, right, before, after
+):
     estimated(wrong)
     path = uploaded(lin, roster(right))
     assert f"系统里是 {before}" in lin.open(path)
@@ -63,7 +65,7 @@ def test_an_estimate_follows_a_roster_until_that_is_taken_back(lin, in_db, estim
     assert in_db(confirmation) == before
 
 
-def test_an_estimate_follows_each_correction_by_hand(in_db, estimated, correct):
+def test_estimated_转正_follows_each_manual_correction_of_入党(in_db, estimated, correct):
     estimated()
     for joined, expected in (
         ("1968-05-12", "1969-05"),
@@ -75,20 +77,20 @@ def test_an_estimate_follows_each_correction_by_hand(in_db, estimated, correct):
         assert in_db(confirmation) == expected
 
 
-def test_an_estimate_from_a_year_follows_the_first_date_of_joining(lin, in_db, estimated):
+def test_转正_estimated_from_a_year_is_updated_when_the_day_of_入党_is_entered(lin, in_db, estimated):
     estimated("1986")
     lin.fill_in(f"/members/{in_db(lambda: member(NAME).id)}/facts/new/joined", since="1986-9-3", basis="档案")
     assert in_db(confirmation) == "1987-09"
 
 
-def test_a_confirmation_that_was_corrected_by_hand_stays_and_the_page_warns(in_db, estimated, correct):
+def test_typed_转正_date_is_kept_with_a_warning_when_入党_changes(in_db, estimated, correct):
     estimated()
     assert WARNING not in correct("confirmed", "1988-05")
     assert WARNING in correct("joined", "1986-04-30")
     assert in_db(confirmation) == "1988-05"
 
 
-def test_a_confirmation_from_a_roster_stays_and_the_preview_warns(lin, in_db):
+def test_imported_转正_date_is_kept_with_a_warning_when_入党_changes(lin, in_db):
     confirmed_page(lin, uploaded(lin, roster("1986-05-12", "1987-05")))
     path = uploaded(lin, roster("1968-05-12"))
     assert WARNING in lin.open(path)

@@ -87,7 +87,7 @@ def test_unit_name_is_looked_up_within_the_village_of_the_title():
     assert result(unfit).startswith("没有找到单位“榕树头”")
 
 
-def test_answer_about_a_unit_name_applies_if_no_unit_has_that_name():
+def test_unit_finder_uses_the_users_answer_only_for_unknown_names():
     finder = ListedUnits(UNITS.values())
     answers = dict.fromkeys(["榕树头", "西一", "“名单”是哪个单位的名单？"], "东二")
     for title, kind, word, found in cases(ANSWERED):

@@ -286,7 +286,7 @@ def test_declined_unit_stays_declined_until_it_is_unticked(lin, new_units):
     assert "导入 2 人" in answered_page(lin, path, without_0=None)
 
 
-def test_a_roster_asks_before_it_founds_the_twin_of_a_branch_without_members(lin, new_units):
+def test_roster_import_asks_before_creating_a_branch_named_like_an_empty_one(lin, new_units):
     bring(lin, book("站点名称 所属单位|恒达物业党群服务站 恒达物业|星汇大厦党群服务站 星汇大厦", "Sheet"), "places")
     stored = new_units()
     path = uploaded(lin, roster_of("恒达物业管理有限公司党支部", "中心小学党支部"))
@@ -296,6 +296,6 @@ def test_a_roster_asks_before_it_founds_the_twin_of_a_branch_without_members(lin
     assert new_units() == sorted([*stored, "中心小学党支部 机关党支部 党支部 西樵镇"])
 
 
-def test_a_company_with_the_countryside_in_its_name_founds_no_village(lin, new_units):
+def test_company_with_乡村_in_its_name_creates_no_village(lin, new_units):
     bring(lin, roster_of("美丽乡村旅游有限公司党支部"))
     assert new_units() == ["美丽乡村旅游有限公司党支部 两新组织党支部 党支部 西樵镇"]
