@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import subprocess
 import tempfile
 from collections.abc import Iterator
 from functools import cache
@@ -71,10 +72,23 @@ def scratch_parent() -> Path | None:
 
 @cache
 def may_give_files_away() -> bool:
-    """Return whether this process can change a file's owner. In some containers even root cannot."""
-    with tempfile.NamedTemporaryFile() as file:
+    """Return whether this process can change a file's owner and still open it. In some containers root cannot."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder) / "probe"
+        file.touch(0o600)
         try:
-            os.chown(file.name, NOBODY, NOBODY)
+            os.chown(file, NOBODY, NOBODY)
+            file.write_bytes(b"")
         except OSError:
             return False
     return os.geteuid() == 0
+
+
+@cache
+def may_change_user() -> bool:
+    """Return whether this process can start a program as another user."""
+    try:
+        subprocess.run(["true"], user=NOBODY, group=NOBODY, extra_groups=[], check=True)
+    except OSError:
+        return False
+    return True

@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 from sqlalchemy.engine import URL
 
-from tests.machine import may_give_files_away
+from tests.machine import may_change_user, may_give_files_away
 
 MISSING = "没有 PostgreSQL，这部分测试没有运行。安装：apt-get install postgresql"
-NO_RIGHT = "PostgreSQL refuses to run as root, and here root may not give its folder to another user (CAP_CHOWN)"
+NO_RIGHT = "PostgreSQL must run as another user than root, which needs CAP_CHOWN, DAC_OVERRIDE, SETUID and SETGID"
 
 #: Nothing here outlives the run, so little has to reach a disk; our own transactions ask for synchronous commits.
 OPTIONS = (
@@ -37,7 +37,7 @@ def programs() -> Path | None:
 
 def start(folder: Path) -> str:
     """Start a server whose data and socket are in this folder, which must not exist yet; gives its address."""
-    if programs() is None or (owner() and not may_give_files_away()):
+    if programs() is None or (owner() and not (may_give_files_away() and may_change_user())):
         (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(NO_RIGHT if programs() else MISSING)
     folder.mkdir(0o700)
     if account := owner():

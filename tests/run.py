@@ -14,8 +14,7 @@ from xiqiao.config import ROOT
 
 #: Each begins with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
 PROCESSES = str(worker_count())
-#: Skips, failures and errors are named in the last lines, in this order, after the tests that took longest.
-ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "-rsfE", "--durations", "10")
+ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "--durations", "10")
 
 
 def run_pytest() -> int:

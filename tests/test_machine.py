@@ -70,3 +70,24 @@ def test_scratch_files_go_to_shared_memory_only_if_they_fit(host, monkeypatch, t
     assert not is_used(tmp_path / "missing", 8 * GB)
     host("0::/", {"memory.max": 4 * GB})  # its files count against the container's memory
     assert not is_used(tmp_path, 8 * GB)
+
+
+def refuse(*_, **__):
+    raise PermissionError
+
+
+def test_root_may_not_give_files_away_if_it_cannot_open_them_afterwards(monkeypatch):
+    monkeypatch.setattr(machine.os, "geteuid", lambda: 0)
+    monkeypatch.setattr(machine.os, "chown", lambda *_: None)
+    assert machine.may_give_files_away.__wrapped__()
+    monkeypatch.setattr(machine.Path, "write_bytes", refuse)
+    assert not machine.may_give_files_away.__wrapped__()
+
+
+def test_a_refused_change_of_user_is_a_missing_right(monkeypatch):
+    monkeypatch.setattr(machine.subprocess, "run", refuse)
+    assert not machine.may_change_user.__wrapped__()
+
+
+def test_plain_pytest_names_skipped_tests(pytestconfig):
+    assert "-rsfE" in pytestconfig.getini("addopts")

@@ -31,7 +31,7 @@ from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.opening import wait_for_database
 from xiqiao.operations.systemd import unit_file
 
-as_root = pytest.mark.skipif(not may_give_files_away(), reason="needs root with the right to change owners (CAP_CHOWN)")
+as_root = pytest.mark.skipif(not may_give_files_away(), reason="needs root with CAP_CHOWN and CAP_DAC_OVERRIDE")
 with_owners = pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
 ELSEWHERE = "postgresql://xiqiao:secret@127.0.0.1/xiqiao"
 
