@@ -202,7 +202,7 @@ class TestTheUnitOfAStation:
 
 
 @pytest.mark.both_engines
-def test_the_office_is_led_to_the_next_step_of_each_round(in_db, desk_of):
+def test_office_desk_links_to_the_next_step_of_each_round(in_db, desk_of):
     with in_db:
         closed()
         planned(title="筹备的一轮")
@@ -213,7 +213,7 @@ def test_the_office_is_led_to_the_next_step_of_each_round(in_db, desk_of):
     assert {"/rounds/1", "/rounds/2"} <= set(links_on(page))
 
 
-def test_overdue_rectifications_and_yearly_checks_wait_for_the_office(in_db, desk_of, set_day):
+def test_office_desk_shows_overdue_rectifications_and_yearly_checks(in_db, desk_of, set_day):
     in_db(lambda: change(concluded()[1][0], ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30)))
     link_counts = []
     for days, late, unchecked in ((30, False, False), (31, True, False), (366, True, True)):
@@ -236,7 +236,7 @@ def test_desk_runs_a_fixed_number_of_appraisal_queries_per_role(in_db, visitor, 
     assert reads == {"hebo": 0, "feng": 1, "wu": 2, "lin": 3, "judge-b": 3}
 
 
-def test_a_signature_waits_for_a_second_person(in_db, visitor, desk_of):
+def test_pending_sign_off_is_on_the_desks_of_confirmers_except_its_author(in_db, visitor, desk_of):
     in_db(lambda: prepare_sign_off(decided()[0], "纪要〔2026〕3号", today(), **office()))
     for login in ("wu", "chen"):
         page = desk_of(login)
@@ -252,7 +252,7 @@ def test_a_signature_waits_for_a_second_person(in_db, visitor, desk_of):
 
 
 @pytest.mark.both_engines
-def test_a_downgrade_waits_for_a_second_person(in_db, desk_of):
+def test_pending_downgrade_is_on_the_desks_of_confirmers_except_its_author(in_db, desk_of):
     in_db(lambda: change(concluded()[1][0], ChangeKind.DOWNGRADE, star=4, reason="抽查不合格"))
     for login in ("wu", "chen"):
         page = desk_of(login)

@@ -41,7 +41,7 @@ def test_result_permissions_match_the_policy_table(context, person, stage):
     policy.check(asked, {stage: lambda: (round_,), f"own-{stage}": lambda: (station,)}, person)
 
 
-def test_before_scoring_closes_the_refusal_says_that_nobody_sees_a_score(context, person):
+def test_results_are_denied_with_a_reason_until_scoring_closes(context, person):
     round_, (station, *_) = scoring("东一")
     for rule, thing in (("read_results", round_), ("read_derivation", station), ("export_ledger", round_)):
         assert verdict(rule, person("lin"), thing).reason == "评分还没有结束，谁也不能看到得分。", rule

@@ -13,7 +13,7 @@ def results(in_db):
     in_db(closed)
 
 
-def test_a_line_separator_in_a_reason_breaks_no_ledger(lin):
+def test_unicode_line_separator_in_a_reason_does_not_break_the_result_workbook(lin):
     """U+2028 is invisible, but ends a line for `str.splitlines`."""
     lin.post(ADJUST, status=303, **BONUS | {"reason": "创新\u2028做法"})
     lin.open("/rounds/1/results/summary.xlsx")

@@ -59,7 +59,7 @@ def test_renamed_places_units_and_judges_are_updated_in_the_round_during_scoring
     assert in_db(lambda: loaded_station(1).unit_name) == "东壹经济社党支部"
 
 
-def test_the_route_of_a_coming_visit_follows_unless_it_was_edited(places, lin, in_db):
+def test_renaming_a_station_updates_a_visits_route_unless_the_route_was_edited(places, lin, in_db):
     with in_db:
         for key in (1, 2):
             day_planned(loaded(1), [loaded_station(key)], soon(key))
@@ -162,7 +162,7 @@ def test_round_page_warns_of_a_closed_place_until_its_station_is_withdrawn(place
     assert "已经停用" not in lin.open(ROUND)
 
 
-def test_a_corrected_round_gives_the_same_stars_and_papers_as_one_begun_rightly(lin, visitor, in_db):
+def test_corrected_round_gives_the_same_stars_and_papers_as_an_error_free_one(lin, visitor, in_db):
     def table(first, second):
         lines = ([f"业绩（{first}分）", "业绩", "酌情给分", first], [f"保障（{second}分）", "保障", "酌情给分", second])
         return (["考核项目", "考核内容", "评分标准", "分值"], *lines, ["班子", "班子", "酌情给分", 65])

@@ -24,7 +24,7 @@ def points():
 @pytest.mark.parametrize(
     ("choice", "expected"), [("new", ["93.50", "85.50", "78.50"]), ("old", ["83.50", "85.50", "93.50"])]
 )
-def test_the_office_takes_or_keeps_changed_figures_with_one_press(lin, in_db, choice, expected):
+def test_office_chooses_between_old_and_new_system_figures_when_closing(lin, in_db, choice, expected):
     with in_db:
         correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", drawn_from=1, **office())
     old_page = lin.open(ROUND)
@@ -38,7 +38,7 @@ def test_the_office_takes_or_keeps_changed_figures_with_one_press(lin, in_db, ch
     assert len(in_db(lambda: logged("round.figures_kept"))) == (choice == "old")
 
 
-def test_figures_that_changed_again_are_shown_again(lin):
+def test_closing_is_refused_if_figures_changed_after_the_page_was_shown(lin):
     FIGURES["东一"] = (7, 12, ())
     page = lin.open(ROUND)
     FIGURES["东二"] = (7, 12, ())

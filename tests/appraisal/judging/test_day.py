@@ -67,7 +67,7 @@ def test_an_invalid_first_mark_is_refused_as_json(visitor, in_db):
     assert in_db(lambda: db.session.get(ScoreSheet, 1)) is None
 
 
-def test_the_comparison_leaves_out_a_mark_that_no_longer_applies(visitor, in_db):
+def test_comparison_page_omits_the_mark_of_an_inapplicable_indicator(visitor, in_db):
     with in_db:
         round_, (station,) = at_hand(1, [1])
         filled(round_, station, A, FULL)

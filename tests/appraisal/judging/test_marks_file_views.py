@@ -41,7 +41,7 @@ def test_marks_file_begins_the_sheet_and_saves_each_line(app, judge):
     assert saved(app) == {"3": "20", "1": "0.5"}
 
 
-def test_a_line_that_repeats_an_older_version_is_outdated(judge):
+def test_imported_mark_based_on_an_older_version_is_reported_as_outdated(judge):
     """Tapped to and fro without a network, while the same judge went on elsewhere."""
     for number, entry in enumerate(("20", "25")):
         brought(judge, [line(judge, 3, entry, drawn_from=number)])
@@ -81,7 +81,7 @@ def test_marks_file_with_a_malformed_line_is_refused_entirely(app, judge):
     assert saved(app) == {}
 
 
-def test_a_file_of_another_person_is_refused_whole(app, judge, visitor):
+def test_marks_file_of_another_account_is_refused_entirely(app, judge, visitor):
     assert "另一个账号" in brought(visitor("judge-b"), [line(judge, 3, "20")], judge.public_id, status=422)
     assert saved(app) == {}
 

@@ -87,7 +87,7 @@ class TestAPhotograph:
         with refused("只重看"):
             remove_photograph(again, indicator(loaded(1), "1"), picture, by=person(A))
 
-    def test_photograph_is_copied_to_the_reopened_sheet_and_removed_only_there(self, sheet):
+    def test_removing_a_photograph_from_a_reopened_sheet_leaves_the_original_intact(self, sheet):
         picture = added(sheet)
         again = take_back(handed_in(), **office(A))
         [copy] = photographs_on(again.id)[1]

@@ -94,7 +94,7 @@ class TestTheSheet:
         assert saved(app) == {}
 
     @pytest.mark.parametrize("why", ["您已不在这一轮的评审组里", "阶段，不能再改"])
-    def test_locked_sheet_shows_the_reason_and_leaves_the_day_page(self, sheet_page, in_db, why):
+    def test_locked_sheet_shows_the_reason_and_is_not_listed_on_the_day_page(self, sheet_page, in_db, why):
         judge, path, _ = sheet_page
         send(sheet_page, "3")
         with in_db:
@@ -124,7 +124,7 @@ class TestOneMark:
         stored = {"number": 1, "entry": "25.5", "reason": "", "points": "25.5", "attempt": ""}
         assert answer.json == {"sentence": answer.json["sentence"], **stored}
 
-    def test_stale_mark_returns_the_stored_mark_and_its_attempt(self, sheet_page):
+    def test_saving_a_stale_mark_gives_409_with_the_stored_mark(self, sheet_page):
         assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
         for drawn_from in ("0", "0", "1"):  # sent again or unchanged, it is one mark
             assert send(sheet_page, "3", drawn_from=drawn_from, attempt="123").json["number"] == 1
@@ -132,7 +132,7 @@ class TestOneMark:
         assert answer.status_code == 409
         assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")
 
-    def test_delayed_mark_conflicts_after_a_later_attempt_overtook_it(self, app, sheet_page):
+    def test_delayed_request_does_not_overwrite_a_newer_mark(self, app, sheet_page):
         """20 is stored; 25 hangs on its way while the judge goes back to 20; then 25 arrives."""
         send(sheet_page, "3", attempt="1")
         back = [send(sheet_page, "3", drawn_from="1", attempt="3", overtakes="1") for _ in range(2)]

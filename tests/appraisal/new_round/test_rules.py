@@ -51,7 +51,7 @@ def test_rules_preview_reflects_the_form_values(lin, in_db):
         assert words in lin.submit(page, address, htmx=True, status=200, act="rules", **ticks, **fields), fields
 
 
-def test_a_prepared_round_shows_its_rules_above_the_button(lin, in_db):
+def test_prepared_round_shows_its_rules_above_the_start_button(lin, in_db):
     address, ticks = begin_page(lin, in_db)
     html = lin.open(lin.fill_in(address, act="prepare", **ticks).location).html
     assert html.index("<details open>") < html.index("五星：90 分以上") < html.index("开始评分")

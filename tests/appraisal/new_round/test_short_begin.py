@@ -83,7 +83,7 @@ def test_guest_judge_is_added_with_a_unit_on_the_begin_form(lin, ticks, west):
     assert "何佩珊" in lin.open(lin.submit(page, place, **ticks).location)
 
 
-def test_changing_the_category_updates_title_and_cap_but_keeps_typed_rules(lin):
+def test_changing_the_category_resets_the_star_cap_but_keeps_typed_rules(lin):
     place = table_sent(lin)
     page = lin.fill_in(place, status=200, act="category", category="park", applies="y", threshold_5="93")
     fields = page.form(place)["fields"]
@@ -117,7 +117,7 @@ def test_uploading_the_same_rubric_again_reuses_it(lin, in_db, ticks):
     assert AGAIN in lin.open("/rubrics/1")
 
 
-def test_many_stations_get_teams_and_the_next_round_preselects_the_last_choice(lin, in_db, ticks, monkeypatch):
+def test_large_round_is_divided_into_teams_by_default(lin, in_db, ticks, monkeypatch):
     monkeypatch.setattr(begin_page, "SUGGEST_TEAMS_ABOVE", 2)
     monkeypatch.setattr(beginning, "SUGGEST_TEAMS_ABOVE", 2)
     judges = ticks["judges"] = in_db(lambda: [str(judge_account(f"judge-{letter}").id) for letter in "abcdefghij"])
@@ -134,7 +134,7 @@ def test_many_stations_get_teams_and_the_next_round_preselects_the_last_choice(l
         assert in_db(lambda: last_round().judges_each) is None, fields
 
 
-def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(lin, ticks, monkeypatch):
+def test_prepared_round_can_begin_after_judges_and_stations_are_added(lin, ticks, monkeypatch):
     monkeypatch.setattr(next_steps, "SUGGEST_TEAMS_ABOVE", 2)
     lin.fill_in(table_sent(lin), act="prepare", places=ticks["places"][:2], judges=ticks["judges"][:2])
     assert "评委有 2 人，至少要 3 人" in lin.open(ROUND)

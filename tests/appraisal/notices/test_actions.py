@@ -173,7 +173,7 @@ class TestTheWorkbook:
         lines = explained_star(loaded_station(third.id), [], may_read_all=False).lines
         assert [line.indicator.number for line in lines] == ["1", "3", "4", "5"], "what applies there"
 
-    def test_workbook_and_signing_sheet_stay_as_published(self, in_db, visitor):
+    def test_published_workbook_and_signing_sheet_ignore_a_later_title_change(self, in_db, visitor):
         in_db(concluded)
         in_db(lambda: setattr(loaded(1), "title", "改了名字的一轮"))
         for name, kind in (("summary.xlsx", PublicationKind.SUMMARY), ("sheet.docx", PublicationKind.SHEET)):

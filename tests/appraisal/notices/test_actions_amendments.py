@@ -72,7 +72,7 @@ class TestAnAmendment:
         with refused("没有要更正的"):
             prepared(round_, first)
 
-    def test_amendment_keeps_the_notice_and_omits_scores_ranks_and_judges(self, context):
+    def test_amendment_shows_the_corrected_star_but_no_scores_ranks_or_judges(self, context):
         round_, (first,) = lowered()
         notice = latest_publication(round_.id, PublicationKind.NOTICE).file.digest
         confirm_amendment(prepared(round_, first), **office("wu"))

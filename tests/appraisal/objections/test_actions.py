@@ -65,7 +65,7 @@ class TestAnObjection:
         with refused("已经办结"):
             correct_objection(made, facts_about(made.station), "听错", drawn_from=2, **office())
 
-    def test_answer_corrected_to_upheld_returns_the_sheets_to_the_judges(self, context):
+    def test_changing_an_answer_to_upheld_returns_the_sheets_to_the_judges(self, context):
         made = received("3")
         answered(made, ObjectionState.DISMISSED)
         answer_corrected(made, reply=made.reply)
@@ -112,7 +112,7 @@ class TestAnObjection:
         answered(objection, ObjectionState.DISMISSED)
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]
 
-    def test_withdrawing_a_malus_counts_as_correction_of_an_upheld_objection(self, context):
+    def test_withdrawing_a_malus_counts_as_the_correction_for_an_objection(self, context):
         round_, (first, *_) = announced()
         taken_off = make_adjustment(first, **adjustment(), **office())
         objection = receive_objection(round_, facts_about(first), **office())
@@ -131,7 +131,7 @@ class TestAnObjection:
         correct_mark(objection.station, objection.indicator, "20", reason="漏计", drawn_from=1, **office())
         assert has_correction(objection)
 
-    def test_objection_to_a_bonus_is_settled_by_an_adjustment_without_judges(self, context):
+    def test_upheld_objection_to_a_bonus_needs_an_adjustment_but_no_second_look(self, context):
         round_, (first, *_) = announced()
         bonus = new_indicator(6, DraftLine("6", "加分项", "创新做法", IndicatorKind.BONUS, Scale(Decimal(5))))
         bonus.rubric_id = round_.rubric_id

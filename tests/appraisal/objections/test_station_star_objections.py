@@ -172,7 +172,7 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     assert "提异议的期限已过" in lin.fill_in(new, **facts, status=422)
 
 
-def test_an_upheld_objection_to_a_figure_of_the_office_is_corrected_in_its_grid(lin, visitor, in_db):
+def test_upheld_objection_to_an_office_figure_is_settled_by_editing_the_figure(lin, visitor, in_db):
     def outcome():
         results = {row.station_id: (row.published, row.computed_star) for row in results_of(valid_set(last_round()).id)}
         return results, is_to_correct(db.session.scalars(upheld_objections()).one())

@@ -56,7 +56,7 @@ def test_upheld_objection_returns_only_sheets_that_count_at_its_station(context)
     assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
-def test_dismissal_restores_sheets_unless_another_objection_needs_them(context):
+def test_dismissing_an_objection_restores_sheets_unless_another_needs_them(context):
     def submitted_after_dismissing(objection):
         answer_corrected(db.session.scalars(whole_objections().where(Objection.id == objection.id)).one())
         return len(submitted_sheets(1))
@@ -70,7 +70,7 @@ def test_dismissal_restores_sheets_unless_another_objection_needs_them(context):
     assert submitted_after_dismissing(upheld(1)) == 5, "the earlier one has had its second look"
 
 
-def test_a_second_look_opens_one_indicator_and_its_outcome_is_shown_at_the_objection(visitor, notice_up, in_db):
+def test_second_look_unlocks_one_indicator_and_shows_the_station_the_outcome(visitor, notice_up, in_db):
     def look_again():
         upheld(1)
         with refused("只重看"):

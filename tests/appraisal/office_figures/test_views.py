@@ -65,7 +65,7 @@ def test_paste_is_previewed_and_a_missing_figure_blocks_closing(lin, visitor, in
     assert ("阵地" in sheet, "季度考核" in sheet) == (True, False)
 
 
-def test_invalid_cell_saves_nothing_and_a_stale_page_warns_before_overwriting(lin, visitor, in_db):
+def test_figure_grid_saves_nothing_if_a_cell_is_invalid_and_warns_if_stale(lin, visitor, in_db):
     begin(lin, in_db)
     old_page = lin.open(GRID)
     assert "最多 30 分" in lin.submit(old_page, GRID, status=422, **{"f1-1": "20", "f2-1": "31"})
@@ -152,7 +152,7 @@ def test_assigning_roles_to_rubric_lines_sets_weights_and_the_bonus_cap(lin, in_
         assert (loaded(1).rules.bonus_cap, loaded(1).rules.malus_cap) == (12, 5)
 
 
-def test_a_line_that_was_read_as_a_bonus_can_be_given_to_the_judges(lin, in_db):
+def test_line_parsed_as_a_bonus_can_be_changed_to_one_that_judges_score(lin, in_db):
     begin(lin, in_db, role_4="per_judge", most_3="60", role_2="collected")
     with in_db:
         daily, _, former_bonus, *_ = indicators_of(loaded(1))
@@ -211,7 +211,7 @@ def test_a_paste_is_checked_again_if_a_colleague_entered_a_figure_meanwhile(lin,
     assert "替换 1 个原有的数" in lin.submit(checked, GRID, status=200)
 
 
-def test_a_change_after_signing_needs_its_own_minutes_and_names_all_changed_stars(lin, in_db):
+def test_changing_figures_after_signing_requires_a_minute_number(lin, in_db):
     begin(lin, in_db, quota_5="1")
     paste(lin, DAILY)
     in_db(hand_in)
@@ -237,14 +237,14 @@ def test_pasted_columns_are_matched_to_rubric_headings_by_header(lin, in_db):
     assert in_db(figures) == {(1, 9): Decimal("16.86"), (1, 10): Decimal("8.93"), (1, 12): 2}
 
 
-def test_status_gives_full_titles_of_missing_figures_under_one_heading(lin, in_db):
+def test_round_page_names_missing_office_figures_by_heading_and_title(lin, in_db):
     daily = [["日常考核", title, "按平均分计入", 15, "统一核查"] for title in ("上半年", "下半年")]
     begin(lin, in_db, (PARTS[0], *daily, PARTS[2]), role_2="office", role_3="office")
     missing = "还没有录入（东一服务站、东二服务站、西一服务站）"
     assert f"未提交；“日常考核：上半年”{missing}；“日常考核：下半年”{missing}" in lin.open(ROUND)
 
 
-def test_a_paste_with_too_many_columns_is_refused_and_kept(lin, in_db):
+def test_paste_with_too_many_columns_is_refused_and_its_text_stays_in_the_form(lin, in_db):
     begin(lin, in_db)
     text = "东一\t25\n东二\t20" + "\t" * 39 + "7"
     refused = lin.fill_in(GRID, status=422, pasted=text, **{"f3-1": "10"})

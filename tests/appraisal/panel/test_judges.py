@@ -100,7 +100,7 @@ class TestAppointing:
             db.session.rollback()
 
 
-def test_a_judge_who_handed_in_a_sheet_cannot_be_absent_even_after_taking_it_back(context):
+def test_judge_cannot_be_marked_absent_after_submitting_or_withdrawing_a_sheet(context):
     round_, (station,) = scoring("东一")
     filled(round_, station, "judge-c", {})
     for _ in range(2):
@@ -129,7 +129,7 @@ class TestAJudgeWhoWasDismissedByMistake:
         with refused("还在评审组里"):
             reinstate_judge(judge, "再来", **office())
 
-    def test_reinstated_judge_gets_a_letter_but_does_not_displace_the_chair(self, context):
+    def test_reinstated_judge_is_assigned_a_letter_code_and_does_not_become_chair(self, context):
         round_ = opened()
         judge = dismissed(round_, "judge-b")
         entered(round_, "东一")

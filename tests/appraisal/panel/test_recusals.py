@@ -49,7 +49,7 @@ DECISION = "/rounds/1/panel/recusals/1"
     ("own", "concerned"),
     [("/1/3/4/", [1, 2]), ("/1/8/", [3]), ("/1/6/", [4]), ("/1/", []), ("/1/2/", []), ("/1/33/", [])],
 )
-def test_judges_relation_applies_to_all_stations_of_the_same_village(own, concerned):
+def test_judges_tie_to_a_unit_applies_to_all_stations_of_its_village(own, concerned):
     """机关党支部 and 两新组织党支部 stand in no village: they are right below the town."""
     stations = {1: "/1/3/4/", 2: "/1/3/5/", 3: "/1/8/9/", 4: "/1/6/", 5: "/1/"}
     relations = [Relation(own, "组织关系", RecusalKind.OWN_VILLAGE)]
@@ -136,7 +136,7 @@ def test_proposed_recusal_needs_a_decision_only_if_the_sheet_can_count(context):
     assert db.session.execute(undecided_recusals()).all() == []
 
 
-def test_recusal_of_a_judge_with_a_sheet_is_only_proposed_and_only_once(context):
+def test_recusal_is_proposed_but_not_applied_if_the_judge_has_submitted_a_sheet(context):
     round_, (station,) = scoring("东一")
     submitted(round_, station, "judge-b")
     person("judge-b").unit = unit("东一")
@@ -156,7 +156,7 @@ class TestADeclaredRecusal:
         judge.fill_in(OWN, stations="1", kind="relative", reason="站长是表兄")
         return judge
 
-    def test_only_its_judge_can_withdraw_a_recusal_which_then_blocks_closing(self, judge, visitor, in_db):
+    def test_recusal_withdrawn_by_its_judge_blocks_closing_until_it_is_decided(self, judge, visitor, in_db):
         other = visitor("judge-c")
         assert ["近亲属：站长是表兄" in reader.open(OWN) for reader in (judge, other)] == [True, False]
         other.post(f"{OWN}/1/withdrawal", status=403)

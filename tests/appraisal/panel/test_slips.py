@@ -37,7 +37,7 @@ def phone(visitor, address):
     return phone
 
 
-def test_the_slip_leads_to_the_sheets_and_nowhere_else(phone):
+def test_judge_slip_gives_access_only_to_the_scoring_pages(phone):
     sheets = phone.open(SHEETS)
     assert "东一服务站" in sheets
     assert "工作台" not in sheets
@@ -47,7 +47,7 @@ def test_the_slip_leads_to_the_sheets_and_nowhere_else(phone):
     assert "不评的站点" in phone.open("/rounds/1/panel/own")
 
 
-def test_a_guest_who_handed_in_on_paper_needs_no_slip_for_the_close(lin, in_db):
+def test_scoring_can_be_closed_although_a_guest_judge_has_no_slip(lin, in_db):
     in_db(lambda: short_round(Guest("何佩珊", None)))
     assert "1 名评委没有账号" in lin.open(ROUND)
     in_db(hand_in)

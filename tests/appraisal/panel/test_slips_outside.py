@@ -123,7 +123,7 @@ def test_public_server_returns_404_for_all_routes_but_those_of_slips(outside, ho
         assert {("day.show", 200), ("sheet.show", 200)} <= answers
 
 
-def test_own_slip_gives_no_access_to_other_intranet_routes(app, own_slip, bare_errors):
+def test_self_issued_slip_gives_no_access_to_other_intranet_routes(app, own_slip, bare_errors):
     for endpoint, method, answer in answers_of_all_routes(app, phone_with(app, own_slip)):
         if endpoint not in WITH_SLIP and not serves_anonymous(app, endpoint):
             assert (answer.status_code, answer.location) == ((303, DAY) if method == "GET" else (403, None)), endpoint
@@ -152,7 +152,7 @@ def test_intranet_session_cookie_is_invalid_on_the_public_server(app, outside, g
         assert "请扫评委条" in phone.open(DAY, status=401)
 
 
-def test_only_the_judge_issues_and_sees_an_own_slip(own_slip, judge, lin, visitor):
+def test_office_can_neither_see_nor_replace_a_judges_self_issued_slip(own_slip, judge, lin, visitor):
     assert own_slip in judge.open(OWN)
     lin.post(OWN, status=404)
     assert "由本人制发" in lin.post(SLIPS, judge="1", status=409)
@@ -161,7 +161,7 @@ def test_only_the_judge_issues_and_sees_an_own_slip(own_slip, judge, lin, visito
     assert own_slip not in visitor(PANEL[1]).open(OWN)
 
 
-def test_voiding_an_own_slip_ends_only_its_session(outside, own_slip, judge):
+def test_voiding_a_self_issued_slip_keeps_the_judges_password_session(outside, own_slip, judge):
     phone = phone_with(outside, own_slip)
     judge.post(OWN, act="void", status=303)
     judge.open("/me")
@@ -170,7 +170,7 @@ def test_voiding_an_own_slip_ends_only_its_session(outside, own_slip, judge):
     assert (dialog.status_code, "请再扫一次评委条" in dialog.text, "密码" in dialog.text) == (401, True, False)
 
 
-def test_signing_out_after_the_session_has_ended_asks_for_the_slip(outside, own_slip, judge, in_db):
+def test_sign_out_page_asks_to_scan_the_slip_if_the_session_has_ended(outside, own_slip, judge, in_db):
     phone = phone_with(outside, own_slip)
     judge.post(OWN, act="void", status=303)
     assert "请扫评委条" in phone.open("/leave", status=401)
@@ -178,14 +178,14 @@ def test_signing_out_after_the_session_has_ended_asks_for_the_slip(outside, own_
     phone.open("/leave", status=404)
 
 
-def test_a_new_password_voids_an_own_slip(outside, own_slip, in_db):
+def test_changing_the_password_voids_a_self_issued_slip(outside, own_slip, in_db):
     with in_db:
         holder = account(PANEL[0])
         holder.password_hash, holder.password_changed_at = "another", now()
     assert "作废" in Visitor(outside).open(own_slip, status=404)
 
 
-def test_an_own_slip_opens_no_other_round_of_the_judge(app, outside, own_slip, judge, in_db):
+def test_self_issued_slip_gives_no_access_to_the_judges_other_rounds(app, outside, own_slip, judge, in_db):
     def score_in_second_round():
         first = loaded(1)
         second = new_round(first.category, first.year + 1, "另一轮")

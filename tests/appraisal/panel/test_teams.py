@@ -76,7 +76,7 @@ def test_the_proposal_keeps_judges_away_from_their_own_village():
 
 
 class TestInARound:
-    def test_a_judge_scores_what_is_assigned_and_owes_nothing_else(self, context):
+    def test_judge_can_score_only_the_stations_assigned_to_their_team(self, context):
         round_, stations = divided(Stage.SCORING)
         assert teams_of(round_) == {1: {1, 2, 3}, 2: {2, 3, 4}, 3: {4, 5, 1}}
         assert default_team_size(round_) == 3
@@ -84,7 +84,7 @@ class TestInARound:
         assert [why_not_score(station, round_.judges[0]) is None for station in stations] == [True, False, True]
         assert {judge.id: len(owed) for judge, owed in progress_of(round_).owed} == {1: 2, 2: 2, 3: 2, 4: 2, 5: 1}
 
-    def test_first_mark_freezes_teams_and_results_note_judges_of_other_teams(self, context):
+    def test_teams_cannot_be_reassigned_or_dissolved_after_the_first_mark(self, context):
         round_, stations = divided(Stage.SCORING)
         submitted(round_, stations[0], "judge-a")
         with refused("分组不能再改"):
@@ -142,7 +142,7 @@ def test_the_office_divides_the_panel_on_its_page(lin, visitor, in_db):
     visitor("gu").open(path, status=403)
 
 
-def test_teams_are_made_again_without_a_judge_who_was_recused_since(context):
+def test_recusal_blocks_scoring_until_the_teams_are_reassigned(context):
     round_, stations = divided(Stage.SCREENING)
     first = stations[0]
     recused(round_, first, "judge-a")

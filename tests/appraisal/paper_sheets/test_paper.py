@@ -63,7 +63,7 @@ class TestAnEntry:
             with refused(words):
                 copied(station, judge, "zhou")
 
-    def test_first_copy_is_pending_unless_the_judge_marks_online_or_the_station_left(self, context):
+    def test_paper_sheet_is_not_pending_if_marked_online_or_its_station_withdrew(self, context):
         round_, stations = scoring()
         begin_sheet(stations[0], judge_of(round_, A), at=now())
         for station in stations:

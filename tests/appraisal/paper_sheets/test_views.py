@@ -40,7 +40,7 @@ class TestPrinting:
         picture = page.document.all("img")[0]
         assert picture["src"] == segno.make(f"http://localhost{path}", micro=False).svg_data_uri(scale=3, light="#fff")
 
-    def test_printing_for_a_judge_gives_a_sheet_per_station_noting_lines_to_skip(self, visitor, in_db):
+    def test_printing_for_a_judge_gives_one_sheet_per_station(self, visitor, in_db):
         in_db(lambda: declare_inapplicable(loaded_station(1), indicator(loaded(1), "2"), "没有台阶", **office()))
         page = visitor("zhou").open("/rounds/1/paper-sheets/print?judge=1")
         assert page.html.count('class="paper-sheet"') == 3

@@ -31,7 +31,7 @@ class TestASample:
         with refused("最多准备 3 个"):
             written(round_, "丁")
 
-    def test_sample_counts_missing_parts_and_is_editable_until_scoring_closes(self, round_):
+    def test_incomplete_sample_can_be_saved_and_edited_until_scoring_closes(self, round_):
         sample = written(round_)
         texts, key = texts_of(sample), indicator(round_, "3").id
         for part, state in (("name", (1, 0)), (f"entry_{key}", (2, 1)), (f"text_{key}", (3, 1))):
@@ -57,12 +57,12 @@ class TestASample:
         assert samples_to_copy(other) == [first]
         assert samples_to_copy(planned(title="第三轮", rubric=None)) == []
 
-    def test_sample_locks_the_figures_of_the_rubric(self, round_):
+    def test_rubric_figures_cannot_be_changed_once_a_practice_sample_exists(self, round_):
         written(round_)
         assert "只能改错字" in why_not_change_figures(round_)
 
 
-def test_disagreements_come_from_first_tries_and_the_widest_is_first(round_):
+def test_disagreements_use_only_first_tries_and_are_sorted_by_spread(round_):
     sample = written(round_)
     tried(sample, "judge-a", {"2": "D"})
     tried(sample, "judge-b", {"1": "5", "3": "14"})

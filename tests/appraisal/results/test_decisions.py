@@ -56,7 +56,7 @@ def test_a_veto_voids_the_decided_star(in_db, visitor):
 
 
 @pytest.mark.parametrize("star", [4, 5])
-def test_tie_or_changed_computed_star_needs_a_new_decision(star):
+def test_new_decision_is_needed_if_the_computed_star_changed_or_was_tied(star):
     old = Result(computed_star=4, is_undecided=star == 4)
     assert ResultChange(1, "东一服务站", old, Result(computed_star=star)).needs_new_decision
 

@@ -75,7 +75,7 @@ def test_explanation_shows_that_a_negative_score_counts_as_zero(malus, line):
     assert arithmetic_of(derivation | {"malus": f"{malus}.00"})[2].endswith(f"= {line}")
 
 
-def test_the_sum_does_not_give_away_the_order_of_the_judges():
+def test_explanation_sorts_totals_by_size_to_hide_which_judge_gave_them():
     page = explained([station("0", 91, 92, 90)], PLAIN)
     assert page.arithmetic[0] == "合计：92.00 + 91.00 + 90.00 = 273.00"
     assert [judge.total for judge in page.judges] == ["92.00", "91.00", "90.00"]

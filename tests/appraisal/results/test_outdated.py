@@ -56,7 +56,7 @@ def test_no_star_can_be_decided_on_outdated_results(context, acts):
         decide_as_computed(loaded(1), [loaded_station(1)], minute="纪要3号", **office())
 
 
-def test_withdrawn_reopening_does_not_outdate_the_results(context):
+def test_results_stay_current_when_the_reopening_of_a_sheet_is_undone(context):
     history = changed(histories.give_back, histories.withdraw_a_return)
     assert why_outdated(valid_set(history.round_)) == ""
     submitted_sheets(1)[0].submitted_at = now()
@@ -103,7 +103,7 @@ def test_pages_flag_outdated_results_and_offer_the_office_a_recomputation(in_db,
             assert (TOLD in page, "/results/recalculation" in page) == (True, reader is lin), path
 
 
-def test_during_the_notice_a_changed_star_needs_an_amendment_and_no_new_signatures(in_db, lin):
+def test_outdated_results_during_the_notice_ask_for_an_amendment(in_db, lin):
     in_db(announced)
     in_db(lambda: make_adjustment(loaded_station(1), **adjustment(), **office()))
     assert "星级有变化的，要发布更正公告。" in lin.open("/rounds/1")
@@ -120,7 +120,7 @@ def test_papers_to_sign_are_refused_while_results_are_outdated(in_db, lin):
     assert digest in words_of(lin.client.get(f"{path}/sheet.docx").data), "not the published one"
 
 
-def test_no_star_is_decided_from_a_page_that_shows_former_results(in_db, lin):
+def test_star_decision_from_a_page_with_stale_results_is_refused(in_db, lin):
     in_db(closed)
     forms = {
         "/rounds/1/signing": lin.open("/rounds/1"),

@@ -121,7 +121,7 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
         assert sheet.is_effective
 
 
-def test_the_grid_has_complete_stations_last(context):
+def test_progress_grid_lists_fully_scored_stations_last(context):
     round_, (first, second) = scoring("东一", "东二")
     all_submitted(round_, [first])
     assert [row.station for row in grid_of(round_, progress_of(round_)).rows] == [second, first]

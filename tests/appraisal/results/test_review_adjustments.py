@@ -17,7 +17,7 @@ ADJUSTMENT_KINDS = (
 )
 
 
-def test_an_adjustment_is_withdrawn_once_and_counts_no_more(context):
+def test_withdrawn_adjustment_no_longer_counts_and_cannot_be_withdrawn_again(context):
     round_, (first, *_) = closed()
     made = make_adjustment(first, **adjustment(AdjustmentKind.VETO, None), **office())
     withdraw_adjustment(made, "查无此事", **office())
@@ -26,7 +26,7 @@ def test_an_adjustment_is_withdrawn_once_and_counts_no_more(context):
         withdraw_adjustment(made, "再撤", **office())
 
 
-def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
+def test_clerk_can_enter_and_withdraw_a_bonus_through_the_forms(in_db, visitor):
     in_db(closed)
     clerk = visitor("zhou")
     action = "/rounds/1/review/adjustments/new"

@@ -55,7 +55,7 @@ class TestPriorityIndicators:
             standings.append(StationStanding(name, dict.fromkeys("abc", marks), frozenset("123").difference(marks)))
         return ranked(standings, self.items, self.rules)
 
-    def test_priority_indicators_are_rescaled_to_those_that_apply(self):
+    def test_tie_breaker_rescales_priority_indicators_if_one_is_inapplicable(self):
         """9 of 10, with the other one 不适用, is better than 7 of 10 twice."""
         places = self.places(X=(66, 7, 7), Y=(63, 9, None))
         assert [(place.station, place.score) for place in places] == [("Y", 80), ("X", 80)]

@@ -40,7 +40,7 @@ def test_one_outlier_cannot_move_the_mean_outside_the_others_range(totals, wild)
 
 
 @given(panels, points)
-def test_a_constant_for_one_judge_shifts_all_plain_means_alike(totals, lenient):
+def test_raising_one_judges_total_raises_the_untrimmed_mean_by_its_share(totals, lenient):
     plain, _ = mean_of(judged(totals), UNTRIMMED)
     shifted, _ = mean_of(judged([totals[0] + lenient, *totals[1:]]), UNTRIMMED)
     assert shifted - plain == lenient / len(totals)
@@ -93,7 +93,7 @@ def test_tied_stations_get_the_range_of_stars_they_could_reach(scores, quotas, f
 
 
 @pytest.mark.parametrize("quotas", list(product((None, 0, 1, 3), repeat=3)), ids=str)
-def test_no_more_stations_have_a_star_than_the_quotas_make_room_for(quotas):
+def test_number_of_starred_stations_never_exceeds_the_quotas_or_the_cap(quotas):
     """This holds whatever flows down. Only 并列的都入围 may go beyond."""
     for crowd, most, flows_down in product(CROWDS, (None, 0, 2, 5, 100), (True, False)):
         rules = star_rules(*quotas, flows_down=flows_down, most=most)

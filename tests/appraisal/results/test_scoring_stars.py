@@ -38,7 +38,7 @@ ALL_OUT = replace(BOTH, at_the_edge=AtTheEdge.ALL_OUT)
         ([95, 95, 95, 92], replace(ALL_OUT, flows_down=False), [0, 0, 0, 0]),
     ],
 )
-def test_stars_go_by_threshold_quota_and_cap(scores, rules, levels):
+def test_stars_are_awarded_according_to_thresholds_quotas_and_cap(scores, rules, levels):
     assert [star.level for star in starred(scores, rules)] == levels
 
 

@@ -67,13 +67,13 @@ class TestTheRound:
         )
         assert "95.00" not in words, "the scores stand on the page of results alone"
 
-    def test_has_one_red_button_and_it_downloads_the_report(self, in_db, visitor):
+    def test_report_download_is_the_only_primary_button_on_the_round_page(self, in_db, visitor):
         in_db(rated_with_losses)
         assert re.findall(r'class="button primary"[^>]*>([^<]+)', visitor("lin").open("/rounds/1").html) == [
             "下载情况通报"
         ]
 
-    def test_groups_its_stations_by_star_and_within_a_star_by_village(self, context):
+    def test_findings_group_stations_by_star_and_then_by_village(self, context):
         rated_with_losses()
         round_ = db.session.get_one(Round, 1)
         results = valid_set(round_)

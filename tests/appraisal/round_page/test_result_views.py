@@ -18,7 +18,7 @@ from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
 
 
 class TestTheList:
-    def test_result_list_shows_the_office_places_scores_and_stars(self, in_db, visitor):
+    def test_office_sees_ranks_scores_and_stars_in_the_result_list(self, in_db, visitor):
         in_db(closed)
         page = visitor("lin").open("/rounds/1/results")
         assert (
@@ -51,7 +51,7 @@ class TestTheList:
         assert len(reads) <= 12, "\n".join(statement[:90] for statement in reads)
 
 
-def test_too_few_judges_give_no_score_and_judges_without_a_sheet_do_not_sign(in_db, visitor):
+def test_station_with_too_few_judges_gets_no_score_in_pages_and_papers(in_db, visitor):
     with in_db:
         round_, (station, gone) = scoring("东一", "东二")
         gone.state = StationState.LEFT
@@ -71,7 +71,7 @@ def test_too_few_judges_give_no_score_and_judges_without_a_sheet_do_not_sign(in_
     assert summary_of(lin)["F2"].value == "评委不足"
 
 
-def test_the_list_to_sign_names_only_conditions_that_count(context):
+def test_signing_list_omits_thresholds_if_stars_depend_on_quotas_alone(context):
     by_quota = RoundRules(stars=(Star(5, Decimal(90), 1), Star(3, Decimal(70), 2)), basis=Basis.QUOTA)
     round_, _ = closed({"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["20"] * 5}, rules=by_quota)
     blocks = signed_list(round_, valid_set(round_)).blocks
@@ -91,7 +91,7 @@ class TestHowAStarCameAbout:
         assert "平均：292.50 ÷ 3 = 97.50" in page
         assert "计算星级：<strong>五星</strong>" in page
 
-    def test_star_page_shows_judge_names_to_the_office_and_letters_to_the_unit(self, in_db, visitor):
+    def test_star_page_names_the_judges_for_the_office_but_not_for_the_station(self, in_db, visitor):
         in_db(announced)
         lin = visitor("lin")
         for page, is_office in (

@@ -58,7 +58,7 @@ def present_stars():
     return sorted(record.star for record in present_records())
 
 
-def test_nobody_sees_a_figure_before_all_have_handed_in(lin, in_db):
+def test_round_page_hides_scores_until_all_sheets_are_submitted(lin, in_db):
     in_db(lambda: hand_in("judge-c"))
     page = lin.open(ROUND)
     assert "3 张评分表未提交" in page
@@ -94,7 +94,7 @@ def test_short_round_goes_from_the_last_mark_to_signed_stars(lin, in_db, visitor
     assert in_db(present_records) == []
 
 
-def test_a_list_with_more_stars_than_the_cap_is_not_signed(lin, unsigned_list, in_db):
+def test_signing_is_refused_if_more_stations_have_stars_than_the_cap_allows(lin, unsigned_list, in_db):
     with in_db:
         last_round().rules = replace(last_round().rules, most=2)
     assert "超过上限 2 个" in lin.fill_in(ROUND, SIGNING, status=None)
@@ -178,7 +178,7 @@ def test_after_the_first_mark_only_rubric_wording_can_be_corrected(lin, in_db, v
     assert "考评表不能再改" in lin.submit(late, TABLE, title_1="标识")
 
 
-def test_later_rounds_begin_with_the_corrected_words(lin, in_db):
+def test_later_rounds_use_the_corrected_wording_of_the_rubric(lin, in_db):
     in_db(lambda: hand_in("judge-b", "judge-c"))
     lin.fill_in(TABLE, title_1="门牌标识")
     lin.fill_in("/rounds/short/rubrics/1", title="第二轮", **in_db(chosen))
@@ -191,7 +191,7 @@ def test_later_rounds_begin_with_the_corrected_words(lin, in_db):
     assert "门牌标识" not in lin.open("/rounds/3/table")
 
 
-def test_marks_sent_from_before_a_rubric_correction_are_kept_or_requested_again(lin, in_db, visitor):
+def test_stale_marks_are_accepted_only_for_indicators_whose_figures_are_unchanged(lin, in_db, visitor):
     """The old pages have indicators 1 to 3, which the mended table replaces."""
     judge = visitor("judge-a")
     sheet = "/sheets/1"
@@ -221,7 +221,7 @@ def test_marks_sent_from_before_a_rubric_correction_are_kept_or_requested_again(
     assert "考评表刚改过" in lin.submit(old_paper, paper, status=422, **{"m2-entry": "2"})
 
 
-def test_the_office_alone_adds_a_station_while_judges_score(lin, in_db, visitor):
+def test_only_the_office_can_add_a_station_during_scoring(lin, in_db, visitor):
     visitor("wen").open("/rounds/1/stations/new", status=403)
     lin.fill_in("/rounds/1/stations/new", places=in_db(lambda: place_of("樵西村").id))
     assert "还差 12 张" in lin.open(ROUND)
@@ -258,7 +258,7 @@ def test_objection_period_after_signing_equals_the_rounds_notice_period(lin, uns
         assert last_day_to_object(loaded_station(1)) == add_working_days(today(), 10, known_days()).day
 
 
-def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(lin, signed_list, in_db):
+def test_changing_a_star_after_signing_requires_new_signatures(lin, signed_list, in_db):
     lin.fill_in("/rounds/1/review/stars/1", minute="纪要3号")
     assert "重新签字" not in lin.open(ROUND), "it is the same star"
     lin.fill_in("/rounds/1/review/stars/1", star="4", reason="台账不实", minute="纪要3号")
@@ -282,7 +282,7 @@ def test_a_veto_asks_for_new_signatures_even_if_the_computed_star_stays(lin, uns
     assert "重新签字" in lin.open(ROUND)
 
 
-def test_a_station_with_too_few_judges_is_named_at_once(lin, in_db):
+def test_round_page_warns_of_a_station_with_too_few_judges_during_scoring(lin, in_db):
     assert "评委不足 3 名" not in lin.open(ROUND)
     in_db(lambda: dismissed(loaded(1), "judge-a"))
     assert "西一服务站的评委不足 3 名，不出分" in lin.open(ROUND), "while the others are still on their way"
@@ -296,7 +296,7 @@ def test_a_bonus_is_withdrawn_from_a_signed_list_only_with_a_reason(lin, signed_
     assert 'href="/rounds/1/review/adjustments/1/withdrawal"' in page
 
 
-def test_a_withdrawal_needs_a_reason_while_the_list_waits_for_new_signatures(lin, signed_list):
+def test_withdrawing_a_veto_needs_a_reason_while_new_signatures_are_pending(lin, signed_list):
     address = "/rounds/1/review/adjustments/new"
     lin.fill_in(f"{address}?kind=veto&station_id=1", address, reason="安全事故", minute="纪要3号")
     page = lin.open(ROUND)

@@ -142,7 +142,7 @@ class TestBeginningToScore:
         assert blockers(round_) == []
 
 
-def test_a_collected_mark_is_entered_once_by_two_persons_and_needed_for_the_close(context):
+def test_collected_mark_needs_two_collectors_and_blocks_closing_while_missing(context):
     def collect(number, second_name, login="lin"):
         return collect_mark(station, indicator(round_, number), "8,1", second_name=second_name, **office(login))
 
@@ -211,5 +211,5 @@ class TestStopping:
         assert free_title(other.title) == "长" * 54 + "…（第二轮）", "the number fits the column"
 
 
-def test_a_round_begun_in_the_first_quarter_judges_the_year_before():
+def test_round_begun_in_the_first_quarter_appraises_the_previous_year():
     assert (year_to_judge(date(2028, 3, 31)), year_to_judge(date(2028, 4, 1))) == (2027, 2028)

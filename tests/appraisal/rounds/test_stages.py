@@ -17,7 +17,7 @@ def line(stage=Stage.PREPARING, days=DAYS, known=KNOWN, today=MONDAY):
     return list(time_line(stage, since=MONDAY, lengths=days, calendar=known, today=today))
 
 
-def test_each_stage_begins_when_the_one_before_is_planned_to_end():
+def test_planned_end_of_each_stage_is_counted_from_the_previous_stages_end():
     assert [step.until and step.until.day.day for step in line()] == [5, 10, 11, 18, 19, 26, None]
 
 

@@ -29,7 +29,7 @@ DEDUCT, MANUAL, BONUS = IndicatorKind.DEDUCT, IndicatorKind.MANUAL, IndicatorKin
         (3, ("per",), "每处扣1分", "每处扣 3"),
     ],
 )
-def test_reworded_line_gets_the_buttons_of_its_words(per, limits, text, expected):
+def test_rewording_a_criterion_derives_its_buttons_from_the_new_text(per, limits, text, expected):
     line = DraftLine("1", "", "标识", DEDUCT, scale(10, per=per, limits=frozenset(limits)), text="每处扣2分")
     assert reworded(line, "标识", text).marking_text == expected
 
@@ -55,7 +55,7 @@ def test_rewording_before_the_first_mark_warns_if_the_buttons_no_longer_match(li
     assert in_db(lambda: indicators_of(loaded(1))[0].scale.per) == per
 
 
-def test_corrected_points_that_miss_100_can_be_scaled(lin, in_db):
+def test_corrected_points_that_do_not_total_100_can_be_scaled(lin, in_db):
     in_db(short_round)
     refused = lin.fill_in(TABLE, status=422, most_1="30")
     assert "折成 100 分" in refused
@@ -81,7 +81,7 @@ def test_contradiction_check_ignores_scaled_parts_and_deliberate_caps(lines, cou
     assert len(contradictions(lines, replace(RULES, bonus_cap=Decimal(5)))) == count
 
 
-def test_heading_and_cap_are_pointed_out_and_can_be_corrected(lin, in_db):
+def test_changing_points_warns_of_an_outdated_heading_or_bonus_cap(lin, in_db):
     lines = (
         ["业绩（40分）", "业绩", "酌情给分", 40],
         ["保障", "保障", "酌情给分", 60],
@@ -97,7 +97,7 @@ def test_heading_and_cap_are_pointed_out_and_can_be_corrected(lin, in_db):
     assert ("现在" not in lin.open(TABLE), "合计最多加 8 分" in page) == (True, True)
 
 
-def test_a_table_is_not_offered_as_it_was_before_its_correction(lin, in_db):
+def test_corrected_rubric_replaces_its_old_version_in_the_new_round_form(lin, in_db):
     def offered():
         return {link.rpartition("/")[2] for link in links_on(lin.open("/rounds/new"), "/rounds/short/rubrics/")}
 

@@ -24,7 +24,7 @@ def summary(draft):
     return [f"{line.number} {line.heading} {line.title} {points_text(line.scale.most)}" for line in draft.lines]
 
 
-def test_total_above_the_lines_is_not_read_as_a_section():
+def test_total_row_at_the_top_is_not_read_as_a_section_heading():
     lines = draft_of(PLAIN[2:], [None, None, 100], ["整洁", "每处扣1分", 40], ["整齐", "每处扣1分", 60]).lines
     assert {line.heading for line in lines} == {"考评内容"}
 

@@ -63,7 +63,7 @@ LISTS = {
 }
 
 
-def test_tables_of_villages_are_read_with_their_points_and_kinds():
+def test_village_rubric_files_are_read_with_their_points_and_kinds():
     for name, found in LISTS.items():
         lines = read_rubric((ROOT / f"tests/imports/lists/{name}.xlsx").read_bytes(), f"{name}.xlsx", {}).lines
         kinds = Counter(line.kind and line.kind.value for line in lines)

@@ -24,7 +24,7 @@ def uploaded(lin, content, name="station.csv", category="station"):
 
 
 @pytest.mark.parametrize(("name", "count"), [("station", 22), ("centre", 23), ("park", 13)])
-def test_each_shipped_table_goes_from_file_to_version(lin, in_db, name, count):
+def test_each_bundled_rubric_can_be_uploaded_and_saved_as_a_version(lin, in_db, name, count):
     uploaded(lin, (TABLES / f"{name}.csv").read_text("utf-8-sig").encode("gbk"), f"{name}.csv", name)
     open_rows = re.findall(r'name="answer_(\d+)"', lin.open(DRAFT).html)
     answer = lin.fill_in(DRAFT, **{f"figure_{row}": "0.5" for row in open_rows})

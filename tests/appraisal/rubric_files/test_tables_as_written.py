@@ -43,7 +43,7 @@ def outcome(line, entry):
         return str(error)
 
 
-def test_grades_in_brackets_stay_and_become_buttons():
+def test_grades_in_brackets_stay_in_the_title_and_become_buttons():
     graded, _ = lines_in("grades-in-brackets.xlsx")
     assert "（好40分，较好30分，一般20分，差0分）" in graded.title
     assert buttons(graded) == ["好=40", "较好=30", "一般=20", "差=0"]
@@ -59,7 +59,7 @@ def test_points_beside_the_name_of_an_item_are_read():
     assert lines_in("points-in-item-column.docx")[0].text == "换届和分工情况\n不按期换届的扣5分；分工不清的扣2分。"
 
 
-def test_an_item_with_several_rows_of_criteria_is_one_line():
+def test_item_with_several_criteria_rows_is_read_as_one_indicator():
     rows = ["项目", "评分标准"], ["有班子（40分）", "不健全扣3分"], [None, "不分工扣2分"], ["有场所 60分", "酌情给分"]
     for merged in (None, across("A2:A3")):
         read = [(line.title, line.scale.most, line.text) for line in lines_from(*rows, arrange=merged)]
@@ -104,7 +104,7 @@ def test_every_indicator_accepts_other_points_up_to_its_maximum():
         assert "请只留一个" in outcome(line, "0,得1分")
 
 
-def test_typed_number_keeps_its_meaning_and_need_not_match_a_button():
+def test_typed_number_is_accepted_even_if_no_button_offers_it():
     deducted, counted, graded = lines_from(
         HEAD, *(["甲", "乙", 6, text] for text in ("每处扣2分，最多扣4分", "每次得2分", "好的5-6分，差0分"))
     )
@@ -156,7 +156,7 @@ class TestInARound:
 
         return with_table
 
-    def test_a_judge_gives_the_marks_that_the_table_allows(self, begin, visitor, in_db):
+    def test_judge_can_enter_custom_points_instead_of_choosing_a_button(self, begin, visitor, in_db):
         begin("steps-too-coarse.xlsx")
         judge = visitor("judge-a")
         judge.fill_in("/sheets/1", "/sheets/1/beginning")
@@ -201,7 +201,7 @@ class TestInARound:
         lin.fill_in("/rounds/1/edit", rubric_id="1")
         assert in_db(lambda: [item.scale.has_other_points for item in loaded(1).rubric.indicators]) == [True]
 
-    def test_the_office_sees_the_buttons_and_removes_wrong_lines(self, lin, ticks, in_db):
+    def test_office_can_preview_the_buttons_and_remove_lines_from_the_rubric(self, lin, ticks, in_db):
         rows = (
             ["甲", "门牌", 60, "每处扣20分"],
             ["甲", "风貌", 40, "看着办"],
@@ -218,7 +218,7 @@ class TestInARound:
         lines = in_db(lambda: [(item.title, item.scale.has_other_points) for item in loaded(1).rubric.indicators])
         assert lines == [("门牌", True), ("风貌", True)]
 
-    def test_other_points_are_collected_for_all_judges(self, lin, ticks):
+    def test_custom_points_can_be_entered_for_a_collected_mark(self, lin, ticks):
         rows = [*HEAD, "采集方式"], ["甲", "满意度", 100, "访10人，满意10/人", "集体采集"]
         lin.fill_in(lin.post("/rounds/short", status=303, file=file_of(*rows)).location, **ticks)
         path = "/stations/1/collecting"

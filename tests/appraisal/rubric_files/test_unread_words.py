@@ -18,7 +18,7 @@ def words(rows, *merged):
     return [(line.title, line.text) for line in draft.lines]
 
 
-def test_columns_without_a_role_join_the_criteria():
+def test_text_of_unmapped_columns_is_appended_to_the_criteria():
     rows = [
         ["考核项目", "考核内容", "评分标准", "扣分标准", "分值", "具体要求", "得分"],
         ["阵 地", "门牌", "门口挂有门牌", "没有的扣5分", 60, "式样统一", "55分"],
@@ -32,7 +32,7 @@ def test_columns_without_a_role_join_the_criteria():
     ]
 
 
-def test_first_header_row_applies_and_its_left_column_gives_the_titles():
+def test_repeated_header_row_is_skipped_and_titles_come_from_the_left_column():
     rows = [
         ["考核项目", "考核内容", None, "考核办法", "标准分（100分）"],
         ["阵地", "门牌（60分）", "门口挂有门牌。", "实地查看", "60分"],
@@ -90,7 +90,7 @@ def test_closing_note_is_appended_to_the_last_judged_line_unless_dropped(lin, in
         assert (judged.text, judged.kind.value) == ("视情况给分\n说明：迟到的每次扣1分。", "manual")
 
 
-def test_several_columns_are_criteria_and_the_column_of_numbers_is_proposed_as_points(lin):
+def test_column_mapping_proposes_text_columns_as_criteria_and_numbers_as_points(lin):
     path = Path(__file__).with_name("tables") / "three-columns-of-words.docx"
     asked = lin.post("/rounds/short", status=422, file=(io.BytesIO(path.read_bytes()), path.name))
     fields = asked.form("/rounds/new")["fields"]

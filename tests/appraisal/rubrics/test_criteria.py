@@ -165,7 +165,7 @@ def test_maximum_points_are_read_from_the_criteria_text(text, points):
         ("共10分，有制度（2分）", "共10分，有制度（2分）"),
     ],
 )
-def test_a_title_loses_only_its_number_and_its_points(text, title):
+def test_without_points_strips_only_the_numbering_and_points_from_a_title(text, title):
     assert without_points(text) == title
 
 

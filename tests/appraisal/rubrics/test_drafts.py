@@ -22,7 +22,7 @@ def lines_in(text):
     return read_rubric(text.encode(), "指标.csv", {"test.rate": "三会一课完成率"}).lines
 
 
-def test_system_data_without_a_source_are_marked_by_the_judges():
+def test_system_indicator_without_a_source_becomes_a_manual_indicator():
     head = "一级指标,二级指标,类型,分值,来源\n"
     lines = lines_in(f"{head}组织,三会一课,系统数据,60,三会一课完成率\n组织,活动,系统数据,40,\n")
     assert [(line.kind, line.scale.source) for line in lines] == [
@@ -112,7 +112,7 @@ def test_line_with_criteria_is_not_mistaken_for_a_signature_line():
     assert [line.title for line in lines] == ["标识", "记录签名齐全"]
 
 
-def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
+def test_scaling_gives_no_weight_to_zero_weight_or_bonus_lines():
     lines = lines_in("一级指标,二级指标,分值,权重\n阵地,标识,10,20\n阵地,场地,10,30\n阵地,台账,5,0\n加分项,获奖,5,\n")
     assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0, None]
     assert lines_to_store(lines[2:], is_scaled=True)[0].weight == 0
@@ -120,7 +120,7 @@ def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
     assert [line.weight for line in lines_to_store(without_rows, is_scaled=True)] == [40, 60]
 
 
-def test_scaled_weights_follow_corrected_points_and_written_weights_do_not(app):
+def test_correcting_points_updates_scaled_weights_but_not_explicit_weights(app):
     def weights(lines):
         with app.test_request_context(method="POST", data={"most_2": "20"}):
             return [line.weight for line in changed_lines(table_form(Form, lines), lines)]

@@ -40,7 +40,7 @@ CAPPED = scale(8, per=2, cap=5)
         (K.MALUS, scale(5, per=0.5), "3", "1.5"),
     ],
 )
-def test_points_follow_from_what_was_entered(kind, measures, entry, points):
+def test_points_of_converts_an_entry_to_points_for_each_indicator_kind(kind, measures, entry, points):
     assert points_of(kind, measures, entry) == Decimal(points)
 
 

@@ -75,7 +75,7 @@ def recount_difference():
     return recount.first_difference(recount.Ledger(lines))
 
 
-def test_108_of_120_points_are_90_on_phone_feedback_and_ledger(lin, visitor, in_db):
+def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visitor, in_db):
     begin(lin, in_db, TABLE_120, is_scaled="y")
     in_db(lambda: hand_in_points(*MARKS_108))
     lin.fill_in("/rounds/1", "/rounds/1/advance")
@@ -149,7 +149,7 @@ def test_upgraded_round_keeps_rounded_weights_only_if_it_had_results(lin, in_db,
         db.session.execute(update(Indicator).values(scaling_json=None))
 
 
-def test_upgrade_recognises_tables_scaled_around_the_office_but_not_typed_weights(lin, in_db):
+def test_migration_detects_scaled_rubrics_and_leaves_typed_weights_alone(lin, in_db):
     begin(lin, in_db, TABLE_70_30, role_5="office", is_rest_scaled="y")
     begin(lin, in_db, ([*HEAD, "权重"], ["甲", "酌情给分", 60, 50.01], ["乙", "酌情给分", 60, 49.99]))
 

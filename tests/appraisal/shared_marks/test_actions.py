@@ -130,7 +130,7 @@ class TestACollectedMark:
         recused(round_, station, "judge-d")
         assert set(other_collectors(station, person("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
 
-    def test_collected_mark_is_hidden_if_inapplicable_and_not_correctable_if_missing(self, figure, visitor, in_db):
+    def test_missing_collected_mark_cannot_be_corrected_and_is_hidden_if_inapplicable(self, figure, visitor, in_db):
         assert "还没有录入" in visitor("lin").open("/stations/1/collecting/4/correction", status=409)
         in_db(lambda: db.session.add(Inapplicable(station_id=1, indicator_id=4, reason="新站", by_name="林", at=now())))
         assert "满意度" not in visitor("lin").open("/stations/1/collecting")
@@ -166,6 +166,6 @@ def test_system_figures_are_counted_only_up_to_today(context, monkeypatch):
     assert days == [today()]
 
 
-def test_fetched_system_data_are_named_as_the_reason_for_a_locked_rubric(visitor, in_db):
+def test_rubric_page_names_fetched_system_data_as_the_reason_for_its_lock(visitor, in_db):
     in_db(scoring)
     assert "提取了系统数据" in visitor("lin").open("/rounds/1/table")

@@ -44,7 +44,7 @@ def test_count_beyond_the_buttons_uses_a_number_field():
     assert IndicatorCard(counted, MarkEntry("7")).control == "count"
 
 
-def test_another_spelling_of_a_figure_selects_its_button_and_is_kept():
+def test_figure_with_a_trailing_zero_still_selects_its_button():
     deducted = item(K.DEDUCT, scale(3, per=0.5))
     assert IndicatorCard(deducted, MarkEntry("1.50")).control == "choices"
     assert IndicatorCard(deducted, MarkEntry("1.25")).control == "deduct"
@@ -56,7 +56,7 @@ def test_another_spelling_of_a_figure_selects_its_button_and_is_kept():
     ]
 
 
-def test_survey_listing_all_answers_warns_if_counts_fall_short_of_its_size():
+def test_survey_warns_if_the_answer_counts_total_less_than_the_people_asked():
     complete = item(K.SURVEY, scale(10, answers=(*ANSWERS, SurveyAnswer("不满意", Decimal(0))), people=10))
     assert survey_doubt(complete, "5,3,1") == "一共访问 10 人，填写的只有 9 人，填错了的请更正。"
     assert survey_doubt(complete, "5,3,2") == ""

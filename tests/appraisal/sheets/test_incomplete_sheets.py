@@ -53,7 +53,7 @@ def complete(station, login):
     submit_sheet(sheet, drawn_from=sheet.version, **office(login))
 
 
-def test_an_incomplete_sheet_is_not_restored_in_place_of_the_returned_one(station):
+def test_reopening_cannot_be_undone_if_the_original_sheet_is_now_incomplete(station):
     first, *others = JUDGES
     with refused("先退回这些表"):
         applies_again(station, [])

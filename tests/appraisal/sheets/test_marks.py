@@ -70,7 +70,7 @@ class TestASheet:
 
 
 class TestAMark:
-    def test_removed_mark_no_longer_counts_and_removal_may_precede_the_mark(self, sheet):
+    def test_empty_entry_removes_a_mark_even_before_the_mark_has_arrived(self, sheet):
         enter(sheet, "3", "20")
         enter(sheet, "3", "", drawn_from=1, reason="长" * 301)
         assert [card.mark for card in cards_of(sheet)] == [None] * 5
@@ -111,7 +111,7 @@ class TestAMark:
         assert [mark.number for mark in current_marks(sheet.id).values()] == [1] * 4
 
 
-def test_a_first_sheet_is_not_handed_in_once_scoring_is_over(station, sheet):
+def test_sheet_cannot_be_submitted_for_the_first_time_after_scoring_ends(station, sheet):
     for stage in (Stage.DELIBERATING, Stage.STOPPED):
         station.round.stage = stage
         with refused("现在不能打分"):

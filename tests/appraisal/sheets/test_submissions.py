@@ -48,7 +48,7 @@ class TestASheetThatIsGivenBackAfterTheClose:
             withdraw_reopening(again, "再撤", **office())
 
 
-def test_a_sheet_that_the_results_left_out_is_not_restored(context):
+def test_reopening_cannot_be_undone_once_results_were_computed_without_the_sheet(context):
     round_, (first, *_) = scored(POINTS)
     judge = judge_of(round_, "judge-b")
     again = reopen_sheet(effective_sheet(first, judge), "交错了站点", **office())

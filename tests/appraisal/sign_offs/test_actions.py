@@ -13,7 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.rulebook.actions import change_rule
 
 
-def test_the_notice_waits_for_two_signatures_on_the_present_results(context):
+def test_notice_is_blocked_until_two_people_sign_off_the_current_results(context):
     round_, (first, *_) = decided()
     assert blockers(round_) == ["还没有登记评审会会议纪要。"]
     prepare_sign_off(round_, "纪要3号", today(), **office())
@@ -37,7 +37,7 @@ def test_the_notice_waits_for_two_signatures_on_the_present_results(context):
     assert [decision.decided_star for decision in decisions_about(first.id)] == [5, 4, 5], "the newest first"
 
 
-def test_the_clerk_signs_and_the_confirmation_publishes_the_notice(in_db, visitor):
+def test_confirming_the_clerks_sign_off_publishes_the_notice(in_db, visitor):
     in_db(closed)
     clerk = visitor("zhou")
     place = "/rounds/1"
@@ -100,5 +100,5 @@ def test_sign_off_history_is_visible_to_the_office_and_reviewers_only(in_db, vis
     assert "会签记录" not in visitor("feng").open(path)
 
 
-def test_a_minute_of_an_earlier_stage_is_not_proposed(context):
+def test_minute_number_of_an_earlier_stage_is_not_suggested(context):
     assert latest_minute(announced()[0]) == ""

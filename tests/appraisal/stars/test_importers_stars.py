@@ -88,7 +88,7 @@ def test_star_imports_are_rolled_back_only_in_reverse_order(take_stars):
     assert stars() == {}
 
 
-def test_a_row_without_a_sure_place_year_or_star_is_left_out(take_stars):
+def test_row_with_an_unknown_place_or_invalid_year_or_star_is_not_imported(take_stars):
     batch = take_stars(
         ["没有这个站", None, "四星"],
         ["东一服务站", "西一", "四星"],

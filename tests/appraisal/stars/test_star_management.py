@@ -247,7 +247,7 @@ class TestTheStarsOfAnImportedList:
         assert history == ["四星", "五星"]
 
 
-def test_the_page_offers_the_possible_changes_and_each_form_asks_for_its_fields(in_db, visitor):
+def test_star_page_offers_each_change_and_its_form_checks_required_fields(in_db, visitor):
     in_db(concluded)
     lin = visitor("lin")
     offered = re.findall(r"changes/new\?kind=(\w+)", lin.open(STAR).html)
@@ -259,7 +259,7 @@ def test_the_page_offers_the_possible_changes_and_each_form_asks_for_its_fields(
         assert sentence in refusal
 
 
-def test_a_downgrade_is_entered_confirmed_and_corrected_on_pages(in_db, visitor):
+def test_downgrade_can_be_entered_confirmed_and_corrected_through_the_forms(in_db, visitor):
     in_db(concluded)
     lin, feng, hebo = visitor("lin"), visitor("feng"), visitor("hebo")
     page = lin.open(f"{CHANGE}?kind=downgrade")
@@ -279,7 +279,7 @@ def test_a_downgrade_is_entered_confirmed_and_corrected_on_pages(in_db, visitor)
     hebo.open(STAR, status=403)
 
 
-def test_a_late_decision_does_not_replace_the_stars_of_a_round_that_was_scored_later(context):
+def test_concluding_an_older_round_does_not_replace_the_stars_of_a_newer_round(context):
     older, _ = announced()
     newer = signed_in_a_short_round().round
     newer.year = older.year

@@ -71,7 +71,7 @@ class TestEntering:
             applying("东一")
             return [str(place_of(unit).id) for unit in ("东二", "西一")]
 
-    def test_a_village_enters_places_of_its_own_and_no_others(self, visitor, places):
+    def test_village_can_create_applications_only_for_its_own_places(self, visitor, places):
         wen = visitor("wen")
         page = wen.open(ENTER)
         assert [words for words in ("东一服务站", "东二服务站", "西一服务站", "直接参评") if words in page] == [
@@ -131,7 +131,7 @@ class TestReviewing:
         assert "不予参评：班子成员受党纪处分" in visitor("feng").open(STATION)
         lin.post(MOVE, act="recall", vetoes="班子成员受党纪处分", status=422)  # no opinion
 
-    def test_the_town_alone_takes_its_decision_back(self, lin, visitor, in_db):
+    def test_only_the_town_can_revoke_its_decision_on_an_application(self, lin, visitor, in_db):
         in_db(lambda: applying("东一", state=StationState.QUALIFIED))
         assert 'name="chosen"' not in lin.open(ROUND)
         assert "刚刚有人办理过" in lin.post(MOVE, act="review", status=409), "from an old page"
@@ -150,7 +150,7 @@ class TestReviewing:
         assert "没有（别的）可不适用" in lin.open(path)
 
 
-def test_a_station_that_leaves_while_judges_score_counts_nowhere_until_it_returns(lin, visitor, in_db):
+def test_station_withdrawn_during_scoring_is_ignored_until_it_is_reinstated(lin, visitor, in_db):
     with in_db:
         round_, (first, second) = scoring("东一", "东二")
         submitted(round_, first, "judge-a")

@@ -93,7 +93,7 @@ def test_late_draft_can_be_submitted_until_scoring_and_admitted_afterwards(conte
     assert judged_stations(round_) == [first, second]
 
 
-def test_each_person_sees_the_stations_within_their_reach(context):
+def test_visible_stations_returns_the_expected_stations_for_each_role(context):
     applying("东一", "东二", "西一")
     for login, seen in cases(SEEN):
         stations = db.session.scalars(visible_stations(person(login)))

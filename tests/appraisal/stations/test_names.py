@@ -47,7 +47,7 @@ def test_stations_with_the_same_name_are_prefixed_and_matched_by_village(context
     assert admitted(round_, "东二").name == f"樵东村东二{NAME}"
 
 
-def test_a_row_that_names_another_village_than_that_of_its_station_is_left_out(context):
+def test_pasted_row_is_skipped_if_its_village_does_not_match_the_station(context):
     stations = judged_stations(short_round())
     text = "东一服务站\t樵西村\t95\n东二服务站\t樵东村\t70\n西一服务站\t东一\t60"
     paste = read_paste(text, stations, station_finder(stations))
