@@ -16,7 +16,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 
-def test_branch_desk_lists_village_plans_to_complete_most_urgent_first(todo):
+def test_branch_desk_lists_events_needing_a_time_and_place_by_urgency(todo):
     db.session.execute(update(Event).values(window_since=None, window_until=None))
     later, urgent, _ = (plan_event(drawn_up(day=soon(days), title=f"第{days}天")) for days in (3, 4, 5))
     for event, days in ((later, 9), (urgent, 8), (published(), 7)):
@@ -27,7 +27,7 @@ def test_branch_desk_lists_village_plans_to_complete_most_urgent_first(todo):
     assert todo("liang", "时间地点") == todo("zhou", "时间地点") == []
 
 
-def test_desks_ask_for_a_new_lecturer_after_a_move_dropped_one(todo):
+def test_desk_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
     act_begun()
     row = one(ActEvent)
     row.state, row.has_lost_lecturer = ActEventState.DONE, True

@@ -63,7 +63,7 @@ def is_record_wanted(event):
 
 
 @pytest.mark.both_engines
-def test_only_the_guest_branch_can_replace_its_day_and_replies_move_until_undone(visitor, todo):
+def test_guest_branch_joining_a_joint_day_replaces_its_own_day_until_undone(visitor, todo):
     joint, own, feng, host = joint_day(), own_day(), visitor("feng"), visitor("jie")
     own_day(date(2032, 1, 5), "一月")
     excuse(loaded(own.id), "何炳坤", "住院")
@@ -79,7 +79,7 @@ def test_only_the_guest_branch_can_replace_its_day_and_replies_move_until_undone
     assert event_text(loaded(own.id)).startswith("【活动恢复】")
 
 
-def test_released_keep_and_replace_buttons_keep_their_meaning(visitor, todo):
+def test_legacy_keep_and_replace_buttons_still_work(visitor, todo):
     own, feng = own_day(), visitor("feng")
     send_released_form(feng, clashing := joint_day(), own, "keep")
     assert (on_card(), loaded(clashing.id).co_holders) == (["自己"], [])
@@ -124,14 +124,14 @@ def test_joining_guest_stays_on_the_joint_day_after_new_events_and_moves(visitor
     assert (sorted(on_card()), todo("feng", "是否一起办")) == (["一月", "联合", "自己"], [])
 
 
-def test_joining_cancels_no_day_that_the_page_did_not_name(visitor):
+def test_joining_from_a_stale_page_does_not_cancel_a_newly_planned_day(visitor):
     path, feng = f"/calendar/events/{joint_day().id}", visitor("feng")
     page, own = feng.open(path), own_day()
     assert "刚刚变了" in feng.submit(page, f"{path}/invitation", act="join")
     assert loaded(own.id).state is EventState.PUBLISHED
 
 
-def test_declining_after_joining_restores_the_guests_day_and_can_be_taken_back(visitor):
+def test_declining_after_joining_restores_the_guest_branchs_own_day(visitor):
     joint, feng = joint_day(), visitor("feng")
     own_day()
     decide(feng, joint)
@@ -167,7 +167,7 @@ def test_joining_announces_the_changed_place_only_to_the_guests_members(visitor)
 
 
 @pytest.mark.both_engines
-def test_the_upgrade_keeps_what_each_stored_answer_meant(context):
+def test_migration_preserves_the_meaning_of_stored_joint_day_answers(context):
     days = {}
     for title, month, own_date, is_replacing in (
         ("自己办", 1, 5, False),
@@ -190,7 +190,7 @@ def test_the_upgrade_keeps_what_each_stored_answer_meant(context):
     assert [title for title, key in days.items() if not loaded(key).co_holders] == ["自己办"]
 
 
-def test_guest_branch_is_notified_if_the_host_drops_out_and_regains_its_replies(visitor, todo):
+def test_guest_branch_is_notified_if_the_host_cancels_the_joint_day(visitor, todo):
     own, feng = own_day(), visitor("feng")
     for reason, drop_out in (
         ("住院", lambda joint: cancel_event(joint, "停电")),
@@ -228,7 +228,7 @@ def test_each_branch_of_a_joint_day_needs_its_own_record(visitor):
     assert not is_record_wanted(joint)
 
 
-def test_a_day_with_a_record_is_not_replaced(visitor):
+def test_joining_is_refused_if_the_guests_own_day_has_a_record(visitor):
     joint, own = joint_day(ago(500)), own_day(ago(500))
     start_record(outline_of(own, [own.unit]), event=own)
     assert "已经有会议记录" in decide(visitor("feng"), joint, status=None)

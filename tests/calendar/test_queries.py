@@ -36,7 +36,7 @@ def test_first_event_of_a_kind_defaults_to_the_theme_that_mentions_the_kind(cont
         assert (theme and theme.name) == name
 
 
-def test_the_theme_of_the_last_such_event_is_proposed_while_it_is_in_use(context):
+def test_usual_theme_is_that_of_the_kinds_last_event_while_still_valid(context):
     theme = published(theme="做红色达人").theme
     published(theme="三会一课", kinds=("talk",))
     theme.until_year = 2030

@@ -136,7 +136,7 @@ def test_uses_of_a_place_lecturer_or_route_are_listed_by_their_next_event(app, r
             ]
 
 
-def test_a_merger_carries_replies_to_the_event_that_stays_and_the_agenda_lists_only_that(eastern, repeat, merge):
+def test_merger_moves_replies_from_a_duplicate_event_to_the_surviving_one(eastern, repeat, merge):
     series = repeat("樵东村", units=["东一", "东九"], since=SOON, on=soon(-1), wants_reply=True)
     kept = events_of(series, "东一")[1]
     key = enrol("陆甲", short="东九").id
@@ -147,7 +147,7 @@ def test_a_merger_carries_replies_to_the_event_that_stays_and_the_agenda_lists_o
     assert db.session.scalars(select(Event).where(matches(criteria), Event.series_id == series.id)).all() == [kept]
 
 
-def test_a_backdated_merger_leaves_an_event_with_a_draft_record_to_the_branch_that_held_it(repeat, person):
+def test_backdated_merger_does_not_cancel_an_event_that_has_a_draft_record(repeat, person):
     series = repeat("樵东村", units=["东一", "东二"], until=date(2026, 10, 31))
     recorded, _ = events_of(series, "东二")
     start_record(outline_of(recorded, [recorded.unit]), event=recorded)

@@ -73,7 +73,7 @@ def test_each_scope_shows_an_event_to_the_expected_users(agenda):
             assert shown == {row[0].id for row in table if login in row[column]}, (scope, login)
 
 
-def test_a_guest_belongs_to_the_branch_until_the_last_day_of_the_visit(context):
+def test_guest_member_sees_the_host_branchs_events_until_the_stay_ends(context):
     visit = one(Fact, kind=FactKind.PARTICIPATION)
     for visit.kind, visit.until, is_guest in (
         (FactKind.PARTICIPATION, None, True),
@@ -86,7 +86,7 @@ def test_a_guest_belongs_to_the_branch_until_the_last_day_of_the_visit(context):
 
 
 @pytest.mark.both_engines
-def test_a_committee_meeting_is_for_those_who_sit_on_that_committee_on_its_day(agenda):
+def test_committee_meeting_is_on_the_agenda_only_of_that_days_committee_members(agenda):
     event = published("东一", DAY, kinds=("committee_meeting",))
     published("东一", DAY, kinds=("committee_meeting",), audience=["樵东村"])
     assert (own_ids("何炳坤"), agenda("hebo", Scope.BRANCH)[0].event) == ([], event)
@@ -96,14 +96,14 @@ def test_a_committee_meeting_is_for_those_who_sit_on_that_committee_on_its_day(a
         assert own_ids("李丽华") == [event.id] * sits, post.since
 
 
-def test_the_meeting_of_a_party_group_is_for_its_members_and_not_for_its_committee(context):
+def test_party_group_meeting_is_on_the_agenda_only_of_the_groups_members(context):
     event = published("东一", DAY, audience=["第一小组"])
     published("东一", DAY, kinds=("committee_meeting",), audience=["第一小组"])
     assert (own_ids("罗耀祥"), own_ids("何炳坤")) == ([event.id], [])
 
 
 @pytest.mark.both_engines
-def test_recurring_open_event_is_on_the_own_agenda_after_sign_up_or_as_lecturer(repeat):
+def test_open_series_event_is_on_the_agenda_of_sign_ups_and_its_lecturer_only(repeat):
     series = repeat(
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
@@ -120,7 +120,7 @@ def test_recurring_open_event_is_on_the_own_agenda_after_sign_up_or_as_lecturer(
     assert own_ids("何炳坤") == []
 
 
-def test_scopes_offered_are_the_viewers_own_with_the_default_first(person):
+def test_scopes_for_lists_the_viewers_scopes_with_the_default_first(person):
     assert scopes_for(viewer_of(person("liang")), Scope.MINE) == [Scope.MINE, Scope.VILLAGE, Scope.TOWN]
     in_group_of_village = _viewer_in([("/1/2/", UnitKind.VILLAGE), ("/1/2/9/", UnitKind.PARTY_GROUP)], kept_paths=())
     assert Scope.VILLAGE in scopes_for(in_group_of_village, Scope.MINE)
@@ -128,7 +128,7 @@ def test_scopes_offered_are_the_viewers_own_with_the_default_first(person):
     assert scopes_for(viewer_of(person("zhou")), Scope.TOWN) == [Scope.TOWN, Scope.BRANCH, Scope.MINE]
 
 
-def test_unit_viewer_belongs_to_its_ancestors_and_keeps_its_descendants(context):
+def test_viewer_of_unit_includes_the_units_ancestors_and_subtree(context):
     assert viewer_of_unit(unit("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
 
 
@@ -136,7 +136,7 @@ def test_unit_viewer_belongs_to_its_ancestors_and_keeps_its_descendants(context)
 
 
 @pytest.mark.both_engines
-def test_series_of_many_branches_is_one_line_with_each_readers_own_event(repeat, person, agenda):
+def test_multi_branch_series_is_grouped_into_one_line_with_the_readers_event(repeat, person, agenda):
     series = repeat("西樵镇", units=["东一", "东二", "西一"], **TWELFTH)
     events_of(series, "东一")[0].title = "改了名的"
     published("西樵镇", DAY, title="全镇大会", starts="8:00")
@@ -152,7 +152,7 @@ def test_series_of_many_branches_is_one_line_with_each_readers_own_event(repeat,
     assert [event.unit.short_name for event in events] == ["西一", "东一", "东二"]
 
 
-def test_own_event_of_a_line_is_the_readers_earliest(agenda):
+def test_grouped_line_picks_the_readers_earliest_event_as_own_event(agenda):
     _, early, other, _ = (
         published("东一", DAY, title=title, starts=starts)
         for title, starts in (("清塘", "15:00"), ("清塘", "9:00"), ("义诊", "8:00"), ("清塘", "10:00"))
@@ -175,7 +175,7 @@ def test_grouped_line_shows_only_the_hours_and_place_common_to_its_events(agenda
         assert f"{line.start_text()} {line.hours_text()} {line.place_label}" == text
 
 
-def test_line_is_provisional_if_any_event_is_and_undated_if_all_are(agenda):
+def test_grouped_line_is_provisional_if_any_of_its_events_is_provisional(agenda):
     published("东二", DAY).is_provisional = True
     own = published("东一", DAY)
     (line,) = agenda()
@@ -216,7 +216,7 @@ def test_many_branch_events_on_one_day_are_grouped_by_theme(repeat, person):
     assert [event.unit.short_name for event in db.session.scalars(events)] == ["樵西村", "西一", "东一", "东二", "东二"]
 
 
-def test_units_text_names_few_units_or_their_villages_and_cancellations(agenda):
+def test_units_text_names_up_to_three_units_and_summarises_more(agenda):
     events = [published("西一", DAY)]
     for name, text in (
         ("西一", "西一"),
@@ -252,7 +252,7 @@ def test_event_is_listed_on_each_of_its_days_unless_it_ends_in_the_small_hours(a
 
 
 @pytest.mark.both_engines
-def test_limited_agenda_ends_after_a_whole_day_and_always_has_the_first_day(person):
+def test_agenda_limit_cuts_between_days_and_always_includes_the_first_day(person):
     for day, starts in ((17, "9:00"), (12, "15:00"), (12, "9:00")):
         published("东一", march(day), starts=starts, title=f"{day}日{starts}")
     published("东一", march(1), ends_at=at(march(20)), title="展览")

@@ -35,7 +35,7 @@ def cached(person):
     return read
 
 
-def test_the_cache_follows_changes_of_events_units_and_series(cached, repeat):
+def test_cached_agenda_is_refreshed_when_an_event_unit_or_series_changes(cached, repeat):
     assert cached("mai") == []
     series = repeat("樵东村", units=["东一", "东二"], since=DAY, until=DAY, title="党日")
     assert cached("mai") == ["党日 东一、东二"]

@@ -64,7 +64,7 @@ def test_year_plan_merges_lines_that_differ_only_in_their_day():
     assert months == [(month, []) for month in range(2, 13)]
 
 
-def test_multi_day_event_is_one_bar_per_week_earliest_and_longest_on_top():
+def test_month_sheet_draws_a_multi_day_event_as_one_bar_per_week():
     spans = {"四": (7, 8), "三": (5, 9), "二": (4, 5), "一": (4, 6), "五": (9, 11), "周日": (17, 17)}
     weeks = month_sheet(MONTH, [single(title, jan(first), jan(last)) for title, (first, last) in spans.items()])
     shown = [
@@ -108,7 +108,7 @@ def rows_of(*found):
     ]
 
 
-def test_series_is_one_plan_row_omitting_days_that_only_a_few_units_use():
+def test_year_plan_shows_a_series_in_one_row_without_its_rarely_used_days():
     assert rows_of(
         single("跨年晚会", date(2026, 12, 31), jan(1), hours=("20:00", "00:30")),  # of the old year
         replace(series(jan(10), 31), is_provisional=True),
@@ -183,7 +183,7 @@ def test_plan_keeps_separate_rows_for_different_units_places_or_hours():
     assert len(rows_of(*(replace(single("义诊", MONDAY, unit=unit), series_id=5) for unit in (1, 2)))) == 1
 
 
-def test_rare_events_of_villages_share_a_row_once_the_sheet_is_full():
+def test_full_year_plan_merges_infrequent_village_events_into_one_row():
     rare = [single(f"清塘{day}", date(2027, 5, day), layer=Layer.VILLAGE) for day in range(1, 26)]
     rare += [single("义诊", jan(day), layer=Layer.VILLAGE) for day in (1, 2, 3)]
     often = [single("巡河", jan(day), layer=Layer.VILLAGE) for day in (4, 5, 6, 7)]

@@ -45,7 +45,7 @@ def nobody(visitor):
 # -- the schedule
 
 
-def test_card_lists_ninety_days_and_later_cancellations_only_under_changes(card, nobody):
+def test_card_lists_the_next_ninety_days_with_changes_in_their_own_section(card, nobody):
     hush()
     for days in (-1, 0, 90, 91):
         published(day=soon(days), title=f"第{days}天")
@@ -142,7 +142,7 @@ def test_reply_by_card_takes_one_tap_is_logged_and_may_get_a_reason_later(card, 
     ]
 
 
-def test_a_full_activity_offers_the_queue(card, nobody):
+def test_card_offers_the_waiting_list_when_an_event_is_full(card, nobody):
     event = activity(title="游园")
     assert "报名" in nobody.open(card).document.texts["button"]
     enter(event, "李丽华")

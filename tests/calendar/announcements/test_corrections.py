@@ -47,13 +47,13 @@ def test_card_notice_and_picture_say_that_a_change_was_taken_back(card, visitor,
     assert last_correction(event, now() + CHANGE_SHOWN_ON_CARD) is None
 
 
-def test_the_card_hides_why_a_closed_event_was_restored(card, visitor):
+def test_card_hides_the_reason_for_restoring_an_invitation_only_event(card, visitor):
     cancel_and_restore(event := published(**invited("罗耀祥")))
     pages = [visitor().open(path).words for path in (card, f"{card}/events/{event.id}")]
     assert ("已恢复" in pages[0], "台风" in "".join(pages)) == (True, False)
 
 
-def test_the_heading_follows_the_last_change_of_time_place_or_state(context):
+def test_notice_heading_names_the_latest_change_of_time_place_or_state(context):
     event, headings = published(), []
     for change in (
         lambda: edit(event, title="党课"),
@@ -67,7 +67,7 @@ def test_the_heading_follows_the_last_change_of_time_place_or_state(context):
     assert headings == ["活动通知", "地点变更", "地点变更", "活动改期", "活动取消"]
 
 
-def test_restoring_leads_to_the_notice(visitor):
+def test_restoring_an_event_redirects_to_its_notice_text(visitor):
     cancel_event(event := published(), "停电")
     path = f"/calendar/events/{event.id}"
     assert visitor("feng").fill_in(f"{path}/restoration", reason="来电了").location == f"{path}/text"

@@ -52,7 +52,7 @@ def words_of(event):
     return [line.text for line in Document(io.BytesIO(word_of([notice_paper(event)]))).paragraphs if line.text]
 
 
-def test_notice_and_message_give_all_details_and_drop_requests_once_cancelled(context):
+def test_notice_gives_all_details_and_stops_asking_for_replies_once_cancelled(context):
     route = one(Route, id=1)
     event = published(
         day=DAY,
@@ -149,7 +149,7 @@ def test_notice_of_a_moved_event_shows_only_its_latest_move(visitor):
         feng.open(f"/calendar/events/{draft}/{part}", status=404)
 
 
-def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_and_phone(repeat):
+def test_notice_of_a_town_series_shows_the_theme_and_the_branchs_place_and_phone(repeat):
     def notice(place_words):
         series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words=place_words, contact="党建办")
         return events_of(series)[0]
@@ -172,7 +172,7 @@ def test_the_notice_of_the_towns_series_has_the_theme_and_the_branchs_own_place_
     assert "月主题：" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
 
 
-def test_reminder_sign_in_sheet_and_record_name_the_branchs_own_place(repeat, visitor, monkeypatch):
+def test_branchs_own_place_appears_in_reminder_sign_in_sheet_and_record(repeat, visitor, monkeypatch):
     series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站", wants_reply=True)
     event = events_of(series)[0]
     with monkeypatch.context() as before:
@@ -195,7 +195,7 @@ def test_message_includes_the_poster_url_only_if_it_is_publicly_reachable(app, m
     assert have_addresses() == [True, False]
 
 
-def test_the_notice_of_a_second_move_also_names_the_day_that_was_last_announced(context):
+def test_notice_of_a_second_move_names_the_original_and_the_previous_day(context):
     event = published(day=DAY)
     for days, between in ((1, ""), (2, f"，曾改到{short_day(DAY + ONE_DAY)}")):
         day = DAY + days * ONE_DAY

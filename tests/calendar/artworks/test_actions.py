@@ -39,13 +39,13 @@ def latest_in_log(count):
     return [line.replace("活动 第四季度党员大会和党课：", "") for line in logged(about=loaded(1))[-count:]]
 
 
-def test_a_member_finds_the_form_and_sends_works_under_his_own_name(hebo):
+def test_member_can_find_the_artwork_form_and_is_logged_as_the_author(hebo):
     assert f"{EVENT}#artworks" in hebo.open("/calendar/artworks")
     assert SEND in hebo.open(EVENT)
     assert latest_in_log(2) == ["何炳坤交了作品《鱼塘月色》（何炳坤）", "何炳坤交了作品《福字》（何炳坤）"]
 
 
-def test_only_author_and_holder_see_a_work_that_is_not_chosen(visitor, hebo):
+def test_unchosen_artwork_is_visible_only_to_its_author_and_the_organiser(visitor, hebo):
     mai = visitor("mai")
     for reader, sees in ((hebo, True), (visitor("feng"), True), (mai, False)):
         page = reader.open(EVENT)
@@ -55,7 +55,7 @@ def test_only_author_and_holder_see_a_work_that_is_not_chosen(visitor, hebo):
         mai.open(f"{EVENT}/artworks/2/{path}", status=404)
 
 
-def test_a_work_that_the_holder_chooses_stands_first_and_is_seen_by_all(visitor, hebo):
+def test_chosen_artwork_is_listed_first_and_visible_to_everyone(visitor, hebo):
     feng = visitor("feng")
     hebo.post(f"{EVENT}/artworks/1/choice", status=403, chosen="y")
     for chosen, titles in (("y", ["福字", "鱼塘月色"]), ("", ["鱼塘月色", "福字"])):
@@ -72,7 +72,7 @@ def test_a_work_that_the_holder_chooses_stands_first_and_is_seen_by_all(visitor,
     ]
 
 
-def test_the_author_changes_and_withdraws_a_work_until_it_is_chosen(visitor, hebo):
+def test_author_can_edit_or_withdraw_an_artwork_until_it_is_chosen(visitor, hebo):
     feng = visitor("feng")
     feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
     visitor("mai").post(f"{EVENT}/artworks/1/removal", status=403)
@@ -100,7 +100,7 @@ def test_artwork_after_the_deadline_is_refused_and_its_text_is_kept(visitor):
     assert SEND not in hebo.open(EVENT)
 
 
-def test_empty_or_invalid_artwork_is_refused_and_an_own_one_can_be_edited(visitor):
+def test_artwork_needs_a_text_or_valid_file_when_sent_or_edited(visitor):
     take_works()
     hebo = visitor("hebo")
     assert "请写上作品，或者选一个文件、一张照片。" in hebo.fill_in(SEND, status=422, title="空的")

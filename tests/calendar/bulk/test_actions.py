@@ -101,7 +101,7 @@ def test_undoing_a_bulk_move_restores_all_events_exactly(repeat):
     assert logged(about=act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
 
 
-def test_other_bulk_acts_and_their_undo_are_announced_and_keep_a_moved_state(context):
+def test_bulk_place_change_cancellation_and_restoration_can_be_undone(context):
     event = published(day=DAY, place_words="祠堂")
     shift(event, ONE_DAY)
     before, time = columns_of([event]), event_time_text(event)
@@ -304,7 +304,7 @@ def test_booking_conflict_does_not_name_a_draft_or_invitation_only_event(context
     assert lacks == "地点待定：西樵镇委党校那时有别的安排；讲师待定：温家兴那时有别的安排"
 
 
-def test_bulk_move_keeps_the_hall_despite_campaigns_and_adjacent_or_moved_events(context):
+def test_bulk_move_keeps_the_hall_if_there_is_no_real_booking_conflict(context):
     hall = hall_of(unit("东一"))
     for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
         published("东二", NEXT, place=hall, starts=starts, ends=ends)
@@ -331,7 +331,7 @@ def test_reply_stays_valid_after_a_same_day_move_while_the_hours_overlap(context
     assert db.session.scalar(valid) == event.is_answered_by(hours) == 0
 
 
-def test_undo_restores_events_begun_before_the_act_but_not_those_begun_since(context):
+def test_undo_skips_events_that_have_begun_since_the_bulk_act(context):
     begun = published("东一", today() - ONE_DAY)
     undo(act_on([begun], ActKind.CANCEL))
     assert begun.state is EventState.PUBLISHED
@@ -342,7 +342,7 @@ def test_undo_restores_events_begun_before_the_act_but_not_those_begun_since(con
         assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]
 
 
-def test_bulk_act_selects_eligible_states_and_skips_begun_events_unless_all_are(context):
+def test_allowed_events_filters_by_state_and_date_for_each_kind_of_bulk_act(context):
     for state in EventState:
         for days in (-1, 1):
             event = published(day=today() + days * ONE_DAY, title=f"{state.value}{days:+}", cost="试验")

@@ -75,7 +75,7 @@ def test_day_details_list_clashing_events_of_the_same_audience(repeat, facts):
     }
 
 
-def test_picker_cell_shows_the_day_type_and_prefers_booking_to_audience_clashes(person, monkeypatch):
+def test_picker_cell_shows_the_day_type_and_the_most_important_clash(person, monkeypatch):
     monkeypatch.setattr(free_days, "today", lambda: date(2026, 2, 13))
     published("东一", date(2026, 2, 13), ends="40:00")
     published("西一", date(2026, 2, 14), place=one(Place, id=1))
@@ -139,7 +139,7 @@ def test_picker_checks_clashes_for_the_hall_and_hours_in_the_form(visitor):
     assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
-def test_clash_counts_members_invited_elsewhere_and_names_only_visible_events(facts):
+def test_clash_check_counts_members_invited_elsewhere_without_leaking_titles(facts):
     guests = invited("何炳坤", "罗耀祥", "李丽华", "区文杰")
     event = published("樵西村", DAY, title="只请几位", **guests)
     cancel_event(published("樵西村", DAY, **guests), "停办")

@@ -97,7 +97,7 @@ REFUSALS = """
 """
 
 
-def test_a_sentence_or_a_list_line_gives_its_days_and_their_names():
+def test_holiday_sentence_or_list_line_is_parsed_into_named_days():
     for text, days in cases(DAYS):
         assert read(text) == (days, []), text
     assert read("元旦：1月2日放假。春节：1月2日放假。")[0] == "01-02 休 元旦", "the first name stays"
@@ -147,7 +147,7 @@ pieces = st.sampled_from(
 @example("9999999年1月1日放假")
 @example("٣月٣日放假")
 @example("2027-1-1 休 " + "节" * 60)
-def test_any_text_is_read_or_refused_with_a_sentence(text):
+def test_read_notice_parses_any_text_or_raises_a_readable_error(text):
     try:
         said, found = "", read_notice(text, 2027).days
     except ValueError as error:

@@ -6,7 +6,7 @@ from tests.helpers import cases
 from xiqiao.calendar.days.labels import signs_of, year_sheet
 
 
-def test_a_month_has_whole_weeks_and_one_note_for_the_days_of_a_holiday(context):
+def test_year_sheet_pads_months_to_whole_weeks_and_notes_each_holiday_once(context):
     months = list(year_sheet(2026))
     assert [sign and sign.day.day for sign in months[11][0][-1]] == [28, 29, 30, 31, None, None, None]
     assert " ".join(sign.line for sign in months[9][0][2]) == "初三 初四 初五 初六 初七 初八 重阳节", "before 老年节"

@@ -38,14 +38,14 @@ def event_at(starts, ends, first=SATURDAY, last=SATURDAY, **more):
     return event
 
 
-def test_a_badge_names_the_weekday_only_in_this_month():
+def test_date_badge_shows_the_weekday_for_this_month_and_otherwise_the_month():
     assert date_format.date_badge_label(today()) == date_format.weekday(today())
     for day in (later(today(), years=-1), date(today().year, 13 - today().month, 1)):
         assert date_format.date_badge_label(day) == f"{day.month}月"
     assert "年" not in date_format.short_day(soon(20))
 
 
-def test_time_texts_name_the_last_day_and_count_a_night_as_its_evening():
+def test_time_texts_name_the_end_day_unless_the_event_ends_in_the_small_hours():
     for starts, ends, time, start, last in cases(TIMES):
         event = event_at(starts, ends)
         assert date_format.time_text_on(event, SATURDAY) == time
@@ -55,7 +55,7 @@ def test_time_texts_name_the_last_day_and_count_a_night_as_its_evening():
         assert date_format.last_evening(event).day == int(last)
 
 
-def test_start_text_on_a_later_day_names_the_first_day_and_marks_provisional():
+def test_start_text_of_a_multi_day_event_names_its_first_day_on_later_days():
     for starts, ends, first_day, until in cases("""
         9:00 | 47:00 | 09:00至12月6日 周日 23:00 | 12月6日 周日 23:00
         0:00 | 48:00 | 至12月6日 周日，全天 | 12月6日 周日

@@ -56,7 +56,7 @@ YEAR_DAYS = """
 """
 
 
-def test_a_commemoration_finds_its_days_in_each_year():
+def test_commemoration_day_resolves_to_the_right_dates_in_each_year():
     for value, year, *days in cases(YEAR_DAYS):
         assert [str(day) for day in YearDay().days_in(int(year), value)] == days, value
 
@@ -75,7 +75,7 @@ def test_office_can_add_its_own_commemoration_day(visitor):
     assert "建站日" not in lin.open("/calendar/days/2025")
 
 
-def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they_are(visitor):
+def test_events_on_a_holiday_can_be_moved_to_the_next_working_day_or_kept(visitor):
     off = coming_day_off()
     path = f"/calendar/days/{off.year}"
     first, _ = (published(name, off, title="节日慰问").id for name in ("东一", "东二"))
@@ -92,7 +92,7 @@ def test_events_on_a_holiday_are_offered_the_next_working_day_or_kept_where_they
     assert ("节日慰问，" in left, "西一走访，西一" in left) == (False, True)
 
 
-def test_the_cache_of_the_days_follows_each_notice(visitor):
+def test_entering_a_holiday_notice_refreshes_the_cached_days(visitor):
     hebo = visitor("hebo")
     for day in (20, 21):
         enter_notice(2027, f"春节：2月6日放假。2月{day}日上班。")

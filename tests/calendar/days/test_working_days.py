@@ -38,7 +38,7 @@ def test_with_a_notice_only_its_days_off_are_holidays():
 
 
 @pytest.mark.parametrize(("year", "count"), [(2024, 251), (2025, 248), (2026, 248)])
-def test_the_years_have_as_many_working_days_as_their_notices_leave(year, count):
+def test_yearly_count_of_working_days_matches_the_official_notices(year, count):
     """Weekdays less the days of the law (11 until 2024, 13 since): all that is moved comes back."""
     start, end = date(year - 1, 12, 31), date(year, 12, 31)
     assert working_days_between(start, end, DAYS) == -working_days_between(end, start, DAYS) == count

@@ -42,13 +42,13 @@ NAMES = """
 """
 
 
-def test_the_first_day_of_a_month_shows_the_month_and_leap_months_say_so():
+def test_lunar_day_text_names_the_month_on_its_first_day_and_marks_leap_months():
     for day, *names in cases(NAMES):
         found = lunar_day(date.fromisoformat(day))
         assert [found.text, found.short] == names
 
 
-def test_each_festival_comes_once_although_2009_has_a_second_fifth_month():
+def test_lunar_festival_is_not_repeated_in_a_leap_month():
     days = days_between(date(2009, 1, 1), date(2009, 12, 31))
     assert " ".join(f"{day:%m-%d}{name}" for day in days if (name := lunar_day(day).festival)) == (
         "01-03腊八节 01-25除夕 01-26春节 02-09元宵节 05-28端午节 08-26七夕 10-03中秋节 10-26重阳节"
@@ -62,7 +62,7 @@ def test_outside_the_years_of_the_library_there_is_no_lunar_day(day, known):
     assert (lunar_day(day) is not None) is known
 
 
-def test_a_term_and_a_lunar_date_are_found_in_the_year():
+def test_solar_terms_and_lunar_dates_are_converted_to_days_of_a_given_year():
     assert [year for year in (1899, 1900, 2100, 2101) if day_of_term(year, "清明")] == [1900, 2100]
     assert day_of_lunar(2026, 1, 30) == date(2026, 3, 18)
     assert day_of_lunar(2026, 12, 30) is day_of_lunar(2150, 1, 1) is None

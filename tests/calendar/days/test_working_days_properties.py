@@ -55,7 +55,7 @@ def test_counts_of_neighbouring_spans_add_up(one, more, still_more, days):
 
 
 @given(any_day, st.sampled_from([Shift.EARLIER, Shift.LATER]), calendars)
-def test_a_moved_date_never_lands_on_a_day_off_nor_passes_a_working_day(day, shift, days):
+def test_shifted_date_is_the_nearest_working_day_in_the_chosen_direction(day, shift, days):
     held = shifted(day, shift, days).day
     assert is_working_day(held, days)
     assert (held >= day) if shift is Shift.LATER else (held <= day)

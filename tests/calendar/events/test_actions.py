@@ -78,7 +78,7 @@ def test_event_of_several_kinds_gets_the_widest_audience():
         assert whose_of([Kind(whose=each) for each in widening[:count]]) is whose
 
 
-def test_audience_has_a_text_and_the_layer_of_its_largest_unit(context):
+def test_audience_text_and_layer_are_derived_from_the_events_units(context):
     for plan, text in (
         (
             drawn_up("樵东村", audience=["东一", "东二"], kinds=["committee_meeting", "party_lecture"]),
@@ -178,7 +178,7 @@ def test_draft_cannot_be_published_while_its_lecturer_has_not_answered(context):
 # -- changing it
 
 
-def test_all_edits_are_stored_and_logged_but_only_relevant_ones_announced(context):
+def test_every_edit_is_logged_but_only_important_edits_are_announced(context):
     event = published(day=DAY, title="党日", place_words="")
     silent = {name: name for name in ("content", "teaching", "cost", "contact", "guest")}
     silent |= {
@@ -215,7 +215,7 @@ def test_all_edits_are_stored_and_logged_but_only_relevant_ones_announced(contex
     ]
 
 
-def test_time_change_needs_a_reason_and_edits_must_keep_the_event_publishable(context):
+def test_changing_a_published_event_is_refused_without_a_reason_or_invitees(context):
     with pytest.raises(RuleBroken, match="请写明原因"):
         edit(published(day=DAY), ends_at=at(DAY, "17:00"))
     with pytest.raises(RuleBroken, match="请写明原因"):
@@ -327,7 +327,7 @@ def test_event_state_transitions_match_the_workflow_table(context):
             )
 
 
-def test_another_place_or_lecturer_of_the_same_name_is_a_change(context):
+def test_switching_to_a_place_or_lecturer_of_the_same_name_is_logged(context):
     for name, model in (("place", Place), ("lecturer", Lecturer)):
         first, namesake = one(model, id=1), one(model, id=7)
         namesake.name = first.name
@@ -336,7 +336,7 @@ def test_another_place_or_lecturer_of_the_same_name_is_a_change(context):
         assert "修改了活动" in logged(about=event)[-1], name
 
 
-def test_event_is_coming_or_over_by_the_clock_only_if_published():
+def test_only_a_published_event_changes_its_shown_state_as_time_passes():
     for state, shown in zip(
         EventState,
         ("草稿 草稿", "将到 已发布 已结束", "将到 已改期 已结束", "已取消 已取消", "已结束 已结束"),

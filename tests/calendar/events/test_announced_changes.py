@@ -24,7 +24,7 @@ def heard(*changes, at=None):
     return [change_sentence(*merged) for merged in merged_changes(changes, at)]
 
 
-def test_cancel_or_restore_hides_earlier_changes_and_any_change_hides_publishing():
+def test_newer_change_hides_the_earlier_announcements_that_it_supersedes():
     for newest, count in (("cancelled", 1), ("restored", 1), ("edited", 2)):
         changes = [change(what, event(1)) for what in (newest, "moved", "published")]
         assert heard(*changes) == [f"{newest} 1", "moved 1"][:count]
@@ -48,7 +48,7 @@ def test_simultaneous_changes_are_grouped_under_the_earliest_event():
         assert "|".join(heard(*changes, change(what, event(7), "8:00"))).replace(what, "#") == texts
 
 
-def test_finished_event_is_announced_only_until_the_day_it_was_moved_from():
+def test_move_of_a_finished_event_is_announced_until_its_original_day_ends():
     changes = [
         change("moved", event(key, series_id=1), old_day=day) for key, day in enumerate((None, DAY - ONE_DAY, DAY))
     ]

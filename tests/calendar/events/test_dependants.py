@@ -51,7 +51,7 @@ def test_an_event_with_a_record_or_a_visit_is_not_offered_for_deletion(visitor, 
     assert "已经有会议记录或走访记录" in feng.post(f"{path}/removal", status=409)
 
 
-def test_dropped_events_with_a_visit_are_cancelled_or_stay_drafts(context):
+def test_drop_events_does_not_delete_events_that_have_a_visit(context):
     keys = [published().id for _ in range(3)]
     events = [loaded(key) for key in keys]
     for event in events[1:]:
@@ -63,6 +63,6 @@ def test_dropped_events_with_a_visit_are_cancelled_or_stay_drafts(context):
     assert states == [None, EventState.CANCELLED, EventState.DRAFT]
 
 
-def test_the_tables_that_do_not_count_as_a_response_are_deleted_with_their_event(app):
+def test_plan_and_planner_tables_cascade_when_their_event_is_deleted(app):
     cascading = {key.parent.table.name for key in keys_to(Event.__table__) if key.ondelete == "CASCADE"}
     assert {*PLAN_TABLES, *PLANNER_TABLES} <= cascading

@@ -110,7 +110,7 @@ def test_series_change_keeps_event_uids_and_announces_old_and_new_times(repeat, 
     assert logged(about=series)[1] == "周小敏系列活动 每月主题党日 从2026年11月5日起改为每月12日：场地调整"
 
 
-def test_each_month_keeps_its_own_event_whatever_day_the_change_begins(repeat, draw_series):
+def test_changing_a_monthly_series_leaves_exactly_one_event_in_each_month(repeat, draw_series):
     today = date(2026, 12, 26)
 
     def change_to(series, number, since):
@@ -145,7 +145,7 @@ def test_weekly_or_quarterly_change_neither_duplicates_nor_loses_an_event(repeat
         assert " | ".join(days) == expected
 
 
-def test_last_month_keeps_its_event_if_the_series_ends_before_the_new_day(repeat, change):
+def test_last_month_keeps_its_old_date_if_the_new_date_is_after_the_series_end(repeat, change):
     following = change(repeat(), rhythm=TWELFTH, until=date(2026, 12, 10))
     assert dates_of(following) == "11-12已改期 12-07已发布"
 
@@ -202,7 +202,7 @@ def test_added_dates_and_newly_published_drafts_are_announced_once(repeat, chang
         ]
 
 
-def test_a_change_or_end_needs_a_reason_and_a_coming_day_within_the_series(repeat, change):
+def test_changing_or_ending_a_series_needs_a_reason_and_a_valid_future_day(repeat, change):
     series = repeat()
     for since, reason, sentence in (
         (AUGUST, "停办", "只能改以后的"),
@@ -235,7 +235,7 @@ def test_ending_a_series_cancels_later_published_events_and_keeps_earlier_ones(r
     assert series.planned_until == date(2027, 9, 1)
 
 
-def test_event_moved_earlier_by_hand_survives_the_series_end_or_its_unit_leaving(repeat, change):
+def test_ending_a_series_spares_an_event_that_was_moved_before_the_end_date(repeat, change):
     last_day = date(2026, 11, 5)
     for action in (end, partial(change, unit="西一")):
         series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
@@ -248,7 +248,7 @@ def test_event_moved_earlier_by_hand_survives_the_series_end_or_its_unit_leaving
     assert "涉及 1 次" in one(Entry, act="series.ended").sentence
 
 
-def test_ending_a_series_in_batches_reports_waiting_units_and_skips_begun_events(repeat, monkeypatch):
+def test_ending_a_series_in_batches_skips_events_that_have_begun_meanwhile(repeat, monkeypatch):
     series, other = repeat(), repeat()
     monkeypatch.setattr(acts, "PORTION", 1)
     monkeypatch.setattr(acts, "now", lambda: at(date(2026, 11, 5)))
@@ -304,7 +304,7 @@ def test_worker_plans_the_remaining_units_in_the_background(repeat, change, in_b
     assert re.fullmatch("周小敏.*原因：场地调整", told_of(events_of(following)[-1])[-1])
 
 
-def test_unchangeable_event_fails_the_request_but_is_skipped_by_the_worker(repeat, change, in_batches):
+def test_conflicting_event_aborts_a_direct_change_but_is_skipped_by_the_worker(repeat, change, in_batches):
     series = repeat(audience_kind=Audience.OPEN)
     enter(events_of(series)[2], "罗耀祥", at=LATE)
     db.session.commit()

@@ -82,7 +82,7 @@ def test_the_time_zone_is_one_block_of_standard_time():
     assert "BEGIN:VTIMEZONE" not in unfolded(feed(WHOLE_DAY)), "no hour, no zone"
 
 
-def test_the_same_events_in_any_order_are_the_same_bytes():
+def test_feed_bytes_do_not_depend_on_the_order_of_events():
     assert feed(*EVENTS[::-1]) == feed()
 
 

@@ -63,7 +63,7 @@ def test_only_the_personal_feed_has_alarms_and_none_for_cancelled_events(visitor
         assert (alarms_of(event, feed), alarms_of(cancelled, feed)) == (alarms, [])
 
 
-def test_the_file_is_offered_only_for_an_event_that_is_still_ahead_of_the_holder(visitor):
+def test_card_hides_the_calendar_file_if_the_event_began_or_the_member_is_excused(visitor):
     code = card_code()
     coming, begun, excused, cancelled = (published(day=soon(days), wants_reply=True) for days in (7, -1, 7, 7))
     excuse(excused, "罗耀祥")
@@ -79,7 +79,7 @@ def feed_path(visitor, code):
 
 
 @pytest.mark.both_engines
-def test_the_feed_of_a_card_follows_changes_and_shows_no_more_than_the_card(visitor):
+def test_card_feed_reflects_changes_and_reveals_no_more_than_the_card(visitor):
     hush()
     code = card_code()
     path = feed_path(visitor, code)
@@ -96,7 +96,7 @@ def test_the_feed_of_a_card_follows_changes_and_shows_no_more_than_the_card(visi
     assert [word for word in ("群众反映", "罗耀祥", "http", code) if word in text.replace("\r\n ", "")] == []
 
 
-def test_the_code_of_a_cards_feed_opens_nothing_else_and_ends_with_the_card(visitor):
+def test_card_feed_code_opens_only_the_feed_and_is_revoked_with_the_card(visitor):
     code = card_code()
     path = feed_path(visitor, code)
     feed_code = path.removeprefix("/feeds/cards/").removesuffix(".ics")

@@ -95,7 +95,7 @@ def test_new_guide_is_prefilled_with_the_recurring_parts_of_the_last_one(visitor
     ]
 
 
-def test_the_office_is_offered_the_coming_months_that_it_has_not_begun(visitor, monkeypatch):
+def test_guide_page_offers_the_coming_months_that_have_no_guide_yet(visitor, monkeypatch):
     write(2029, 12)
     write(2029, 1)
     monkeypatch.setattr("xiqiao.calendar.guides.views.today", lambda: date(2029, 11, 30))

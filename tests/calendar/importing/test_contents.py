@@ -40,7 +40,7 @@ def new_events(batch):
     return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == batch.id)).all()]
 
 
-def test_undated_rows_fill_the_content_of_their_months_events_reversibly(repeat):
+def test_undated_row_fills_the_content_of_that_months_event_until_rolled_back(repeat):
     months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
     keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
 
@@ -55,7 +55,7 @@ def test_undated_rows_fill_the_content_of_their_months_events_reversibly(repeat)
     assert (contents(), new_events(batch)) == ([""] * 4, [])
 
 
-def test_row_on_an_events_day_updates_it_and_another_day_creates_a_new_one(repeat):
+def test_row_updates_the_event_on_its_day_and_otherwise_creates_a_new_event(repeat):
     (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
     batch = plan_of_clerk(f"标题,日期,内容\n主题党日,{event.day},学党章\n主题党日,{YEAR}-1-20,植树")
     assert actions(batch) == [Action.UPDATE, Action.NEW]

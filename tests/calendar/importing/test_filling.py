@@ -82,7 +82,7 @@ def test_dated_rows_and_months_without_a_party_day_are_imported_as_events():
     assert importers()["events"].why_not_undo(traces_of(batch)) == [f"{YEAR}年3月指引：导入后又改过。"]
 
 
-def test_rows_that_repeat_are_offered_as_series_until_they_are_planned(visitor):
+def test_recurring_row_is_offered_as_a_series_until_that_series_is_created(visitor):
     batch = sample_plan("branch-rules.xlsx")
     lin, path = visitor("lin"), f"/imports/batches/{batch.id}"
     page = lin.open(path)
@@ -131,7 +131,7 @@ def test_time_of_day_words_survive_import_and_reimport_of_the_export(person):
     assert actions(taken_in(download, "计划.xlsx", "events")) == [Action.SAME] * 5
 
 
-def test_the_preview_shows_a_holiday_and_asks_about_a_wording_that_it_does_not_understand():
+def test_preview_flags_a_holiday_and_asks_about_an_unreadable_date():
     year = today().year + 1
     batch = plan(f"{year}年计划\n标题,日期\n升旗,10月1日上午\n走访,12月至次年1月")
     assert staged_rows(batch)[0].changed["请核对"][1].endswith("放假，照常举行吗？")
@@ -150,7 +150,7 @@ def test_row_without_a_contact_defaults_to_the_importing_user():
     assert actions(plan(text)) == [Action.SAME] * 2
 
 
-def test_town_plan_heading_is_recognised_with_a_second_word_for_year(repeat):
+def test_town_plan_is_recognised_if_its_heading_mentions_the_year_twice(repeat):
     repeat(since=date(2027, 1, 1), until=date(2027, 3, 31))
     confirmed(plan("西樵镇2027年“主题党日”年度安排\n月份,主题,主要内容\n2月,新春第一课,集中学习\n"))
     assert guide_of(2027, 2).topic == "新春第一课"

@@ -92,7 +92,7 @@ def test_all_time_formats_are_converted_to_local_time():
         assert " ".join(filter(None, map(row.values.get, ("day", "start", "last_day", "end")))) == found
 
 
-def test_a_zone_that_only_the_file_defines_is_read_by_its_offset_or_refused():
+def test_custom_time_zone_is_accepted_only_if_it_has_a_single_offset():
     zone = "tzone://Microsoft/Utc"
     lines = ["SUMMARY:例会", f'DTSTART;TZID="{zone}":20270112T010000']
 

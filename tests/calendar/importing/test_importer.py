@@ -251,7 +251,7 @@ def test_revised_plan_moves_the_nearest_event_and_reports_missing_ones():
     assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
 
 
-def test_different_plan_updates_an_event_of_the_same_title_only_if_near_in_date():
+def test_row_of_another_plan_updates_a_same_titled_event_only_if_dates_are_close():
     confirmed(plan(YEAR))
     published("西樵镇", date(2027, 6, 1), title="手排的")
     published("西樵镇", date(2027, 6, 2), title="同时的")
@@ -280,7 +280,7 @@ def test_row_matches_the_event_of_its_kind_among_simultaneous_ones():
     ]
 
 
-def test_a_row_takes_the_nearer_event_even_if_that_has_another_kind():
+def test_row_matches_the_event_nearest_in_time_even_if_its_kind_differs():
     confirmed(plan("标题,日期,类别\n学习,2027-3-6,支委会\n学习,2027-3-5,党课"))
     row = staged_rows(plan("标题,日期,类别\n学习,2027-3-5 9:00,支委会"))[0]
     assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
@@ -300,7 +300,7 @@ def test_list_heading_gives_the_default_kind_if_it_names_exactly_one():
         assert [row.changed["类别"][1] for row in staged_rows(batch)] == [kind, "支委会", "主题党日"]
 
 
-def test_without_a_usual_theme_an_event_gets_the_first_one_of_its_year():
+def test_theme_defaults_to_one_that_is_valid_in_the_events_year():
     last = themes()[-1]
     for theme in themes():
         theme.until_year = 2027
@@ -318,7 +318,7 @@ DOWNLOAD = """标题,日期,结束时间,结束日期,地点,主题,承办单位
 明年,2030-1-1,,,,,,,"""
 
 
-def test_plan_export_has_the_towns_single_events_and_imported_ones(repeat, person):
+def test_plan_export_contains_imported_events_and_the_towns_one_off_events(repeat, person):
     confirmed(plan(DOWNLOAD))
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
@@ -347,7 +347,7 @@ def test_plan_export_has_the_towns_single_events_and_imported_ones(repeat, perso
     assert [line["title"] for line in lines_of_plan(2029, person("hebo"))] == ["西樵镇的"], "no drafts for a member"
 
 
-def test_the_next_step_counts_the_drafts_of_its_batch(app):
+def test_publish_prompt_counts_only_the_drafts_of_its_import_batch(app):
     other, batch = confirmed(plan(TALK)), confirmed(plan(DOWNLOAD))
     publish_event(event_called("义诊"))
     with app.test_request_context():
@@ -386,7 +386,7 @@ def test_yearly_plan_takes_its_year_from_the_title_or_file_name():
         assert [row.changed["时间"][1] for row in read] == DAYS
 
 
-def test_a_revised_plan_without_places_leaves_the_places_that_were_added():
+def test_reimporting_a_plan_without_places_keeps_manually_added_places():
     batch = confirmed(sample_plan("no-place.xlsx"))
     db.session.execute(update(Event).where(Event.batch_id == batch.id).values(place_words="党员活动室"))
     rows = staged_rows(sample_plan("no-place-revised.xlsx"))
@@ -395,7 +395,7 @@ def test_a_revised_plan_without_places_leaves_the_places_that_were_added():
     ]
 
 
-def test_days_beside_their_months_and_deadlines_are_read():
+def test_plan_is_read_with_separate_month_and_day_columns_or_with_deadlines():
     rows = staged_rows(sample_plan("first-friday.xlsx"))
     first = [1, 5, 5, 2, 7, 4, 2, 6, 3, 1, 5, 3]
     assert [row.changed["时间"][1] for row in rows] == [
@@ -482,7 +482,7 @@ def test_vague_date_warning_is_dropped_when_another_column_gives_the_day():
     assert [finding.label for finding in row.findings] == ["时间", "地点"]
 
 
-def test_a_row_is_not_written_for_a_unit_that_has_ended_since():
+def test_plan_row_is_refused_if_its_unit_has_been_dissolved():
     end(place := branch("西二"))
     with pytest.raises(RuleBroken, match="单位已经撤销"):
         PlanRegister().to_plan({"unit_id": place.id})

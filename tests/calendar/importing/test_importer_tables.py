@@ -120,7 +120,7 @@ def rows_in(tmp_path):
     )
 
 
-def test_a_day_that_excel_shows_without_its_year_is_of_the_year_in_the_title(rows_in):
+def test_excel_date_with_a_hidden_year_takes_the_year_from_the_title(rows_in):
     def hide_years(page):
         for cell, pattern in (("B3", 'm"月"d"日";@'), ("B4", "m/d"), ("B5", "yyyy-mm-dd")):
             page[cell].number_format = pattern
@@ -165,7 +165,7 @@ def test_no_text_makes_a_reader_crash(cell):
 # -- the table of a plan
 
 
-def test_a_table_with_cells_of_excel_becomes_planned_events(rows_in):
+def test_native_excel_date_and_time_cells_are_read_as_event_times(rows_in):
     at_once = datetime(2026, 12, 5, 14, 59, 59, 999999)  # noqa: DTZ001  # as Excel keeps 15:00
     rows = [["党课", date(2026, 12, 5), time(14, 30), time(16)], ["义诊", "2026年12月5日（周六）"], ["红歌", at_once]]
     content = book([["标题", "日期", "开始时间", "结束时间"], *rows])

@@ -83,7 +83,7 @@ def test_columns_that_contradict_each_other_are_refused():
         normalised(day=MAY, title="32日", theme="支委会")
 
 
-def test_tick_or_day_in_a_kind_column_gives_an_event_titled_by_the_kind():
+def test_row_without_a_title_is_titled_after_its_kind_column():
     for day, title, theme, expected in cases(TITLES):
         assert "{day} {title}".format_map(normalised(title, day=day, theme=theme)) == expected
 

@@ -123,7 +123,7 @@ def test_lecture_list_shows_visible_lectures_from_the_given_day(visitor):
     assert "第3课" not in visitor("mai").open("/calendar/lectures?number=2")
 
 
-def test_many_bookings_of_the_place_do_not_hide_that_of_the_lecturer():
+def test_lecturer_conflict_is_detected_even_if_the_place_has_many_bookings():
     hall = one(Place, name="听音湖广场")
     for _ in range(CLASHES_SHOWN):
         published("东一", DAY, place=hall)
@@ -144,7 +144,7 @@ def test_accepted_lecture_appears_in_the_calendars_of_planner_and_lecturer(visit
     assert "讲师已经答应了" in jie.fill_in(lecture_path(event, "edit"), status=422)
 
 
-def test_a_change_keeps_an_online_place_and_makes_older_pages_stale(visitor):
+def test_editing_a_lecture_keeps_its_online_place_and_invalidates_open_forms(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked(online="腾讯会议", place_words="祠堂")
     edit = lecture_path(event, "edit")
@@ -216,7 +216,7 @@ def test_office_must_name_the_guest_when_requesting_a_lecture(visitor):
     assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
 
 
-def test_guest_lecture_has_its_papers_but_is_in_no_members_calendar(visitor):
+def test_lecture_for_an_outside_unit_has_papers_but_is_on_no_members_calendar(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     zhou.fill_in(event, lecture_path(event, "acceptance"))
@@ -294,7 +294,7 @@ def test_several_lectures_share_one_desk_line_linking_to_the_earliest(todo):
     assert todo("jie", "讲师") == [("3 次活动的讲师不能来", *earliest)]
 
 
-def test_only_the_lecturers_own_leave_for_this_event_and_day_counts():
+def test_lecturer_is_excused_only_by_their_own_leave_for_this_event_and_time():
     event, other = (published("东一", DAY, lecturer=speaker(), wants_reply=True) for _ in range(2))
     excuse(event, "罗耀祥")
     lecturer_named("程晓岚").member_id = member("罗耀祥").id
@@ -308,7 +308,7 @@ def test_only_the_lecturers_own_leave_for_this_event_and_day_counts():
         excuse(event, "谭永福")
 
 
-def test_planners_answer_only_for_lecturers_without_an_account(visitor):
+def test_planner_can_accept_for_a_lecturer_only_if_the_lecturer_cannot_sign_in(visitor):
     jie = visitor("jie")
     event = asked()
     jie.post(lecture_path(event, "acceptance"), status=403)

@@ -95,7 +95,7 @@ def test_bulk_move_invalidates_replies_and_its_undo_restores_them(visitor, party
     assert (is_counted(), reminders()) == (True, ["恢复"])
 
 
-def test_events_shift_for_holidays_again_once_their_move_is_undone(visitor, party_day):
+def test_holiday_notice_shifts_events_again_after_their_bulk_move_is_undone(visitor, party_day):
     zhou, event = visitor("zhou"), loaded(party_day[0])
     day = event.day
     undo(zhou, move_all(zhou, event))
@@ -118,7 +118,7 @@ def test_place_can_be_closed_only_after_its_events_have_moved(visitor):
     lin.fill_in(path, reason="危房")
 
 
-def test_acts_are_visible_to_their_planners_and_the_last_own_is_linked_for_a_day(visitor):
+def test_planners_see_their_units_bulk_acts_and_a_link_to_their_latest(visitor):
     people = {login: visitor(login) for login in ("lin", "wen", "feng", "jie")}
     for login, branch in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
         people[login].fill_in(f"/calendar/acts/new/cancel?chosen={published(branch, SOON).id}")

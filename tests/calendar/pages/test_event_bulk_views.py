@@ -71,7 +71,7 @@ def test_manage_list_filters_own_events_by_day_theme_place_and_words(visitor, mo
     assert listed(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
-def test_series_is_one_row_and_ticking_it_selects_its_next_days_events(visitor, repeat):
+def test_manage_list_groups_a_series_into_a_row_that_selects_one_days_events(visitor, repeat):
     span = {"units": ["东一", "东二", "西一"], "since": date(2030, 3, 1), "until": date(2030, 4, 30)}
     series, other = (repeat("西樵镇", title=title, **span) for title in ("党日", "学习"))
     first, _, second, _, cancelled, _ = events_of(series)
@@ -165,7 +165,7 @@ def test_select_all_moves_the_events_of_every_page(visitor, repeat, monkeypatch)
     assert "没有能改期的活动" in feng.submit(page, act_url, status=200, day=to), "an old page moves nothing twice"
 
 
-def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(visitor, monkeypatch):
+def test_bulk_move_form_shows_four_weeks_and_proposes_the_next_working_day(visitor, monkeypatch):
     feng, path = visitor("feng"), f"/calendar/acts/new/move?chosen={published(day=date(2030, 3, 15)).id}"
     for on, days, shown in (
         (1, 0, "03-11 04-07 03-18"),
@@ -225,7 +225,7 @@ def test_bulk_place_form_sets_the_place_of_all_selected_events(visitor):
     assert "的活动换到各单位自己的党群服务站，东一的 2 项活动" in feng.open(done)
 
 
-def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
+def test_imported_drafts_are_published_in_batches_with_a_progress_bar(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.bulk.actions.PORTION", 1)
     drafts = [
         plan_event(drawn_up(day=date(2025, 3, 1), theme=theme))
@@ -252,7 +252,7 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
     assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 
-def test_a_month_is_copied(visitor):
+def test_copy_form_copies_the_previous_months_one_off_events_only_once(visitor):
     published("东一", date(2029, 12, 14), title="照旧的")
     feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit('东一').id}"
     page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)
@@ -264,7 +264,7 @@ def test_a_month_is_copied(visitor):
     )
 
 
-def test_the_undo_of_a_publication_is_offered_for_half_an_hour(visitor):
+def test_undo_of_a_bulk_publication_is_offered_for_half_an_hour(visitor):
     event, feng = plan_event(drawn_up()), visitor("feng")
     act = store_act(
         ActKind.PUBLISH,

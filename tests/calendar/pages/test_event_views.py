@@ -141,7 +141,7 @@ def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
     assert audience_text(event_at(saved)) == "东一、西一党员"
 
 
-def test_event_planned_from_a_route_page_takes_its_title_and_teaching(visitor, ids):
+def test_event_planned_from_a_route_page_gets_the_routes_title_and_content(visitor, ids):
     feng, new = visitor("feng"), "/calendar/events/new?route=1"
     assert new in feng.open("/routes/1")
     event = event_at(feng.fill_in(new, NEW.format(ids["east"]), kinds=ids["kinds"], day=SOON, starts="9:00"))
@@ -242,7 +242,7 @@ def test_event_page_offers_recording_an_hour_before_and_sharing_until_the_end(vi
         assert re.findall("复制到微信群|开始记录|已结束", feng.open(path).html) == shown.split()
 
 
-def test_planners_see_the_guide_of_the_events_month_and_that_the_lecturer_cannot_come(visitor):
+def test_event_page_shows_planners_the_monthly_guide_and_the_lecturers_leave(visitor):
     event = published("东一", date(2030, 3, 15), lecturer=lecturer_named("何炳坤"), wants_reply=True)
     excuse(event, "何炳坤")
     event.published_at -= ONE_DAY
@@ -316,7 +316,7 @@ def test_dating_an_undated_event_needs_no_reason_and_drops_its_period(visitor):
         ), (page, said)
 
 
-def test_a_stale_form_shows_both_versions_in_words(visitor, stored):
+def test_stale_edit_form_shows_both_versions_of_each_changed_field(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     late = wen.open(path)
     feng.fill_in(path, title="冯月好改的", place_words="祠堂")
@@ -330,7 +330,7 @@ def test_a_stale_form_shows_both_versions_in_words(visitor, stored):
     assert (loaded(stored).title, loaded(stored).reason) == ("温家兴改的", "两人商量过")
 
 
-def test_a_stale_form_whose_day_nobody_touched_does_not_move_the_event_back(visitor, stored):
+def test_resolving_a_conflict_keeps_the_new_day_unless_the_user_changed_it(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     late, moved = wen.open(path), SOON + ONE_DAY
     feng.fill_in(path, day=moved, reason="下雨")
@@ -363,7 +363,7 @@ def test_stale_move_or_cancel_form_first_warns_of_the_other_users_move(visitor):
         wen.submit(warning, f"{event}/{action}", status=303)
 
 
-def test_stale_form_warns_before_moving_a_cancelled_or_restoring_a_moved_event(visitor, stored):
+def test_stale_move_or_restore_form_warns_of_the_other_users_change(visitor, stored):
     feng, wen = visitor("feng"), visitor("wen")
     event = f"/calendar/events/{stored}"
     old = wen.open(f"{event}/move")
@@ -382,7 +382,7 @@ def test_a_draft_does_not_exist_for_planners_of_another_village(visitor):
         jie.post(f"/calendar/events/{draft}/{action}", status=404)
 
 
-def test_a_guest_of_an_invited_meeting_sees_it_and_others_do_not(visitor):
+def test_invitation_only_event_is_visible_to_invitees_and_404_for_others(visitor):
     event = published("东一", SOON, title="谈心谈话", **invited("何炳坤"))
     for path in ("", "/text", "/poster", "/notice.docx", "/event.ics"):
         visitor("mai").open(f"/calendar/events/{event.id}{path}", status=404)
@@ -398,7 +398,7 @@ def test_event_page_shows_the_route_sketch_and_a_note_for_its_lecturer(visitor):
     assert "这次由您主讲。" not in visitor("feng").open(f"/calendar/events/{key}")
 
 
-def test_choosing_a_place_clears_old_place_text_and_typed_names_select_a_place(visitor, stored):
+def test_editing_the_place_keeps_the_chosen_place_and_typed_text_consistent(visitor, stored):
     feng = visitor("feng")
     for typed, place in (
         ({"place_id": 2}, (2, "")),

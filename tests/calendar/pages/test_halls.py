@@ -31,7 +31,7 @@ def party_day(repeat):
     return next(event for event in events_of(series) if event.unit.short_name == "东一")
 
 
-def test_a_line_of_one_branch_names_its_station(party_day, visitor):
+def test_calendar_line_of_a_single_branch_shows_the_branchs_own_station(party_day, visitor):
     day, series_id = party_day.day, party_day.series_id
     month = f"{day.year}/{day.month}"
     for login, path in (
@@ -44,7 +44,7 @@ def test_a_line_of_one_branch_names_its_station(party_day, visitor):
         assert (OWN in words, EACH in words) == (True, False), path
 
 
-def test_grouped_line_names_the_readers_station_beside_the_series_place_text(party_day, visitor):
+def test_grouped_line_shows_the_series_place_and_the_readers_own_station(party_day, visitor):
     assert f"{EACH} 我的 东一，{OWN}" in visitor("hebo").open("/calendar?scope=town").words
 
 
@@ -74,7 +74,7 @@ def test_the_notice_of_a_changed_series_names_the_station(party_day, draw_series
         assert f"地点：{change}" in told_of(party_day)[-1]
 
 
-def test_the_message_of_a_bulk_change_names_the_station_if_all_its_events_share_it(party_day):
+def test_bulk_change_message_names_a_station_only_if_all_events_are_held_there(party_day):
     events = select(Event).filter_by(series_id=party_day.series_id)
     assert selection_of(events.filter_by(unit_id=party_day.unit_id)).facts["where"] == OWN
     assert selection_of(events).facts["where"] == EACH

@@ -74,7 +74,7 @@ def test_reply_list_shows_a_members_reply_and_arrival_in_one_row(visitor):
     assert "李丽华 请假（住院），已到" in feng.open(f"/calendar/events/{key}/replies").words
 
 
-def test_change_is_marked_on_desk_and_notice_and_redirects_to_the_message(visitor):
+def test_changed_event_is_flagged_on_the_desk_and_in_its_notice(visitor):
     event = published()
     key = event.id
     edit(event, place_words="祠堂")
@@ -95,7 +95,7 @@ def test_invitees_and_capacity_are_refused_for_an_audience_that_ignores_them(vis
     assert ("请改成“受邀人员”" in page, "可以限名额" in page) == (True, True)
 
 
-def test_the_clerks_desk_marks_a_place_that_she_changed_herself(visitor):
+def test_desk_flags_a_changed_place_even_for_the_clerk_who_changed_it(visitor):
     key, feng = published(day=soon(1)).id, visitor("feng")
     assert "地点已改" not in feng.open("/")
     edit(loaded(key), place_words="祠堂", by=account("feng"))

@@ -36,7 +36,7 @@ def series_said(ids, **more):
     }
 
 
-def test_branch_must_stay_in_the_villages_date_window_but_the_village_need_not(visitor, repeat):
+def test_only_the_village_can_move_an_event_outside_its_date_window(visitor, repeat):
     event = events_of(repeat("樵东村", units=["东一"], window_days=3, since=today() + 9 * ONE_DAY))[0]
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{event.id}"
     said, far = {"reason": "出差", "is_off": "y"}, event.window_until + ONE_DAY
@@ -118,7 +118,7 @@ def test_series_form_offers_all_branches_and_lists_them_singly_if_few(visitor, i
 
 
 @pytest.mark.parametrize("is_published", [False, True])
-def test_the_end_of_a_series_that_deleted_its_events_is_undone(visitor, repeat, is_published):
+def test_undoing_the_end_of_a_series_restores_its_deleted_events(visitor, repeat, is_published):
     series = repeat("东一", on=today(), since=today(), is_published=is_published)
     feng, path = visitor("feng"), f"/calendar/series/{series.id}/end"
     assert_undo_restores(
@@ -176,7 +176,7 @@ def test_series_change_form_is_prefilled_with_the_current_values(visitor, repeat
         assert attrgetter(*names)(one(Series, continues_id=series.id)) == before
 
 
-def test_the_page_of_a_series_lists_no_past_event_and_says_where_its_theme_ends(visitor, repeat):
+def test_series_page_hides_past_events_and_names_the_last_year_of_its_theme(visitor, repeat):
     series = repeat("东一", since=date(2026, 3, 1))
     page = visitor("feng").open(f"/calendar/series/{series.id}")
     assert ("年底，系列排到那时为止" in page, f"/events/{events_of(series)[0].id}" in page) == (False, False)
@@ -184,7 +184,7 @@ def test_the_page_of_a_series_lists_no_past_event_and_says_where_its_theme_ends(
     assert f"只到{today().year + 1}年底" in visitor("feng").open(f"/calendar/series/{series.id}")
 
 
-def test_a_branch_sees_what_is_planned_for_it_already(visitor, repeat):
+def test_series_list_includes_series_that_others_planned_for_the_branch(visitor, repeat):
     key = repeat("西樵镇", units=["东一", "西一"], title="镇里排的").id
     repeat("西樵镇", units=["西一"], title="别人的")
     repeat("东一", units=["西一"], title="后排的", until=date(2026, 9, 30))

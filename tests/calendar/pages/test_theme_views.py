@@ -28,7 +28,7 @@ def test_theme_can_be_added_and_edited_but_not_duplicated(visitor, ids):
     assert ("先改的" in conflict, len(logged(about=one(Theme, name="主题党日")))) == (True, 1)
 
 
-def test_a_kind_is_added_and_taken_out_of_use(visitor):
+def test_office_can_add_and_deactivate_an_event_kind(visitor):
     zhou = visitor("zhou")
     for name in ("学习沙龙", "读书会"):  # each gets a key of its own
         zhou.fill_in("/calendar/themes/kinds/new", name=name, whose="members", position=5)

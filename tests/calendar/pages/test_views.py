@@ -15,7 +15,7 @@ from xiqiao.core.clock import today
 VIEWS = ("", "/month", "/week", "/year")
 
 
-def test_calendar_defaults_to_the_town_month_for_the_office_else_own_events(visitor):
+def test_default_view_is_the_town_for_the_office_and_own_events_for_others(visitor):
     published("东二", today(), title="别的支部的会")
     assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
     assert "别的支部的会" in visitor("lin").open("/calendar/month")
@@ -70,7 +70,7 @@ def days_in(html):
     return " ".join(re.findall(r"第([\d.]+)项", html))
 
 
-def test_month_view_counts_its_own_days_and_lists_the_chosen_or_upcoming_ones(visitor, spring, monkeypatch):
+def test_month_view_lists_the_chosen_days_events_or_else_the_upcoming_ones(visitor, spring, monkeypatch):
     hebo = visitor("hebo")
     for on, query, days in (
         ((2, 20), "", "2.28 3.1 3.31"),
@@ -179,7 +179,7 @@ def test_list_with_thirty_events_stays_within_the_page_size_budget(visitor):
     assert_light(hebo, page)
 
 
-def test_a_full_month_costs_ten_statements(visitor, statements):
+def test_busy_month_view_needs_at_most_ten_select_statements(visitor, statements):
     for number, name in enumerate(("东一", "东二", "西一", "西樵镇") * 3):
         published(name, SOON, title=f"第{number}项")
     for login, scope in (("hebo", "mine"), ("feng", "town"), ("lin", "town")):

@@ -91,7 +91,7 @@ def pictured(*args, **more):
     return photographs_of(event)[0]
 
 
-def test_latest_photographs_take_the_first_of_each_event_except_invitations(person, visitor, monkeypatch):
+def test_latest_photographs_show_one_per_event_and_skip_invitation_only_events(person, visitor, monkeypatch):
     own = [pictured("东一", date(2030, 3, day), title=f"第{day}项") for day in (7, 6, 5, 4, 3, 2)]
     neighbours = pictured("东二", date(2030, 3, 8))
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))

@@ -69,14 +69,14 @@ def test_own_actions_give_no_notice(bell, person):
     assert bell("hebo") == []  # nor is what was true before it
 
 
-def test_notice_of_jointly_published_events_stays_beside_the_first_reminder(bell):
+def test_notice_of_events_published_together_is_not_replaced_by_a_reminder(bell):
     moment = now()
     for days in (1, 9):
         publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
     assert kinds(bell()) == [NoticeKind.TOMORROW, NoticeKind.PUBLISHED]
 
 
-def test_a_cancellation_stands_on_top_for_three_days(bell):
+def test_cancellation_is_listed_first_for_three_days(bell):
     moment = now() - 5 * ONE_DAY
     cancel_event(published(), "台风", at=moment)
     publish_event(plan_event(drawn_up()), at=moment + SECOND)
@@ -91,14 +91,14 @@ def test_notices_expire_after_thirty_days(bell):
     assert bell(moment=told + 30 * ONE_DAY) == []
 
 
-def test_change_to_a_past_event_is_notified_only_if_it_was_still_upcoming(bell):
+def test_change_to_a_past_event_notifies_only_if_it_was_moved_into_the_past(bell):
     cancel_event(published(day=soon(-1), title="没有开成的"), "台风")
     put_off(published(day=soon(-1), title="日子写错的"), soon(-2))
     put_off(published(day=today(), title="提前开了的"), soon(-1))
     assert [notice.event.title for notice in bell()] == ["提前开了的"]
 
 
-def test_open_series_notifies_all_at_first_and_then_only_those_signed_up(repeat, bell):
+def test_open_series_is_announced_to_all_but_its_changes_only_to_sign_ups(repeat, bell):
     series = repeat(audience_kind=Audience.OPEN, since=soon(), until=soon(100), on=soon(-1))
     assert kinds(bell("hebo")) == kinds(bell("mai")) == [NoticeKind.PUBLISHED]
     event = events_of(series)[1]
@@ -111,7 +111,7 @@ def test_open_series_notifies_all_at_first_and_then_only_those_signed_up(repeat,
 # -- what is to come
 
 
-def test_tomorrow_reminder_shows_all_the_day_before_unless_provisional(bell):
+def test_reminder_is_shown_throughout_the_day_before_unless_the_date_is_provisional(bell):
     event, begins = published(day=soon(40)), start_of_day(soon(39))
     assert bell(moment=begins - SECOND) == bell(moment=begins + ONE_DAY) == []
     (notice,) = bell(moment=begins + SECOND)
@@ -163,7 +163,7 @@ def test_promotion_from_the_waiting_list_is_notified_for_a_month(bell):
     ] * 2
 
 
-def test_tomorrow_reminder_warns_if_waitlisted_or_not_signed_up_since_a_move(bell):
+def test_reminder_warns_members_who_are_waitlisted_or_must_sign_up_again(bell):
     event = activity("何炳坤", "麦小苗", "冯月好")
     put_off(event, soon(1))
     for name in ("何炳坤", "麦小苗"):
@@ -184,7 +184,7 @@ def test_lecturer_is_reminded_of_the_lecture_but_not_asked_to_reply(bell):
     assert kinds(bell("hebo")) == [NoticeKind.TOMORROW]
 
 
-def test_a_request_to_speak_is_the_only_reminder_of_its_event_until_the_start(bell, person):
+def test_unanswered_lecture_request_is_the_lecturers_only_reminder_of_the_event(bell, person):
     plan = drawn_up("西一", lecturer=lecturer_named("何炳坤"))
     event = ask_lecturer(plan, drawn_from=None, by=person("jie"), at=(asked := now()))
     for before in (ONE_DAY, SECOND):

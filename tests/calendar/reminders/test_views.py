@@ -23,7 +23,7 @@ def no_other_reminders(context):
     hush()
 
 
-def test_mark_seen_covers_only_the_shown_notices_and_pages_reuse_the_count(visitor, statements):
+def test_marking_notices_as_seen_leaves_newer_notices_unread(visitor, statements):
     moment = now()
     for days in (8, 9):  # published together, they count as one
         publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
@@ -60,7 +60,7 @@ def test_bell_settings_turn_off_unticked_notice_kinds(visitor):
 # -- the desk
 
 
-def test_member_replies_to_the_next_event_on_the_desk_with_links_to_the_rest(visitor):
+def test_member_can_reply_to_the_next_event_directly_on_the_desk(visitor):
     for days, title in ((5, "后答的"), (6, "最后答的"), (4, "不用答的")):
         published(day=soon(days), wants_reply=days != 4, title=title)
     cancel_event(published(day=soon(2), title="取消的"), "台风")

@@ -37,7 +37,7 @@ def note(name, kind, **values):
 # -- answering
 
 
-def test_reply_keeps_its_latest_reason_and_time_and_the_log_omits_the_reason(meeting):
+def test_repeated_leave_keeps_the_latest_reason_but_does_not_log_it(meeting):
     for reason, days in (("住院", 1), ("外出", 2), ("外出", 3)):
         row = excuse(meeting, "罗耀祥", reason, at=at(soon(days)))
     assert (row.reason, row.at) == ("外出", at(soon(2))), "said twice it is one"
@@ -66,7 +66,7 @@ def test_after_a_move_the_summary_separates_valid_from_outdated_replies(meeting)
 # -- until when
 
 
-def test_members_reply_until_the_deadline_and_the_branch_for_them_until_the_start(context):
+def test_after_the_deadline_only_the_branch_can_enter_replies_until_the_start(context):
     event = published(wants_reply=True, reply_until=at(soon(5), "18:00"))
     answer(event, "罗耀祥", at=event.reply_until - timedelta(seconds=1))
     with pytest.raises(RuleBroken, match="回复已经截止，请直接联系支部"):
@@ -79,7 +79,7 @@ def test_members_reply_until_the_deadline_and_the_branch_for_them_until_the_star
 # -- who
 
 
-def test_a_meeting_of_the_committee_is_answered_by_its_members(context):
+def test_only_committee_members_can_reply_to_a_committee_meeting(context):
     event = published(kinds=("committee_meeting",), wants_reply=True)
     assert names(expected_people(event)) == ["李丽华", "罗耀祥", "温家兴"]
     answer(event, "李丽华")

@@ -18,7 +18,7 @@ from xiqiao.former.members import event_answers
 from xiqiao.meetings.records.creation import outline_of
 
 
-def test_arrivals_are_ticked_from_the_first_day_on_and_scanned_until_the_last(context):
+def test_arrival_is_refused_too_early_too_late_or_for_unpublished_events(context):
     event, cancelled, held = published(ends="40:00"), published(), published()
     cancel_event(cancelled, "台风")
     held.state = EventState.HELD

@@ -41,7 +41,7 @@ def test_sign_up_is_refused_for_cancelled_non_open_or_other_units_events(context
     assert "不用报名" in refusal_of(enter, published(), "罗耀祥")
 
 
-def test_rejoining_goes_to_the_end_of_the_queue_and_repeats_change_nothing(full):
+def test_member_who_withdraws_and_signs_up_again_goes_to_the_end_of_the_queue(full):
     assert enter(activity(), "李丽华").number == 1
     enter(full, "李丽华")
     leave(full, "罗耀祥")
@@ -59,7 +59,7 @@ def test_rejoining_goes_to_the_end_of_the_queue_and_repeats_change_nothing(full)
     assert [row.member.name for row in sign_ups_of(full)] == ["郭美玲", "黄国权", "罗耀祥", "李丽华"]
 
 
-def test_move_resets_sign_ups_and_moving_back_may_overbook_but_promotes_nobody(full):
+def test_moving_an_event_voids_its_sign_ups_and_moving_it_back_restores_them(full):
 
     leave(full, "郭美玲")
     put_off(full, soon(7), "19:00", "21:00")
@@ -83,7 +83,7 @@ def test_free_place_goes_to_the_queue_before_newcomers_until_the_start(full):
     assert "活动已经开始，不能再退出" in refusal_of(leave, full, "罗耀祥", full.starts_at)
 
 
-def test_a_place_given_back_during_a_cancellation_is_filled_on_restoring(full):
+def test_restoring_an_event_fills_freed_places_from_the_waiting_list(full):
     cancel_event(full, "台风")
     leave(full, "罗耀祥")
     restore_event(full, "台风没来")
@@ -101,7 +101,7 @@ def test_capacity_cannot_drop_below_the_confirmed_sign_ups(full):
     assert full.capacity == 3
 
 
-def test_members_read_that_they_withdrew_or_that_their_turn_never_came(full):
+def test_own_reply_text_reports_a_withdrawal_or_an_expired_waiting_list_place(full):
     leave(full, "罗耀祥")
     assert [own_reply(full, member(name), full.starts_at).text for name in ("罗耀祥", "郭美玲")] == [
         "您已退出报名。",

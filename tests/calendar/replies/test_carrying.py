@@ -25,7 +25,7 @@ def test_only_the_answers_of_the_given_members_are_copied(context):
     assert (replies(target).keys(), people_who_came(target)) == ({member("何炳坤").id}, [member("何炳坤")])
 
 
-def test_the_later_of_two_replies_counts(context):
+def test_carry_answers_keeps_the_later_of_two_replies(context):
     source, target = two_events()
     earlier = now() - timedelta(hours=1)
     answer(source, "何炳坤", at=earlier)

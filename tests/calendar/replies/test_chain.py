@@ -64,7 +64,7 @@ def test_contact_named_for_leave_requests_is_not_read_as_excused():
     assert read_chain("主题党日，如需请假请联系王芳\n1. 李明", ROLL)[0].answer is None
 
 
-def test_only_a_plain_line_proposes_an_answer():
+def test_chain_line_proposes_a_reply_only_if_it_is_unambiguous():
     for line, expected in cases(LINES):
         assert proposed(line) == expected, line
     assert proposed("#接龙\n\n1. 王芳\n2. 王芳 请假\n3. ") == "5 5请假"
@@ -140,7 +140,7 @@ def test_chain_text_with_a_different_event_time_is_detected():
         assert other_time_line(text, day, hours) == "", text
 
 
-def test_rest_button_marks_remaining_undoubted_lines_as_attending(visitor):
+def test_rest_button_marks_all_unambiguous_open_lines_as_attending(visitor):
     key, feng = published(day=ago(1), wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
@@ -156,7 +156,7 @@ def test_rest_button_marks_remaining_undoubted_lines_as_attending(visitor):
     assert "没有要登记的回复" in feng.submit(page, f"{path}/chain", status=422, act=None)
 
 
-def test_second_chain_proposes_leave_over_clerk_entries_and_lists_open_lines(visitor):
+def test_second_chain_can_change_a_copied_reply_from_attending_to_leave(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     reply_herself(loaded(key), "罗耀祥")
     path = f"/calendar/events/{key}/chain"

@@ -103,7 +103,7 @@ def exported_count(day):
     return next(row[7] for row in rows if row[2] == loaded(day.key).title)
 
 
-def test_event_record_and_export_give_one_number_in_every_order(visitor):
+def test_attendance_count_agrees_in_event_record_and_export_in_any_entry_order(visitor):
     clerk = visitor("feng")
     orders = permutations(("tick_all", "enter_leave", "begin", "mark"))
     for number, order in enumerate(order for order in orders if order.index("begin") < order.index("mark")):
@@ -119,7 +119,7 @@ def test_event_record_and_export_give_one_number_in_every_order(visitor):
 
 
 @pytest.mark.both_engines
-def test_a_complete_record_is_shown_in_place_of_the_buttons_until_it_is_void_or_unlinked(day):
+def test_complete_record_replaces_the_arrival_buttons_until_voided_or_unlinked(day):
     for give_up in (
         lambda: unlink_event(day.record, loaded(day.key), by=account("feng"), at=now()),
         lambda: void(day.record, "记错了"),
@@ -134,7 +134,7 @@ def test_a_complete_record_is_shown_in_place_of_the_buttons_until_it_is_void_or_
         assert len(day.boxes()) == len(expected_people(loaded(day.key)))
 
 
-def test_the_list_keeps_its_buttons_until_the_meeting_has_begun(day, monkeypatch):
+def test_arrival_list_stays_editable_until_the_meeting_has_begun(day, monkeypatch):
     day.begin()
     day.mark(is_complete=True)
     before = day.record.sitting.starts_at.replace(minute=0)
@@ -177,7 +177,7 @@ def test_scans_at_the_door_are_shown_beside_the_count_of_a_complete_record(day, 
     assert [box["value"] for box in day.boxes()] == [str(member("谭永福").id)]
 
 
-def test_the_host_sees_neither_the_guests_draft_nor_its_reasons(visitor):
+def test_host_branch_cannot_see_the_guests_draft_record_or_absence_reasons(visitor):
     day = PartyDay(visitor("feng"), host="西一", audience=["西一", "东一"], co_holders=[unit("东一")])
     day.begin()
     day.mark(is_complete=True)

@@ -39,7 +39,7 @@ def test_reply_from_a_stale_page_needs_confirmation_after_a_move(visitor):
             hebo.submit(asked, path_of(event, act), status=303)
 
 
-def test_stale_reply_keeps_its_reason_after_a_move_and_is_refused_if_cancelled(visitor):
+def test_reply_from_a_stale_page_keeps_its_reason_or_reports_the_cancellation(visitor):
     event, hebo = published(wants_reply=True), visitor("hebo")
     old = hebo.open(path_of(event))
     put_off(event, soon(11))
@@ -87,7 +87,7 @@ def test_account_without_a_member_cannot_reply(visitor):
 # -- the recorder
 
 
-def test_the_recorder_answers_for_people_after_the_close_and_sees_who_has_not_answered(visitor):
+def test_recorder_can_reply_on_behalf_of_members_after_the_deadline(visitor):
     feng, path = visitor("feng"), path_of(published(wants_reply=True, reply_until=now()), "replies")
     feng.fill_in(path, chosen=ticks("何炳坤", "潘秀珍", "罗耀祥"), act="excused", reason="年事已高")
     assert "已代 3 人回复：请假。" in feng.open(path)
@@ -180,7 +180,7 @@ def test_recorder_sees_only_own_branch_members_on_every_list(visitor, shared):
     feng.post(path_of(shared, "promotion"), status=403)
 
 
-def test_the_recorder_of_each_branch_answers_and_ticks_for_its_own_people_only(visitor, shared):
+def test_recorder_can_enter_replies_and_arrivals_only_for_own_branch_members(visitor, shared):
     own, other = ticks("何炳坤", "谭永福")
     feng = visitor("feng")
     for path, act in ((path_of(shared, "replies"), "attend"), (path_of(shared, "arrivals"), "arrive")):
@@ -191,7 +191,7 @@ def test_the_recorder_of_each_branch_answers_and_ticks_for_its_own_people_only(v
     assert " 1 已到" in feng.open(path).words
 
 
-def test_a_meeting_of_invited_people_does_not_exist_for_another_village(visitor):
+def test_lists_of_an_invitation_only_event_are_404_for_another_village(visitor):
     event = published("东二", **invited("谭永福"), wants_reply=True)
     for part in ("replies", "arrivals", "sign-in-sheet"):
         visitor("jie").open(path_of(event, part), status=404)
@@ -234,7 +234,7 @@ def test_co_holder_manages_sign_ups_only_for_its_own_members(visitor):
 # -- arrivals and paper
 
 
-def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_back(visitor):
+def test_recorder_can_enter_and_undo_arrivals_including_scanned_ones(visitor):
     event, feng = published(day=today()), visitor("feng")
     path = path_of(event, "arrivals")
     feng.post(path_of(published(day=today()), "arrivals"), chosen=ticks("潘秀珍"), act="arrive")
@@ -266,7 +266,7 @@ def test_bulk_replies_keep_existing_reasons_and_can_be_undone(visitor):
     assert replies(event) == before | {member("潘秀珍").id: (Answer.EXCUSED, "")}
 
 
-def test_stale_form_keeps_a_new_leave_and_leaves_are_entered_one_at_a_time(visitor):
+def test_stale_arrival_form_does_not_overwrite_a_newer_leave(visitor):
     event, feng = published(day=today(), starts="23:58", ends="23:59", wants_reply=True), visitor("feng")
     path, leave = path_of(event, "replies"), path_of(event, "leave")
     page = feng.open(path)

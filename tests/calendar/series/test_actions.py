@@ -50,7 +50,7 @@ from xiqiao.operations.nightly import nightly
 # -- the dates
 
 
-def test_date_on_a_day_off_shifts_unless_that_day_or_week_is_taken(draw_series):
+def test_series_date_on_a_day_off_is_shifted_without_creating_a_duplicate(draw_series):
     mondays, saturdays = (RepeatRule(Repeat.WEEKLY, weekday=day) for day in (0, 5))
     for rhythm, shift, period, days in (
         (FIFTH, Shift.LATER, "09-01 12-31", "09-07 10-08 11-05 12-07"),
@@ -180,7 +180,7 @@ def test_series_uses_its_last_events_place_after_its_own_place_closes(repeat):
         repeat(place=hall, since=YEAR_END)
 
 
-def test_a_series_whose_place_has_closed_goes_on_as_drafts_if_all_its_events_were_cancelled(repeat):
+def test_series_is_extended_with_drafts_if_its_only_place_has_closed(repeat):
     hall = hall_of(unit("东一"))
     series = repeat(place=hall)
     for event in events_of(series):
@@ -198,14 +198,14 @@ def test_a_series_with_an_end_is_planned_up_to_it_and_no_further(repeat):
     assert series.id not in due_series(date(2027, 12, 1))
 
 
-def test_a_series_goes_on_for_the_audience_that_is_left(repeat):
+def test_extending_a_series_drops_dissolved_units_from_its_audience(repeat):
     series = repeat("樵东村", audience=["东一", "东二"])
     dissolve("东二", AUGUST)
     extend_series(series, YEAR_END, now())
     assert audience_text(events_of(series)[-1]) == "东一党员"
 
 
-def test_a_series_goes_no_further_than_its_theme(repeat):
+def test_series_is_not_extended_beyond_the_last_year_of_its_theme(repeat):
     """The last Sunday of 2028 would be put off into 2029."""
     series = repeat(rhythm=RepeatRule(Repeat.WEEKLY, weekday=6), since=date(2027, 12, 20))
     series.theme.until_year = 2028
@@ -305,7 +305,7 @@ def test_event_shifted_onto_the_day_or_week_of_another_is_cancelled(without_2027
     assert (first.state, second.state, second.reason) == (EventState.MOVED, EventState.CANCELLED, DUPLICATE_REASON)
 
 
-def test_dropped_event_frees_its_day_for_the_event_that_moves_back(repeat):
+def test_realignment_moves_an_event_back_to_the_day_freed_by_a_dropped_event(repeat):
     enter_notice(2027, "元旦：1月1日放假。春节：1月14日放假。")
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     enter_notice(2027, "元旦：1月1日放假。春节：1月7日至13日放假。")

@@ -66,7 +66,7 @@ def test_reply_to_a_new_branchs_event_blocks_the_import_rollback(office, in_db):
     assert in_db(lambda: has_the_coming_days("柳塘新村"))
 
 
-def test_many_imported_branches_join_by_a_job_and_get_the_shared_changes(office, in_db, monkeypatch):
+def test_background_job_adds_many_imported_branches_to_the_series(office, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series.holders.BATCH_SIZE", 1)
     with in_db:
         *_, moved_day, cancelled_day = (event.day for event in coming("东一"))
@@ -98,7 +98,7 @@ def test_new_branch_joins_the_series_leaves_on_dissolution_and_rejoins_on_undo(o
     assert in_db(lambda: has_the_coming_days("东九"))
 
 
-def test_a_former_holder_keeps_its_past_events_and_those_with_replies_are_cancelled(office, in_db):
+def test_branch_leaving_a_series_keeps_only_past_events_and_those_with_replies(office, in_db):
     with in_db:
         past_ids = [event.id for event in party_days("东一") if event.starts_at <= now()]
         *unused, replied = coming("东一")
@@ -120,7 +120,7 @@ def test_a_new_branch_gets_no_date_after_the_end_of_the_series(office, in_db):
     assert in_db(lambda: [event.day for event in party_days("柳塘新村")]) == [first_day]
 
 
-def test_party_days_follow_a_village_split_and_its_rollback(office, in_db):
+def test_splitting_a_village_branch_moves_its_party_days_until_rolled_back(office, in_db):
     bring(office, roster("龙启明 岩门村党支部|万秀珍 岩门村党支部|孔令军 岩门村党支部"))
     path = uploaded(office, roster("龙启明 岩门村第一党支部|万秀珍 岩门村第二党支部"))
     assert "由党支部改为党总支" in office.open(path)
@@ -135,7 +135,7 @@ def test_party_days_follow_a_village_split_and_its_rollback(office, in_db):
         assert (party_days("岩门村第二党支部"), has_the_coming_days("岩门村")) == ([], True)
 
 
-def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_db):
+def test_event_asks_for_a_place_if_the_branchs_village_has_two_halls(office, in_db):
     bring(office, stations("岩门村 桥头党群服务站|岩门村 河口党群服务站"), "places")
     bring(office, roster("龙启明 岩门村第一党支部"))
     with in_db:
@@ -156,7 +156,7 @@ def test_a_branch_whose_village_has_two_halls_is_asked_for_the_place(office, in_
     assert "地点：祠堂" in office.open(f"{path}/text")
 
 
-def test_replacing_the_own_hall_by_a_listed_place_is_announced_as_one_change(office, in_db):
+def test_replacing_the_default_hall_is_announced_as_a_single_place_change(office, in_db):
     bring(office, stations("岩门村 桥头党群服务站|柳塘新村 河口党群服务站"), "places")
     bring(office, roster("龙启明 岩门村第一党支部"))
     with in_db:
@@ -176,7 +176,7 @@ def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
     assert "月还没有的：柳塘新村" in office.open("/")
 
 
-def test_branch_added_after_bulk_changes_follows_their_undo(office, in_db):
+def test_undoing_bulk_changes_also_reverts_a_branch_that_was_added_later(office, in_db):
     def plan(name):
         event = party_days(name)[-1]
         return event.starts_at, event.place_words, event.state.label

@@ -59,7 +59,7 @@ def test_each_feed_kind_contains_the_expected_events(planned):
         assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
-def test_open_event_is_in_the_personal_feed_only_if_confirmed_or_lecturing(context):
+def test_personal_feed_has_an_open_event_only_for_confirmed_members_or_lecturers(context):
     event, other = activity(NAME, title="研学"), activity("麦小苗", NAME, title="义诊")
     mine = subscribed(FeedKind.PERSONAL)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
@@ -73,7 +73,7 @@ def test_open_event_is_in_the_personal_feed_only_if_confirmed_or_lecturing(conte
     assert "讲村史" in titles(mine)
 
 
-def test_a_feed_follows_its_account_to_another_member(context):
+def test_personal_feed_changes_when_its_account_is_linked_to_another_member(context):
     mine = subscribed(FeedKind.PERSONAL)
     published(title="约何炳坤谈话", **invited(NAME))
     assert "约何炳坤谈话" in titles(mine)
@@ -128,7 +128,7 @@ def test_undated_event_is_one_feed_entry_on_its_last_possible_day(context):
     )
 
 
-def test_an_events_own_file_says_the_same_as_the_feed(address, kept, visitor):
+def test_single_event_ics_file_matches_its_entry_in_the_feed(address, kept, visitor):
     got = visitor("hebo").open(f"/calendar/events/{kept}/event.ics").response
     assert got.headers["Content-Disposition"].startswith("attachment; filename=event-")
     assert got.headers["Cache-Control"] == "no-store", "of somebody signed in"
@@ -153,7 +153,7 @@ def test_a_large_feed_costs_few_statements(address, statements):
     assert len(seen) <= 12, seen
 
 
-def test_the_towns_feed_has_the_readers_own_party_day_of_the_towns_series(person):
+def test_town_feed_contains_only_the_readers_own_event_of_a_town_wide_series(person):
     feed = make_feed(FeedKind.TOWN, unit=None, theme=None, by=person("hebo"), at=now())
     events = [event for event in events_in(feed, today()) if event.title == "每月5日主题党日"]
     assert {event.unit.short_name for event in events} == {"东一"}
