@@ -52,7 +52,7 @@ def lines(account, action):
     return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
 
 
-def test_monthly_duty_is_on_its_villages_desk_only_in_the_last_ten_days(on, visitor):
+def test_monthly_duty_appears_on_the_desk_ten_days_before_the_month_ends(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((10, True), (11, False)):
         on(LAST - timedelta(days=days))
@@ -63,7 +63,7 @@ def test_monthly_duty_is_on_its_villages_desk_only_in_the_last_ten_days(on, visi
         assert "支部</th>" not in visitor(login).open("/")
 
 
-def test_quarterly_duty_is_urgent_for_twenty_days_and_a_yearly_one_for_sixty(context):
+def test_duty_is_urgent_in_the_last_20_days_of_a_quarter_or_60_of_a_year(context):
     enable("东一")
     for days, months in ((20, {3, 12}), (21, {12}), (60, {12}), (61, set())):
         urgent = urgent_duties(board(), WHOLE.until - timedelta(days))
@@ -87,7 +87,7 @@ def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on,
 YESTERDAY = ago(1)
 
 
-def test_missing_records_are_on_the_recorders_desk_only_and_folded_if_many(as_recorder, person):
+def test_only_the_recorders_desk_lists_missing_records_and_groups_them_if_many(as_recorder, person):
     bare()
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
         published("东一", soon(days), title="不用记的", kinds=(kind,))
@@ -184,7 +184,7 @@ def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_re
     assert lines(person("lin"), "报送手册") == [(title, "东一、西一", "/meetings/books", due)]
 
 
-def test_task_is_on_its_owners_desk_a_week_ahead_or_the_branchs_if_ownerless(as_recorder, person):
+def test_desk_shows_a_due_task_to_its_owner_or_to_the_branch_if_the_owner_died(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
         give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=soon(days)))
@@ -196,7 +196,7 @@ def test_task_is_on_its_owners_desk_a_week_ahead_or_the_branchs_if_ownerless(as_
     assert lines(person("jie"), "办理") == []
 
 
-def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_branch_missed(in_db, on, visitor):
+def test_recorder_with_office_and_village_roles_still_sees_missed_branch_duties(in_db, on, visitor):
     on(LAST)
     with in_db:
         grant("feng", Role.CLERK, "西樵镇")
@@ -207,7 +207,7 @@ def test_a_recorder_who_also_works_in_the_office_and_the_village_sees_what_her_b
     assert "个支部6月已开齐" in page
 
 
-def test_no_record_is_asked_for_a_party_day_that_was_held_five_days_late(in_db, on, visitor):
+def test_desk_accepts_a_record_dated_five_days_after_the_planned_party_day(in_db, on, visitor):
     with in_db:
         for month in (5, 6):
             published("东一", date(LAST.year, month, 5), title=f"{month}月党日")

@@ -157,7 +157,7 @@ def test_criticism_is_found_by_exactly_those_who_may_read_it(records):
         assert found == allowed, (role, short, member_id)
 
 
-def test_the_secretary_of_the_branch_itself_confirms_criticism(context):
+def test_branchs_own_secretary_may_confirm_a_record_with_criticism(context):
     assert verdict("confirm_meeting", somebody(Role.SECRETARY, "东一", None), started(kinds=("life_meeting",)))
 
 

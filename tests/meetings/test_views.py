@@ -81,7 +81,7 @@ def test_each_branch_begins_its_own_record_of_a_joint_event(visitor, in_db, shor
     visitor("jie").post(f"/meetings/start/{event_id}", status=403)
 
 
-def test_a_recorder_begins_records_of_her_own_units_and_is_offered_no_other_village(visitor, in_db):
+def test_recorder_can_start_records_only_for_their_own_units(visitor, in_db):
     feng = visitor("feng")
     assert "西一" not in feng.open("/meetings/new")
     assert "樵西村" not in visitor("wen").open("/meetings/new")
@@ -90,7 +90,7 @@ def test_a_recorder_begins_records_of_her_own_units_and_is_offered_no_other_vill
         feng.open(f"/meetings/{path}?unit={unit_id(in_db, '东二')}", status=403)
 
 
-def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_part(visitor, in_db):
+def test_starting_a_joint_party_day_creates_a_separate_record_for_each_branch(visitor, in_db):
     units, kind = [unit_id(in_db, "东一"), unit_id(in_db, "东二")], kind_id(in_db, "party_day")
     feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
     begun = feng.fill_in(action, **new_fields(kind, units=units))
@@ -102,7 +102,7 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
 
 
-def test_a_refused_form_says_why_and_keeps_what_was_typed(visitor, in_db):
+def test_invalid_start_form_shows_the_error_and_keeps_the_typed_values(visitor, in_db):
     feng = visitor("feng")
     unit, kind = unit_id(in_db, "东一"), kind_id(in_db, "party_lecture")
     page = feng.open(f"/meetings/new?unit={unit}")
@@ -207,7 +207,7 @@ def test_the_last_place_of_the_unit_is_offered_as_a_default(visitor, in_db):
     )
 
 
-def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, in_db):
+def test_missed_meeting_can_be_recorded_later_by_pasting_its_minutes(visitor, in_db):
     unit = unit_id(in_db, "东一")
     held = ago(70)
     feng = visitor("feng")
@@ -231,7 +231,7 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
         assert words in shown, words
 
 
-def test_pasted_minutes_take_the_year_of_the_missed_duty_and_yield_to_typed_facts(visitor, in_db):
+def test_pasted_minutes_use_the_missed_dutys_year_and_never_override_typed_values(visitor, in_db):
     feng, year = visitor("feng"), today().year - 2
     yearly = f"/meetings/new?unit={unit_id(in_db, '东一')}&since={year}-01-01"
     begun = feng.fill_in(yearly, text="组织生活会记录\n时间：12月20日晚上8点", form_edition=None)

@@ -36,7 +36,7 @@ def test_stale_criticism_answer_does_not_release_a_newer_attachment(visitor):
     visitor("ji").open("/meetings/1/files/2", 403)
 
 
-def test_only_files_are_restricted_if_another_branch_has_finalised_the_text(visitor, in_db):
+def test_new_file_does_not_restrict_text_that_another_branch_has_finalised(visitor, in_db):
     in_db(lambda: confirm(ready("东一", "东二", headings=[MINUTES])))
     zhou, ji = visitor("zhou"), visitor("ji")
     zhou.post("/meetings/2/files", status=303, file=page())

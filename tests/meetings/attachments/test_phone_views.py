@@ -88,7 +88,7 @@ def test_upload_code_is_bound_to_the_first_phone_that_uses_it(code, phone):
     send(first, code, photograph("green"))
 
 
-def test_finishing_on_the_phone_closes_the_code_and_a_new_code_counts_anew(code, phone, in_db):
+def test_finishing_on_the_phone_invalidates_the_upload_code(code, phone, in_db):
     hand = phone()
     form = send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
@@ -146,7 +146,7 @@ def test_upload_code_ends_when_replaced_or_closed_by_the_recorder(visitor, code,
     ]
 
 
-def test_a_code_is_valid_from_its_issue_for_the_minutes_that_the_office_set(start):
+def test_upload_code_expires_after_the_configured_number_of_minutes(start):
     meeting, issued_at = start("东一"), now()
     set_rule(PHONE_MINUTES, 45, today())
     upload = open_upload(meeting, by=account("feng"), at=issued_at)

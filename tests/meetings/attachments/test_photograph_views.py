@@ -84,7 +84,7 @@ def test_a_removed_photograph_is_put_back_with_its_caption_within_a_day(feng, in
         assert ("已删除 " in feng.open(MINUTES)) is (hours < 24)
 
 
-def test_a_photograph_that_was_uploaded_again_is_not_put_back(feng, in_db):
+def test_undoing_a_removal_does_not_duplicate_a_reuploaded_photograph(feng, in_db):
     add(feng, "red", "green")
     feng.post(WORDS, remove=1)
     add(feng, "red")

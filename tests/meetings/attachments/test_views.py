@@ -52,7 +52,7 @@ def test_attachments_are_uploaded_thumbnailed_and_downloaded(feng, in_db):
 
 
 @pytest.mark.parametrize("mode", ["RGBA", "LA", "P"])
-def test_the_transparent_ground_of_a_picture_is_white_in_word(feng, in_db, mode):
+def test_transparent_background_of_a_picture_becomes_white_in_word(feng, in_db, mode):
     upload(feng, ("透明.png", transparent_picture("PNG", mode)))
     assert in_db(in_word).getpixel((0, 0)) == (255, 255, 255)
 
@@ -120,7 +120,7 @@ def test_only_readers_of_the_record_can_open_its_attachments(visitor, feng, in_d
 
 
 @pytest.mark.parametrize("by_mark", [True, False], ids=["an item is marked", "a life meeting"])
-def test_papers_of_a_record_with_criticism_are_for_the_branch_and_the_office(visitor, in_db, by_mark):
+def test_attachments_of_a_record_with_criticism_are_hidden_from_the_village(visitor, in_db, by_mark):
     with in_db:
         meeting = ready("东一", kinds=("members_meeting",) if by_mark else ("life_meeting",))
         meeting.sitting.items[-1].is_criticism = by_mark
@@ -186,7 +186,7 @@ def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visito
     assert "冯月好在" in feng.open(FILES), "the later check did not see this file"
 
 
-def test_a_file_or_a_text_that_came_after_the_check_is_pointed_out(feng):
+def test_paper_check_is_flagged_as_outdated_after_a_file_or_text_changes(feng):
     feng.post(CHECKING)
     upload(feng, ("一.jpg", photograph()))
     assert "核对之后内容或附件又改过" in feng.open(FILES)

@@ -86,7 +86,7 @@ def test_arrival_changes_the_record_only_if_the_user_may_edit_it(person):
         assert (marks_of(key), "没有跟着改" in sentence) == (before | changes, not changes), login
 
 
-def test_recorders_arrival_tick_marks_an_excused_member_who_scanned_as_present(visitor, in_db):
+def test_recorder_can_mark_an_excused_member_as_present_after_a_door_scan(visitor, in_db):
     key, _ = in_db(record_with_ticked_arrivals)
     in_db(lambda: arrive(loaded(loaded_record(key).sitting.event_id), member("李丽华"), by=None, at=now()))
     tick(visitor("feng"), in_db, key, "arrive", "李丽华")

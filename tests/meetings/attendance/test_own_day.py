@@ -62,7 +62,7 @@ def test_roll_uses_the_rights_held_before_the_meetings_own_decisions():
         assert roll.get(f"党员{number}", (0, 0)) == counted, f"{case}: {source}"
 
 
-def test_an_admission_counts_from_the_next_day_and_a_transfer_from_its_own():
+def test_new_member_joins_the_roll_the_day_after_admission_or_on_transfer_day():
     """细则第十九条; 支部工作条例第十一条: no meeting decides on a transfer."""
     for name, joined in (("当天接收", DAY), ("此前接收", EVE)):
         probationer(name, str(joined), short="东一")
@@ -103,7 +103,7 @@ def test_committee_roll_excludes_members_unable_to_act_on_that_day(kind, since, 
 
 
 @pytest.mark.parametrize("last", [DAY, EVE])
-def test_on_the_day_of_the_election_the_new_committee_meets(last):
+def test_committee_roll_on_election_day_lists_the_newly_elected_members(last):
     """Whether the register ends the old posts on that day or on the day before; 党员大会 is opened by the old one."""
     branch, old, secretary = unit("东一"), seated(), holder(PostKind.SECRETARY)
     for post in posts_held(branch.id, DAY):
@@ -119,7 +119,7 @@ def test_on_the_day_of_the_election_the_new_committee_meets(last):
         assert started("东一", day=DAY).chair_name == secretary.name
 
 
-def test_group_record_has_its_leader_as_chair_and_the_units_name_at_the_time():
+def test_group_record_defaults_to_the_group_leader_and_uses_its_former_name():
     group, leader = unit("第一小组"), holder()
     db.session.execute(delete(Post))
     db.session.add(Post(unit=group, member=leader, kind=PostKind.GROUP_LEADER, since=DAY, basis="推选"))

@@ -43,7 +43,7 @@ def hidden(answer):
     return {field["name"]: field["value"] for field in answer.document.all("input")}
 
 
-def test_presence_reasons_times_and_making_up_are_stored_as_marked(feng, marks, in_db):
+def test_attendance_form_stores_presence_reasons_times_and_make_up_sessions(feng, marks, in_db):
     held = ago(3)
     typed = of(GUAN, presence="absent", absence="work_away", note="在深圳", made_up_on=held, made_up_how="看录像")
     typed |= of(HE, presence="online", absence="age", arrived_minute="晚上7点50", left_minute="19:51")

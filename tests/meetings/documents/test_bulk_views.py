@@ -43,7 +43,7 @@ def test_bulk_archive_skips_a_draft_and_archives_the_rest(visitor, hold, states)
     assert states(keys) == [MeetingState.DRAFT, MeetingState.ARCHIVED]
 
 
-def test_up_to_fifty_ticked_records_are_printed_together_and_only_drafts_are_marked(visitor, hold, begin):
+def test_bulk_printing_accepts_at_most_fifty_records(visitor, hold, begin):
     keys = [hold(finalised, "东一"), begin(kinds=("members_meeting", "party_lecture"))]
     feng = visitor("feng")
     page = feng.post(MANY, act="print", chosen=keys)
@@ -53,7 +53,7 @@ def test_up_to_fifty_ticked_records_are_printed_together_and_only_drafts_are_mar
         feng.post("/meetings/documents/print", status=status, chosen=list(range(1, count + 1)))
 
 
-def test_bulk_actions_refuse_other_branches_and_let_the_secretary_confirm(visitor, hold):
+def test_bulk_actions_are_refused_for_users_without_permission_on_the_records(visitor, hold):
     keys = [hold(awaiting, "东一", chair="何炳坤"), hold(finalised, "东一", title="定稿的")]
     for path in (MANY, f"{MANY}/confirmation", f"{MANY}/archive"):
         visitor("jie").post(path, status=409, chosen=keys)

@@ -45,13 +45,13 @@ def void(fact):
     fact.superseded_at, fact.superseded_reason = now(), "记错了"
 
 
-def test_committee_survives_a_vacancy_but_needs_distinct_people():
+def test_committee_seats_count_each_person_once_and_tolerate_a_vacancy():
     year, spring = (WHOLE.since, WHOLE.until), (WHOLE.since, DAY)
     assert committee_spans([(1, year), (2, year), (3, spring)]) == [year]
     assert committee_spans([(1, year), (1, year), (3, spring)]) == [spring]
 
 
-def test_committee_size_counts_only_new_members_on_election_day(branch):
+def test_committee_size_on_election_day_counts_only_the_new_term(branch):
     db.session.execute(update(Post).values(until=DAY))
     before, on, after = ((branch.id, DAY + timedelta(later)) for later in (-1, 0, 1))
     assert list(seated_on([on, after, (unit("东一").id, DAY)]).values()) == [3, 0, 2]

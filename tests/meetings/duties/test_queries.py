@@ -49,7 +49,7 @@ def counted(found, key, short="东一"):
     ]
 
 
-def test_before_the_first_day_of_use_records_count_but_none_is_required():
+def test_records_from_before_the_first_day_of_use_count_but_are_not_required():
     enable("东一")
     begin(date(YEAR, 11, 12))
     final("东一", date(YEAR, 3, 5), "party_day", source=Source.WORKBOOK)
@@ -62,7 +62,7 @@ def test_before_the_first_day_of_use_records_count_but_none_is_required():
     assert completion_by_unit(PARTY_DAY, [branch], WHOLE.since, WHOLE.until)[branch.id][:2] == (1, 3)
 
 
-def test_group_owes_meetings_once_its_branch_is_enabled_and_is_on_its_board():
+def test_party_group_owes_meetings_once_its_branch_is_enabled():
     create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit("东一"), founded_on=date(YEAR, 2, 1))
     assert counted(board(), "group_meeting", "东一新小组") == []
     assert branches_not_enabled(unit("东一新小组")) == ["东一"]
@@ -114,7 +114,7 @@ def test_committee_meeting_with_under_half_present_does_not_count():
 
 
 @pytest.mark.both_engines
-def test_the_board_of_the_town_takes_few_reads_and_is_cached_until_one_of_its_tables_is_written(statements):
+def test_town_duty_board_is_cached_until_one_of_its_tables_changes(statements):
     def reads():
         db.session.commit()
         with reading(), statements() as seen:
@@ -147,7 +147,7 @@ def test_ended_branch_has_duties_only_until_its_end():
     assert branch.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
 
 
-def test_asked_period_starts_at_the_first_enabled_unit_and_covers_last_quarter():
+def test_asked_period_begins_no_later_than_the_first_enabled_units_quarter():
     enable("东二", on=date(YEAR, 4, 1))
     for enabled_on, since, months in (
         (None, date(YEAR, 1, 1), 6),
@@ -159,7 +159,7 @@ def test_asked_period_starts_at_the_first_enabled_unit_and_covers_last_quarter()
     assert asked_period([unit("东二").path], date(YEAR, 5, 9)).months == 6
 
 
-def test_completion_counts_whole_periods_and_a_village_sums_up_its_branches():
+def test_completion_by_unit_counts_whole_periods_and_sums_branches_per_village():
     enable("东一", "东二")
     final("东一", date(YEAR, 3, 31), "party_day")
     village, branch = unit("樵东村"), unit("东一")

@@ -84,7 +84,7 @@ FIRST = day("05-01")
         (branch(is_group=True), ASSEMBLY, ""),
     ],
 )
-def test_a_duty_counts_if_one_whole_month_of_the_period_fulfils_all_conditions(debtor, rule, counted):
+def test_duty_applies_if_its_conditions_hold_for_one_whole_month_of_the_period(debtor, rule, counted):
     found = [str(duty.period.since.month) for duty in duties_of(debtor, rule) if not duty.why_not]
     assert found == counted.split()
 
@@ -101,7 +101,7 @@ def test_a_duty_counts_if_one_whole_month_of_the_period_fulfils_all_conditions(d
         (held("04-01", "tea", "assembly"), "4"),
     ],
 )
-def test_a_final_record_of_the_unit_and_kind_satisfies_the_duty_of_its_day(record, met):
+def test_duty_is_met_by_a_final_record_of_the_right_unit_kind_and_period(record, met):
     settled = settle(duties_of(branch(), ASSEMBLY), [record])
     assert [str(duty.period.since.month) for duty in settled if duty.is_met] == met.split()
 
@@ -115,7 +115,7 @@ def test_no_record_is_required_before_first_use_or_after_the_unit_ended():
     assert settled[0].why_not == "2026年第1季度在开始使用本系统（2026年4月1日）以前，没有记录的不计。"
 
 
-def test_two_owed_meetings_are_met_by_the_two_earliest_records():
+def test_duty_of_two_meetings_is_met_by_the_two_earliest_records():
     first, second, third = held("03-01", "talks", key=3), held("05-01", "talks", key=2), held("09-01", "talks")
     [duty] = settle(duties_of(branch(), TALKS), [third, second, first])
     assert duty.met_by == (first, second)
@@ -123,7 +123,7 @@ def test_two_owed_meetings_are_met_by_the_two_earliest_records():
     assert (unasked.owed, unasked.is_met) == (1, True), "before the first day of use, one will do"
 
 
-def test_a_duty_is_coming_open_or_late_until_it_is_met():
+def test_unmet_duty_changes_from_upcoming_to_open_to_late():
     for records, states in (([], "未到 待办 待办 逾期"), ([held("05-01")], "已完成 " * 4)):
         duty = settle(duties_of(branch(), ASSEMBLY), records)[1]
         assert [duty.state(day(on)).label for on in ("03-31", "04-01", "06-30", "07-01")] == states.split()
@@ -183,7 +183,7 @@ def board():
     return DutyBoard(settle(owed(debtors, rules, {}), records), records, rules, NAMES)
 
 
-def test_a_board_sums_up_each_duty_and_knows_the_records_that_do_not_count_yet(board):
+def test_duty_board_totals_each_duty_and_lists_records_that_do_not_count_yet(board):
     assert [
         (line.period.label, line.counted, line.lacking, line.state.label) for line in board.lines(day("07-01"))
     ] == [
@@ -206,7 +206,7 @@ def test_branch_rows_include_their_groups_and_follow_tree_order(board):
     ]
 
 
-def test_group_cell_shows_the_last_meeting_or_the_first_group_without_one(board, as_recorder):
+def test_board_cell_for_groups_links_to_the_last_record_or_a_missing_one(board, as_recorder):
     shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
     assert [(field.text, field.url, field.months) for _, fields in shown.rows for field in fields] == [
         ("不计", "", 1),
@@ -217,13 +217,13 @@ def test_group_cell_shows_the_last_meeting_or_the_first_group_without_one(board,
     ]
 
 
-def test_a_branch_without_duties_has_no_table_in_its_first_month(board, as_recorder):
+def test_board_has_no_rows_until_the_branch_has_been_enabled_for_a_whole_month(board, as_recorder):
     april = DutyBoard(board.duties[:2], (), {}, NAMES)
     for enabled_on, count in ((None, 0), (day("04-02"), 0), (day("04-01"), 1)):
         shown = branch_board(Unit(path="/9/", enabled_on=enabled_on), april, SPRING, FIRST)
         assert (len(shown.rows), shown.is_lacking) == (count, False)
 
 
-def test_links_lead_to_the_periods_before_and_after_and_between_quarter_and_year():
+def test_period_links_offer_previous_next_and_a_switch_of_quarter_and_year():
     assert [[*query.values()] for _, query in period_links(SPRING)] == [[2026, 1], [2026, 3], [2026]]
     assert [[*query.values()] for _, query in period_links(YEAR)] == [[2025], [2027], [2026, 1]]

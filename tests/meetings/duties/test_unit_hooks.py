@@ -26,7 +26,7 @@ from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
 
 
-def test_the_successor_has_the_open_tasks_and_the_record_stays(context, person):
+def test_ending_a_unit_moves_its_open_tasks_but_not_its_records_to_the_successor(context, person):
     branch = unit("东一")
     group = create_unit(UnitKind.PARTY_GROUP, "东一经济社党支部第三小组", "第三小组", branch)
     open_task, done = task_given("东一"), task_given("东一", title="另一次")
@@ -49,7 +49,7 @@ def merge_east_one():
     grant("feng", Role.RECORDER, "东二")
 
 
-def test_the_successor_follows_up_the_tasks_and_late_duties_of_the_old_branch(visitor, in_db, begin):
+def test_successor_inherits_the_open_tasks_and_late_duties_of_a_merged_branch(visitor, in_db, begin):
     with in_db:
         task_given("东一")
         enable("东一", on=ago(200))

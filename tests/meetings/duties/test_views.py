@@ -43,7 +43,7 @@ def test_duties_url_redirects_each_role_to_its_branch_village_or_town(visitor, i
     assert re.findall(r'/duties/\d+">(\w+)', visitor("feng").open("/duties").html) == ["东一", "西一"]
 
 
-def test_a_whole_year_is_folded_by_quarter_and_the_present_one_is_open(visitor, branch):
+def test_year_view_collapses_all_quarters_except_the_current_one(visitor, branch):
     feng = visitor("feng")
     page = feng.open(f"/duties/{branch}?year={today().year}").html
     folds = re.findall(r'<details class="fold"( open)?>\s*<summary>([^（]+)（', page)
@@ -57,7 +57,7 @@ def test_board_of_a_branch_that_is_not_enabled_says_so_once(visitor, branch, in_
     assert visitor("jie").open(f"/duties/{unit_id(in_db, '西一')}").words.count("不计。") == 1
 
 
-def test_record_shows_not_counted_only_while_a_duty_needs_it(visitor, branch, in_db):
+def test_record_is_flagged_as_not_counted_only_if_a_duty_needs_it(visitor, branch, in_db):
     with in_db:
         unneeded = final("东一", NINTH, "training").id
         awaited = final("东一", NINTH, "life_meeting", state=MeetingState.DRAFT).id

@@ -28,7 +28,7 @@ def is_read_outside(visitor, words):
     return words in visitor("ji").open("/meetings/1")
 
 
-def test_recording_a_planned_event_takes_seven_clicks_and_only_suggests_its_place(visitor, in_db):
+def test_recording_a_planned_event_takes_seven_clicks(visitor, in_db):
     event = in_db(lambda: published("东一", ago(1), kinds=("members_meeting",), place_words="祠堂").id)
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
     assert (feng.offers("place")[0], feng.offers("chair")[0]) == ("祠堂 默认：活动安排的地点", "温家兴 默认：书记")
@@ -51,7 +51,7 @@ def test_absent_count_must_match_the_ticked_members(visitor, in_db):
     assert "应到 10 人，实到 9 人，缺席 1 人" in feng.page
 
 
-def test_criticism_is_restricted_until_answered_and_again_after_a_new_sentence(visitor):
+def test_text_with_new_criticism_is_restricted_until_the_recorder_reviews_it(visitor):
     feng = begun(visitor, CRITICISM)
     assert not is_read_outside(visitor, "不够大胆")
     liang = Clerk(visitor("liang"), PAGE)
@@ -97,7 +97,7 @@ def test_photographed_minutes_serve_as_content_and_start_restricted(visitor, in_
 
 
 @pytest.mark.parametrize(("answers", "printed"), [(["都没有"], 1), (["有对个人的批评意见", "没有表决"], 0)])
-def test_the_yearbook_prints_the_photographed_pages_unless_they_hold_criticism(answers, printed, visitor, in_db):
+def test_yearbook_prints_photographed_minutes_unless_they_contain_criticism(answers, printed, visitor, in_db):
     feng = answered(begun(visitor, "", file=[(BytesIO(photograph("red")), "记录本.jpg")]))
     for button in (*answers, "登记纸质签字", "登记签字并定稿"):
         feng = feng.press(button)
@@ -106,7 +106,7 @@ def test_the_yearbook_prints_the_photographed_pages_unless_they_hold_criticism(a
     assert len(book.inline_shapes) == printed
 
 
-def test_a_note_on_earlier_tasks_leaves_the_photographed_pages_on_the_paper(visitor, in_db):
+def test_photographed_minutes_are_still_printed_after_a_task_note_is_added(visitor, in_db):
     in_db(lambda: task_given("东一", day=ago(20)))
     feng = begun(visitor, "", file=[(BytesIO(photograph("red")), "记录本.jpg")])
     note = feng.tree.xpath("//*[@class='followed']//textarea")[0]
@@ -151,7 +151,7 @@ def test_lecturer_is_checked_against_the_text_and_can_be_corrected(visitor, in_d
     assert "授课人：党校王老师" in in_db(lambda: text_of(first_sheet_blocks(Record(content_of(loaded(1))))))
 
 
-def test_papers_of_earlier_layouts_stay_as_they_were_signed(visitor, in_db):
+def test_record_with_an_earlier_layout_is_printed_as_it_was_signed(visitor, in_db):
     begun(visitor, "应到10人，实到4人。\n上党课，主讲人：王老师。", "党课")
     content = in_db(lambda: content_of(loaded(1)))
 
@@ -163,7 +163,7 @@ def test_papers_of_earlier_layouts_stay_as_they_were_signed(visitor, in_db):
     assert ("实到4人" in before, "授课人：王老师" in before) == (False, True)
 
 
-def test_record_awaiting_at_the_upgrade_is_checked_only_after_being_returned(visitor, in_db):
+def test_record_submitted_before_the_upgrade_is_checked_only_if_it_is_returned(visitor, in_db):
     with in_db:
         meeting = awaiting("东一")
         meeting.sitting.items[-1].text = "何炳坤请假。"

@@ -41,7 +41,7 @@ def test_lecturer_and_title_are_asked_and_printed(visitor):
     assert (head(feng)["授课人"], head(feng)["题目"]) == ("何炳坤", "《桑基鱼塘的来历》")
 
 
-def test_headings_are_only_suggested_as_subjects_and_restricted_with_the_text(visitor):
+def test_headings_become_subjects_only_when_the_recorder_accepts_them(visitor):
     feng = begun(visitor, HEADINGS)
     assert "议题" not in head(feng)
     assert head(feng.press("学习《党章》第一章；商量修路", "subjects"))["议题"] == "学习《党章》第一章 商量修路"
@@ -83,7 +83,7 @@ def test_legacy_question_forms_still_lead_to_a_final_record(visitor, in_db):
     )
 
 
-def test_the_draft_for_signing_has_the_accepted_differences(visitor):
+def test_accepted_differences_are_printed_on_the_draft_but_not_the_final_record(visitor):
     feng = answered(begun(visitor, "潘秀珍因病请假。")).press("都没有").press("提交主持人确认").press("记录无误")
     line = "认为记录无误。原文：潘秀珍因病请假。记录：应到 10 人"
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/record.docx").response.data))
@@ -97,7 +97,7 @@ def test_summary_of_pasted_minutes_starts_with_choosing_sentences(visitor):
     assert ("写入纪要的句子" in feng.page, feng.offers("summary")) == (True, [])
 
 
-def test_empty_summary_url_shows_the_sentence_choice_or_says_there_are_none(visitor):
+def test_empty_summary_asks_to_choose_sentences_or_says_that_none_qualify(visitor):
     feng = begun(visitor).open("/meetings/1/documents/minutes.docx")
     assert "写入纪要的句子" in feng.page
     feng.open("/meetings/1/minutes").press("有对个人的批评意见")

@@ -52,7 +52,7 @@ def test_word_file_with_only_pictures_is_attached_as_restricted_pages(visitor, i
     visitor("ji").open("/meetings/1/files/1", 403)
 
 
-def test_pictures_of_an_abandoned_form_are_swept_and_a_late_submit_says_so(visitor, in_db):
+def test_submitting_a_form_after_its_pictures_expired_reports_their_loss(visitor, in_db):
     def stored():
         return {path for path in waiting_folder().parent.rglob("*") if path.is_file()}
 
@@ -74,7 +74,7 @@ def test_later_word_attachment_is_restricted_until_criticism_is_answered(visitor
     visitor("ji").open("/meetings/1/files/1")
 
 
-def test_the_pictures_of_another_account_are_not_taken(visitor, in_db):
+def test_form_ignores_pictures_uploaded_by_another_account(visitor, in_db):
     wen = Clerk(visitor("wen"), "/meetings/new?unit=4").press("读取原文", file=word("见下图。", photograph("red")))
     begun(visitor, picture=wen.tree.get_element_by_id("picture-1").get("value"))
     assert files(in_db) == []
@@ -94,7 +94,7 @@ def test_several_word_files_are_refused(visitor):
     assert (feng.page.status, "一个 Word 文件记一次会议" in feng.page, feng.value("text")) == (422, True, "已写的")
 
 
-def test_a_second_word_file_replaces_the_first_but_no_typed_words(visitor, in_db):
+def test_second_word_file_replaces_the_first_files_text_but_keeps_typed_text(visitor, in_db):
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
     feng.press("读取原文", text="写在前面", file=word("时间：2026年5月8日\n修路", photograph("red")))
     feng.press("开始记录", text=feng.value("text") + "，写在后面", file=word("时间：2026年6月8日\n装灯"))
@@ -106,7 +106,7 @@ def test_a_second_word_file_replaces_the_first_but_no_typed_words(visitor, in_db
     assert files(in_db) == []
 
 
-def test_scan_survives_the_day_choice_starts_restricted_and_serves_as_content(visitor):
+def test_scanned_pdf_can_serve_as_the_minutes_and_is_restricted_at_first(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
     answered(feng.press(feng.offers("days")[0], file=[(BytesIO(pdf()), "记录本.pdf")]).press("开始记录"))
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -115,7 +115,7 @@ def test_scan_survives_the_day_choice_starts_restricted_and_serves_as_content(vi
     assert "扫描件（另行打印）：记录本.pdf" in feng.visitor.open(f"/meetings/books/4/book?year={today().year}")
 
 
-def test_a_scan_beside_a_text_is_an_attachment_and_no_photograph(visitor, in_db):
+def test_pdf_uploaded_with_a_text_is_stored_as_an_attachment_not_a_photograph(visitor, in_db):
     begun(visitor, file=[(BytesIO(pdf()), "签到表.pdf"), (BytesIO(photograph("red")), "会场.jpg")])
     assert files(in_db) == [("签到表.pdf", None), ("会场.jpg", "")]
 

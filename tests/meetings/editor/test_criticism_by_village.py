@@ -31,7 +31,7 @@ def reads(person):
 
 
 @pytest.mark.both_engines
-def test_village_writer_can_finish_criticism_but_loses_access_once_final(by_village, visitor):
+def test_village_writer_can_read_their_criticism_only_until_the_record_is_final(by_village, visitor):
     liang = by_village()
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     answered(liang).press("有 ", "criticism").press("没有表决")

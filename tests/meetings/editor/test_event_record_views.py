@@ -24,7 +24,7 @@ from xiqiao.meetings.editor.event_records import (
 from xiqiao.meetings.models import MeetingState, Source
 
 
-def test_record_covers_and_is_offered_for_events_of_its_unit_kind_and_week(as_recorder):
+def test_record_is_matched_to_events_by_unit_kind_and_date(as_recorder):
     bare()
     held = ago(30)
     event = published("东一", held, kinds=("party_day", "talk"))
@@ -51,7 +51,7 @@ def test_record_covers_and_is_offered_for_events_of_its_unit_kind_and_week(as_re
         assert records_to_choose(loaded_event(event.id)) == [meeting] * is_offered, days
 
 
-def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_another(in_db, visitor):
+def test_record_can_be_linked_to_and_unlinked_from_an_event(in_db, visitor):
     """A meeting that was held two days later after all: its record is not linked by itself."""
     with in_db:
         bare()
@@ -84,7 +84,7 @@ def test_a_record_is_linked_to_its_event_with_one_press_and_unlinked_with_anothe
     assert [("50天前的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
 
 
-def test_linked_record_is_doubtful_if_day_or_title_differs_and_ignored_if_void(as_recorder):
+def test_linked_record_is_flagged_if_its_day_or_title_differs_from_the_event(as_recorder):
     event = published("东一", ago(3), title="会议")
     for short, state in (("东一", MeetingState.VOID), ("西一", MeetingState.FINAL)):
         loaded(final(short, today(), state=state).id).sitting.event_id = event.id
@@ -98,7 +98,7 @@ def test_linked_record_is_doubtful_if_day_or_title_differs_and_ignored_if_void(a
         assert doubtful_record(event) is meeting
 
 
-def test_an_event_is_held_while_a_final_record_is_linked(person):
+def test_event_has_the_state_held_only_while_a_final_record_is_linked(person):
     event, acting = published("东一", ago(3)), {"by": person("lin"), "at": now()}
     draft, done = started("东二").id, final("东一", event.day).id
     final("西一", event.day)

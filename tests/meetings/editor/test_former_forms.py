@@ -62,7 +62,7 @@ def test_legacy_start_from_an_event_takes_its_place_and_the_secretary_as_chair(v
 
 
 @pytest.mark.parametrize("text", ["商量修路。", CRITICISM])
-def test_event_roll_and_signature_on_paper_lead_to_a_final_record(text, visitor, in_db):
+def test_legacy_forms_take_a_record_from_its_event_to_the_final_state(text, visitor, in_db):
     feng = visitor("feng")
     feng.post(f"/meetings/start/{in_db(an_event)}", status=303)
     mark_each_present(feng, in_db)
@@ -74,7 +74,7 @@ def test_event_roll_and_signature_on_paper_lead_to_a_final_record(text, visitor,
         assert meeting.sitting.minutes.is_criticism is (text == CRITICISM)
 
 
-def test_legacy_roll_button_counts_as_answers_and_a_difference_leads_to_the_check(visitor, in_db):
+def test_legacy_roll_button_works_and_differences_must_still_be_checked(visitor, in_db):
     feng = Clerk(visitor("feng"), f"/calendar/events/{in_db(an_event)}").press("开始记录").visitor
     write(feng, "何炳坤主持。商量修路。")
     feng.post("/meetings/1/attendance", status=303, act="rest", shown="")
@@ -120,7 +120,7 @@ def test_values_guessed_by_the_legacy_form_need_confirmation_before_finalising(t
     assert in_db(lambda: (loaded(1).state.value, loaded(1).day)) == ("final", ago(9))
 
 
-def test_a_guessed_day_is_not_asked_about_once_it_is_corrected(visitor, in_db):
+def test_warning_about_a_guessed_day_disappears_once_the_day_is_corrected(visitor, in_db):
     feng, text = visitor("feng"), f"党课记录\n传达{ago(9)}的通知。"
     feng.post("/meetings/new", status=303, units=in_db(lambda: unit("东一").id), place="祠堂", text=text)
     assert "推测" in feng.open("/meetings/1/check")
@@ -128,7 +128,7 @@ def test_a_guessed_day_is_not_asked_about_once_it_is_corrected(visitor, in_db):
     assert "推测" not in feng.open("/meetings/1/check")
 
 
-def test_no_button_of_the_present_form_takes_day_or_kind_from_the_text(visitor):
+def test_start_form_never_takes_the_day_or_kind_from_the_text_silently(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").paste(f"党课记录\n时间：{ago(9)}")
     buttons = feng.tree.get_element_by_id("main").xpath(".//*[@type='submit'] | .//button[not(@type)]")
     assert {button.get("name") for button in buttons} == {"begin", "act", "offer"}

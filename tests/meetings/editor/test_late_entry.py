@@ -50,7 +50,7 @@ def test_day_whose_year_is_certain_is_not_asked_about(feng, in_db, since, typed)
     assert in_db(lambda: loaded(1).day) == date(2026, 1, 19)
 
 
-def test_brief_of_a_late_entry_asks_for_the_year(feng, in_db):
+def test_brief_record_entered_late_asks_which_year_is_meant(feng, in_db):
     feng.press("只登记人数").press("保存", day="1月8日", present="9", kept_at="档案柜")
     assert "2025年1月8日，还是2026年1月8日" in feng.page
     feng.press("保存", day="2025年1月8日")

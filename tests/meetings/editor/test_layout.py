@@ -14,14 +14,14 @@ def rows(clerk):
     return [words_of(heading) for heading in clerk.tree.xpath("//*[@id='rows']//h2")]
 
 
-def test_open_rows_stand_before_the_buttons_and_answered_rows_after_them(visitor):
+def test_editor_lists_open_questions_above_the_buttons_and_answered_ones_below(visitor):
     feng = begun(visitor)
     assert rows(feng) == ["地点", "主持人", "记录人", "议题（选填）", "出席情况", "表决、批评", "定稿", "时间"]
     answered(feng)
     assert rows(feng) == ["表决、批评", "议题（选填）", "定稿", "时间", "地点", "主持人", "记录人", "出席情况"]
 
 
-def test_vote_card_gives_its_figures_once_and_its_result_only_after_the_press(visitor):
+def test_vote_card_shows_the_result_only_after_the_vote_is_entered(visitor):
     feng = answered(begun(visitor, VOTE))
     (card,) = feng.tree.find_class("vote")
     for hidden in card.find_class("visually-hidden"):

@@ -41,7 +41,7 @@ def test_agenda_item_autosaves_and_returns_its_new_version(feng, stored):
         assert stored(name)[0] == value
 
 
-def test_hints_refresh_on_new_words_after_another_writer_and_once_a_minute(visitor, feng, in_db):
+def test_autosave_refreshes_hints_when_text_or_writer_changes_or_after_a_minute(visitor, feng, in_db):
     def saved(person, **fields):
         person.client.environ_base["HTTP_HX_CURRENT_URL"] = MINUTES
         return person.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(**fields))
@@ -75,7 +75,7 @@ def test_concurrent_edit_of_an_item_shows_both_versions_to_choose_from(visitor, 
     assert stored("text")[0] == "冯月好所写"
 
 
-def test_a_too_long_or_missing_text_is_refused_in_place_and_nothing_typed_is_lost(feng, stored):
+def test_invalid_agenda_item_is_refused_and_keeps_the_typed_values(feng, stored):
     assert "请填写议题" in feng.fill_in(MINUTES, FIRST, htmx=True, status=422, **typed(title=""))
     whole = feng.fill_in(MINUTES, FIRST, status=422, **typed(presenter="名" * 41, points="先修东边"))
     assert ("最多 40 个字" in whole, whole.html.count("先修东边")) == (True, 1)
@@ -111,7 +111,7 @@ def test_criticism_items_are_hidden_and_locked_for_the_village(visitor, feng):
     assert ["互相批评" in person.open(RECORD) for person in (feng, liang)] == [True, False], "she wrote only a part"
 
 
-def test_pasted_criticism_is_ticked_at_once_and_can_be_unticked(visitor, feng, stored):
+def test_pasted_criticism_is_flagged_automatically_and_the_flag_can_be_cleared(visitor, feng, stored):
     answer = feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(text="互相批评：李丽华批评黄国权。"))
     assert ("已勾选“含批评意见”" in answer, " checked" in answer) == (True, True)
     assert "李丽华批评" not in visitor("liang").open("/search?words=批评黄国权")
@@ -119,7 +119,7 @@ def test_pasted_criticism_is_ticked_at_once_and_can_be_unticked(visitor, feng, s
     assert stored("is_criticism") == [False, False]
 
 
-def test_a_change_to_a_life_meeting_marks_all_items_as_criticism_and_outdates_their_forms(visitor, feng, stored, in_db):
+def test_changing_the_kind_to_life_meeting_marks_all_items_as_criticism(visitor, feng, stored, in_db):
     liang, drawn = visitor("liang"), feng.open(MINUTES)
     assert "整改清单，只给本支部" not in drawn
     liang.fill_in(MINUTES, FACTS, act="save", kinds=in_db(lambda: kinds_of("life_meeting")[0].id))

@@ -198,7 +198,7 @@ def test_unconfirmed_values_are_not_stored_and_submission_is_refused(name, visit
         ("word-table", ["时间", "地点", "主持人", "记录人", "出席情况", "出席情况", "表决"]),
     ],
 )
-def test_default_answers_that_contradict_the_text_lead_to_the_check(name, labels, visitor):
+def test_answers_that_contradict_the_text_redirect_to_the_check_page(name, labels, visitor):
     feng = (
         Clerk(visitor("feng"), "/meetings/new")
         .paste(minutes(name))

@@ -36,7 +36,7 @@ def test_proposed_day_follows_the_text_until_one_is_chosen_or_typed(visitor, in_
     assert in_db(lambda: loaded(1).day) == ago(2)
 
 
-def test_legacy_day_button_begins_the_record_but_a_typed_day_wins(visitor, in_db):
+def test_typed_day_overrides_the_day_of_the_legacy_start_button(visitor, in_db):
     for typed in ("", "前天"):
         visitor("feng").fill_in("/meetings/new?unit=4", kinds="1", day=typed, begin=f"{ago(5)} 09:00")
     assert in_db(lambda: [loaded(key).day for key in (1, 2)]) == [ago(5), ago(2)]

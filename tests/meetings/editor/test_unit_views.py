@@ -47,7 +47,7 @@ def test_moving_a_record_to_another_unit_keeps_its_text_and_replaces_the_roll(vi
         assert logged("meeting.handed_to_unit") == ["温家兴把会议记录 十一月党员大会 从樵东村换到东一"]
 
 
-def test_a_record_that_was_final_or_that_the_other_unit_has_already_is_not_moved(context):
+def test_changing_the_unit_is_refused_for_a_once_final_or_duplicate_record(context):
     joint, once_final = started("东一", "东二"), finalised("东一", title="定过稿")
     reopen(once_final, "漏记")
     void(loaded(sibling_records(joint)[0].id), "重复")
@@ -60,7 +60,7 @@ def test_a_record_that_was_final_or_that_the_other_unit_has_already_is_not_moved
             move_to_unit(loaded(meeting.id), unit(short_name), by=None, at=now())
 
 
-def test_attendance_is_there_again_when_a_mistaken_change_of_unit_is_taken_back(context):
+def test_moving_a_record_back_to_its_original_unit_restores_its_attendance(context):
     meeting = started("东一")
     for line in meeting.attendance:
         line.presence, line.note = Presence.ABSENT, f"{line.name}去广州"

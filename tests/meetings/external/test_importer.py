@@ -122,7 +122,7 @@ def test_head_count_ignores_extra_words_and_an_unreadable_one_only_warns(take_in
         assert (row.action, row.cells["expected"], len(row.row_findings)) == (Action.NEW, None, 1), written
 
 
-def test_register_without_years_is_read_as_last_year_and_asks_about_unknown_kinds(context):
+def test_register_import_takes_the_year_from_the_title_and_asks_about_unknown_kinds(context):
     rows = [
         [f"东一党支部{ON.year}年度组织生活登记表"],
         ["时间", "会议类型", "应到/实到"],
@@ -163,7 +163,7 @@ def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-def test_platform_import_ticks_existing_records_and_rolls_back_only_its_ticks(take_in):
+def test_platform_import_flags_existing_records_and_rollback_clears_only_those(take_in):
     final("东一", ON, "party_lecture", title="由这一批勾选", state=MeetingState.DRAFT)
     final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
     batch = take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]])

@@ -39,7 +39,7 @@ def fields(in_db):
     }
 
 
-def test_other_kind_unit_or_day_or_a_void_record_is_not_a_duplicate(in_db, visitor, path, fields):
+def test_record_is_no_duplicate_if_kind_unit_or_day_differs_or_the_other_is_void(in_db, visitor, path, fields):
     with in_db:
         for other in (("东一", ON, "party_lecture"), ("东二", ON), ("东一", ON.replace(day=10))):
             final(*other)
@@ -112,7 +112,7 @@ def test_invalid_brief_form_shows_an_error_for_each_mistake(in_db, visitor, path
         assert words in feng.submit(page, path, status=422, **fields | typed), typed
 
 
-def test_a_line_of_a_register_gets_its_first_version_when_it_is_reopened(context):
+def test_reopening_an_imported_record_creates_its_first_version(context):
     meeting = loaded(final("东一", ON, source=Source.PLATFORM).id)
     finalised_at = meeting.finalised_at
     reopen(meeting, "抄错")
@@ -139,7 +139,7 @@ def test_brief_record_is_corrected_on_one_page_and_versions_show_the_changes(vis
     assert in_db(lambda: attrgetter("sitting.title", "day")(loaded(1))) == ("春季大会", ON.replace(day=2))
 
 
-def test_brief_and_full_records_are_editable_only_on_their_own_page_while_open(visitor, in_db, begin, path, fields):
+def test_brief_and_full_records_cannot_be_edited_with_each_others_forms(visitor, in_db, begin, path, fields):
     feng = visitor("feng")
     feng.fill_in(path, **fields)
     feng.open("/meetings/1/entry", status=409)
@@ -164,7 +164,7 @@ def test_stale_correction_of_a_brief_conflicts_and_overwrites_nothing(visitor, i
     assert in_db(lambda: loaded(1).present) == 9
 
 
-def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):
+def test_imported_record_with_only_one_head_count_shows_that_count(visitor, in_db):
     for name, words in (("expected", "应到 9 人"), ("present", "实到 9 人")):
         with in_db:
             key = final("东一", ON, source=Source.WORKBOOK, **{name: 9}).id

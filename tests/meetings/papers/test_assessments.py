@@ -45,7 +45,7 @@ Signatures(roles=('监票人', '计票人', '党支部书记'), has_seal=True)""
     )
 
 
-def test_columns_and_sentences_that_would_be_empty_are_left_out():
+def test_assessment_papers_omit_empty_columns_and_sentences():
     record = varied(assessments=[graded("样例甲", "不合格")])
     del record.content["roll"][1:]
     assert "预备" not in read(assessment_form_of_record(record))

@@ -59,7 +59,7 @@ def test_the_page_shows_pasted_minutes_whole(context):
         assert text_of(stored_item_blocks(item)) == f"{text}{item.points}\n决议：{item.decision}"
 
 
-def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold, in_db):
+def test_documents_of_a_final_record_are_rendered_from_its_frozen_version(visitor, hold, in_db):
     key = hold(finalised, "东一")
     in_db(lambda: setattr(loaded(key).sitting, "place", "后来改的地点"))
     feng = visitor("feng")
@@ -138,7 +138,7 @@ def test_items_of_life_and_review_meetings_are_criticism_by_default(visitor, beg
         assert "1. 会议内容" in asked.open(f"/meetings/{key}"), "what an item is called is no secret"
 
 
-def test_criticism_is_printed_only_in_the_record_for_the_branch_and_the_office(visitor, hold, in_db):
+def test_criticism_is_printed_only_in_the_full_record_for_authorised_readers(visitor, hold, in_db):
     key = hold(criticised)
     in_db(lambda: confirm(loaded(key)))
     assert "不写入本件" in visitor("zhou").open(f"/meetings/documents/print?chosen={key}"), "the office passes them on"

@@ -90,7 +90,7 @@ def test_each_paper_says_what_the_record_holds(draw, case):
     assert [words for words in unsaid if words in text] == []
 
 
-def test_the_record_has_its_head_and_each_item_with_its_votes_and_tasks():
+def test_printed_record_has_a_header_and_each_item_with_its_votes_and_tasks():
     assert (
         read(record_papers(awkward(), "草稿")[0])
         == """\

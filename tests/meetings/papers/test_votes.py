@@ -54,7 +54,7 @@ def test_each_election_and_each_vote_on_a_person_has_its_ballot():
         ("甲乙丙丁戊己庚", "选举", "选　　票", 1),
     ],
 )
-def test_typed_ballot_is_a_vote_for_one_membership_and_short_ones_share_a_sheet(names, subject, title, copies):
+def test_typed_ballot_gets_its_title_and_copies_per_sheet_from_its_content(names, subject, title, copies):
     paper = typed_ballot("东一", date(2026, 7, 1), [*names], subject=subject, seats=None)
     assert (paper.title, paper.copies, subject in read(paper)) == (title, copies, True)
 
@@ -66,7 +66,7 @@ def test_typed_candidates_ignore_numbering_and_accept_any_separator():
     )
 
 
-def test_the_report_has_the_figures_in_the_order_in_which_they_are_read_out():
+def test_vote_report_lists_the_figures_in_the_order_of_their_announcement():
     record, election = awkward(), varied(vote=ELECTION | {"at": ""})
     assert (
         read(report_paper(record, record.votes[0]), report_paper(election, election.votes[0]))
@@ -130,7 +130,7 @@ Signed(author='样例镇样例村第一党支部委员会', day='年月日')"""
     )
 
 
-def test_each_decision_on_probation_has_its_own_words(context):
+def test_resolution_and_request_are_worded_for_each_kind_of_probation_decision(context):
     record = varied(vote={"person_name": "麦某"})
     for key, decision, title, enclosure in (
         (CONFIRMATION, "同意麦某同志转为中共正式党员，", "关于麦某同志转为中共正式党员的请示", "转正申请"),
@@ -145,7 +145,7 @@ def test_each_decision_on_probation_has_its_own_words(context):
 
 
 @pytest.mark.parametrize("key", [ADMISSION, CONFIRMATION, EXTENSION, DISMISSAL])
-def test_a_record_that_was_final_under_the_rules_of_2014_keeps_their_wording(context, key):
+def test_record_finalised_under_the_2014_rules_keeps_the_old_wording(context, key):
     for layout, is_old in ((6, True), (LAYOUT, False)):
         record = varied(vote={"person_name": "麦某", "decision_key": key}, layout=layout)
         text = read(resolution_paper(record, record.votes[0]), request_paper(record, record.votes[0]))

@@ -18,7 +18,7 @@ def write(person, text, **more):
     return list(dict.fromkeys(re.findall(r"/meetings/1/proposals/\w+", person.open(PAGE).html)))
 
 
-def test_record_with_proposals_is_finalised_after_confirming_early_full_membership(visitor, begin, in_db):
+def test_early_full_membership_vote_needs_confirmation_before_it_is_saved(visitor, begin, in_db):
     begin("东一", headings=[MINUTES])
     in_db(still_on_probation)
     feng = visitor("feng")

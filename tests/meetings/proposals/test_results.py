@@ -45,6 +45,6 @@ def test_winner_of_a_second_ballot_does_not_contradict_the_first():
         ("大家通过了修路方案", ["大家通过了修路方案"]),
     ],
 )
-def test_通过_contradicts_only_the_failed_vote_that_it_belongs_to(text, sentences):
+def test_text_saying_passed_contradicts_only_the_failed_vote_it_refers_to(text, sentences):
     failed = Vote(subject="修路方案", in_favour=4, outcome=Outcome.FAILED)
     assert contradictions(text, failed, Vote(subject="慰问", in_favour=8, outcome=Outcome.PASSED)) == sentences

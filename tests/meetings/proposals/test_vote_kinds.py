@@ -29,7 +29,7 @@ def test_vote_kind_needing_more_details_opens_its_prefilled_form(visitor, in_db)
     assert stored(in_db) == ([("voting.admission", "张青", "发展张青", 8)], "永久")
 
 
-def test_written_opinions_are_asked_for_and_a_kind_of_another_meeting_is_refused(visitor, in_db):
+def test_proposed_vote_is_refused_with_written_opinions_or_an_unsuitable_kind(visitor, in_db):
     feng = answered(begun(visitor, BY_STEPS + "\n另有一份书面意见。"))
     assert "请核对有没有会前的书面意见" in feng.press("记为预备党员转正").page
     assert "不能作这种表决" in feng.open("/meetings/1/minutes").press("记为", decision="voting.committee").page
@@ -54,7 +54,7 @@ def test_vote_method_differing_from_the_text_is_flagged_before_submission(visito
     assert "已提交" in feng.press("记录无误").press("提交主持人确认").page
 
 
-def test_admission_with_an_unread_method_goes_through_the_vote_form(visitor, in_db):
+def test_admission_vote_needs_the_form_if_its_method_was_not_recognised(visitor, in_db):
     feng = answered(begun(visitor, "讨论接收张青为预备党员。赞成9票，反对0票，是举手表决的。"))
     assert "没有读出表决方法，请核对是不是无记名投票" in feng.page
     feng.press("填写接收预备党员")

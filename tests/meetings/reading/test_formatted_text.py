@@ -80,7 +80,7 @@ def test_table_rows_split_at_tabs_and_short_rows_are_padded():
     ],
     ids=["joined", "torn apart by hand"],
 )
-def test_cells_are_joined_to_the_left_and_above_unless_that_would_cover_a_text(rows, spans):
+def test_table_cells_merge_left_and_up_unless_that_would_hide_text(rows, spans):
     (grid,) = blocks_of(f"[表格]\n{rows}\n[/表格]")
     assert " ".join(f"{cell.across}x{cell.down}" if cell else "-" for row in grid.rows for cell in row) == spans
 

@@ -13,7 +13,7 @@ def test_example_minutes_give_exactly_the_expected_votes_and_tasks(text, wanted)
     assert in_lines(read(text)) == [line for line in wanted if line[0] in "票事"]
 
 
-def test_nothing_is_read_out_of_rules_questions_opinions_and_other_days():
+def test_parser_finds_no_facts_in_rules_questions_opinions_or_past_events():
     lines = (Path(__file__).parent / "no_facts.txt").read_text("utf-8").splitlines()
     assert {line: said for line in lines if (said := in_lines(read(line)))} == {}
 

@@ -48,7 +48,7 @@ def test_bad_input_tests_cover_every_post_route_of_a_record(context):
 
 
 @pytest.mark.parametrize("endpoint", POSTS)
-def test_each_post_changes_an_open_record(wen, in_db, endpoint):
+def test_each_valid_post_request_changes_an_editable_record(wen, in_db, endpoint):
     before = in_db(stored)
     path, fields = in_db(lambda: sound_post(endpoint))
     wen.post(path, status=303, **fields)
@@ -60,7 +60,7 @@ def test_each_post_changes_an_open_record(wen, in_db, endpoint):
 @pytest.mark.parametrize(
     ("state", "htmx"), [(MeetingState.FINAL, False), (MeetingState.ARCHIVED, True), (MeetingState.VOID, False)]
 )
-def test_a_settled_record_refuses_each_form_and_post_with_a_sentence(wen, in_db, state, htmx):
+def test_final_archived_or_void_record_refuses_every_edit_with_a_message(wen, in_db, state, htmx):
     with in_db:
         confirm(meeting := loaded(1))
         if state is MeetingState.ARCHIVED:

@@ -30,7 +30,7 @@ def correct(meeting, **facts):
     committed(meeting)
 
 
-def test_a_chair_with_a_namesake_stays_the_chair_when_the_place_is_corrected(context):
+def test_correcting_the_place_keeps_the_link_to_a_chair_who_has_a_namesake(context):
     chair, _ = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07-01"))
     meeting = started("东一")
     meeting.chair_id, meeting.chair_name = chair.id, chair.name
@@ -117,7 +117,7 @@ def test_a_record_that_moves_to_another_kind_keeps_its_typed_number(context):
     assert meeting.number == 1
 
 
-def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed_back(context):
+def test_changing_the_kind_back_and_forth_does_not_duplicate_the_follow_up_item(context):
     task_given("东一", day=ago(9))
     meeting = started("东一")
     meeting.sitting.items[0].text = "路已量好。"
@@ -128,7 +128,7 @@ def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed
     assert len(started("东一", day=ago(1)).sitting.items) == 1
 
 
-def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(person):
+def test_record_is_refused_if_the_event_is_cancelled_or_the_unit_already_has_one(person):
     event, feng = published("东一"), person("feng")
     (own,), (other,) = start_record(outlined(), event=event, by=feng), start_record(outlined("东二"), event=event)
     assert (own.recorder_id, own.created_by_name) == (feng.member_id, "冯月好")
@@ -141,7 +141,7 @@ def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(person):
         assert "不能开始记录" in field_refusal(start_record, outlined(), event=unheld)
 
 
-def test_a_record_is_begun_from_an_hour_before_its_meeting_until_ten_years_after(context):
+def test_record_can_be_started_an_hour_before_the_meeting_or_ten_years_later(context):
     outline = outlined()
     for distance in (timedelta(hours=-1), timedelta(days=3660)):
         refuse_outline(outline, outline.starts_at + distance)

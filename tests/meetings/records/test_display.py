@@ -24,7 +24,7 @@ def test_guest_name_is_split_from_the_description():
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
 
 
-def test_a_heading_of_pasted_minutes_ends_at_its_first_comma_outside_titles_and_figures():
+def test_heading_ends_at_the_first_comma_that_is_not_in_a_title_or_number():
     for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章", "19:30的党课"):
         assert headings_in(f"一、{heading}，大家同意。") == [heading]
     assert headings_in("一、会议时间:19:30") == []
@@ -56,7 +56,7 @@ def test_people_are_listed_by_how_they_took_part():
     assert "（还有 1 人没有登记）" in record.figures_text
 
 
-def test_an_election_that_filled_some_seats_has_their_number_as_its_result():
+def test_result_of_a_partly_successful_election_is_the_number_elected():
     record = varied(vote={"outcome": "未通过", "candidates": [{"outcome": "通过"}, {"outcome": "未通过"}]})
     assert record.votes[0]["result"] == "当选 1 人"
 
@@ -65,7 +65,7 @@ def test_record_without_kinds_still_gets_one_sheet():
     assert varied(kinds=[]).sheet_kinds == [("", "样例样例")]
 
 
-def test_a_single_topic_has_no_number_and_pasted_minutes_name_each_vote_once():
+def test_subjects_leave_a_single_topic_unnumbered_and_name_each_vote_once():
     content = example_record("党课").content | {"tasks": []}
     item, vote = content["agenda"][0], content["votes"][0]
     assert Record(content | {"agenda": [item], "votes": []}).subjects == [item["title"]]

@@ -66,7 +66,7 @@ def test_only_the_branch_reads_criticism_on_page_version_print_and_word_file(vis
             assert [words for words in said if words in text] == (said if login in readers else []), (login, number)
 
 
-def test_the_village_reads_no_outcome_or_dissent_in_the_forms_of_a_draft(visitor, in_db):
+def test_draft_forms_hide_criticism_outcomes_and_dissent_from_the_village(visitor, in_db):
     later, voted = in_db(lambda: followed_up().id), in_db(lambda: voted_on().id)
     vote = in_db(lambda: loaded(voted).votes[0].id)
     liang, feng = visitor("liang"), visitor("feng")
@@ -88,7 +88,7 @@ def test_joint_sitting_hides_criticism_outcomes_from_other_branches(context, mon
     assert outcome_text(other.sitting.items[0].followed[0], other) == "已办结"
 
 
-def test_old_versions_that_do_not_mark_tasks_from_criticism_withhold_all_outcomes(context):
+def test_task_outcomes_are_withheld_in_old_versions_without_a_criticism_flag(context):
     content = content_in(confirm(followed_up(is_criticism=False)))
     (task,) = content["agenda"][0]["followed"]
     del task["is_criticism"]
@@ -104,7 +104,7 @@ def test_old_versions_that_do_not_mark_tasks_from_criticism_withhold_all_outcome
         ({"kinds": [{"key": "party_day", "name": ""}, {"key": "life_meeting", "name": ""}]}, [False, False, True]),
     ],
 )
-def test_without_criticism_hides_related_problems_and_dissent_and_all_files(changes, hidden):
+def test_without_criticism_hides_task_problems_vote_dissent_and_file_names(changes, hidden):
     """The rows are of the first item, of the second, and of none."""
     rows = [
         {"item_id": key, "problem": "迟到", "dissent": "太贵", "name": "何某", "words": "检讨"} for key in (1, 2, None)

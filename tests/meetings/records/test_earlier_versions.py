@@ -36,7 +36,7 @@ def places_with(words, person):
 
 @pytest.mark.parametrize("correction", ["kind", "answer"])
 @pytest.mark.parametrize("end", ["final", "void"])
-def test_criticism_closed_by_a_correction_is_closed_in_earlier_versions(visitor, in_db, correction, end):
+def test_restricting_a_corrected_record_also_restricts_its_earlier_versions(visitor, in_db, correction, end):
     feng = reopened(visitor)
     stored = in_db(lambda: loaded(1).versions[0].content)
     assert len(places_with("照顾亲戚", visitor("ji"))) == 5
@@ -72,9 +72,7 @@ def test_deleted_criticism_stays_restricted_after_the_record_is_unrestricted(vis
 
 
 @pytest.mark.parametrize(("closed_text", "is_shown"), [("一句批评。", True), ("一句批评。先修屋顶。", False)])
-def test_outsiders_see_an_earlier_open_item_unless_the_restricted_text_changed_too(
-    visitor, in_db, closed_text, is_shown
-):
+def test_outsiders_see_an_old_unrestricted_item_unless_the_criticism_changed_too(visitor, in_db, closed_text, is_shown):
     with in_db:
         meeting = ready("东一", headings=["互评"])
         closed_item, open_item = meeting.sitting.items
@@ -108,7 +106,7 @@ def test_file_deleted_by_a_correction_is_restricted_and_the_other_stays_readable
     assert "这一版的 1 个已删除的附件只给本支部和党建办查看" in visitor("ji").open(VERSIONS)
 
 
-def test_void_record_of_a_joint_meeting_closes_with_the_shared_text(visitor, in_db):
+def test_void_joint_record_is_restricted_when_the_shared_text_is_restricted(visitor, in_db):
     with in_db:
         meeting = finalised("东一", "东二")
         void(meeting, "重复")

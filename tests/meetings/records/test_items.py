@@ -40,7 +40,7 @@ def test_a_run_of_saves_by_one_person_is_logged_once(start, person):
     assert item.is_criticism
 
 
-def test_only_an_empty_item_is_removed_and_an_agenda_has_a_limit(context):
+def test_agenda_refuses_removing_a_used_item_or_adding_more_than_sixty(context):
     meeting = loaded(task_given("东一", headings=[*map(str, range(60))]).meeting_id)
     with_task, with_vote, written, empty, *_ = meeting.sitting.items
     meeting.votes.append(a_vote(item_id=with_vote.id))
@@ -53,14 +53,14 @@ def test_only_an_empty_item_is_removed_and_an_agenda_has_a_limit(context):
     assert add_item(meeting, "其他", by=None, at=now()).position == 61
 
 
-def test_only_item_ignores_the_task_follow_up_item(start):
+def test_only_item_function_ignores_the_item_that_follows_up_tasks(start):
     assert only_item(start("东二", headings=["修路", "学习"])) is None
     task_given("东一", day=ago(9))
     meeting = start("东一", headings=["学习"])
     assert (len(meeting.sitting.items), only_item(meeting).title) == (2, "学习")
 
 
-def test_task_tracks_its_owners_over_time_and_does_not_repeat_the_name():
+def test_task_reports_who_owned_it_on_a_given_day():
     task = Task(text="何大量路", owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
     assert task.text_with_owner(task.first_owner) == "何大量路"
     assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1), (7, 1))] == ["何大", "何二", "何三"]

@@ -6,7 +6,7 @@ from tests.meetings.ready import ready
 from xiqiao.meetings.records.display import record_of
 
 
-def test_a_typed_number_is_printed_can_be_removed_and_outlasts_a_form_without_the_field(visitor, in_db):
+def test_record_number_can_be_set_or_cleared_and_is_kept_if_the_field_is_absent(visitor, in_db):
     in_db(lambda: ready("东一"))
     feng = visitor("feng")
     for typed, status, stored in (("3", 303, 3), ("", 303, None), ("１２", 303, 12), ("0", 422, 12), (None, 303, 12)):

@@ -13,7 +13,7 @@ from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF
 from xiqiao.meetings.votes.rules import ADMISSION, DISMISSAL, ELECTION, OFFICERS
 
 
-def test_retention_is_the_longest_term_of_kinds_and_votes_on_the_meeting_day(context):
+def test_retention_is_the_longest_period_required_by_the_records_kinds_and_votes(context):
     since = ago(9)
     for position, (key, name) in enumerate({"reading": "读书会", "hearing": "听证会", "tea": "茶话会"}.items(), 90):
         db.session.add(Kind(key=key, name=name, whose=Whose.MEMBERS, position=position))

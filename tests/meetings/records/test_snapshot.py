@@ -89,7 +89,7 @@ def test_version_differences_use_the_labels_of_the_page():
     } <= {(change.label, change.new) for change in changes}
 
 
-def test_order_of_items_earlier_tasks_and_captions_are_differences_too():
+def test_differences_include_item_order_followed_up_tasks_and_captions():
     old, new = json.loads(OF_0035), json.loads(OF_0035)
     new["agenda"].reverse()
     new["agenda"][0]["followed"].append({"text": "修门", "owner": "甲", "state": ""})
@@ -160,7 +160,7 @@ def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visi
     assert "校验码相符" in feng.open("/meetings/1/versions")
 
 
-def test_a_thousand_lines_that_all_changed_a_little_are_compared():
+def test_differences_can_compare_a_thousand_slightly_changed_lines():
     old, new = json.loads(OF_0035), json.loads(OF_0035)
     lines = [f"第{number:04}位同志发言，同意修缮方案" for number in range(1000)]
     old["agenda"][0]["text"] = "\n".join(["开会", *lines, "散会"])

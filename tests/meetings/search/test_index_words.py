@@ -32,7 +32,7 @@ def test_text_is_tokenised_into_bigrams_and_normalised_words(text, expected):
      ("AED aed", ["aed"], False), ("1", ["1"], False), ("AED培训", ["aed", "培训"], False), ("培训AED", ["培训", "训", "aed"], False),
      ("10月", ["10", "月"], True)],
 )  # fmt: skip
-def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
+def test_search_term_is_parsed_into_a_sequence_of_tokens(words, expected, is_prefix):
     (term,) = terms_of(words)
     assert (list(term.tokens), term.is_prefix) == (expected, is_prefix)
 

@@ -50,7 +50,7 @@ def test_global_search_lists_minutes_after_title_matches(visitor, begin):
     assert re.search("反映一件事.*十一月党员大会", visitor("feng").open("/find?words=路灯").words)
 
 
-def test_note_hit_links_to_its_task_and_scattered_words_link_to_their_records(visitor, in_db):
+def test_search_links_notes_to_their_task_and_scattered_words_to_the_record_list(visitor, in_db):
     with in_db:
         note_progress(
             give_task(started(title="青石板"), None, Task(text="把路量好", owner_name="何某")),

@@ -44,7 +44,7 @@ def test_newest_meeting_comes_first_in_search_results(context, person):
     assert items_found(person("feng"), "修路") == [5, 6, 1, 2, 3, 4]
 
 
-def test_each_kind_of_passage_shows_its_own_text_and_leads_to_its_place(app, context, person):
+def test_search_hit_has_the_right_excerpt_and_link_for_each_kind_of_passage(app, context, person):
     meeting = final("东一", date(2025, 5, 8), title="修路会", votes=[a_vote(subject="修路", dissent="太贵")])
     written(meeting, "先[粗]修[/粗]路", presenter="何某", decision="同意")
     close_task(task_given(problem="路窄", headings=["其他"]), "路宽")

@@ -50,7 +50,7 @@ def test_task_note_is_found_only_by_users_who_may_open_the_task(start, person):
     assert finders("把路量好", person) == READERS | {"hebo", "mai"}, "mai stands on the roll and reads the record"
 
 
-def test_search_shows_drafts_to_staff_final_records_to_the_roll_and_void_to_none(start, person):
+def test_search_visibility_depends_on_whether_a_record_is_draft_final_or_void(start, person):
     meeting = start("东一", kinds=("life_meeting",))
     (item,) = written(meeting, "青石板")
     for item_id in (None, item.id):

@@ -34,7 +34,7 @@ def given(in_db):
     return in_db(lambda: task_given("东一", owner="何炳坤", day=HELD, due=DUE).id)
 
 
-def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, begin):
+def test_task_form_links_owners_on_the_roll_and_reports_unmatched_names(visitor, in_db, begin):
     key = begin("东一", headings=["修路"])
     feng = visitor("feng")
     address = f"/meetings/{key}/tasks/new?item=1"
@@ -102,7 +102,7 @@ def test_the_branch_closes_and_reopens_a_task(visitor, given, in_db):
     ]
 
 
-def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db, begin):
+def test_task_is_closed_with_the_entered_completion_date(visitor, given, in_db, begin):
     """Records are mostly written afterwards, and tell what had been done by their day."""
     evening = begin(day=ago(1))
     in_db(lambda: setattr(loaded(evening).sitting.items[0], "text", "逐项说明了进展。"))
@@ -140,7 +140,7 @@ def test_a_task_is_closed_with_one_press_at_the_next_meeting(visitor, given, in_
     assert in_db(lambda: one(Task).closed_on) == held
 
 
-def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, given):
+def test_task_list_can_be_filtered_and_is_sorted_by_due_date(visitor, in_db, given):
     with in_db:
         meeting = loaded(1)
         values = ({"due_on": HELD}, {"problem": "账目不清"}, {"owner_name": "冯月好", "due_on": HELD})
@@ -225,6 +225,6 @@ def test_task_of_a_final_record_can_be_reassigned_and_papers_keep_the_old_owner(
         assert content_of(between)["agenda"][0]["followed"][0]["owner"] == "黄国权", "who had it on that day"
 
 
-def test_a_task_is_handed_on_to_a_namesake_by_the_name_on_the_roll(context):
+def test_birth_month_in_an_owners_name_selects_the_right_namesake(context):
     _, younger = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07"))
     assert among_members(unit("东一"), ["陈伟强（1990-07生）", "陈伟强"]) == [younger.id, None]

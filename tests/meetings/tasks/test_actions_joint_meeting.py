@@ -16,7 +16,7 @@ def owner_ids(task):
     return {owner.member_id for owner in task.owners}
 
 
-def test_task_can_go_to_a_cadre_of_another_branch_and_the_message_names_it(visitor, in_db, begin):
+def test_joint_meeting_task_can_be_assigned_to_a_cadre_of_another_branch(visitor, in_db, begin):
     wen, address = visitor("wen"), f"/meetings/{begin('樵东村', kinds=JOINT)}/tasks/new"
     given = wen.fill_in(address, text="协调改造公交站", owner_name="陈立民")
     branch = in_db(lambda: member("陈立民").branch.short_name)
@@ -26,7 +26,7 @@ def test_task_can_go_to_a_cadre_of_another_branch_and_the_message_names_it(visit
     assert in_db(lambda: owner_ids(one(Task)) == {member(name).id for name in ("陈立民", "周小敏", "何炳坤")})
 
 
-def test_outside_owners_are_not_matched_for_namesakes_criticism_or_branch_meetings(context):
+def test_outside_owner_is_not_linked_if_ambiguous_restricted_or_not_a_joint_meeting(context):
     assert not owner_ids(task_given("东一", owner="陈立民"))
     meeting = started("樵东村", kinds=JOINT, headings=["批评"])
     meeting.sitting.items[-1].is_criticism = True

@@ -74,7 +74,7 @@ def test_criticism_task_is_withheld_on_all_pages_even_without_an_agenda_item(vis
     assert "不及时" in visitor("hebo").open(f"/tasks/{task}"), "an owner reads it"
 
 
-def test_task_form_promises_restricted_readers_only_for_withheld_tasks(visitor, hold):
+def test_task_form_mentions_restricted_access_only_for_a_criticism_item(visitor, hold):
     address, feng = (
         f"/meetings/{hold(found_wanting, is_criticism=True, kinds=('members_meeting',))}/tasks/new",
         visitor("feng"),
@@ -94,7 +94,7 @@ def test_every_form_of_a_task_says_who_reads_it(visitor, hold):
     assert "看得到查出的问题" in feng.open("/tasks/1/owner")
 
 
-def test_only_a_reader_of_the_criticism_is_offered_to_hand_its_task_on(visitor, hold):
+def test_only_readers_of_the_criticism_are_offered_to_reassign_its_task(visitor, hold):
     hold(found_wanting, is_criticism=True)
     assert ["变更责任人" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
 

@@ -235,7 +235,7 @@ sign-in.docx?form=plain 签到表（Word，通用格式）"""
     assert record_words(visitor, of_two_kinds, path="documents/sign-in").strip() == "请签到：支部党员大会"
 
 
-def test_final_record_uses_the_chosen_kinds_template_even_if_it_is_retired(visitor, of_two_kinds, in_db):
+def test_final_record_can_still_use_the_template_of_a_deactivated_kind(visitor, of_two_kinds, in_db):
     with in_db:
         confirm(loaded(of_two_kinds))
         kind = kinds_of("party_day")[0]

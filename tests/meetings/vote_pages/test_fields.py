@@ -47,5 +47,5 @@ def test_a_line_of_the_tally_sheet_is_read(shown, lines):
 
 
 @pytest.mark.parametrize("name", ["李得", "王小得", "李得胜", "一丁", "李强（2组）", "阿依古丽·买买提", "王不凡"])
-def test_a_name_may_look_like_a_word_of_the_tally(name):
+def test_candidate_name_resembling_a_tally_keyword_is_parsed_as_a_name(name):
     assert parse_candidate(f"{name} 35 4").name == name

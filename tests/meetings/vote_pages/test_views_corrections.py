@@ -47,7 +47,7 @@ def test_vote_can_be_recounted_after_attendance_changed(feng, in_db):
     assert ("到会情况在表决后改过" in page, "赞成 8 票，超过" in page) == (False, True)
 
 
-def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, feng, in_db):
+def test_correcting_a_vote_keeps_it_attached_to_its_restricted_item(visitor, feng, in_db):
     feng.post("/meetings/1/items", title="其他")
     feng.fill_in(EDIT, item_id=2)
     assert "总是迟到" in visitor("liang").open("/meetings/1")

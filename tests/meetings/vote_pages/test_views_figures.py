@@ -73,7 +73,7 @@ def test_election_form_takes_one_candidate_per_line(feng, in_db):
         assert retention_of(loaded(1)) == "永久"
 
 
-def test_vote_of_people_not_on_a_roll_takes_typed_head_counts(feng):
+def test_vote_of_people_outside_the_roll_requires_typed_head_counts(feng):
     page = take(feng, "representatives", 422, method="hands", in_favour=11, against=-1)
     for words in ("不在本系统的名册上", "请填写应到人数", "不小于 0"):
         assert words in page

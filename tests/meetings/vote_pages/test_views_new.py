@@ -41,7 +41,7 @@ def test_vote_form_preselects_the_given_item_unless_it_is_criticism(recorder_of,
         assert (fields_of(page)["item_id"], fields_of(page)["subject"], "互评" in page) == (item, subject, False)
 
 
-def test_sole_criticism_item_is_not_offered_for_a_vote_and_the_task_form_warns(feng, in_db):
+def test_vote_form_does_not_offer_the_only_agenda_item_if_it_is_criticism(feng, in_db):
     assert fields_of(feng.open(url()))["item_id"] == "1"
     in_db(lambda: setattr(loaded(1).sitting.items[0], "is_criticism", True))
     assert "item_id" not in fields_of(feng.open(url()))

@@ -89,7 +89,7 @@ def test_invalid_voting_rule_is_refused_with_advice(old, new, sentence):
         parse_rule(RULE.replace(old, new))
 
 
-def test_a_share_is_a_proper_fraction_and_is_said_in_words_up_to_tenths():
+def test_share_must_be_a_proper_fraction_and_is_spelled_out_up_to_tenths():
     assert ShareKind().parse(" ２/６") == "1/3"
     for text in ("0.3", "1/0", "0/3", "3/3"):
         with pytest.raises(ValueError, match="分数"):
@@ -115,12 +115,12 @@ def test_rule_change_preview_refuses_invalid_text_and_shows_a_valid_rule(visitor
         ("东一", "talk", "", 6),
     ],
 )
-def test_each_meeting_kind_offers_its_own_decisions_and_those_of_villagers(start, short, kind, usual, count):
+def test_offered_decisions_depend_on_the_kind_of_meeting(start, short, kind, usual, count):
     meeting = start(short, kinds=(kind,))
     assert ([rule.label for rule in usual_decisions(meeting)], len(decisions_at(meeting))) == (usual.split(), count)
 
 
-def test_only_a_dismissal_may_come_before_the_day_on_which_the_probation_ends(start):
+def test_vote_before_the_probation_ends_is_refused_unless_it_is_a_dismissal(start):
     meeting = start("第一小组", day=date(2026, 6, 1))
     due, early = probationer("麦小禾", "2025-06-01").id, probationer("麦小穗", "2025-06-02").id
     for member_id, decision, words in (

@@ -42,7 +42,7 @@ def test_voting_rule_survives_a_show_and_parse_round_trip(rule):
 
 
 @given(st.text(max_size=60) | st.lists(st.sampled_from(RESOLUTION.splitlines()), max_size=7).map("\n".join))
-def test_any_text_is_either_a_rule_or_refused_with_a_sentence(text):
+def test_any_text_parses_as_a_voting_rule_or_raises_a_readable_error(text):
     try:
         lines = VotingRuleKind().parse(text)
     except ValueError as error:

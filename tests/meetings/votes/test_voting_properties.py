@@ -48,7 +48,7 @@ def test_possible_figures_are_not_refused(case):
 
 
 @given(possible_votes())
-def test_one_more_vote_in_favour_never_makes_it_fail(case):
+def test_extra_vote_in_favour_never_makes_a_passed_motion_fail(case):
     rule, figures = case
     if figures.present == figures.in_favour:
         return
@@ -58,7 +58,7 @@ def test_one_more_vote_in_favour_never_makes_it_fail(case):
 
 
 @given(possible_votes(), st.booleans())
-def test_nothing_passes_without_quorum_and_nothing_without_the_votes_it_needs(case, is_deferred):
+def test_motion_passes_only_with_a_quorum_and_the_required_votes(case, is_deferred):
     rule, figures = case
     verdict = decide(rule, figures, is_deferred=is_deferred, close=CLOSE)
     votes = figures.in_favour + figures.written
@@ -96,7 +96,7 @@ def test_more_votes_than_people_are_always_refused(case, which, more):
 
 
 @given(st.integers(1, 40), st.integers(0, 8), st.lists(st.integers(0, 40), min_size=1, max_size=6), st.integers(1, 4))
-def test_nobody_is_elected_beyond_the_seats_or_before_somebody_with_more_votes(present, absent, votes, seats):
+def test_election_fills_at_most_its_seats_in_order_of_votes(present, absent, votes, seats):
     stood = [CandidateResult(f"候选人{number}", min(count, present)) for number, count in enumerate(votes)]
     election = elect(
         RULES["election"], Figures(present + absent, present, issued=present, returned=present), seats, stood

@@ -23,7 +23,7 @@ from xiqiao.meetings.tasks.actions import close_task_unchecked, correct_task, re
 from xiqiao.meetings.workflow.actions import archive, finalise_external, give_back
 
 
-def test_a_record_is_submitted_or_finalised_only_if_it_is_complete_and_its_meeting_is_over(context):
+def test_record_cannot_be_finalised_if_incomplete_or_before_the_meeting_ends(context):
     meeting = ready("东一")
     for action in (ask_confirmation, confirm, usual(finalise_external)):
         assert "才结束" in field_refusal(action, meeting, at=meeting.sitting.ends_at - timedelta(seconds=1))
@@ -35,7 +35,7 @@ def test_a_record_is_submitted_or_finalised_only_if_it_is_complete_and_its_meeti
         assert "材料另存" in field_refusal(action, meeting)
 
 
-def test_the_paper_is_signed_between_the_day_of_the_meeting_and_today(context):
+def test_paper_signature_date_must_lie_between_the_meeting_and_today(context):
     meeting = ready("东一")
     for signed_on, words in ((None, "请填写"), (ago(4), "早于"), (soon(1), "晚于")):
         assert words in field_refusal(confirm, meeting, Confirmation.PAPER, signed_on=signed_on)
@@ -44,7 +44,7 @@ def test_the_paper_is_signed_between_the_day_of_the_meeting_and_today(context):
     assert meeting.finalised_at == meeting.sitting.ends_at
 
 
-def test_the_recorder_does_not_confirm_in_the_place_of_a_dead_chair(context):
+def test_recorder_cannot_confirm_on_behalf_of_a_deceased_chair(context):
     meeting, secretary = ready("东一", chair="何炳坤"), account("wen")
     meeting.recorder_id = secretary.member_id
     assert "why_not: 您是记录人" in field_refusal(
@@ -94,7 +94,7 @@ def test_each_step_is_logged_and_outdates_open_forms(context):
     ]
 
 
-def test_tasks_of_a_final_record_are_fixed_and_those_of_a_void_one_stay_closed(context):
+def test_tasks_cannot_be_edited_in_a_final_record_or_reopened_in_a_void_one(context):
     meeting = ready("东一")
     task = give_task(meeting, None, Task(text="量路", owner_name="甲"))
     confirm(meeting)
@@ -133,7 +133,7 @@ def test_reopened_and_void_records_keep_their_numbers(context):
     assert record_of(started("东一", day=on), reads_criticism=True).ordinal == ""
 
 
-def test_an_event_is_held_while_its_record_is_final_and_not_void(context):
+def test_event_has_the_state_held_only_while_its_record_is_final(context):
     event = published("东一")
     meeting = made_ready(committed(start_record(outlined(), event=event)[0]))
     confirm(meeting)

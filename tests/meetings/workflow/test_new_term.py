@@ -57,7 +57,7 @@ def posts(in_db):
     return in_db(lambda: {(post.member.name, post.kind.label) for post in posts_held(unit("东一").id, today())})
 
 
-def test_check_objects_to_当选_in_an_invalid_election_until_the_count_is_confirmed(election):
+def test_check_flags_a_text_that_names_winners_of_an_invalid_election(election):
     assert "再勾上“支部党员大会”" in election.page
     [difference] = election.press("登记纸质签字").differences
     assert "郭美玲、李丽华、温家兴当选" in difference
@@ -89,7 +89,7 @@ def test_final_paper_names_the_members_left_out_of_the_election(election):
 @pytest.mark.parametrize(
     ("since", "consent_on"), [(DAY, None), (DAY, date(2026, 12, 22)), ("2026-12-22", date(2026, 12, 1))]
 )
-def test_leaving_out_is_refused_without_ground_and_consent_by_that_day(election, in_db, since, consent_on):
+def test_member_cannot_be_left_out_without_a_reason_approved_by_the_meeting_day(election, in_db, since, consent_on):
     ground = {"left_out_class": LeftOutClass.LONG_AWAY, "left_out_scope": LeftOutScope.ELECTION}
     member_id = in_db(
         lambda: enter(member("黄国权"), FactKind.LEFT_OUT, since, consent_on=consent_on, **ground).member_id
@@ -118,7 +118,7 @@ def test_committee_record_is_refused_until_its_elected_secretary_is_on_the_roll(
     assert ("郭美玲", "书记") in posts(in_db)
 
 
-def test_committee_record_proposes_the_term_of_an_unregistered_election(election, visitor):
+def test_committee_record_prompts_to_register_the_newly_elected_term(election, visitor):
     leave_out(election, "黄国权")
     feng = first_meeting(visitor)
     assert "2026年12月21日选出的新一届还没有登记" in feng.page

@@ -52,7 +52,7 @@ def test_expected_members_need_an_attendance_mark_and_absentees_a_reason(context
     assert missing(meeting) == "", "a talk with a guest alone"
 
 
-def test_a_vote_in_the_text_must_be_entered_or_refused_and_a_task_need_not(context):
+def test_unhandled_vote_proposal_blocks_finalising_but_a_task_proposal_does_not(context):
     meeting = ready("东一")
     meeting.sitting.items[0].text = "讨论修路，赞成8票。由罗耀祥负责。"
     assert missing(meeting) == "check:表决与原文不一致，待核对。"
@@ -95,7 +95,7 @@ def test_an_absent_lecturer_or_recorder_is_pointed_out(start):
     assert {"授课人或汇报人何炳坤记为缺席，请核对。", "记录人冯月好记为缺席，请核对。"} <= set(hints(meeting))
 
 
-def test_an_absent_chair_too_few_people_a_doubtful_vote_and_a_late_entry_are_pointed_out(start):
+def test_hints_flag_an_absent_chair_low_attendance_and_a_wrong_vote_time(start):
     meeting = start("东一", kinds=("committee_meeting",), day=ago(40))
     line_of(meeting, "温家兴").presence = Presence.ABSENT
     meeting.votes.append(a_vote(minute=0))

@@ -22,7 +22,7 @@ def state():
     return loaded(1).state
 
 
-def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, hold, in_db):
+def test_secretary_is_asked_to_confirm_if_the_chair_has_no_account(visitor, hold, in_db):
     """罗耀祥 has no account: nobody would ever have heard of it."""
     hold(ready, "东一", chair="罗耀祥")
     feng, wen = visitor("feng"), visitor("wen")
@@ -36,7 +36,7 @@ def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, 
     assert not in_db(lambda: can_chair_sign_in(Meeting(chair_name="外来的人")))
 
 
-def test_the_secretary_confirms_as_delegate_but_only_what_the_page_showed(visitor, hold, in_db):
+def test_delegate_confirmation_is_refused_if_the_record_changed_meanwhile(visitor, hold, in_db):
     hold(ready, "东一", chair="何炳坤")
     wen = visitor("wen")
     page = wen.open(CONFIRMATION)
@@ -50,7 +50,7 @@ def test_the_secretary_confirms_as_delegate_but_only_what_the_page_showed(visito
 
 
 @pytest.mark.parametrize("kind", [FactKind.DIED, FactKind.LEFT_PARTY])
-def test_the_secretary_confirms_for_a_chair_who_died_or_left_and_says_why(visitor, in_db, hold, kind):
+def test_secretary_can_confirm_with_a_reason_if_the_chair_died_or_left(visitor, in_db, hold, kind):
     hold(awaiting, "东一", chair="何炳坤")
     hold(awaiting, "东一", chair="何炳坤", kinds=("life_meeting",))
     wen = visitor("wen")
@@ -77,7 +77,7 @@ def test_record_can_be_archived_reopened_voided_and_restored_from_its_page(visit
     assert in_db(state) is MeetingState.DRAFT
 
 
-def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_db):
+def test_versions_page_verifies_digests_and_shows_the_differences(visitor, hold, in_db):
     hold(finalised, "东一")
     with in_db:
         meeting = loaded(1)
@@ -100,7 +100,7 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
     assert "地点 东一祠堂 村委会" in feng.open(VERSIONS).words
 
 
-def test_members_read_what_is_final_and_no_draft(visitor, hold):
+def test_members_can_read_final_records_but_not_drafts(visitor, hold):
     hold(finalised, "东一")
     draft, mai, inspector = f"/meetings/{hold(ready, '东一')}", visitor("mai"), visitor("ji")
     mai.open(draft, status=404)
@@ -129,7 +129,7 @@ def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor,
         assert (WITHHELD in first) is not reads, login
 
 
-def test_paper_signature_redirects_to_the_record_and_confirming_to_the_next_one(visitor, hold):
+def test_confirming_a_record_redirects_to_the_next_one_unless_signed_on_paper(visitor, hold):
     hold(ready, "东一")
     for days in (2, 4, 5):  # the records 2, 3 and 4
         hold(awaiting, "东一", day=ago(days), title=f"{days}天前")
@@ -142,7 +142,7 @@ def test_paper_signature_redirects_to_the_record_and_confirming_to_the_next_one(
     assert "《2天前》定稿" in wen.open(then)
 
 
-def test_the_chair_gives_a_record_back_with_a_note_and_confirms_it_later(visitor, hold, in_db):
+def test_chair_can_return_a_record_with_a_note_and_confirm_it_later(visitor, hold, in_db):
     hold(awaiting, "东一", chair="何炳坤")
     hebo, feng = visitor("hebo"), visitor("feng")
     assert "已经提交过" in feng.post(REQUEST)

@@ -179,7 +179,7 @@ def test_the_printed_book_has_the_lists_and_then_each_final_record(visitor, in_d
     assert in_db(lambda: logged("access.")) == [BOOK_EXPORTED] * 2
 
 
-def test_the_book_of_a_new_branch_says_what_is_not_registered_and_a_village_has_none(visitor, in_db):
+def test_yearbook_marks_unregistered_data_and_is_refused_for_a_village(visitor, in_db):
     with in_db:
         village = unit("樵东村")
         branch = create_unit(UnitKind.RESIDENTIAL_BRANCH, "新村支部", "新村", village, is_functional=True)
@@ -245,7 +245,7 @@ def test_criticism_is_in_no_book_even_for_the_office(visitor, in_db):
 # -- 归档文件目录
 
 
-def test_the_list_of_the_archive_names_settled_records_in_the_order_of_their_days(visitor, in_db):
+def test_archive_list_shows_final_and_archived_records_in_date_order(visitor, in_db):
     with in_db:
         meeting = ready("东一", day=LAST, title="五月会", kinds=("members_meeting", "party_lecture"))
         meeting.number = 1

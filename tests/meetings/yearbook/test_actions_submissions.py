@@ -59,7 +59,7 @@ def test_submitted_yearbook_is_served_unchanged_to_higher_units(visitor, in_db):
     )
 
 
-def test_a_record_finalised_while_the_book_is_built_asks_for_another_submission(visitor, in_db, monkeypatch):
+def test_yearbook_must_be_resubmitted_if_a_record_was_finalised_during_its_build(visitor, in_db, monkeypatch):
     def build_while_a_colleague_saves(_papers):
         with ThreadPoolExecutor(1) as colleague:
             colleague.submit(in_db, lambda: final("东一", MAY)).result()
@@ -143,7 +143,7 @@ def test_year_filter_defaults_to_the_previous_year_in_january(app, monkeypatch, 
     assert (field.data, [int(key) for key, *_ in field.choices]) == (year, [*range(2027, 2016, -1)])
 
 
-def test_a_year_for_which_no_book_was_due_is_not_called_submitted(visitor, in_db):
+def test_yearbook_overview_says_nothing_is_missing_if_no_book_was_due(visitor, in_db):
     address = f"/meetings/books/{unit_id(in_db, '西樵镇')}"
     for page in (address, f"{address}/missing"):
         assert "没有应报而未报" in visitor("zhou").open(f"{page}?year={YEAR - 8}")

@@ -90,7 +90,7 @@ def test_branch_year_page_shows_a_table_and_a_summary_paragraph(in_db, visitor):
     assert "陈老" not in words
 
 
-def test_a_village_adds_up_its_branches_and_its_own_records(in_db, visitor):
+def test_village_figures_add_up_its_branches_and_its_own_records(in_db, visitor):
     address, lin = f"/meetings/books/{in_db(a_year)[0]}", visitor("lin")
     words = lin.open(f"{address}?year={YEAR}").words
     assert (
@@ -108,7 +108,7 @@ def test_a_village_adds_up_its_branches_and_its_own_records(in_db, visitor):
     ]
 
 
-def test_the_paragraph_says_so_if_only_some_reviews_have_grades(context):
+def test_year_summary_notes_when_only_some_member_reviews_have_grades(context):
     figures = YearFigures(db.session.get_one(Unit, a_year()[0]), YEAR, today())
     assert "。民主评议党员2名" in year_paragraph(figures)
     figures.rows[-1].figures.meetings["member_review"] += 1
@@ -140,7 +140,7 @@ def test_the_book_files_a_life_meeting_in_the_year_in_which_it_counts(context):
     assert books == [["上年", "合开"], ["合开", "本年", "未问"]]
 
 
-def test_neither_the_first_imported_list_nor_a_merger_is_a_transfer(context):
+def test_year_figures_do_not_count_the_first_import_or_a_merger_as_transfers(context):
     village = village_with("新一", "新二")
     enrol("陈老", short="新一")
     enrol("李老", short="新二")
@@ -155,7 +155,7 @@ def test_neither_the_first_imported_list_nor_a_merger_is_a_transfer(context):
     assert +counts == {"branches": 1, "members": 5, "admitted": 1, "moved_in": 1}
 
 
-def test_the_year_costs_no_more_statements_with_more_branches(in_db, visitor, statements):
+def test_query_count_of_year_figures_does_not_grow_with_the_number_of_branches(in_db, visitor, statements):
     def count(path):
         lin.open(path)
         with statements() as seen:

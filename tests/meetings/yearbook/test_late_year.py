@@ -92,7 +92,7 @@ def test_building_a_yearbook_does_not_block_other_writers(visitor, in_db, monkey
     assert saves == [1, 1]
 
 
-def test_page_and_book_say_why_nothing_was_due_before_the_branch_began(visitor, in_db):
+def test_yearbook_names_the_branchs_start_date_to_explain_missing_duties(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = date(YEAR, 12, 27)
     feng = visitor("feng")
@@ -124,7 +124,7 @@ def test_book_has_the_totals_of_the_review_without_names(context):
 
 
 @pytest.mark.parametrize(("more", "heads"), [({"title": "支部党员大会"}, []), ({"number": 2}, ["次数", "名称"])])
-def test_printed_list_of_meetings_drops_idle_columns_and_the_word_file_keeps_them(visitor, in_db, more, heads):
+def test_printed_meeting_list_omits_unused_columns_but_the_word_file_keeps_them(visitor, in_db, more, heads):
     in_db(lambda: final("东一", date(YEAR, 5, 8), **more).id)
     feng = visitor("feng")
     printed = feng.open(f"/meetings/books/4/book?year={YEAR}").document.texts["th"]
