@@ -112,7 +112,7 @@ def test_answer_about_a_yes_no_column_filters_the_rows_of_all_sheets(take_in, re
         assert [name for name, action in rows if action is Action.NEW] == names.split()
 
 
-def test_a_column_whose_rows_agree_is_not_asked_about(take_in):
+def test_import_asks_nothing_about_a_yes_no_column_without_differing_rows(take_in):
     assert take_in(roster([*HE, "否"], LU, more="是否迁走")).questions == {}
 
 
@@ -148,6 +148,6 @@ def test_preview_explains_why_columns_or_a_whole_file_were_not_read(lin):
         assert words in lin.open(uploaded(lin, content, kind)), (kind, words)
 
 
-def test_the_upload_offers_wps_files_and_names_both_limits(lin):
+def test_upload_page_accepts_wps_files_and_states_the_size_limits(lin):
     page = lin.open("/imports/members/new")
     assert (",.et," in page, "Word 最大 10 MB，CSV 最大 2 MB" in page) == (True, True)

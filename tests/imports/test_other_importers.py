@@ -17,7 +17,7 @@ from xiqiao.members.posts.holders import posts_held
 from xiqiao.organisation.models import Unit
 
 
-def test_posts_come_from_a_roster_that_has_a_column_of_them(take_in, read_again):
+def test_posts_can_be_imported_from_a_rosters_post_column(take_in, read_again):
     """Whoever has none there gets none, and the day on which they joined the party is no day of an election."""
     rows = table(
         "东二党支部党员花名册|序号 姓名 性别 入党时间 转正时间 党内职务 备注|一、正式党员",
@@ -48,7 +48,7 @@ def test_post_titles_are_parsed_in_their_common_spellings():
         assert [row.values["post"] for row in rows] == posts, written
 
 
-def test_two_posts_without_a_name_are_an_error_of_their_row(take_in):
+def test_row_with_two_posts_and_no_name_gives_an_error_for_each_post(take_in):
     batch = take_in(book("单位 职务 姓名|东二 书记、组织委员"), "posts")
     assert actions(batch) == [Action.ERROR, Action.ERROR]
 
@@ -72,7 +72,7 @@ def test_post_import_adds_vacant_posts_and_flags_occupied_ones(take_in):
     rolled_back(confirmed(batch))
 
 
-def test_a_new_secretary_takes_over_from_the_one_in_office(take_in):
+def test_imported_secretary_replaces_the_current_secretary(take_in):
     rows = "单位 姓名 职务 任职日期 依据|东一 冯月好 书记 2026-12-1 88号|东一 郭美玲 书记 2026-12-5"
     batch = take_in(book(rows, "职务"), "posts")
     assert actions(batch) == [Action.NEW, Action.CONFLICT]

@@ -28,7 +28,7 @@ from xiqiao.members.models import Standing
 from xiqiao.members.register.fact_queries import facts_of
 
 
-def test_a_roster_is_previewed_and_confirmed(take_in):
+def test_confirming_a_previewed_roster_enrols_its_members(take_in):
     batch = take_in(roster(HE, LU))
     assert outcomes(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
     confirmed(batch)
@@ -133,7 +133,7 @@ def test_unconfirmed_batches_are_discarded_after_a_month(take_in):
     assert [bool(staged_rows(batch)) for batch in (old, young)] == [False, True]
 
 
-def test_waiting_batch_is_superseded_only_by_the_same_name_kind_and_user(person):
+def test_waiting_batch_is_superseded_only_by_the_same_users_upload_of_that_file(person):
     left_behind = partial(latest_batches, person("lin"), are_left_behind=True)
     stored_batch(state=BatchState.CONFIRMED)
     waiting = stored_batch()
@@ -145,7 +145,7 @@ def test_waiting_batch_is_superseded_only_by_the_same_name_kind_and_user(person)
     assert latest_batches(person("lin"), are_left_behind=False) == others[:0:-1], "the thirty newest"
 
 
-def test_the_questions_of_a_batch_from_an_earlier_release_are_read():
+def test_batch_questions_stored_by_an_earlier_release_are_still_readable():
     assert Batch(unclear={"东九": ["东一"]}).questions == {"东九": ["东一"]}
 
 

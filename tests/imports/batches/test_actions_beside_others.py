@@ -44,7 +44,7 @@ def change_a_phone(session):
     session.execute(update(Member).where(Member.name == "谭永福").values(phone=f"{next(NUMBERS)}"))
 
 
-def test_a_confirmation_gives_up_if_somebody_writes_during_all_three_comparisons(take_in, while_comparing):
+def test_import_confirmation_gives_up_after_three_concurrent_changes(take_in, while_comparing):
     batch = take_in(roster(HE))
     while_comparing(*[change_a_phone] * 5)
     with pytest.raises(RuleBroken, match="名册正有人在改"):

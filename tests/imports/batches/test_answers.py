@@ -87,7 +87,7 @@ def test_date_without_a_year_takes_it_from_the_answer_or_file_name():
     assert "2026-01-01" in days.rows[0].values.values(), "a yearly list has the year of its upload"
 
 
-def test_a_yearly_list_has_the_year_of_its_title_its_sheet_or_else_the_upload():
+def test_list_year_comes_from_the_title_then_the_sheet_name_then_the_upload():
     def year_of(*sheets):
         batch = stored_batch(kind="projects")
         tables = answered(

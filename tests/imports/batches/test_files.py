@@ -22,7 +22,7 @@ def test_a_note_below_a_word_roster_is_not_stored(take_in):
     assert [word in text for word in ("岑晓荷", "990101", "样例巷")] == [True, False, False]
 
 
-def test_the_sweep_removes_stored_notes_and_keeps_the_sheets_and_their_age(take_in, file_clock):
+def test_sweep_strips_notes_from_stored_sheets_without_changing_their_mtime(take_in, file_clock):
     batch = take_in(roster_with_note(), name="名册.docx")
     sheets = stored_sheets(batch.id)
     store_sheets(batch.id, [replace(sheet, texts_below=[NOTE]) for sheet in sheets])

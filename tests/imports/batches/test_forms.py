@@ -47,7 +47,7 @@ def test_doubtful_column_offers_unused_meanings_with_the_proposed_one_first():
     }
 
 
-def test_answers_form_returns_only_posted_answers_and_resets_ticked_ones(app, context):
+def test_answers_form_returns_only_posted_answers_and_clears_those_ticked_to_redo(app, context):
     questions = {
         "东经": ["东一经济社"],
         "西经": ["东一经济社"],
@@ -85,7 +85,7 @@ def grids_of(app, batch):
     return form, sheet_grids(form, batch.columns_read)
 
 
-def test_the_grid_has_the_header_and_four_rows_of_each_sheet_that_is_read(app, take_in, read_again):
+def test_preview_grid_shows_the_header_and_four_rows_of_each_read_sheet(app, take_in, read_again):
     rows = table(f"名册|_|姓名 _ 性别|陆金 {'长' * 41} 女|陆银|陆铜|陆铁|陆锡 _ _ 甲|陆铝")
     batch = read_again(take_in(book("请如实填写", "说明", 东二=rows)), {header_question("东二"): "3"})
     form, (grid,) = grids_of(app, batch)
@@ -102,6 +102,6 @@ def test_the_grid_has_the_header_and_four_rows_of_each_sheet_that_is_read(app, t
     assert (form.header_1.data, offered(form.header_1)) == ("3", ",0,1,3,4,5,6,7,8,9")
 
 
-def test_without_a_header_the_grid_has_fifteen_rows_to_choose_from(app, take_in):
+def test_preview_grid_offers_fifteen_rows_if_no_header_was_found(app, take_in):
     form, (grid,) = grids_of(app, take_in(book([["甲"] * 31] * 17, 空表=[])))
     assert (len(grid.rows), len(grid.columns), grid.omitted_rows, form.header_0.choices[-1].value) == (15, 30, 2, "15")

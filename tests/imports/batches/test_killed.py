@@ -36,7 +36,7 @@ def waiting_roster(context):
     db.session.commit()
 
 
-def test_a_batch_whose_worker_was_killed_is_read_whole_by_the_next_one(tmp_path, monkeypatch):
+def test_next_worker_rereads_a_batch_after_the_first_worker_was_killed(tmp_path, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(staging, "insert", lambda _: never_ends(tmp_path / "stuck"))
         killed_while(run_next_job, tmp_path / "stuck")

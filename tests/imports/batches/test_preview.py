@@ -54,7 +54,7 @@ def shown(lines):
     return [(line.row.title, *line.remarks) for line in lines]
 
 
-def test_each_row_is_in_the_group_of_its_outcome(batch):
+def test_preview_groups_rows_by_their_outcome(batch):
     counts = count_groups(batch)
     assert dict(counts) == {
         "absent": counts["absent"],
@@ -98,7 +98,7 @@ def test_each_row_is_in_the_group_of_its_outcome(batch):
     assert ([row.title for row in left_out_rows(batch, keys)], left_out_rows(batch, keys[:6])) == (["陆锌"], [])
 
 
-def test_the_findings_are_listed_and_can_be_downloaded(batch):
+def test_import_findings_can_be_listed_and_downloaded(batch):
     findings = sheet_findings(batch)
     assert [headers_of(findings * 2, kind) for kind in (FindingKind.UNREAD, FindingKind.PRIVATE)] == [
         ["学历"],
@@ -151,13 +151,13 @@ def test_preview_expands_only_few_new_rows_and_shows_fifty_per_group(take_in):
     assert len(first_lines(batch, "new")) == 50
 
 
-def test_a_batch_is_done_when_it_is_imported_or_nothing_is_left_to_do():
+def test_batch_is_done_once_confirmed_or_if_no_row_needs_importing():
     keys = ["look", "new", "update", "asked", "wrong", "same", "absent", "out"]
     for state, expected in {BatchState.READY: keys[5:], BatchState.CONFIRMED: keys, BatchState.READING: []}.items():
         assert [key for key in keys if is_done(Batch(state=state), Counter([key]))] == expected
 
 
-def test_unit_import_links_to_the_five_newest_own_batches_that_lacked_units(app, context):
+def test_unit_import_links_to_the_users_last_five_batches_with_unknown_units(app, context):
     lacking = partial(stored_batch, unclear={"units": ["东九"]})
     for name in "甲乙丙丁":
         lacking(name=name)

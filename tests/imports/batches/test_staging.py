@@ -24,7 +24,7 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.importing.importer import MembersImporter
 
 
-def test_only_changed_or_doubtful_column_meanings_are_added_to_the_answers(take_in, read_again):
+def test_column_answers_store_only_changed_or_doubtful_mappings(take_in, read_again):
     batch = take_in(book("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉"))
     assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
     batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
@@ -34,7 +34,7 @@ def test_only_changed_or_doubtful_column_meanings_are_added_to_the_answers(take_
     assert (batch.answers_about("columns"), batch.given_answers) == ({"组织": "", "学历": ""}, {"甲": "一", "乙": "二"})
 
 
-def test_two_columns_may_mean_the_same_only_on_different_sheets():
+def test_two_columns_can_map_to_the_same_field_only_on_different_sheets():
     keys = {"甲": "branch", "乙": "branch", SECTIONS: "branch", "丙": "", "丁": ""}
     refuse_duplicates(MembersImporter.columns, keys, {"甲": "东一"})
     with pytest.raises(RuleBroken, match="都选了“所在支部”"):
@@ -48,14 +48,14 @@ def test_at_most_twenty_questions_are_asked_and_rows_keep_their_order(take_in):
     assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]
 
 
-def test_lacked_units_flag_lasts_for_one_more_reading(take_in, read_again):
+def test_lacked_units_flag_is_cleared_by_the_second_reread(take_in, read_again):
     batch = take_in(roster([*HE, "东九"], more="支部"))
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
         assert batch.lacked_units is has_lacked
 
 
-def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_imported(take_in, read_again):
+def test_reopening_a_question_holds_back_only_the_rows_that_it_affects(take_in, read_again):
     content = roster([*HE, "东九"], [*LU, "东二"], more="支部")
     read_again(take_in(content), units={"东九": "东二"})
     batch = take_in(content)
@@ -66,7 +66,7 @@ def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_importe
     assert log_entries()[-1].facts == {"kind": "党员", "new": 1, "updated": 0}
 
 
-def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take_in, monkeypatch):
+def test_database_busy_error_is_raised_for_retry_but_other_errors_fail_the_batch(take_in, monkeypatch):
     monkeypatch.setattr(MembersImporter, "compare", Mock(side_effect=[KeyError(), Busy()]))
     batch = take_in(roster(HE))
     assert (batch.state, batch.fault[:5], [*folder().iterdir()]) == (BatchState.FAILED, "读取时出错", [])

@@ -214,7 +214,7 @@ def test_superseded_batches_are_listed_separately(lin, in_db):
     assert [re.findall(r">(\w+)\.xlsx<", part) for part in parts] == [["甲", "乙"], ["甲"]]
 
 
-def test_an_answer_is_changed_by_asking_the_question_again(lin):
+def test_user_can_reopen_an_answered_question_and_change_the_answer(lin):
     path = uploaded(lin, (LISTS / "remarks-in-names.xlsx").read_bytes(), day="2026-1-1")
     assert "导入 4 人" in answered_page(lin, path, unit_0="不读入")
     assert 'type="radio" name="unit_0"' in answered_page(lin, path, again_0="y")

@@ -9,7 +9,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Stop
 
 
-def test_a_column_is_read_by_the_type_of_its_attribute():
+def test_import_column_is_parsed_according_to_its_model_attribute_type():
     for name, cell, value, is_telling in [
         ("form", "党支部", "branch", True),
         ("is_functional", "否", False, True),
@@ -34,7 +34,7 @@ def test_column_takes_label_and_hint_from_the_model_unless_overridden():
     assert [column_of(Stop, "story").can_read("字" * length) for length in (2000, 2001)] == [True, False]
 
 
-def test_values_are_stored_as_json_and_their_changes_are_named():
+def test_model_values_round_trip_through_json_and_changes_get_readable_labels():
     old = {"form": "branch", "is_functional": False, "enabled_on": None}
     new = old | {"is_functional": True, "enabled_on": "2026-01-02"}
     before, after = attributes_of(Unit, old), attributes_of(Unit, new)

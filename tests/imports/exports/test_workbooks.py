@@ -41,7 +41,7 @@ def widths(page):
     return [column.width for column in page.column_dimensions.values()]
 
 
-def test_a_sheet_has_title_headers_rows_and_footer_and_a_text_never_becomes_a_formula():
+def test_exported_sheet_has_the_expected_layout_and_cell_types():
     rows = [["=1+1", Formula("=1+1", "0.0"), 2], ["\x00" + "字" * 33_000]]
     (page,) = pages_of(write_workbook([Sheet("表", ["甲", "乙", "丙"], rows, "题", ["尾"], frozen_columns=1)]))
     cells = [cell for row in page for cell in row if cell.value]
@@ -94,7 +94,7 @@ class Lecturers(Importer):
     )
 
 
-def test_a_template_offers_choices_and_says_how_to_fill_it_in():
+def test_import_template_has_dropdown_choices_and_instructions():
     page, notes = pages_of(list_workbook(Lecturers()))
     assert (page.title, page.oddHeader.center.text, page.max_row, widths(page)) == ("讲师", "讲师", 26, [10, 6, 40])
     assert [cell.value for cell in page[1]] == ["姓名*", "性别", "地点"]
@@ -126,7 +126,7 @@ def test_records_are_exported_in_an_importable_format():
     ]
 
 
-def test_a_template_with_many_columns_has_narrower_ones():
+def test_import_template_with_many_columns_uses_narrower_widths():
     importer = Lecturers()
     for times, widest in ((3, 26), (8, 12)):
         importer.columns = Lecturers.columns * times

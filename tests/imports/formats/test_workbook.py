@@ -162,7 +162,7 @@ def test_xls_dates_in_a_built_in_chinese_format_are_read():
     assert [cells[5] for _, _, cells in sheet.rows[1:]] == [{"d": "2005-07-01"}, {"d": "1985-06-15"}]
 
 
-def test_struck_cells_of_an_xls_keep_the_numbers_of_their_rows(sheets_of):
+def test_struck_out_xls_cells_are_reported_with_the_right_row_numbers(sheets_of):
     plain_font, struck_font = bytes.fromhex("31001500c80000"), bytes.fromhex("31001500c80008")
     content = (LISTS / "chinese-dates.xls").read_bytes().replace(plain_font, struck_font)
     (sheet,) = sheets_of(content)
@@ -232,7 +232,7 @@ def test_ods_sheet_keeps_values_and_hidden_merged_and_struck_cells(sheets_of):
 
 
 @pytest.mark.parametrize("name", ["one-list.ods", "one-list.xls", "one-list.xlsx", "lecturers-in-word.docx"])
-def test_each_format_has_the_limits_of_rows_sheets_and_size(monkeypatch, name):
+def test_row_sheet_and_size_limits_apply_to_every_file_format(monkeypatch, name):
     read = partial(unpack, LISTS / name, name)
     whole, *others = read()
     monkeypatch.setattr(unpacking, "SHEETS_MOST", len(others) + 1)
@@ -259,7 +259,7 @@ WORD = """<body><p><t>名</t><tab/><t>册 </t></p><p/><tbl><tblGrid><gridCol/><g
 <tbl><tr><tc><t>己</t></tc></tr></tbl></body>"""
 
 
-def test_word_tables_of_one_width_are_one_sheet_with_their_titles_and_marks(sheets_of):
+def test_word_tables_with_the_same_column_count_are_merged_into_one_sheet(sheets_of):
     first, second = sheets_of(archive({"word/document.xml": WORD}))
     assert first.rows == [
         [1, False, ["名 册"]],

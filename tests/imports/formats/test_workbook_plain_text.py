@@ -24,7 +24,7 @@ def test_each_encoding_of_excel_gives_the_same_rows():
         assert rows(LINES.replace("\n", end).encode(encoding)) == READ
 
 
-def test_tabs_and_semicolons_separate_as_commas_do():
+def test_csv_can_be_separated_by_tabs_or_semicolons():
     assert rows(b'"a"b,"c\n""d"\n') == [(1, ["ab", 'c\n"d'])]
     assert rows("序号;名称\n1;清楚".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚"])]
     assert rows("序号\t名称\n1\t清楚,够用".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚,够用"])]

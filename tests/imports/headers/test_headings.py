@@ -41,7 +41,7 @@ def test_unclear_branch_and_party_date_columns_are_asked_about_once():
     assert doubts(MembersImporter, sheet) == {"转正 支部": "branch"}
 
 
-def test_missing_column_is_sought_among_unknown_columns_with_data():
+def test_unknown_columns_with_data_are_proposed_for_a_missing_column():
     text = "序号 住址 状态 空栏 组织 甲栏 性别 乙栏|1 _ 正常 _ 东一 陆金 女 丙|2 三巷"
     assert doubts(MembersImporter, text) == {"组织": "branch", "甲栏": "哪一列是姓名？", "乙栏": "哪一列是姓名？"}
     assert doubts(MembersImporter, text, columns={"乙栏": ""}) == {"组织": "branch", "甲栏": "name"}
@@ -53,7 +53,7 @@ def test_missing_column_is_sought_among_unknown_columns_with_data():
     assert doubts(EventsImporter, "日期 备注 甲栏|3月5日 丙 植树") == {"甲栏": "title"}
 
 
-def test_a_column_is_not_looked_for_if_its_value_is_known_or_can_be_asked():
+def test_missing_column_is_not_sought_if_its_value_is_known_or_can_be_asked_for():
     assert doubts(PostsImporter, "姓名 职务 主持人 甲栏|陆金 书记 陆银 丙") == {"甲栏": "unit"}
     assert doubts(PostsImporter, "单位：东一|姓名 职务 甲栏|陆金 书记 丙") == {}
     assert doubts(PostsImporter, "姓名 职务 甲栏|东一党支部|陆金 书记 丙") == {}
@@ -61,6 +61,6 @@ def test_a_column_is_not_looked_for_if_its_value_is_known_or_can_be_asked():
     assert doubts(MembersImporter, "性别 手机 主持人|女 1 丙") == {"主持人": "name"}
 
 
-def test_a_list_without_a_header_has_the_letters_of_its_filled_columns_as_headings():
+def test_list_without_a_header_uses_column_letters_as_headings():
     tables = tables_of(MembersImporter, "_ _ _ 陆金 女", columns={header_question("东一"): NO_HEADER_ROW})
     assert [(heading.word, heading.row) for heading in tables.headings.values()] == [("D列", 0), ("E列", 0)]

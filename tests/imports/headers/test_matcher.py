@@ -15,13 +15,13 @@ def meanings(importer, headers, answers=None):
     return " ".join(columns[index].key if index in columns else "-" for index in levels)
 
 
-def test_more_usual_header_wins_a_column_and_ties_go_to_the_left():
+def test_duplicate_columns_resolve_to_the_more_usual_header_then_the_leftmost():
     assert meanings(MembersImporter, "电话 手机号 姓名 姓名") == "- phone name -"
     assert meanings(MembersImporter, "基本情况/姓名 名字 党支部名称 基本情况/党组织") == "- name - branch"
     assert meanings(EventsImporter, "活动/主题 活动/主题") == "title -"
 
 
-def test_headers_are_known_by_their_synonyms_unless_two_columns_share_them():
+def test_header_synonyms_are_recognised_unless_they_are_ambiguous():
     headers = "姓名* 性别【必填】： 加入中国共产党时间 转为正式日子 党员种类 电话号 现所在小组全称"
     assert meanings(MembersImporter, headers) == "name sex joined confirmed standing phone group"
     assert meanings(ProjectsImporter, "经费已支付 总投资预算") == "spent planned"

@@ -37,7 +37,7 @@ def test_private_columns_are_erased_and_other_columns_are_kept():
     assert "九号" not in str(stored(raw_sheet("姓名 性别 其他|_ _ 地址 备注|陆金 女 九号")))
 
 
-def test_private_columns_follow_a_repeated_header():
+def test_private_columns_are_detected_again_after_a_repeated_header():
     first = "姓名 性别 家庭住址 电话|陆金 女 甲巷 1"
     sheet = raw_sheet(f"{first}|姓名 性别 电话 家庭住址|陆银 男 2 乙巷|{first}")
     assert stored(sheet)[1::2] == table("陆金 女 _ 1|陆银 男 _ _|陆金 女 _ 1")

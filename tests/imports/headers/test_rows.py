@@ -13,7 +13,7 @@ def header_of(text, merged="", answer="", importer=MembersImporter):
     return header and f"{header.first}-{header.last} " + "|".join(map(header.text, header.levels))
 
 
-def test_the_header_is_the_highest_row_with_all_required_columns_and_most_others():
+def test_header_detection_picks_the_first_row_that_matches_the_columns_best():
     assert header_of("手机 备注 支部|甲|甲|姓名 性别") == "4-4 姓名|性别"
     assert header_of("姓名 性别|甲 乙|甲 乙|名字 性别") == "1-1 姓名|性别"
     assert header_of("姓名 性别|甲 乙|甲 乙|名字 性别 手机") == "4-4 名字|性别|手机"
@@ -23,19 +23,19 @@ def test_the_header_is_the_highest_row_with_all_required_columns_and_most_others
     assert header_of("_|姓名 性别 党籍 党籍|_ _ 甲 乙") == "2-3 姓名|性别|党籍 甲|党籍 乙"
 
 
-def test_the_header_begins_within_fifteen_rows():
+def test_header_is_searched_for_only_in_the_first_fifteen_rows():
     assert header_of("名册|" * 14 + "姓名 性别 党籍|_ _ 入党") == "15-16 姓名|性别|党籍 入党"
     assert header_of("名册|" * 16 + "姓名 性别") is None
 
 
-def test_a_single_known_word_is_a_header_only_in_a_full_row():
+def test_row_with_one_known_word_is_a_header_only_if_the_row_is_full():
     assert header_of("姓名 甲|一 二 三") == "1-1 姓名|甲"
     assert header_of("姓名|_|一 二", "A1:A2") is None
     assert header_of("手机 备注|一 二 三 四 五") == "1-1 手机|备注"
     assert header_of("简称|一 二 三", importer=UnitsImporter) == "1-1 简称"
 
 
-def test_a_header_ends_where_half_of_its_merged_cells_end():
+def test_header_height_follows_its_vertically_merged_cells():
     for merged, last in {"A1:A2": 2, "A1:A2 B1:B3": 3, "A1:A4": 1, "C1:C2": 1, "A1:A1 B1:B1": 1, "A2:A3": 1}.items():
         assert header_of("姓名 性别 学历", merged) == f"1-{last} 姓名|性别|学历", merged
     assert header_of("姓名 性别 手机", "A1:A2") == "1-1 姓名|性别|手机"
@@ -57,7 +57,7 @@ def test_upper_header_spreads_right_only_in_sheets_without_merged_cells():
     assert "入党 时间" not in header_of(text, "A1:A2")
 
 
-def test_the_user_chooses_the_header_row_or_says_that_there_is_none():
+def test_user_can_choose_the_header_row_or_declare_that_there_is_none():
     text = "名册|_|姓名 性别|陆金 女 _ 甲 乙|陆银 女 丙"
     assert header_of(text, answer="4") == "4-4 陆金|女|甲|乙"
     assert header_of(text, answer="2") is None

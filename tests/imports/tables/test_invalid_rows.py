@@ -44,7 +44,7 @@ def test_end_word_leaves_out_a_row_unless_its_column_is_ignored():
     assert not tables_of(PostsImporter, "单位 姓名 职务 备注|东一 陆金 书记 已免职").rows[0].is_sound
 
 
-def test_end_word_turns_only_a_doubtful_column_into_a_state_column():
+def test_word_of_leaving_makes_a_column_a_state_column_only_if_it_was_doubtful():
     tables = tables_of(MembersImporter, raw_sheet("姓名 性别 备注 组织|陆金 女 已去世 已转出|陆银 女", "D2:D3"))
     assert [(heading.key, heading.is_doubtful) for heading in tables.headings.values()][2:] == [
         ("note", False),
@@ -60,7 +60,7 @@ def test_not_started_is_valid_only_in_a_state_column():
     assert [row.is_sound for row in tables_of(EventsImporter, text).rows] == [True, False, False, False]
 
 
-def test_a_row_is_struck_out_if_its_first_and_all_its_required_cells_are():
+def test_row_counts_as_struck_out_if_its_first_and_required_cells_are_struck():
     struck = [(2, 1), (2, 2), (2, 3), (3, 2), (3, 3), (4, 1), (4, 2)]
     sheet = raw_sheet("序号 支部 姓名 性别 手机|1 东一 陆金 女|2 东一 陆银 女|3 东一 陆铜 女", struck=struck)
     assert reading(MembersImporter, sheet) == [

@@ -18,7 +18,7 @@ def test_roster_copied_from_a_pdf_or_chat_is_normalised():
     )
 
 
-def test_a_sheet_without_header_is_a_warning_only_if_no_other_has_the_list():
+def test_headerless_sheet_gives_a_warning_only_if_no_other_sheet_has_the_list():
     notes = raw_sheet("请如实填写", name="说明")
     assert reading(MembersImporter, notes) == [
         "说明：请核对 前 15 行里没有找到表头（要有：姓名、性别），这张表没有读入。 no_header"
@@ -29,7 +29,7 @@ def test_a_sheet_without_header_is_a_warning_only_if_no_other_has_the_list():
     ] == [NOTE, WARNING]
 
 
-def test_heading_comes_from_the_first_read_sheet_or_one_with_left_out_rows():
+def test_column_heading_points_to_the_first_read_sheet_unless_another_omits_rows():
     first = raw_sheet("性别 手机|女 1", name="甲")
     second = raw_sheet("姓名 性别 其他|陆金 女 退休", name="乙")
     third = raw_sheet("姓名 性别 其他|陆银 女 已转出", name="丙")
@@ -43,14 +43,14 @@ def test_heading_comes_from_the_first_read_sheet_or_one_with_left_out_rows():
     assert [*tables_of(MembersImporter, first).headings] == ["性别", "手机"]
 
 
-def test_a_file_is_empty_only_if_all_its_sheets_are():
+def test_file_is_reported_as_empty_only_if_every_sheet_is_empty():
     assert reading(MembersImporter, "", raw_sheet("", name="东二")) == [
         "东一、东二：请核对 里面是空的，请核对是不是传错了文件，或者没有保存。"
     ]
     assert reading(MembersImporter, "姓名 性别", raw_sheet("", name="东二")) == []
 
 
-def test_two_sheets_of_one_name_are_not_read():
+def test_sheets_with_duplicate_names_are_refused():
     assert (
         reading(MembersImporter, "姓名 性别|陆金 女", "姓名 性别|陆银 女")
         == ["东一：有误 两张工作表同名，没有读入，请改名后重新导入。"] * 2

@@ -49,7 +49,7 @@ def test_other_cells_are_split_among_people_only_line_by_line():
     assert [row.values["place"] for row in tables.rows] == ["东一 礼堂"] * 2, "only among people"
 
 
-def test_free_text_is_split_only_if_its_parts_begin_or_end_alike():
+def test_cell_is_split_into_several_units_only_if_the_names_begin_or_end_alike():
     tables = tables_of(
         UnitsImporter, "村居 党支部|新涌村 新河东、新河西、|新涌村 东坊支部、西头支部|新涌村 新屋、新会议室"
     )

@@ -16,7 +16,7 @@ def headings(importer, text, merged=""):
     return [f"{number} {column.key}={word}" for number, (column, word) in sections.items()]
 
 
-def test_a_heading_is_read_without_its_number_and_its_count():
+def test_section_heading_is_parsed_without_its_numbering_and_head_count():
     lines = "一、东一党支部（1人）|东二党支部党员名册|支部：东三\u3000书记：谭永福|（二）预备党员|1.第一小组共2人|三、已转出党员"
     assert headings(MembersImporter, f"姓名 性别|{lines}") == [
         "2 branch=东一党支部",
@@ -28,7 +28,7 @@ def test_a_heading_is_read_without_its_number_and_its_count():
     ]
 
 
-def test_a_title_is_a_heading_only_next_to_the_header_and_if_others_follow():
+def test_title_above_the_header_is_a_section_heading_only_if_more_sections_follow():
     assert headings(MembersImporter, "东三党支部|东一党支部|姓名 性别|陆金 女|东二党支部") == [
         "2 branch=东一党支部",
         "5 branch=东二党支部",
@@ -95,7 +95,7 @@ def test_section_heading_fills_empty_cells_until_a_higher_heading():
     assert (lines_read(tables), tables.headings[SECTIONS].key) == (["3 name=陆金 sex=female"], "")
 
 
-def test_branch_heading_ends_only_a_former_members_section_of_a_branch():
+def test_former_members_section_ends_at_the_next_branch_only_if_inside_a_branch():
     for text, expected in {
         "已转出党员名单|姓名 性别|东一党支部|陆金 女|东二党支部|陆银 女": [False, False],
         "党员名册|已转出党员|姓名 性别|陆金 女|东二党支部|陆银 女": [False, False],

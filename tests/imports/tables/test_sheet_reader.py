@@ -37,7 +37,7 @@ def test_totals_signatures_and_repeated_headers_are_skipped():
         assert len(tables_of(MembersImporter, f"姓名 性别|陆金 女|{last} 2").rows) == 1, last
 
 
-def test_a_lone_cell_is_a_remark_if_it_spans_columns_of_the_list():
+def test_lone_cell_merged_across_columns_is_skipped_as_a_remark():
     sheet = raw_sheet(
         "单位 日期 活动|注：人已走|_ 2027-3-5|_ _ 植树|另行安排|_ 甲|_|_ _ 2027-3-6|_ _ 书记签字", "C4:D4 A5:B5 B6:C7"
     )
@@ -46,7 +46,7 @@ def test_a_lone_cell_is_a_remark_if_it_spans_columns_of_the_list():
     assert {finding.level for finding in tables_of(EventsImporter, sheet).findings} == {NOTE}
 
 
-def test_invalid_corrected_or_empty_cell_gets_one_finding():
+def test_cell_gets_one_finding_if_it_is_invalid_corrected_or_empty():
     text = "性别 姓名 出生年月 手机|女 陆金 不详 75786800011|女 _ 1980 _|女 陆3"
     assert reading(MembersImporter, text) == [
         "2 sex=female name=陆金 phone=075786800011",
@@ -66,7 +66,7 @@ def test_invalid_corrected_or_empty_cell_gets_one_finding():
     ]
 
 
-def test_a_row_without_a_post_is_skipped_and_other_posts_are_named():
+def test_rows_without_a_party_post_are_skipped_and_a_warning_lists_other_posts():
     assert reading(
         PostsImporter, "单位 姓名 职务|东一 陆金|东一 陆银 村主任|东一 陆铜 村主任|东一 陆铁 团支部书记"
     ) == [
@@ -90,7 +90,7 @@ def test_ambiguous_cell_is_asked_about_for_all_rows_or_row_by_row():
     assert reading(MembersImporter, sheet, answers=answers) == ["2 name=陆金 sex=female birth=1972-01"]
 
 
-def test_a_missing_column_is_asked_for_unless_the_row_has_an_error_of_its_own():
+def test_missing_value_is_asked_for_unless_the_row_has_an_invalid_cell():
     text, question = "姓名 备注|陆金 退休|陆银 已转出|陆3 退休", question_for_all("性别")
     assert reading(MembersImporter, text) == [
         "2 name=陆金 note=退休",
@@ -125,7 +125,7 @@ def test_meeting_kind_is_read_from_the_prefix_of_its_topic():
     ]
 
 
-def test_a_day_takes_its_month_from_the_cell_beside_it_a_heading_or_the_title():
+def test_bare_day_gets_its_month_from_the_month_column_a_heading_or_the_title():
     text = "2026年3月活动安排|月份 标题 日期 结束日期|_ 甲 5 7日|4月份 乙 6日|5 丙 待定|2027年1月|_ 丁 7日|二月|_ 戊 8日|_ 己 6月9日"
     assert reading(EventsImporter, text) == [
         "3 title=甲 day=2026-03-05 last_day=2026-03-07",
@@ -138,7 +138,7 @@ def test_a_day_takes_its_month_from_the_cell_beside_it_a_heading_or_the_title():
     ]
 
 
-def test_a_day_takes_its_year_from_the_title_the_sheet_or_the_upload():
+def test_yearless_date_gets_its_year_from_the_title_sheet_name_or_upload():
     def day(title, name, year):
         (row,) = tables_of(EventsImporter, raw_sheet(f"{title}|标题 日期|植树 5日", name=name), year=year).rows
         return row.values.get("day") or row.findings[0].kind
@@ -149,7 +149,7 @@ def test_a_day_takes_its_year_from_the_title_the_sheet_or_the_upload():
     assert day("计划", "4月", None) == FindingKind.NO_YEAR
 
 
-def test_yearless_excel_date_keeps_its_year_only_if_no_other_is_known():
+def test_yearless_excel_date_uses_its_stored_year_only_as_a_fallback():
     rows = [(1, False, ["标题", "日期"]), (2, False, ["植树", {"d": "2026-03-05", "yearless": True}])]
     for year in (None, 2027):
         assert reading(EventsImporter, raw_sheet("", rows=rows), year=year) == [
@@ -157,7 +157,7 @@ def test_yearless_excel_date_keeps_its_year_only_if_no_other_is_known():
         ]
 
 
-def test_row_title_falls_back_from_name_to_unit_bad_cell_and_row_number():
+def test_row_title_is_the_name_or_else_the_unit_the_bad_cell_or_the_row_number():
     values = {"unit": "丁", "title": "丙", "short_name": "乙", "name": "甲"}
     row = Row("东一", 7, values, [RowFinding(ERROR, "东一"), RowFinding(ERROR, "东一", cell_text="戊")])
     for key in reversed([*values]):
@@ -165,7 +165,7 @@ def test_row_title_falls_back_from_name_to_unit_bad_cell_and_row_number():
     assert (row.title, Row("东一", 7, {}).title) == ("戊", "第7行")
 
 
-def test_row_is_asked_only_if_questions_cover_all_its_errors():
+def test_row_is_marked_as_asked_only_if_every_error_has_a_question():
     def row(*levels, **asks):
         return Row("东一", 2, {}, [RowFinding(level, "东一") for level in levels], asks=asks)
 

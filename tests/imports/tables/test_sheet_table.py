@@ -38,7 +38,7 @@ def test_a_sheet_that_lacks_columns_gets_one_finding():
     ]
 
 
-def test_unit_comes_from_the_sheet_name_unless_a_title_or_column_may_give_it():
+def test_sheet_name_supplies_the_unit_unless_a_title_or_column_might():
     for text, units in {
         "姓名 职务|陆金 书记": ["东一"],
         "单位：东二|姓名 职务|陆金 书记": ["东二"],
@@ -100,7 +100,7 @@ def test_merged_cell_applies_to_each_of_its_rows():
     assert [row.continued for row in tables.rows] == [set(), {"branch"}, set(), set()]
 
 
-def test_empty_units_repeat_the_one_above_only_in_a_sheet_without_merged_cells():
+def test_empty_unit_cell_is_filled_from_above_only_if_the_sheet_has_no_merges():
     text = "姓名 性别 支部 人员类别 备注|陆金 女 东一 正式党员 退休|陆银 女|陆铜 女"
     assert reading(MembersImporter, text) == [
         "2 name=陆金 sex=female branch=东一 standing=full note=退休",

@@ -59,7 +59,7 @@ def test_tick_in_a_kind_column_gives_the_meeting_kind(take_in):
     assert "隐藏" in str(staged_rows(take_in(hidden, "meetings_workbook"))[1].row_findings)
 
 
-def test_a_title_gives_its_month_to_the_rows_only_if_it_names_one():
+def test_title_supplies_the_month_only_if_it_names_exactly_one_month():
     titles = ["2027年3月活动安排", "2027年1～3月活动安排", "1－3月", "1、2月", "1月至3月", "1月和2月"]
     assert [month_in(title) for title in titles] == ["3月", "", "", "", "", ""]
     assert (month_in("计划", "4月", "5月"), month_in("1月计划和2月总结", "5月")) == ("4月", "")
