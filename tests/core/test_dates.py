@@ -45,7 +45,7 @@ def test_parse_day_reads_common_date_formats(text, expected):
         ("上周五", "2026-12-16", "2026-12-11"), ("本周五", "2026-12-16", "2026-12-18"), ("2026-12-25", "2026-12-20", "2026-12-25"),
     ],
 )  # fmt: skip
-def test_past_date_without_a_year_is_its_latest_occurrence(text, day, expected):
+def test_past_date_without_a_year_resolves_to_its_latest_occurrence(text, day, expected):
     assert parse_day(text, date.fromisoformat(day), is_past=True).isoformat() == expected
 
 
@@ -100,7 +100,7 @@ def test_invalid_date_is_refused_with_a_message():
                 parse_day(text, SUNDAY)
 
 
-def test_past_date_is_refused_if_it_falls_in_the_next_days():
+def test_past_date_field_refuses_a_yearless_date_in_the_next_few_days():
     for text in ("12月30日", "1230", "25日"):
         with pytest.raises(ValueError, match="日还没有到；如果是以前的，请写全年月日。"):
             parse_day(text, SUNDAY, is_past=True)

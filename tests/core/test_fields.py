@@ -84,7 +84,7 @@ def read(name, text):
     return "".join(form[name].errors) or str(form[name].data)
 
 
-def test_a_field_reads_what_is_typed_or_refuses_it_in_one_sentence():
+def test_each_field_type_parses_valid_input_and_explains_invalid_input():
     for name, readings in READINGS.items():
         assert {text: read(name, text) for text in readings} == readings, name
 
@@ -96,7 +96,7 @@ def test_field_shows_the_stored_value_or_the_invalid_input():
     assert typed.year._value() == typed.count._value() == "三十"
 
 
-def test_the_field_of_a_column_has_its_label_hint_and_attributes():
+def test_field_built_from_a_column_gets_its_label_hint_and_attributes():
     form = Everything()
     assert (form.address.label.text, form.address.description) == ("地址", "门牌或标志物")
     for name, attribute in {"address": 'list="streets"', "description": 'rows="2"', "contact": 'list="phones"'}.items():

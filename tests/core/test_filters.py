@@ -14,7 +14,7 @@ class ListQuery(PageNumber, WordsForm):
     mine = BooleanField()
 
 
-def test_page_links_keep_the_filters_and_an_invalid_page_number_means_one(app):
+def test_page_links_keep_the_filters_and_invalid_page_numbers_fall_back_to_1(app):
     for query, number, arguments in (
         (
             "number=3&year=2026&kind=b&mine=y&words= 东\u200b一",

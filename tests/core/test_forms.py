@@ -104,14 +104,14 @@ def test_refused_action_is_rolled_back_and_errors_appear_at_their_fields(app):
     assert required_text(" 新 ", "请写。") == "新"
 
 
-def test_refuse_all_keeps_the_field_of_one_refusal_and_joins_several():
+def test_refuse_all_joins_messages_and_names_a_field_only_for_a_single_refusal():
     for sentences, field in (("甲", "title"), ("甲乙", None)):
         with pytest.raises(RuleBroken) as refusal:
             refuse_all(RuleBroken(sentence, "title") for sentence in sentences)
         assert (refusal.value.sentence, refusal.value.field) == (sentences, field)
 
 
-def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
+def test_stale_form_lists_the_conflicting_values_and_adopts_the_stored_version(app):
     record = SimpleNamespace(title="同", count=None, at=870, is_open=True, ways=[*PlaceAccess][:2], version=4)
     with app.test_request_context(method="POST", data={"title": "同", "count": "2", "at": "9点", "version": "3"}):
         form = Edited()
@@ -151,7 +151,7 @@ def test_reason_form_uses_the_given_messages_and_length_limit(app):
             assert (form.validate(), form.reason.errors, form.reason.description) == (False, [error], "提示")
 
 
-def test_extra_required_checks_add_at_most_one_error_per_field(app):
+def test_required_field_checks_add_at_most_one_error_per_field(app):
     class Asking(Edited):
         asks_first = "count"
 

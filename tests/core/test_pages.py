@@ -36,7 +36,7 @@ def test_boosted_and_history_restore_requests_get_a_full_page(app, header):
         assert pages.render_partial(TEMPLATE, pages.redirect_to_path("/a")).location == "/a"
 
 
-def test_partial_includes_flash_messages_and_knows_its_fallback_url(app):
+def test_partial_response_includes_flash_messages_and_a_fallback_url(app):
     with app.test_request_context(headers=HTMX):
         pages.flash_message("请核对。", "warning")
         pages.offer_undo("撤销", "/undo")

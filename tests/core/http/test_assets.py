@@ -69,7 +69,7 @@ def test_page_loads_only_shared_feature_and_requested_assets(app):
             assert " ".join(url.rpartition("/")[2] for url in style_urls() + script_urls("marks")) == names
 
 
-def test_bundle_joins_files_in_order_without_comments_and_its_digest_changes(tmp_path):
+def test_asset_bundle_joins_files_in_order_and_its_digest_depends_on_the_content(tmp_path):
     (tmp_path / "js").mkdir()
     (tmp_path / "js/2.js").write_text("/* one\n */\n  b('/* c */') // end")
     digests = set()

@@ -88,7 +88,7 @@ def test_anonymous_post_never_takes_the_write_lock(app, slip, judge, visitor, st
     assert len(locks(seen)) == 1
 
 
-def test_every_outward_form_that_saves_declares_find_by_code(app):
+def test_every_saving_view_of_the_public_server_declares_find_by_code(app):
     endpoints = {rule.endpoint for rule in app.url_map.iter_rules() if "POST" in rule.methods}
     public = {endpoint for endpoint in endpoints if is_outward_endpoint(app, endpoint)}
     assert {name for name in public if not hasattr(app.view_functions[name], "find_by_code")} == {"home.set_appearance"}

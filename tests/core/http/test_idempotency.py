@@ -87,7 +87,7 @@ def test_resubmitted_edit_form_with_changed_values_shows_a_version_conflict(visi
 
 
 @pytest.mark.own_app
-def test_form_key_is_per_user_and_url_and_not_stored_if_a_cookie_is_set(app, visitor):
+def test_form_key_replays_only_cookieless_responses_to_the_same_user_and_url(app, visitor):
     numbers = count()
 
     @app.post("/served/<way>")
@@ -117,7 +117,7 @@ def test_resubmission_with_another_file_or_checkbox_returns_409(app, visitor):
 
 
 @pytest.mark.own_app
-def test_concurrent_duplicate_wins_while_the_first_request_reads_aside(app, visitor):
+def test_slow_request_replays_the_response_of_a_duplicate_that_finished_first(app, visitor):
     """As an import does, which reads its file `reading_aside`."""
     calls = []
 

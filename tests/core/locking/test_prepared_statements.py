@@ -53,7 +53,7 @@ def test_lock_timeout_keeps_the_prepared_statements(context):
     assert read(NAME) == ["冯月好"]
 
 
-def test_a_reader_can_neither_write_nor_become_a_writer(context):
+def test_read_only_connection_refuses_writes_even_after_set_read_write(context):
     for statement in (RENAME, f"SET TRANSACTION READ WRITE; {RENAME}"):
         with pytest.raises(DBAPIError), reading(), db.engine.connect() as connection:
             connection.execute(text(statement))

@@ -76,7 +76,7 @@ def test_postgresql_jit_is_off(context):
 
 
 @pytest.mark.own_app
-def test_request_commits_only_after_require_and_a_success_status(app, visitor, in_db):
+def test_request_commits_only_if_it_checked_a_permission_and_succeeded(app, visitor, in_db):
     @app.post("/rename/<int:status>")
     def rename(status):
         (may if status == 200 else require)("open_desk")

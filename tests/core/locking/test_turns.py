@@ -37,7 +37,7 @@ def test_reader_stops_waiting_for_a_slow_reader():
         assert has_ended(next_reader(gate))
 
 
-def test_a_reader_that_may_wait_for_the_write_lock_gives_up_its_turn(context, monkeypatch):
+def test_reader_gives_up_its_turn_when_it_opens_a_write_transaction(context, monkeypatch):
     monkeypatch.setattr(turns, "TURN_SECONDS", 600)
     gate = turns.Turns()
     with gate.turn(), own_transaction(db.engine):

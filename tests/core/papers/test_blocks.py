@@ -4,7 +4,7 @@ from xiqiao.core.papers import blocks
 from xiqiao.core.papers.blocks import Cell, Facts, ListEntry, Paper, Run, Table, paragraph, text_of
 
 
-def test_the_text_of_a_paper_has_a_line_for_each_paragraph_and_row():
+def test_plain_text_of_a_paper_has_one_line_per_paragraph_and_table_row():
     runs = Run("甲"), Run("乙")
     content = (
         paragraph("同意", "决议："),
@@ -21,7 +21,7 @@ def test_table_column_widths_become_percentages():
     assert Table([], [], [20, 40]).shares == [33, 67]
 
 
-def test_the_block_before_signatures_is_printed_with_them_unless_it_is_long():
+def test_short_block_stays_on_the_same_page_as_the_signatures_after_it():
     signed = [blocks.Note("注"), blocks.Signed("办", "日")]
     for more in (0, 1):
         for block in (

@@ -73,7 +73,7 @@ LEFT 2026年7月1日 仿宋16 left_indent=295
     )
 
 
-def test_author_and_date_are_indented_by_length_or_right_aligned_in_templates():
+def test_signature_is_indented_by_its_length_but_right_aligned_in_templates():
     assert (
         outline(*(blocks.Signed(author, "7月1日") for author in ("委" * 10, "委" * 27, "{{ 单位 }}")), blocks.Gap())
         == """
@@ -148,7 +148,7 @@ def test_table_header_repeats_on_each_page_and_rows_get_the_given_height():
     ]
 
 
-def test_a_pasted_table_keeps_its_joined_cells_and_long_texts_get_wide_columns():
+def test_pasted_table_keeps_merged_cells_and_widens_columns_with_long_text():
     short, long = ((Run("一"),),), ((Run("二" * 21),), (Run("三"),))
     rows = (Cell(((Run("合并两列", True),),), across=2), None, Cell(long, down=2)), (Cell(short), Cell(short), None)
     assert (
@@ -189,7 +189,7 @@ def test_photographs_come_two_per_row_and_tall_ones_are_scaled_down():
     ]
 
 
-def test_each_paper_starts_a_page_and_its_copies_share_it_unnumbered():
+def test_each_paper_starts_a_new_page_but_its_copies_share_that_page():
     document = drawn(Paper("甲", []), Paper("乙", [paragraph("一"), blocks.Signed("办", "日")], copies=2))
     assert (
         "\n".join(["", *map(described, document.paragraphs), ""])

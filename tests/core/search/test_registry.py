@@ -142,7 +142,7 @@ def test_search_for_today_follows_the_current_date(person, monkeypatch):
         assert find_rows(build, ["今天"], person("hebo")) == [(today(),)]
 
 
-def test_search_key_must_match_the_first_five_typed_words(context):
+def test_search_key_matching_uses_only_the_first_five_typed_words(context):
     assert search_key("A红棉", "Ｂ") == " a红棉 ahongmian ahm b"
     key = literal(unit_search_key("樵东村东一支部", "东一"))
     for text, is_matching, is_named in (

@@ -72,7 +72,7 @@ def pages_of(visitor):
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("pair", PAIRS)
-def test_people_with_the_same_roles_in_different_villages_get_their_own_rows(visitor, in_db, monkeypatch, pair):
+def test_users_with_the_same_roles_see_only_their_own_villages_rows(visitor, in_db, monkeypatch, pair):
     in_db(work_in_both_villages)
     in_db(lambda: give_only(PAIRS[pair]))
     first, second = map(visitor, PAIRS[pair])
@@ -108,6 +108,6 @@ def test_statement_built_for_another_person_uses_that_persons_values(app, in_db)
         assert [[meeting.id for meeting in db.session.scalars(each)] for each in statements_of_both] == [[1], [2]]
 
 
-def test_stand_in_refuses_a_role_check_at_a_unit():
+def test_stand_in_person_raises_on_a_role_check_for_a_specific_unit():
     with pytest.raises(TypeError):
         StandIn((Role.SECRETARY,), is_member=True).holds("secretary", at=object())

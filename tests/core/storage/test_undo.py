@@ -59,7 +59,7 @@ def test_undo_of_a_row_changed_twice_restores_its_first_values(context):
     assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
 
 
-def test_remembered_act_returns_the_latest_and_expired_ones_are_deleted(context):
+def test_remembered_act_finds_the_latest_act_and_expired_acts_are_deleted(context):
     end = LONG_AGO + RETENTION
     for about, at in (("old", LONG_AGO - ONE_DAY), ("act", LONG_AGO), ("act", end), ("other", end)):
         with remembered(about, at):
@@ -105,7 +105,7 @@ def test_a_guard_with_a_scope_reads_only_the_changed_rows(context, monkeypatch):
     assert act.contradictions == [["account.id", account("feng").id]]
 
 
-def test_changes_rolled_back_to_a_savepoint_are_no_part_of_the_act(context):
+def test_undo_ignores_changes_that_were_rolled_back_to_a_savepoint(context):
     old_rows = stored_rows()
     with remembered("act", now()) as act:
         account("feng").name = "一"

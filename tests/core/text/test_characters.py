@@ -90,5 +90,5 @@ def test_word_excel_and_feed_exports_tolerate_stored_invalid_characters():
     assert "SUMMARY:甲乙" in feed.decode()
 
 
-def test_a_name_is_compared_without_spaces_and_with_one_kind_of_dot():
+def test_unspaced_drops_spaces_and_normalises_dots_and_case():
     assert unspaced("古　丽．Ａli") == "古丽·ali"
