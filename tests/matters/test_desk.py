@@ -27,7 +27,7 @@ from xiqiao.matters.models import Track
 from xiqiao.meetings.duties.periods import Period
 
 
-def test_the_desk_of_the_holder_names_one_matter_and_counts_several(visitor, in_db, matter):
+def test_holders_desk_shows_one_matter_by_title_and_several_as_a_count(visitor, in_db, matter):
     wen, title = visitor("wen"), in_db(lambda: load(matter).title)
     desk = wen.open("/")
     assert f"待受理：{title}" in desk
@@ -67,7 +67,7 @@ def test_desk_asks_to_call_a_reporter_until_the_answer_is_rated(visitor, in_db):
     assert "请打电话" not in wen.open("/")
 
 
-def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db, matter):
+def test_office_desk_shows_an_overdue_matter_only_after_a_grace_period(visitor, in_db, matter):
     lin = visitor("lin")
     for days in (0, 1):
         with in_db:
@@ -81,7 +81,7 @@ def test_the_office_sees_a_late_matter_some_days_after_its_holder(visitor, in_db
     assert "逾期未办" not in visitor("wen").open("/")
 
 
-def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_week(visitor, in_db):
+def test_dropped_matter_stays_on_staff_and_reporter_desks_for_a_week(visitor, in_db):
     with in_db:
         matter = accepted(reported())
         joined(reported("公交站没有凳子", account=account("hebo")), matter)
@@ -104,7 +104,7 @@ def test_a_dropped_matter_is_on_the_desks_of_its_caller_and_its_reporters_for_a_
     assert "请打电话" not in wen.open("/")
 
 
-def test_the_town_overview_counts_each_matter_by_its_day(app):
+def test_town_overview_counts_matters_by_due_date_or_closing_date(app):
     with app.test_request_context():
         for days in (-1, 0, 1, 2):
             accepted(reported(), title=f"灯{days}").due_on = soon(days)

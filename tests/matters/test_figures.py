@@ -108,7 +108,7 @@ def test_late_matter_counts_as_late_however_it_ends(way):
     assert answered_in_time([village], ago(30), soon(30)).get(village.id, (0, 0))[:2] == counted
 
 
-def test_the_evidence_names_the_last_deadline_that_was_missed():
+def test_on_time_evidence_names_the_last_step_that_missed_its_deadline():
     done(accepted(days_later(reported(), 20)))
     dropped(days_later(accepted(days_later(reported(), 20)), 20))
     joined(taken(20), taken())
@@ -122,7 +122,7 @@ def test_the_decision_of_a_cooperative_counts_for_its_village():
     assert complete_decisions([unit("樵东村")], today(), today())[3].total == 1
 
 
-def test_a_reopened_or_separated_matter_has_the_time_that_was_left():
+def test_reopened_or_separated_matter_keeps_its_remaining_time():
     matter = taken(1)
     left = matter.due_on
     assert (dropped(matter).due_on, taken_up_again(matter).due_on) == (NO_LIMIT, left)

@@ -58,6 +58,6 @@ def test_unit_with_open_matters_cannot_be_dissolved():
     end_unit(old, None, **end)
 
 
-def test_a_task_leads_readers_to_its_matter(app, person):
+def test_matter_reference_resolves_to_the_url_of_the_matter_page(app, person):
     with app.test_request_context():
         assert MatterTargets().url(reported().reference, person("wen")) == "/matters/1"

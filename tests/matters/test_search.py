@@ -47,7 +47,7 @@ def listed(person, words):
 
 
 @pytest.mark.both_engines
-def test_a_date_finds_open_reports_and_the_titles_of_finished_ones(person):
+def test_searching_a_date_finds_matters_by_their_text_or_date(person):
     reported("2019年3月5日起井盖松了")
     dropped(reported("路灯不亮"))
     assert found(person("lin"), "2019年3月5日") == ["2019年3月5日起井盖松了"]
@@ -68,7 +68,7 @@ def test_search_finds_the_users_own_reports(person):
     assert found(person("wen"), "井盖") == ["井盖松了"], "once"
 
 
-def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(person):
+def test_report_text_is_searchable_only_by_users_who_may_read_it(person):
     """The report is new, answered, handed to a branch with or without accounts, and held by one that has ended."""
     for prepare, at_branch in (
         (lambda: reported(at="东二"), False),
@@ -93,13 +93,13 @@ def held_by_an_ended_branch():
     return matter
 
 
-def test_the_search_in_records_finds_the_text_of_decisions_for_their_readers(person):
+def test_full_text_search_finds_decisions_only_for_permitted_readers(person):
     decisions = [begun() for _ in range(6)]
     for login, expected in (("wen", decisions[:0:-1]), ("jie", [])):
         assert find_matters(person(login), terms_of("旧厂房")) == expected, login
 
 
-def test_the_index_has_title_code_and_place_but_not_the_request_behind_a_planned_project(person):
+def test_search_finds_decisions_and_projects_by_their_text_code_or_place(person):
     decision, project = begun(), planned()
     decision.place = "码头"
     done(decision)
@@ -107,7 +107,7 @@ def test_the_index_has_title_code_and_place_but_not_the_request_behind_a_planned
         assert find_matters(person("lin"), terms_of(words)) == [matter], words
 
 
-def test_titles_come_first_then_open_matters_then_the_newest(app, person):
+def test_search_ranks_matters_by_title_match_then_open_state_then_recency(app, person):
     with app.test_request_context():
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
         dropped(over)
@@ -117,14 +117,14 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
 
 
 @pytest.mark.both_engines
-def test_the_list_finds_by_holder_and_answer_but_not_by_punctuation(context, person):
+def test_matter_list_search_matches_holder_and_answer_but_not_punctuation(context, person):
     matter = done(accepted(reported()), "换了灯泡")
     for words, expected in (("樵东村", [matter]), ("灯泡 井盖", []), ("灯泡", [matter]), ("？？", [])):
         assert listed(person("lin"), words) == expected, words
 
 
 @pytest.mark.both_engines
-def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
+def test_unit_filter_is_not_capped_by_the_search_result_limit(context):
     branch = dict(db.session.execute(select(Unit.__table__).where(Unit.id == unit("东一").id)).one()._mapping)
     ids = range(1000, 1031)
     copies = [
@@ -156,7 +156,7 @@ def test_search_verify_reports_missing_and_outdated_matters(app, in_db):
 
 
 @pytest.mark.both_engines
-def test_the_search_finds_matters_within_what_one_may_read(visitor, matter, in_db):
+def test_search_hides_matters_that_the_user_may_not_read(visitor, matter, in_db):
     in_db(lambda: accepted(load(matter)))
     assert LINE in visitor("wen").open("/search?words=路灯")
     assert LINE not in visitor("jie").open("/search?words=路灯")

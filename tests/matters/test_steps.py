@@ -138,11 +138,11 @@ def test_history_lists_steps_in_the_order_of_entry():
     assert [step.name for step in done_in_entry_order(steps)] == ["办理", "答复", "回访", "受理"]
 
 
-def test_a_deadline_of_friday_is_a_day_late_on_saturday():
+def test_friday_deadline_is_one_working_day_overdue_on_saturday():
     assert Countdown(date(2026, 3, 7), MONDAY, NO_NOTICES).time_left_text(Matter(due_on=FRIDAY)) == "逾期 1 个工作日"
 
 
-def test_only_a_rating_without_a_unit_names_the_reporter_as_author():
+def test_rating_entered_without_a_unit_is_attributed_to_the_reporter():
     for entry, by_unit, author in (("rating", "", "反映人"), ("rating", "东一", "东一 冯"), ("evaluation", "", "冯")):
         assert Step(entry=entry, satisfaction="fairly", by_unit=by_unit, by_name="冯").author == author
 
@@ -169,7 +169,7 @@ def test_step_date_must_lie_between_the_dates_of_its_neighbours():
     assert next_deadline_start(matter, step, march(25)) == march(22), "a later step is done"
 
 
-def test_a_step_that_was_taken_back_proposes_its_old_day():
+def test_undone_step_proposes_its_previous_date_when_reentered():
     matter, step = with_a_gap()
     matter.steps.append(Step(id=9, name="办理（已撤回）", entry="event.note", done_on=FRIDAY))
     assert proposed_day(matter, step, MONDAY) == FRIDAY
@@ -177,7 +177,7 @@ def test_a_step_that_was_taken_back_proposes_its_old_day():
     assert proposed_day(matter, step, MONDAY) == MONDAY, "it was done again since"
 
 
-def test_only_an_open_answer_with_a_deadline_is_due():
+def test_answer_due_on_is_set_only_for_a_pending_answer_with_a_deadline():
     for entry, done_on, due_on, expected in (
         ("answer", None, MONDAY, MONDAY),
         ("answer", FRIDAY, MONDAY, None),

@@ -35,7 +35,7 @@ from xiqiao.matters.models import Track
 from xiqiao.matters.steps import steps_now
 
 
-def test_a_rating_by_phone_finishes_a_report_and_is_not_dated_before_the_answer(visitor, in_db):
+def test_rating_taken_by_phone_finishes_a_report_and_cannot_predate_the_answer(visitor, in_db):
     key, wen = in_db(lambda: answered().id), visitor("wen")
     assert "换好了。" in unfolded(wen.open(f"/matters/{key}")), "what one asks about on the phone"
     assert "早于上一步" in enter(wen, key, status=422, satisfaction="satisfied", on=ago(1))
@@ -46,7 +46,7 @@ def test_a_rating_by_phone_finishes_a_report_and_is_not_dated_before_the_answer(
     assert re.search("✓ 已办结.*答复</h2>\\s*<p[^>]*>换好了。", unfolded(page), flags=re.DOTALL)
 
 
-def test_the_receipt_of_a_reopened_report_marks_its_answer_as_an_earlier_one(visitor, in_db):
+def test_receipt_of_a_reopened_report_labels_the_old_answer_as_previous(visitor, in_db):
     receipt = in_db(lambda: receipt_url(rated(answered())))
     assert "以前的" not in visitor().open(receipt)
     in_db(lambda: taken_up_again(load(1)))
@@ -63,7 +63,7 @@ def test_the_timeline_lists_every_done_step_with_its_tally(visitor, in_db):
     ]
 
 
-def test_decision_text_carries_over_to_the_next_vote_and_counts_are_checked(visitor, in_db):
+def test_vote_form_checks_its_counts_and_carries_the_text_to_the_next_vote(visitor, in_db):
     key, wen = in_db(lambda: begun().id), visitor("wen")
     said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "3", "against": "1", "abstained": "1"}
     wen.fill_in(f"/matters/{key}/naming", text="改成科创园")
@@ -82,7 +82,7 @@ def test_decision_text_carries_over_to_the_next_vote_and_counts_are_checked(visi
     assert "步骤不全：党员大会审议" in wen.open(f"/matters/{key}")
 
 
-def test_the_village_acts_for_a_branch_in_which_nobody_can_sign_in(visitor, in_db, matter):
+def test_village_handles_matters_of_a_branch_without_active_accounts(visitor, in_db, matter):
     wen = visitor("wen")
     enter(wen, matter, status=422, to=5)  # 东二
     in_db(lambda: accepted(load(matter), to=unit("东二")))  # where somebody was until now
@@ -104,7 +104,7 @@ def test_corrected_title_leaves_no_trace_of_the_old_one_in_search_or_log(visitor
     assert "李秀英" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_dropped_matter_has_no_step_form_and_shows_text_sent_from_an_old_page(visitor, in_db):
+def test_dropped_matter_has_no_step_form_and_echoes_text_from_a_stale_page(visitor, in_db):
     lin = visitor("lin")
     for prepare, field in (
         (reported, "title"),
@@ -130,7 +130,7 @@ def test_a_wrong_answer_is_taken_back_by_the_unit_that_gave_it(visitor, in_db):
     assert "下水道通了。" not in visitor().open(receipt)
 
 
-def test_another_village_sends_a_report_back_and_gets_it_again_with_a_reason(visitor, in_db, matter):
+def test_report_returned_by_another_village_can_be_handed_to_it_again(visitor, in_db, matter):
     wen, address = visitor("wen"), f"/matters/{matter}"
     page = wen.open(address)
     assert "现在由樵东村承办" in visitor("feng").post(f"{address}/steps/1")
@@ -146,7 +146,7 @@ def test_another_village_sends_a_report_back_and_gets_it_again_with_a_reason(vis
     assert in_db(lambda: load(matter).holder_id) == 6
 
 
-def test_another_village_that_holds_a_report_reads_and_calls_its_reporter(visitor, in_db, matter):
+def test_village_handling_another_villages_report_can_see_the_reporter(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("樵西村")))
     wen, jie, address = visitor("wen"), visitor("jie"), f"/matters/{matter}"
     assert "陈大妈" in jie.post(f"{address}/reporter")
@@ -159,7 +159,7 @@ def test_another_village_that_holds_a_report_reads_and_calls_its_reporter(visito
     assert "樵西村，待答复" in jie.open("/matters")
 
 
-def test_text_sent_for_a_finished_step_is_shown_but_not_put_in_the_next_form(visitor, in_db):
+def test_text_sent_for_a_finished_step_is_echoed_but_does_not_fill_the_next_form(visitor, in_db):
     key, wen, liang = in_db(lambda: begun().id), visitor("wen"), visitor("liang")
     action, old_page = step_url(in_db, key), liang.open(f"/matters/{key}")
     figures = {"entitled": "5", "present": "5", "in_favour": "5"}
@@ -174,7 +174,7 @@ def test_text_sent_for_a_finished_step_is_shown_but_not_put_in_the_next_form(vis
             assert words in late
 
 
-def test_second_posting_of_a_notice_keeps_the_first_and_shows_the_unsaved_text(visitor, in_db):
+def test_posting_a_notice_twice_keeps_the_first_text_and_echoes_the_second(visitor, in_db):
     key, wen = in_db(lambda: posted(funded()).id), visitor("wen")
     action, version = step_url(in_db, key), in_db(lambda: load(key).version)
     for drawn_from in (version - 1, version):
@@ -184,7 +184,7 @@ def test_second_posting_of_a_notice_keeps_the_first_and_shows_the_unsaved_text(v
     assert in_db(lambda: load(key).steps[3].text) == "拟修文化楼"
 
 
-def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alone(visitor, in_db):
+def test_only_the_holder_and_the_office_see_which_member_rated_an_answer(visitor, in_db):
     receipt = visitor("hebo").fill_in("/matters/new", text="祠堂边的水沟堵了").location
     key = in_db(lambda: done(accepted(load(1), unit("东一")), "通了。", by="feng").id)
     visitor().fill_in(receipt, f"{receipt}/rating", satisfaction="dissatisfied", text="又堵了")
@@ -192,7 +192,7 @@ def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alon
         assert ("何炳坤" in visitor(login).open(f"/matters/{key}")) is is_told, login
 
 
-def test_an_act_that_is_no_longer_possible_is_not_offered_and_refused_on_an_old_page(visitor, in_db, matter):
+def test_unavailable_action_is_hidden_and_is_refused_if_sent_from_a_stale_page(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("东一")))
     wen = visitor("wen")
     for act, happens in (("extension", lambda matter: setattr(matter, "due_on", ago(1))), ("return", done)):
@@ -204,7 +204,7 @@ def test_an_act_that_is_no_longer_possible_is_not_offered_and_refused_on_an_old_
         assert "现在不能" in wen.submit(before, address, status=409, text="等配件", days="1"), act
 
 
-def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, matter):
+def test_stale_form_does_not_reveal_the_reporters_objection_text(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("东一")))
     wen, address = visitor("wen"), f"/matters/{matter}/extension"
     old_page = wen.open(address)

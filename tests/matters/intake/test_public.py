@@ -52,7 +52,7 @@ def test_station_form_exists_only_while_enabled_and_the_station_is_open(visitor,
     villager.open(path, status=404)
 
 
-def test_villager_reports_rejects_the_answer_and_accepts_the_second_one(visitor, in_db, station):
+def test_villager_can_reject_the_first_answer_and_accept_the_second(visitor, in_db, station):
     villager, wen = visitor(), visitor("wen")
     receipt = villager.fill_in(station, text="村口路灯不亮", place="牌坊", phone="138 0000 9999").location
     assert "樵东村，待受理" in villager.open(receipt)
@@ -71,7 +71,7 @@ def test_villager_reports_rejects_the_answer_and_accepts_the_second_one(visitor,
     assert re.search(f"谢谢，已经记下.*已办结.*{receipt}", villager.open(receipt).words)
 
 
-def test_a_station_lists_its_three_newest_open_reports_by_their_public_titles(visitor, in_db, station):
+def test_station_page_lists_the_public_titles_of_its_three_newest_open_reports(visitor, in_db, station):
     def told(at, title="", **more):
         matter = reported("黄婶家门口", at, origin_id=one(Place, name=f"{at}经济社党群服务站").id, **more)
         return accepted(matter, by="lin", title=title) if title else matter
@@ -124,7 +124,7 @@ def test_station_form_refuses_bots_and_reports_over_its_daily_limit(visitor, in_
     assert "还有一盏" in held
 
 
-def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matter):
+def test_guessed_receipt_or_station_code_returns_404(visitor, in_db, station, matter):
     code = in_db(lambda: load(matter).report.receipt)
     key, proof = code.split("-")
     in_db(begun)  # has no receipt
@@ -136,7 +136,7 @@ def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matt
     stranger.open(re.sub(r"\d+-", "1-", station), status=404)
 
 
-def test_a_reporter_objects_to_dropping_once_and_the_office_decides(visitor, in_db, matter):
+def test_objection_to_a_dropped_report_can_be_decided_only_by_the_office(visitor, in_db, matter):
     address, villager, wen, lin = f"/matters/{matter}/closing", visitor(), visitor("wen"), visitor("lin")
     receipt = in_db(lambda: receipt_url(load(matter)))
     wen.fill_in(address, text="不办了")

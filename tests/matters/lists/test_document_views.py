@@ -20,7 +20,7 @@ from xiqiao.matters.models import MatterState, Track
 from xiqiao.matters.queries import public_decisions
 
 
-def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db):
+def test_members_can_read_the_notices_of_their_villages_decisions(visitor, in_db):
     decision = in_db(lambda: finished().id)
     in_db(lambda: begun(title="还没有定的事"))
     in_db(lambda: rated(done(accepted(reported(), title="还没有定的事"))))
@@ -97,7 +97,7 @@ def test_plan_text_omits_the_title_and_masks_phones():
     assert plan_text(matter, "修桥") == plan_text(matter, "打") == "打138****9999"
 
 
-def test_the_form_has_two_to_four_rows_for_six_signatures_each(context):
+def test_signature_area_has_two_to_four_rows_depending_on_attendance(context):
     matter = begun()
     for present, rows in ((None, 4), (3, 2), (13, 3), (40, 4)):
         matter.steps[0].present = present
@@ -116,7 +116,7 @@ def test_default_tracks_have_the_expected_holders_deadlines_and_skip_rules(conte
         assert ", ".join(rows).replace(" no", "") == steps
 
 
-def test_decisions_of_the_village_and_its_cooperatives_are_public_the_latest_first(context):
+def test_public_decisions_lists_village_and_cooperative_decisions_newest_first(context):
     decisions = [begun(Track.COOPERATIVE, at="东二", listed_as="社1"), begun()]
     for days, matter in enumerate(decisions):
         matter.state, matter.ended_on = MatterState.DONE, ago(days)
@@ -134,7 +134,7 @@ def test_notice_ended_early_prints_its_actual_dates(context):
     assert notice_paper(matter, step).blocks[-1].day == day(ago(3))
 
 
-def test_the_form_names_each_kind_of_meeting(context):
+def test_printed_decision_form_names_each_kind_of_meeting(context):
     matter = begun()
     for vote, name in cases("""
         village_consultation   | 村“两委”会议
@@ -148,5 +148,5 @@ def test_the_form_names_each_kind_of_meeting(context):
         assert f"会议形式：{name}\n参会人员：应到　　人" in form_papers(matter)[0].blocks[1].text
 
 
-def test_publisher_of_the_town_is_its_full_committee_name(context):
+def test_town_publishes_under_the_full_name_of_its_committee(context):
     assert publisher(unit("西樵镇")) == "中共西樵镇委员会"

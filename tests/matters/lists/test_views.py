@@ -41,7 +41,7 @@ def test_matter_list_applies_each_filter(visitor, in_db, matter):
     assert ['"/matters/1"' in wen.open(f"/matters?lamp={lamp}") for lamp in ("late", "soon")] == [True, False]
 
 
-def test_the_list_has_open_matters_the_newest_first_and_the_sheets_of_two_months(visitor, in_db, matter):
+def test_matter_list_shows_open_matters_newest_first_and_links_two_monthly_sheets(visitor, in_db, matter):
     in_db(lambda: (rated(answered()), reported()))
     page = visitor("wen").open("/matters").html
     assert re.findall(r'href="/matters/(\d+)"', page) == ["3", "1"]
@@ -123,7 +123,7 @@ def test_only_the_holder_of_a_matter_learns_who_called(visitor):
     assert "佘赛花" in visitor("wen").post(f"{address}/reporter")
 
 
-def test_the_receipt_is_shown_only_to_those_who_report_for_themselves(visitor):
+def test_receipt_is_not_shown_to_staff_who_report_on_behalf_of_a_caller(visitor):
     feng = visitor("feng")
     for reporter, fields, page in (
         (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),
@@ -133,7 +133,7 @@ def test_the_receipt_is_shown_only_to_those_who_report_for_themselves(visitor):
         assert reporter.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
 
 
-def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_db, monkeypatch):
+def test_clerk_can_report_for_a_caller_if_the_branch_has_no_groups(visitor, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.matters.own_units.units_to_record_for", lambda _: [unit("东一")])
     visitor("feng").fill_in("/matters/new", text="井盖松了", name="佘赛花")
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
@@ -168,7 +168,7 @@ def test_task_becomes_a_matter_once_and_criticism_is_not_prefilled(visitor, in_d
     )
 
 
-def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db):
+def test_matter_created_from_a_home_visit_does_not_copy_the_visit_note(visitor, in_db):
     with in_db:
         visit = db.session.scalars(select(Visit)).first()
         visit.note, visit.made_on, visit.made_by = "屋后排水沟堵了", visit.planned_for, "冯月好"
@@ -185,7 +185,7 @@ def test_a_home_visit_becomes_a_matter_once_and_without_its_note(visitor, in_db)
     assert f'href="{first}"' in feng.open(page_of_visit)
 
 
-def test_pages_offer_people_only_what_they_can_do(visitor, in_db):
+def test_matter_pages_offer_only_the_actions_that_the_user_may_take(visitor, in_db):
     in_db(lambda: (accepted(reported(account=account("hebo"))), accepted(reported(at="东二"), title="东二的桥")))
     for login, path, offered, not_offered in cases("""
         hebo | /matters/new               | 算我一个                 | is_for_caller

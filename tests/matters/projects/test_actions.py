@@ -67,7 +67,7 @@ def test_responsible_unit_holds_a_project_until_the_office_evaluates_it():
     assert (load(project.id).stage, project.holder.short_name) == ("返工", "樵东村")
 
 
-def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
+def test_finishing_a_later_milestone_does_not_skip_earlier_ones():
     project = planned()
     first, second = steps_to_do(project.steps)[:2]
     finish_step(project, second, on=ago(2), edit=edit(project))
@@ -102,7 +102,7 @@ def test_backdated_progress_report_is_compared_with_the_values_of_its_date(perso
     assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
 
 
-def test_proposed_project_links_to_its_report_only_for_its_readers(person):
+def test_proposed_project_links_to_its_report_only_for_users_who_may_read_it(person):
     report = accepted(reported())
     first_edit = edit(report)
     project = propose(report, "全村换灯", edit=first_edit)
@@ -135,7 +135,7 @@ def test_invalid_or_unexplained_plan_is_refused():
     assert {"樵东村", "定责", day(today())} < set(*logged_facts("matter.planned"))
 
 
-def test_rescheduled_milestone_counts_from_today_and_keeps_past_snapshots():
+def test_rescheduling_a_milestone_does_not_change_past_snapshots():
     project = planned()
     for step in project.steps:  # all of it was ten days ago
         step.since = step.since and step.since - timedelta(days=10)
@@ -153,7 +153,7 @@ def test_rescheduled_milestone_counts_from_today_and_keeps_past_snapshots():
     assert "没有登记" in bulletin_text(project, MONTH), "what was moved was not reached"
 
 
-def test_default_milestone_follows_the_end_date_and_duplicates_are_dropped():
+def test_replanning_moves_the_default_milestone_and_drops_duplicate_milestones():
     project = planned(milestones=())
     plan(project, [(soon(90), "完成")], last=130)
     assert project.due_on == soon(130)
@@ -170,13 +170,13 @@ def test_a_project_that_has_not_started_counts_as_running_in_the_bulletin():
     assert project_cells(snapshot_today(project))["来源"] == f"西樵镇村干部提议，{day(today())}"
 
 
-def test_bulletin_author_is_the_town_if_its_office_has_ended():
+def test_town_signs_the_bulletin_if_the_office_has_been_dissolved():
     office = unit("党建办")
     office.ended_on, office.ending = today(), Ending.DISSOLVED
     assert bulletin_author() == "中共西樵镇委员会"
 
 
-def test_papers_mask_the_phones_of_a_progress_report_and_show_that_nothing_was_spent():
+def test_project_papers_mask_phones_and_show_zero_spending():
     project = planned()
     report_progress(project, "打13800009999", Decimal(0), "", today(), edit(project))
     assert "打138****9999" in bulletin_text(project, MONTH)

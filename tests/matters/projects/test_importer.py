@@ -79,7 +79,7 @@ def test_project_list_with_a_title_and_irregular_cells_is_imported(context):
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()
 
 
-def test_project_finished_ahead_of_its_deadline_ends_today(person):
+def test_project_imported_as_finished_before_its_deadline_ends_today(person):
     this_year = today().year
     row = [3, "长者饭堂", "养老", "樵东村", 30, f"{this_year}年1月至{this_year}年底", None, "已完成", "已开饭", None]
     begun(title="长者饭堂")  # no project
@@ -145,7 +145,7 @@ def test_is_finished_recognises_only_words_for_full_completion():
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
 
-def test_the_preview_shows_the_last_day_of_each_period_or_asks_for_it(context):
+def test_preview_shows_each_projects_end_date_or_flags_an_unreadable_one(context):
     rows = [["路灯", "樵东村", "第三季度", "10月 完工"], ["水沟", "樵东村", "看天气", ""]]
     rows.append(["饭堂", "樵东村", f"{YEAR}年3月至{YEAR + 2}年底", ""])
     quarter, unread, long = staged_rows(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], *rows))
@@ -159,7 +159,7 @@ def test_default_year_of_a_project_list_is_the_current_year():
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (1, 12)] == [2026, 2026]
 
 
-def test_the_list_of_next_year_is_imported_and_stays_out_of_this_year(person):
+def test_projects_imported_for_next_year_are_not_listed_this_year(person):
     next_year = today().year + 1
     confirmed(take_in(["项目名称", "责任单位", "里程碑"], ["路灯", "樵东村", "3月 设计"], year=next_year))
     (snapshot,), _ = projects_of_year(person("lin"), next_year)
@@ -167,7 +167,7 @@ def test_the_list_of_next_year_is_imported_and_stays_out_of_this_year(person):
     assert projects_on(person("lin"), today()) == ([], [])
 
 
-def test_the_upload_proposes_the_year_of_the_list_that_links_to_it(visitor):
+def test_project_import_defaults_to_the_year_of_the_page_that_links_to_it(visitor):
     office = visitor("lin")
     for year in (YEAR, YEAR + 1, YEAR + 2):
         (link,) = links_on(office.open(f"/projects/{year}"), "/imports/projects/new")

@@ -51,7 +51,7 @@ def test_december_milestone_of_a_project_begun_last_year_falls_in_that_year():
 
 
 @pytest.mark.parametrize("typed_on", [date(2026, 12, 27), date(2027, 1, 5)])
-def test_a_list_that_is_made_around_new_year_plans_the_new_year(typed_on):
+def test_milestones_typed_around_new_year_fall_in_the_new_year(typed_on):
     since, until = parse_period("2027年12月31日", 2026, typed_on)
     milestones = parse_milestones("3月 设计；10月30日 竣工", since=since, until=until, year=2026, today=typed_on)
     assert [on for on, _, _ in milestones] == ["2027-03-31", "2027-10-30"]
@@ -83,7 +83,7 @@ def test_plan_form_infers_years_from_the_start_and_adds_a_final_milestone(visito
     assert day(date(year, 12, 20)) in lin.open(f"/projects/{year}")
 
 
-def test_a_changed_plan_asks_for_the_year_of_a_day_that_would_be_past(lin, in_db):
+def test_replanning_asks_for_the_year_if_a_date_would_fall_in_the_past(lin, in_db):
     path, year = f"/matters/{in_db(lambda: planned().id)}/plan", today().year - 2
     page = lin.fill_in(path, status=422, starts_on=f"{year}-1-1", ends_on="11月30日", lines="3月 设计", reason="顺延")
     assert all(f"会算作{year}年{on}，已经过了" in page for on in ("11月30日", "3月31日"))
@@ -121,7 +121,7 @@ def test_imported_milestone_before_the_start_needs_an_explicit_year():
     assert parse_milestones("2026年3月 设计", **period) == [("2026-03-31", "设计", False)]
 
 
-def test_a_project_is_listed_from_the_year_of_its_start_and_past_bulletins_stay(visitor, in_db, monkeypatch):
+def test_project_is_listed_from_its_start_year_without_changing_past_bulletins(visitor, in_db, monkeypatch):
     def named(title):
         project = chosen()
         project.title = title

@@ -61,7 +61,7 @@ def test_project_is_idle_until_its_start_date_or_first_milestone():
         assert project_snapshot(waiting, MARCH, TODAY).state is state
 
 
-def test_a_project_is_overspent_only_above_its_plan():
+def test_project_is_overspent_only_if_spending_exceeds_the_planned_amount():
     assert [ProjectSheet(planned=planned, spent=3).is_overspent for planned in (None, 3, 2)] == [False, False, True]
 
 
@@ -72,6 +72,6 @@ def test_late_projects_come_first_and_then_those_with_the_nearest_deadline():
     assert sorted(snapshots, key=urgency) == snapshots[::-1]
 
 
-def test_the_last_evaluation_counts():
+def test_project_snapshot_uses_the_latest_evaluation():
     last = entry("evaluation", JULY)
     assert project_snapshot(project(last, entry("evaluation", JUNE)), JULY, TODAY).evaluation is last

@@ -72,7 +72,7 @@ def test_the_list_of_projects_shows_the_next_milestone(visitor, candidate):
     assert "验收" in wen.open("/projects")
 
 
-def test_the_progress_of_a_project_reaches_the_bulletin(visitor, candidate):
+def test_progress_report_appears_in_the_monthly_bulletin(visitor, candidate):
     lin, wen = visitor("lin"), visitor("wen")
     choose_and_plan(lin)
     enter(wen, 2)
@@ -86,7 +86,7 @@ def test_the_progress_of_a_project_reaches_the_bulletin(visitor, candidate):
     assert f"完成设计；付了设计费 要补图纸。 西樵镇党建工作办公室 {day(today())}" in told.words
 
 
-def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
+def test_backdated_project_starts_on_the_date_of_its_plan(visitor, in_db):
     lin = visitor("lin")
     lin.fill_in("/matters/new/project", on=ago(60), unit_id=3, title="社区食堂改造", text="加座位。")
     enter(lin, 1, text="群众反映多", on=ago(50))
@@ -103,7 +103,7 @@ def test_a_project_of_last_month_starts_on_the_day_of_its_plan(visitor, in_db):
     )
 
 
-def test_the_plan_shows_its_start_and_proposes_the_content_of_the_project(visitor):
+def test_plan_form_has_a_start_date_and_is_prefilled_with_the_project_text(visitor):
     lin = visitor("lin")
     lin.fill_in("/matters/new/project", unit_id=3, title="西村公园", text="铺步道，装路灯。")
     enter(lin, 1)
@@ -113,7 +113,7 @@ def test_the_plan_shows_its_start_and_proposes_the_content_of_the_project(visito
 
 
 @pytest.mark.parametrize(("typed_year", "right_year"), [(2026, 2027), (2027, 2026)])
-def test_a_start_corrected_after_the_end_of_the_year_changes_its_list_but_no_bulletin(
+def test_correcting_a_start_year_updates_the_year_list_but_not_past_bulletins(
     visitor, monkeypatch, typed_year, right_year
 ):
     stop_clock(monkeypatch, at_hour(date(2026, 12, 28), 10))
@@ -133,7 +133,7 @@ def test_a_start_corrected_after_the_end_of_the_year_changes_its_list_but_no_bul
         assert len(projects_on(person("lin"), date(2026, 12, 31))[0]) == bulletin_before
 
 
-def test_a_refused_plan_comes_back_with_what_was_typed(visitor, in_db):
+def test_refused_plan_form_keeps_the_typed_values(visitor, in_db):
     key, lin = in_db(lambda: chosen().id), visitor("lin")
     for field, text, why in (
         ("lines", "改天 完成设计", "请写成"),
@@ -170,7 +170,7 @@ def test_bulletin_of_a_past_month_shows_the_state_at_that_time(visitor, finished
     assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
 
 
-def test_a_finished_project_is_rated_and_a_bad_rating_stands_in_the_list(visitor, in_db, finished_late):
+def test_bad_rating_of_a_finished_project_is_shown_in_the_project_list(visitor, in_db, finished_late):
     zhou, key = visitor("zhou"), finished_late
     assert "早于上一步" in enter(zhou, key, status=422, text="好", satisfaction="fairly", on=LAST_MONTHS_END)
     assert "请选一项" in enter(zhou, key, status=422, text="好")

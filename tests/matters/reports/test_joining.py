@@ -34,7 +34,7 @@ def test_report_cannot_be_joined_to_a_closed_matter_a_decision_or_itself(context
     assert "先分开办理" in refusal(dropped, joined(again, reported()))
 
 
-def test_a_direct_report_is_joined_only_to_another_direct_report(context, person):
+def test_direct_report_can_be_joined_only_to_another_direct_report(context, person):
     village, direct, other = reported(), reported(is_direct=True), reported(is_direct=True)
     at_village = accepted(reported(at="西一", is_direct=True), unit("樵东村"))
     for matter, into in ((direct, village), (village, direct), (direct, at_village)):
@@ -55,7 +55,7 @@ def test_a_direct_report_is_joined_only_to_another_direct_report(context, person
     assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
 
 
-def test_village_holding_a_direct_report_cannot_see_its_joined_reporters(visitor, in_db):
+def test_village_holding_a_direct_report_cannot_see_reporters_of_joined_reports(visitor, in_db):
     with in_db:
         own = reported(is_direct=True)
         joined(reported(name="李伯", is_direct=True), own)
@@ -79,17 +79,17 @@ def test_the_most_similar_report_is_offered_first(person):
     assert joinable_to(reported(), person("wen")) == [same, other]
 
 
-def test_three_reports_of_the_same_place_are_shown_while_a_report_is_open(person):
+def test_open_report_lists_up_to_three_similar_reports_from_the_same_place(person):
     *others, own = [reported(text) for text in "甲乙丙丁戊"]
     assert similar_reports(own, person("wen")) == others[:0:-1]
     assert not similar_reports(dropped(own), person("wen"))
 
 
-def test_likeness_is_a_share_of_the_shorter_text():
+def test_likeness_is_measured_relative_to_the_shorter_text():
     assert [likeness(text, "村口的路灯不亮了") for text in ("路灯", "路灯坏", "路灯不亮")] == [0, 0.5, 1]
 
 
-def test_joined_reporters_each_read_answers_and_rate_on_their_own_receipt(visitor, in_db):
+def test_each_joined_reporter_reads_and_rates_the_answer_on_their_own_receipt(visitor, in_db):
     with in_db:
         receipt, theirs = receipt_url(done(accepted(reported()), "明天换灯泡。")), receipt_url(accepted(reported()))
     villager, rating = visitor(), f"{receipt}/rating"
@@ -116,7 +116,7 @@ def test_a_joined_reporter_who_is_not_satisfied_reopens_the_matter(context):
     assert (is_rateable(own, matter), is_rateable(own, done(matter))) == (False, True), "once for each answer"
 
 
-def test_the_holder_reads_all_reporters_and_the_answer_but_no_receipt(visitor, in_db):
+def test_holder_sees_all_joined_reporters_but_not_their_receipt_codes(visitor, in_db):
     with in_db:
         first = answered()
         joined(reported(name="李伯"), first)
@@ -148,6 +148,6 @@ def test_joining_two_accepted_reports_keeps_the_chosen_one(visitor, in_db):
     assert in_db(lambda: (load(1).joined_to_id, load(1).due_on)) == (2, NO_LIMIT)
 
 
-def test_two_fifths_in_common_make_a_report_similar(person):
+def test_reports_are_similar_if_two_fifths_of_their_text_match(person):
     same, _, own = [reported(text, place="") for text in ("村口路很难走", "村口水沟堵了", "村口路灯不亮")]
     assert similar_reports(own, person("wen")) == [same]

@@ -48,7 +48,7 @@ LINES = [
 ]
 
 
-def test_the_proposed_title_has_only_words_of_the_offices_lists(context):
+def test_proposed_title_uses_only_words_from_the_offices_word_lists(context):
     for place, text, line in LINES:
         assert proposed_title(Matter(unit=unit("东一"), text=text, place=place)) == line, (place, text)
 
@@ -73,7 +73,7 @@ def test_forwarding_text_gives_issue_and_place_without_reporter_name_or_phone(co
     assert forwarding_text(done(matter)) == ""
 
 
-def test_rewording_keeps_the_former_words_of_a_decision_but_not_of_a_report(context):
+def test_rewording_keeps_the_old_text_in_history_for_decisions_but_not_reports(context):
     for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案\n旧厂房改造成科创园。"])):
         for text in ("换灯", ""):
             reword(matter, "村口的路灯", text=text, edit=edit(matter))
@@ -82,18 +82,18 @@ def test_rewording_keeps_the_former_words_of_a_decision_but_not_of_a_report(cont
     assert [entry.act for entry in log_entries("matter.re")][1:3] == ["matter.reworded", "matter.renamed"]
 
 
-def test_a_typed_title_is_never_taken_for_a_provisional_one(context):
+def test_typed_title_is_never_mistaken_for_a_provisional_title(context):
     assert "日期" in refusal(accepted, reported(), title="路灯不亮，12月22日")
     assert begun(title="召开村民大会，3月5日").has_title
 
 
-def test_a_report_sent_back_in_its_second_round_is_handed_over_once(context):
+def test_returning_a_reopened_report_does_not_duplicate_the_handover_step(context):
     matter = rated(done(accepted(reported(), unit("樵西村")), by="lin"), Satisfaction.DISSATISFIED, by="lin")
     send_back(matter, "不归我们管", edit(matter, "lin"))
     assert [step.name for step in steps_now(matter.steps)] == ["交办", "办理", "答复"]
 
 
-def test_a_matter_is_sent_back_once(context):
+def test_matter_can_be_sent_back_only_once(context):
     matter = accepted(reported(), to=unit("东一"))
     due = matter.due_on
     send_back(matter, "不归我们管", edit(matter, "feng"))
@@ -106,7 +106,7 @@ def test_a_matter_is_sent_back_once(context):
     assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
 
 
-def test_a_direct_report_is_not_handed_to_its_village(context):
+def test_direct_report_cannot_be_handed_to_the_reporters_village(context):
     matter = reported(is_direct=True)
     assert "直接交镇" in refusal(accepted, matter, unit("东一"), "lin")
     assert units_to_hand_to(reported(is_direct=True)) == [unit("樵西村")]
@@ -132,7 +132,7 @@ def test_default_title_is_the_first_sentence_with_phones_masked(text, title):
     assert title_of(text) == title
 
 
-def test_author_unit_is_the_lowest_one_for_staff_of_branch_and_village(person, monkeypatch):
+def test_author_unit_is_the_lowest_unit_at_which_the_user_has_a_role(person, monkeypatch):
     wen, units = person("wen"), [unit("樵东村"), unit("东一")]
     monkeypatch.setattr(wen, "reach", lambda *_: [each.path for each in units])
     assert [author_unit_name(wen, each) for each in units] == ["樵东村", "东一"]

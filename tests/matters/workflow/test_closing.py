@@ -29,7 +29,7 @@ from xiqiao.matters.workflow.closing import start_after_pause
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_reopened_matter_resumes_at_its_step_or_if_finished_at_the_handover():
+def test_reopening_resumes_a_dropped_matter_and_restarts_a_finished_one():
     matter = reported()
     assert "还在办" in refusal(taken_up_again, matter)
     assert (dropped(matter).state, matter.ended_on) == (MatterState.DROPPED, today())

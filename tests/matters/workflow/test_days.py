@@ -24,7 +24,7 @@ from xiqiao.matters.workflow.side_actions import extend
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_opinions_on_a_notice_are_due_after_its_last_day_or_after_a_late_entry():
+def test_notice_opinions_are_due_a_working_day_after_its_end_or_its_late_entry():
     for days_ago in (0, 30):
         matter = posted(funded(30), days_ago=days_ago)
         until = next_step(matter.steps).until
@@ -62,7 +62,7 @@ def test_work_step_may_be_dated_before_the_report_was_accepted():
     assert (matter.steps[2].done_on, matter.since) == (ago(3), today())
 
 
-def test_a_notice_that_is_entered_on_its_last_day_is_over():
+def test_notice_can_be_closed_on_its_last_day_without_a_reason():
     matter = posted(funded())
     notice = next_step(matter.steps)
     notice.until = today()
@@ -70,7 +70,7 @@ def test_a_notice_that_is_entered_on_its_last_day_is_over():
     assert (notice.remark, notice.text) == ("无", "拟修文化楼")
 
 
-def test_the_message_to_forward_names_the_last_working_day_until_it_is_over(monkeypatch):
+def test_forwarding_text_gives_the_last_working_day_and_is_empty_once_dropped(monkeypatch):
     matter = accepted(reported())
     matter.due_on = date(2126, 12, 23)
     monkeypatch.setattr("xiqiao.matters.reports.texts.today", lambda: date(2126, 12, 20))

@@ -43,7 +43,7 @@ def test_a_decision_whose_notices_ended_early_is_counted_as_incomplete():
     assert figure[2][0].endswith("缺：决议公开提前结束、实施结果公开提前结束")
 
 
-def test_decision_list_sets_the_vote_and_the_notice_period(monkeypatch):
+def test_decision_list_determines_the_kind_of_vote_and_the_notice_period(monkeypatch):
     listed = decision_list(today())[0]._replace(notice_days=9)
     monkeypatch.setattr("tests.matters.telling.decision_list", lambda _: [listed])
     matter = begun(listed_as="村1")
@@ -65,7 +65,7 @@ def facts_of(paper):
     return dict(paper.blocks[1].pairs)
 
 
-def test_the_form_has_a_sheet_for_each_step():
+def test_printed_decision_form_has_one_sheet_per_step():
     matter = consulted()
     papers = form_papers(matter)
     assert [paper.blocks[0].text for paper in papers[::5]] == ["（一）党组织提议", "（六）实施结果公开"]
@@ -87,7 +87,7 @@ def test_the_form_has_a_sheet_for_each_step():
     assert signed == [False, False, True, True, False, False], "the town signs from the third step of each round"
 
 
-def test_the_notice_has_the_plan_the_vote_and_its_publisher():
+def test_printed_notice_shows_the_plan_the_vote_result_and_the_publisher():
     matter = voted(reviewed()[0])
     with current_app.test_request_context():
         proposed = NoticeForm.for_step(matter, next_step(matter.steps)).text.data

@@ -61,7 +61,7 @@ def test_posted_notice_keeps_its_period_when_the_rule_changes(context):
     assert [next_step(matter.steps).until for matter in (hanging, posted(funded()))] == [soon(15), soon(30)]
 
 
-def test_an_open_matter_under_the_old_majority_keeps_it_and_shows_a_warning(visitor, in_db):
+def test_open_matter_keeps_the_old_majority_rule_and_shows_a_warning(visitor, in_db):
     with in_db:
         old, new, other = (begun(listed_as=code) for code in ("村6", "村6", "村3"))
         old.steps[3].entry = "voting.representatives"
@@ -124,7 +124,7 @@ def test_vote_from_a_record_copies_its_counts_and_detects_a_correction(context):
     assert len(list(invalid_votes(matter.steps))) == 1
 
 
-def test_the_page_says_who_must_vote_and_shows_the_votes_against(visitor, in_db):
+def test_decision_page_shows_who_must_vote_and_the_number_of_votes_against(visitor, in_db):
     key, wen = in_db(lambda: before_assembly("村6").id), visitor("wen")
     assert "不能由代表大会" in wen.open(f"/matters/{key}")
     enter(wen, key, entitled=60, present=50, in_favour=41, against=9)

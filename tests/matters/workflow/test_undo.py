@@ -70,14 +70,14 @@ def test_undone_vote_must_be_reentered_between_its_neighbouring_steps():
     assert [step.text for step in matter.steps if "撤回" in step.name] == ["同意。", "日期写错了"]
 
 
-def test_the_proposed_day_is_not_after_the_following_step():
+def test_proposed_step_date_is_never_later_than_the_following_step():
     matter = voted(voted(begun(), days_ago=3), days_ago=2)
     first = matter.steps[0]
     first.done_on = first.entered_at = None
     assert proposed_day(matter, first, today()) == ago(2)
 
 
-def test_the_number_of_voters_comes_from_the_last_such_vote_of_the_unit():
+def test_voter_count_defaults_to_the_units_last_vote_of_the_same_kind():
     for at, entitled in (("樵东村", 5), ("樵东村", 7), ("樵西村", 9)):
         voted(voted(begun(at=at), Figures(entitled, entitled, in_favour=entitled)))
     assert defaults(begun())["entitled"] == 7
@@ -186,7 +186,7 @@ def test_undoing_a_vote_from_a_record_leaves_the_record_usable():
     assert taken_over(matter, vote).state is MatterState.DONE
 
 
-def test_no_undo_across_a_return_separation_replanning_or_dropping():
+def test_undo_is_not_offered_after_returning_separating_replanning_or_dropping():
     returned, parted, project = accepted(reported(), unit("东一")), joined(answered(), reported()), planned()
     send_back(returned, "归村里管", edit(returned))
     separate(parted, edit(parted))
@@ -203,13 +203,13 @@ def test_a_step_that_was_taken_back_keeps_its_extended_deadline():
     assert [step.name for step in rewritable_steps(matter, person("wen"))] == ["撤回", "初审（已撤回）", "延期", "征集"]
 
 
-def test_the_text_of_the_latest_vote_is_proposed():
+def test_step_text_defaults_to_the_text_of_the_latest_vote():
     matter = voted(voted(begun()))
     matter.steps[1].text = "改为招标。"
     assert defaults(matter)["text"] == "改为招标。"
 
 
-def test_a_note_is_offered_for_rewriting_without_its_phone(app):
+def test_rewriting_form_masks_phone_numbers_in_notes(app):
     matter = reported()
     add_note(matter, "打13800009999", edit(matter))
     with app.test_request_context():
