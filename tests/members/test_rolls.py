@@ -99,7 +99,7 @@ def test_group_roll_lists_only_members_of_the_group():
     assert "编入别的党小组" in line_of(left, unit_ids={GROUP}, by=K.GROUP).reasons[0]
 
 
-def test_a_functional_branch_counts_nobody():
+def test_functional_branch_has_no_expected_or_voting_members():
     line = line_of(FULL, functional_ids={HERE})
     assert (line.standing, line.is_expected, line.votes) == (RollStanding.PARTICIPANT, False, False)
     assert line_of((*FULL, fact(K.DIED, "2026-06-01")), functional_ids={HERE}) is None
@@ -146,7 +146,7 @@ AT_MEETING = [
 @pytest.mark.parametrize(
     ("case", "facts", "marks", "reason", "source"), AT_MEETING, ids=[case[0] for case in AT_MEETING]
 )
-def test_at_a_meeting_a_decision_counts_once_it_was_taken(case, facts, marks, reason, source):
+def test_roll_at_a_meeting_applies_only_decisions_that_were_already_taken(case, facts, marks, reason, source):
     assert_line(line_of(facts, at_meeting=True), marks, reason, source)
 
 
@@ -161,7 +161,7 @@ def test_guest_votes_unless_a_decided_fact_removes_the_right():
         assert why_no_vote(facts, DAY, d(decided_by), is_guest=True) == reason
 
 
-def test_stays_after_a_death_or_at_two_hosts_are_no_contradiction():
+def test_guest_stays_after_a_death_or_at_two_hosts_are_not_contradictions():
     stays = [fact(kind, "2026-06-01", unit=key) for kind in (K.HOSTED, K.PARTICIPATION) for key in (HERE, OTHER)]
     assert not list(contradictions([fact(K.DIED, "2026-05-01"), fact(K.GROUP, "2026-06-01"), *stays], None))
 
@@ -172,7 +172,7 @@ def test_stays_after_a_death_or_at_two_hosts_are_no_contradiction():
 ENTERED_LATER = datetime(2026, 7, 1, tzinfo=UTC)
 
 
-def test_a_fact_entered_after_the_midnight_of_the_day_is_a_correction():
+def test_fact_entered_after_the_roll_day_marks_the_roll_as_corrected():
     evening = datetime(2026, 6, 15, 15, 59, tzinfo=UTC)  # 23:59 in the township
     for minutes, is_corrected in (0, False), (2, True):
         facts = (*FULL, fact(K.DIED, "2026-06-10", entered_at=evening + timedelta(minutes=minutes)))
@@ -184,7 +184,7 @@ def test_a_fact_entered_after_the_midnight_of_the_day_is_a_correction():
     assert not line_of([here(until="2026-06-01"), fact(K.DIED, "2025-01-01", entered_at=ENTERED_LATER)])
 
 
-def test_late_first_entry_is_not_a_correction_but_a_later_withdrawal_is():
+def test_late_first_entry_does_not_mark_the_roll_corrected_but_withdrawing_it_does():
     stay, joining, confirmation = (replace(one_fact, entered_at=ENTERED_LATER) for one_fact in FULL)
     first, corrected = line_of((stay, joining, confirmation)), line_of((stay, joining, superseded(confirmation)))
     assert [(line.is_entitled, line.is_corrected) for line in (first, corrected)] == [(True, False), (False, True)]
@@ -194,7 +194,7 @@ def superseded(one_fact, at=datetime(2026, 8, 1, tzinfo=UTC)):
     return replace(one_fact, superseded_at=at)
 
 
-def test_a_correction_to_another_branch_is_marked_on_both_rolls():
+def test_correcting_a_members_branch_marks_both_rolls_as_corrected():
     wrong = superseded(here())
     facts = (wrong, replace(here(unit=OTHER), entered_at=wrong.superseded_at), joined(), confirmed())
     left, gained = line_of(facts), line_of(facts, unit_ids={OTHER})
@@ -204,7 +204,7 @@ def test_a_correction_to_another_branch_is_marked_on_both_rolls():
     assert not line_of(facts, unit_ids={HERE, OTHER}).is_corrected, "the 总支 counts the person all the same"
 
 
-def test_a_first_entry_about_the_past_of_a_known_member_is_no_correction():
+def test_adding_a_members_unknown_past_does_not_mark_old_rolls_as_corrected():
     """Of 2010 nothing was known that evening; who belonged is entered for the first time, and then corrected."""
     on = d("2010-06-15")
     past = fact(K.AFFILIATION, "2010-01-01", "2010-12-31", HERE, entered_at=ENTERED_LATER)

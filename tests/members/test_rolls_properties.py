@@ -85,13 +85,13 @@ def test_decision_of_a_meeting_changes_no_rights_at_that_meeting(facts, on, kind
 
 
 @given(histories, days, moments)
-def test_later_superseding_never_changes_the_roll_as_known_earlier(facts, on, known_at):
+def test_superseding_a_fact_never_changes_the_roll_as_known_earlier(facts, on, known_at):
     later = [replace(entry, superseded_at=known_at + timedelta(days=1)) for entry in known(facts, known_at)]
     assert line_of(later, on, known_at=known_at) == line_of(known(facts, known_at), on, known_at=known_at)
 
 
 @given(histories, days)
-def test_rights_are_nested_and_independent_of_the_order_of_facts(facts, on):
+def test_higher_rights_imply_lower_rights_and_do_not_depend_on_fact_order(facts, on):
     line = line_of(facts, on)
     if line is None:
         return

@@ -144,7 +144,7 @@ def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     assert one(Member, phone="13800001014", sex="male", version=old_version + 2)
 
 
-def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context):
+def test_same_person_question_spells_out_an_unknown_joining_date(context):
     known = member("何炳坤")
     known.joined = None
     roster = "所在支部,姓名,性别,出生年月\n东一,何炳坤,男,1949-03"
@@ -175,7 +175,7 @@ def test_post_confirmation_and_standing_cells_are_parsed():
             assert value == expected, (header, cell)
 
 
-def test_a_column_is_known_by_its_usual_headers(context):
+def test_member_and_post_columns_are_recognised_by_their_usual_headers(context):
     for kind, key, headers, cell in cases(HEADERS):
         usual = "姓名 性别 {}|陆阿金 女性 {}" if kind == "members" else "单位 姓名 职务 {}|东一 陆阿金 组长 {}"
         for header in headers.split():

@@ -44,7 +44,7 @@ def names_on_roll(branch, on):
     return [line.name for line in roll(unit(branch), on)]
 
 
-def test_newcomer_counts_from_today_but_a_first_roster_from_january(lin, in_db):
+def test_imported_member_counts_from_today_or_in_a_new_branch_from_january(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一"), "田启明 男 1960.03 岩门村党支部 1985.07 1986.07"))
     assert f"人从{day(today())}起在支部" in answered_page(lin, path)
     confirmed_page(lin, path)
@@ -81,7 +81,7 @@ def test_roster_transfers_keep_earlier_rolls_and_can_be_rolled_back(lin, in_db):
     assert in_db(state) == before
 
 
-def test_a_move_into_a_new_branch_and_group_takes_the_day_of_the_roster(lin, in_db):
+def test_transfer_to_a_newly_created_branch_and_group_uses_the_roster_date(lin, in_db):
     lines = (f"{line.format('樵东村东九党支部')} 第一小组" for line in (HUANG, NEWCOMER))
     path = uploaded(lin, roster(*lines, head=f"{HEAD} 党小组"))
     answered_page(lin, path)
@@ -94,7 +94,7 @@ def test_a_move_into_a_new_branch_and_group_takes_the_day_of_the_roster(lin, in_
     assert in_db(lambda: (member("黄国权").branch_id == unit("东一").id, unit("东九").ended_on)) == (True, today())
 
 
-def test_namesake_without_a_birth_month_gets_a_question_of_their_own(lin, in_db):
+def test_import_asks_separately_about_a_namesake_without_a_birth_month(lin, in_db):
     content = roster("黄国权 男 东二 2014.07 2015.07", "谭永福 男 东二", head="姓名 性别 所在支部 入党时间 转正时间")
     path = uploaded(lin, content)
     page = lin.open(path)
@@ -109,7 +109,7 @@ def test_namesake_without_a_birth_month_gets_a_question_of_their_own(lin, in_db)
         assert [namesake.branch_id for namesake in namesakes] == [unit("东一").id, unit("东二").id]
 
 
-def test_namesake_with_the_same_joining_date_gets_a_question_of_their_own(lin, in_db):
+def test_import_asks_separately_about_a_namesake_with_the_same_joining_date(lin, in_db):
     path = uploaded(lin, roster(HUANG.format("东二").replace("1990.02", "1990.03")))
     choice = f"是东一的黄国权（1990年2月14日出生），{MOVE}"
     assert choice in lin.open(path)
@@ -126,7 +126,7 @@ def test_remembered_filter_answer_applies_even_if_all_rows_agree(lin):
     assert "是否流入党员写着“是”" in lin.open(uploaded(lin, roster(comer, head=head)))
 
 
-def test_no_transfer_if_also_listed_in_the_old_branch_or_the_roster_is_older(lin):
+def test_roster_transfers_nobody_if_it_is_outdated_or_lists_both_branches(lin):
     assert MOVE not in lin.open(uploaded(lin, roster(HUANG.format("东二"), HUANG.format("东一"))))
     path = uploaded(lin, roster(HUANG.format("东二")), day="2014-7-1")
     assert "不早于名册日期，没有转接" in lin.open(path)

@@ -43,7 +43,7 @@ def holders(short_name):
     return {(post.member.name, post.kind.label) for post in posts_held(unit(short_name).id, today())}
 
 
-def test_a_post_goes_to_the_unit_of_its_level_or_is_left_out(context):
+def test_imported_post_is_assigned_to_the_unit_at_the_level_that_it_names(context):
     found_grid()
     confirmed(checked_preview(LEVELS, "posts"))
     assert holders("网格") == {("陆银", "书记")}
@@ -58,13 +58,13 @@ def test_post_without_a_level_is_skipped_after_a_higher_post_in_the_same_cell(co
     assert (holders("樵园社区"), holders("网格")) == ({("陆金", "副书记")}, {("陆金", "书记")})
 
 
-def test_the_name_of_an_organisation_alone_is_no_post():
+def test_organisation_name_alone_is_not_parsed_as_a_post():
     for cell in "党委", "社区党委", "党总支", "团总支书记", "原党委书记":
         with pytest.raises(LeftOut):
             read_post(cell)
 
 
-def test_a_post_in_a_header_keeps_its_level(context):
+def test_post_named_in_a_column_header_is_assigned_at_the_level_that_it_names(context):
     found_grid()
     confirmed(taken_in(book(f"单位 党委书记 支部书记 任职日期|网格 陆金 陆银 {today()}"), "名单.xlsx", "posts"))
     assert (holders("樵园社区"), holders("网格")) == ({("陆金", "书记")}, {("陆银", "书记")})

@@ -19,7 +19,7 @@ TODAY, APPROVED = date(2026, 12, 20), date(2026, 7, 9)
         (None, "1998-07-01", None),  # an old date that was missing
     ],
 )
-def test_corrected_confirmation_keeps_its_approval_and_a_new_one_gets_today(old_date, confirmed, approved):
+def test_corrected_confirmation_keeps_its_approval_date_and_a_new_one_uses_today(old_date, confirmed, approved):
     old_fact = Fact(kind=FactKind.CONFIRMED, since=old_date, consent_on=APPROVED, until=None, superseded_at=None)
     old_fact.approval_on = APPROVED
     (new_fact,), _ = corrections([old_fact] if old_date else [], {"new": {"confirmed": confirmed}}, TODAY)
@@ -27,7 +27,7 @@ def test_corrected_confirmation_keeps_its_approval_and_a_new_one_gets_today(old_
     assert new_fact.approval_on == (APPROVED if old_date else None)
 
 
-def test_a_group_that_began_on_the_day_of_the_roster_or_later_is_replaced():
+def test_roster_replaces_a_group_membership_that_began_on_or_after_its_date():
     stay = Fact(kind=FactKind.GROUP, since=APPROVED, unit_id=8, is_rough=True)
     (new,), superseded = corrections([stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
     assert (new.unit_id, new.since, superseded) == (9, APPROVED, [stay])
@@ -38,7 +38,7 @@ def test_a_group_that_began_on_the_day_of_the_roster_or_later_is_replaced():
     assert (former.is_rough, superseded) == (True, [stay])
 
 
-def test_a_member_whose_affiliation_has_a_last_day_gets_a_group():
+def test_roster_assigns_a_group_even_if_the_affiliation_has_an_end_date():
     home = Fact(kind=FactKind.AFFILIATION, since=date(2020, 1, 1), until=date(2026, 12, 31))
     new, _ = corrections([home], {"new": {"group": 9}, "since": "2026-01-01"}, date(2026, 6, 1))
     assert [(fact.unit_id, fact.since) for fact in new] == [(9, date(2026, 1, 1))]

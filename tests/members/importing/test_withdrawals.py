@@ -62,7 +62,7 @@ def test_roll_back_keeps_a_branch_with_a_record_and_a_later_roster_reuses_its_me
     assert in_db(lambda: (names_on_roll("柳塘新村"), member("卞守义").is_present)) == (set(), False)
 
 
-def test_a_refusal_names_what_uses_a_new_branch_with_the_links_that_the_reader_may_open(lin, in_db):
+def test_refused_roll_back_lists_what_uses_the_branch_with_only_permitted_links(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部"))
     with in_db:
         branch = unit("柳塘新村")
@@ -76,7 +76,7 @@ def test_a_refusal_names_what_uses_a_new_branch_with_the_links_that_the_reader_m
     assert in_db(lambda: names_on_roll("柳塘新村")) == {"龙启明"}
 
 
-def test_a_draft_warns_if_the_roll_back_leaves_nobody_on_its_roll(lin, in_db):
+def test_draft_record_warns_if_an_import_roll_back_empties_its_roll(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部"))
     key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")

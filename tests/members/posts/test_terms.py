@@ -105,7 +105,7 @@ def test_lapsed_post_does_not_continue_into_the_new_term(in_db, visitor, stored)
     assert committee(stored, today()) == {("书记", "温家兴", today()), ("宣传委员", "李丽华", BEFORE)}
 
 
-def test_a_party_group_has_no_committee_to_fill_in(visitor):
+def test_term_form_of_a_party_group_has_no_committee_fields(visitor):
     assert "secretary" not in visitor("lin").open("/units/15/term").form("/units/15/term")["fields"]
 
 
@@ -128,7 +128,7 @@ def test_the_form_proposes_all_holders_who_are_still_in_office(context):
     assert "|".join(proposed_committee(unit("东一"), "").values()) == "温家兴|||李丽华、黄国权||"
 
 
-def test_a_term_entered_in_advance_ends_a_post_that_has_not_begun(in_db, lin, stored):
+def test_future_term_also_ends_posts_that_have_not_yet_begun(in_db, lin, stored):
     in_db(lambda: appoint(member("黄国权"), PostKind.DEPUTY_SECRETARY, ago(-2)))
     send_term(lin, began_on=ago(-3))
     assert stored(select(Post.until).filter_by(kind="deputy_secretary")) == [ago(-2)]

@@ -114,7 +114,7 @@ def test_a_post_that_cannot_be_held_is_refused(context):
     assert_refused("最早提前", leave, post, date(2100, 1, 1))
 
 
-def test_a_post_ends_before_the_next_one_of_its_kind_begins(context):
+def test_posts_of_the_same_kind_cannot_overlap(context):
     person = enrol("莫任职", short="东二")
     post = appoint(person, PostKind.SECRETARY, short="东二")
     leave(post, date(2026, 4, 30))
@@ -238,7 +238,7 @@ def test_a_link_from_the_minutes_fills_in_the_post(lin):
     assert ("group_leader", False) not in form["choices"]["kind"]
 
 
-def test_a_change_of_posts_leads_to_the_handover_that_is_due(lin, monkeypatch):
+def test_changing_a_post_redirects_to_the_handover_that_is_due(lin, monkeypatch):
     monkeypatch.setattr("xiqiao.members.posts.views.handover_url", lambda ids, unit: f"/due/{unit.id}/{sum(ids)}")
     monkeypatch.setattr("xiqiao.members.posts.actions.withdraw_handovers", lambda *_: "/back")
     assert lin.fill_in("/posts/1/end", until=ago(1), basis="免职").location == "/due/4/1"
@@ -253,7 +253,7 @@ def test_user_of_another_village_cannot_change_posts_or_terms(visitor):
         jie.post(path, status=403)
 
 
-def test_a_committee_has_three_people_and_no_leader_of_a_group():
+def test_committee_needs_three_people_not_counting_group_leaders():
     for last_holder, kind, is_committee in [
         (3, PostKind.SECRETARY, True),
         (2, PostKind.SECRETARY, False),
@@ -263,7 +263,7 @@ def test_a_committee_has_three_people_and_no_leader_of_a_group():
         assert has_committee([*posts, Post(member_id=last_holder, kind=kind)]) is is_committee
 
 
-def test_posts_are_listed_by_rank_and_strokes_and_coming_ones_by_day(context):
+def test_current_posts_are_sorted_by_rank_and_strokes_and_future_posts_by_date(context):
     for name, kind, since in [
         ("黄国权", PostKind.COMMITTEE_MEMBER, "2026-06-02"),
         ("郭美玲", PostKind.DEPUTY_SECRETARY, "2026-06-02"),
@@ -284,7 +284,7 @@ def test_post_lapses_when_its_holder_transfers_out_of_the_unit(context):
         assert lapsed == expected
 
 
-def test_the_desk_leads_to_the_posts_that_former_members_still_hold(person):
+def test_desk_links_to_posts_still_held_by_former_members(person):
     leave(appoint(member("李丽华"), PostKind.COMMITTEE_MEMBER), ago(1))
     member("罗耀祥").standing = Standing.GUEST
     member("李丽华").standing = member("区文杰").standing = Standing.SUSPENDED

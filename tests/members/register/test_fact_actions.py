@@ -327,7 +327,7 @@ def test_member_edit_logs_its_changes_with_the_phone_masked():
     assert_refused("名册里已有", edit, enrol("何炳坤"), birth=partial("1948-03"))
 
 
-def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person):
+def test_branch_cannot_correct_the_start_of_a_stay_at_another_branch(person):
     member = enrol("莫转来")
     transfer(member, "东一", 5)
     former_stay = valid(member, K.AFFILIATION)[0]

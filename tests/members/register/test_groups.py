@@ -17,7 +17,7 @@ def names_on(day, short):
     return {line.name for line in roll(unit(short), day) if line.is_expected}
 
 
-def test_the_ticked_members_of_a_branch_are_put_into_a_group_from_a_day_on(visitor, in_db):
+def test_ticked_members_join_a_group_from_the_chosen_date(visitor, in_db):
     feng, path = visitor("feng"), f"/units/{GROUP}/group"
     ticked = in_db(lambda: [member("潘秀珍").id, member("郭美玲").id])
     page = feng.open(path)
@@ -41,7 +41,7 @@ def test_group_form_of_a_branch_requires_choosing_a_group(visitor, in_db):
         visitor("lin").open(f"/units/{key}/group", status=404)
 
 
-def test_a_regrouping_is_taken_back_from_the_next_page(visitor, in_db):
+def test_regrouping_can_be_undone_from_the_next_page(visitor, in_db):
     feng = visitor("feng")
     answer = feng.fill_in(f"/units/{GROUP}/group", people=[HEBO])
     (undo,) = re.findall('<a href="([^"]+)">撤回编组</a>', feng.open(answer.location).html)
@@ -49,7 +49,7 @@ def test_a_regrouping_is_taken_back_from_the_next_page(visitor, in_db):
     assert in_db(lambda: member("何炳坤").group_id) == GROUP + 1
 
 
-def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):
+def test_refused_group_assignment_names_the_member_who_caused_it(context):
     late = enrol("卢阿银", short="东一", since="2026-12-01")
     assert_refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())
 

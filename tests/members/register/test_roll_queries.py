@@ -40,7 +40,7 @@ def test_member_who_left_stays_on_the_roll_for_a_year(context):
     assert "莫转出" in {line.name for line in roll(unit("西一"), today())}
 
 
-def test_the_page_of_a_large_unit_above_branches_shows_figures_and_no_names(lin, monkeypatch):
+def test_roll_of_a_large_parent_unit_shows_totals_instead_of_names(lin, monkeypatch):
     assert "何炳坤" in lin.open("/units/3/roll")
     monkeypatch.setattr("xiqiao.members.roster.list_views.LONG_PAGE", 3)
     large = lin.open("/units/3/roll?on=2026-6-15")

@@ -35,7 +35,7 @@ def test_members_named_parses_lists_copied_from_a_group_chat(context):
         assert [person.name for person in members_named(text, "names")] == [MAI, FENG], text
 
 
-def test_a_space_divides_names_with_rare_characters(context):
+def test_names_with_rare_characters_are_split_at_spaces(context):
     person = member("何炳坤")
     for person.name in ("刘䶮", "刘𬎆"):
         assert members_named(f"{person.name} {MAI} {person.name}。", "names") == [person, member(MAI)]
@@ -95,7 +95,7 @@ def test_a_note_in_brackets_of_either_width_tells_namesakes_apart(context):
     assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, member(MAI)]
 
 
-def test_a_name_with_a_note_is_never_taken_for_a_namesake(context):
+def test_name_with_a_bracketed_note_does_not_match_the_plain_namesake(context):
     elder, other = member("何炳坤"), member("关树根")
     elder.name = f"{FENG}（大）"
     for text in ("冯 月 好（大）", f"{FENG}（ 大 ）", f"{FENG}同志（大）", elder.display_name):

@@ -74,7 +74,7 @@ def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
     assert "已经更正或撤回" in person.fill_in(back.replace("withdraw", "correct"), reason="登记错了", status=422)
 
 
-def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, stored):
+def test_exact_date_can_be_corrected_to_only_a_month(visitor, stored):
     feng = visitor("feng")
     for shown in ("1971-10-01", "1971-10"):
         path = f"{OF_HEBO}/facts/{fact_id(stored, 'joined')}/correct"
@@ -100,7 +100,7 @@ def test_a_branch_enters_and_withdraws_a_transfer_of_an_earlier_year(visitor, st
     assert stored_member(stored, SHUGEN).branch_id == OTHER
 
 
-def test_confirmation_form_proposes_dates_and_the_vote_counts_from_approval(visitor, stored, in_db):
+def test_confirmation_form_proposes_dates_and_voting_rights_start_at_approval(visitor, stored, in_db):
     joined = ago(370)
     key = in_db(lambda: probationer("麦小苗", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
@@ -130,14 +130,14 @@ def test_confirmation_date_is_proposed_for_a_year_after_probation_ends(context):
     refuse_odd_probation(member, extension)
 
 
-def test_confirmation_keeps_its_approval_date_and_joining_can_be_added_later(context):
+def test_confirmation_without_a_joining_date_is_saved_with_a_warning(context):
     member = enrol("黄示例", joined="", confirmed="")
     assert enter(member, FactKind.CONFIRMED, str(ago(9)), consent_on=ago(5)).consent_on == ago(5)
     assert kinds_not_offered(member) == [FactKind.CONFIRMED, FactKind.PROBATION_EXTENDED]
     assert date_warnings(member) == ["没有入党日期，请按党员档案补上。"]
 
 
-def test_early_confirmation_is_saved_only_after_ticking_is_sure(visitor, stored, in_db):
+def test_early_confirmation_is_saved_only_after_the_user_ticks_the_checkbox(visitor, stored, in_db):
     joined = later(today(), months=-8)
     key = in_db(lambda: probationer("黄示例", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
@@ -151,7 +151,7 @@ def test_early_confirmation_is_saved_only_after_ticking_is_sure(visitor, stored,
     assert "转正日期早了，请核对。" in person.open(f"/members/{key}")
 
 
-def test_probation_is_extended_once_by_half_a_year_to_a_year(visitor, stored, in_db):
+def test_probation_can_be_extended_only_once_and_by_six_to_twelve_months(visitor, stored, in_db):
     key = in_db(lambda: probationer("黄示例", "2025-10-10", short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/probation_extended"
     page, values = person.open(path), {"since": "2026-10-10", "basis": "支部大会决议"}
@@ -178,7 +178,7 @@ def test_disciplining_or_transferring_a_secretary_opens_the_handover(lin, change
     assert "handover" in answer.location
 
 
-def test_left_out_fact_stores_the_dates_of_both_approvals(visitor, stored):
+def test_quorum_exemption_stores_the_dates_of_both_approvals(visitor, stored):
     path, person = f"{OF_HEBO}/facts/new/left_out", visitor("lin")
     values = {
         "since": "2026-3-1",
@@ -201,7 +201,7 @@ def test_left_out_fact_stores_the_dates_of_both_approvals(visitor, stored):
     assert old_fact.consent in person.open(f"/members/{SHUGEN}"), "words from before the days were asked for"
 
 
-def test_a_correction_keeps_a_group_that_the_form_no_longer_offers(visitor, stored):
+def test_correcting_a_fact_keeps_a_group_that_the_form_no_longer_offers(visitor, stored):
     (group,) = [fact.unit_id for fact in stored(of_kind("group"))]
     office = visitor("lin")
     office.fill_in(f"{OF_HEBO}/transfer", to_id=OTHER, since=today(), basis="介绍信")

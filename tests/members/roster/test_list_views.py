@@ -46,7 +46,7 @@ def test_member_lists_show_only_people_whom_the_user_may_see(crowd, visitor, sta
     assert re.search(r"约 \d+ 岁", lin.open("/lists/to-visit").html), "of a rough date"
 
 
-def test_candidates_of_the_next_year_are_listed_with_or_without_the_earlier_ones(crowd, visitor, in_db):
+def test_medal_list_for_next_year_includes_earlier_candidates_only_on_request(crowd, visitor, in_db):
     lin, year = visitor("lin"), today().year
     assert f"约 {year}年" in lin.open("/lists/fifty-years")
     assert "莫光荣" not in lin.open(f"/lists/fifty-years?year={year + 1}")
@@ -99,7 +99,7 @@ def test_roll_page_shows_the_roll_of_a_chosen_date(visitor):
         assert sentence in visitor("feng").open(f"/units/{BRANCH}/roll?on={on}"), on
 
 
-def test_a_correction_is_marked_on_the_roll_of_an_earlier_day(in_db, visitor):
+def test_backdated_fact_marks_an_earlier_roll_as_corrected(in_db, visitor):
     with in_db:
         for fact in facts_of(HEBO):
             fact.entered_at -= timedelta(days=60)

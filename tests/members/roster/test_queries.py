@@ -132,7 +132,7 @@ def test_members_not_visited_this_year_come_first(person):
     assert [(planned.last, planned.planned), (made.last, made.planned)] == [(None, days[0]), (days[1], None)]
 
 
-def test_a_list_holds_only_those_whom_the_person_may_see(person):
+def test_filtered_members_returns_only_members_that_the_user_may_see(person):
     enrol("莫东", short="东一")
     enrol("莫西", short="西一")
     for login, short, expected in [

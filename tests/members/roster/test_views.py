@@ -15,11 +15,11 @@ from xiqiao.members.models import Fact
 from xiqiao.rulebook.settings import NAME_ORDER
 
 
-def test_a_branch_finds_only_its_own_people(visitor):
+def test_member_search_does_not_find_members_of_other_branches(visitor):
     assert "没有符合条件的党员" in visitor("feng").open("/members?words=区文杰&standing=all")
 
 
-def test_a_reviewer_changes_nothing_and_a_member_reads_no_list(visitor, stored):
+def test_reviewers_cannot_edit_members_and_plain_members_cannot_open_lists(visitor, stored):
     key = stored(select(Fact.id).filter_by(member_id=HEBO))[0]
     for login, prefix, paths in [
         (
@@ -55,7 +55,7 @@ def test_the_list_is_narrowed_by_name_pinyin_unit_and_standing(visitor):
         assert not_found not in page, query
 
 
-def test_a_member_of_another_village_is_not_found(visitor, stored):
+def test_member_pages_return_404_for_users_of_another_village(visitor, stored):
     jie, old_count = visitor("jie"), stored(select(func.count(Entry.seq)))
     paths = ["/edit", "/facts/new/away", "/transfer", "/visits/new"]
     for path in [*paths, "", "/facts/new"]:

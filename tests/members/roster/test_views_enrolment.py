@@ -73,7 +73,7 @@ def test_invalid_enrolment_shows_all_errors_and_saves_nothing(visitor, stored):
     assert "不收身份证号" in person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
 
 
-def test_enrolment_without_an_overdue_confirmation_asks_about_probation(visitor, stored):
+def test_enrolment_asks_about_probation_if_the_confirmation_date_is_overdue(visitor, stored):
     person, values = visitor("feng"), {"sex": "male", "basis": "介绍信"}
     page = person.open(ENROL)
     for name, joined in (("陆阿金", ""), ("陆阿银", "1990-7-1")):
@@ -88,7 +88,7 @@ def test_enrolment_without_an_overdue_confirmation_asks_about_probation(visitor,
     person.submit(page, ENROL, status=303, name="陆阿铁", joined="1975-7-1", **values)  # had no 预备期
 
 
-def test_a_link_from_the_minutes_fills_in_the_decision(lin):
+def test_link_from_the_minutes_prefills_the_enrolment_and_post_forms(lin):
     query = "?name=陆金&member=3&kind=secretary&on=2026-07-01&basis=决议"
     for path, values in {
         ENROL: {"name": "陆金", "joined": "2026-07-01"},

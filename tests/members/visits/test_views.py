@@ -34,7 +34,7 @@ def plan(person, key=HEBO, **values):
     return person.fill_in(f"/members/{key}/visits/new", **PLAN | values)
 
 
-def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in_db):
+def test_visit_note_is_visible_only_to_the_branch_its_village_and_the_office(visitor, stored, in_db):
     write(visitor("feng"))
     plan(visitor("feng"), purpose="送助行器")
     visitor("feng").post("/visits/2/withdrawal", status=303)
@@ -49,7 +49,7 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
     assert visitor("hebo").client.get("/visits/1").status_code == 404, "not even who was visited"
 
 
-def test_the_notes_of_visits_pass_to_another_branch_by_a_merger_and_not_by_a_transfer(visitor, in_db):
+def test_new_branch_can_read_visit_notes_after_a_merger_but_not_a_transfer(visitor, in_db):
     feng, jie, path = visitor("feng"), visitor("jie"), f"/members/{SHUGEN}/transfer"
     write(feng, made_on=ago(1))
     feng.fill_in(path, to_id="7", since=today(), basis="介绍信")
@@ -186,7 +186,7 @@ def test_visits_to_ticked_members_are_planned_and_recorded_in_bulk(visitor, stor
     assert {(visit.made_on, visit.made_by) for visit in planned()} == {(ago(1), "冯月好、梁")}
 
 
-def test_the_desk_names_the_visits_of_the_next_three_days_the_most_urgent_first(person):
+def test_desk_lists_visits_due_within_three_days_most_urgent_first(person):
     db.session.delete(db.session.get(Visit, 1))
     for name, days in {"温家兴": -3, "黄国权": -4, "郭美玲": 2}.items():
         plan_visit(member(name), "探望", ago(days), by=person("zhou"))
@@ -196,7 +196,7 @@ def test_the_desk_names_the_visits_of_the_next_three_days_the_most_urgent_first(
             assert [(item.detail, item.due, item.url) for item in items] == expected
 
 
-def test_the_list_to_visit_shows_age_party_age_and_a_visit_of_this_year(lin):
+def test_visit_list_shows_each_members_age_party_age_and_visit_this_year(lin):
     year = today().year
     write(lin, made_on=f"{year}-1-1")
     assert f"关树根 约 {year - 1942} 岁 约 {year - 1967} 年 东一 1月1日" in lin.open(LIST).words
