@@ -239,7 +239,7 @@ def test_doctor_reports_a_damaged_database_without_a_traceback(run, well, settin
     assert "[问题] 数据库" in output
 
 
-def test_a_dangling_reference_is_found(well):
+def test_doctor_reports_a_dangling_foreign_key(well):
     with well.app_context():
         raw = db.engine.raw_connection()
         raw.cursor().execute("PRAGMA foreign_keys=OFF")

@@ -192,7 +192,7 @@ def test_move_to_postgresql_refuses_a_used_target_running_server_or_bad_url(town
     engines.drop(other_town)
 
 
-def test_the_password_is_asked_for_or_taken_from_the_environment(context, monkeypatch):
+def test_database_password_is_prompted_for_or_read_from_the_environment(context, monkeypatch):
     def password_in(target):
         return make_url(actions.target_settings(target, lambda: "p@ss/密码").database_url).password
 

@@ -94,7 +94,7 @@ def test_install_with_upgrade_migrates_the_data_of_an_earlier_release(calls, tmp
     assert "systemctl restart xiqiao" in calls
 
 
-def test_public_url_alone_runs_the_public_server_with_the_intranet(install_with, calls, tmp_path):
+def test_setting_public_url_installs_the_public_server_beside_the_intranet(install_with, calls, tmp_path):
     public = tmp_path / "xiqiao-public.service"
     install_with("")
     assert not public.exists()
@@ -147,7 +147,7 @@ def test_install_fails_if_another_program_holds_the_port(install_with, monkeypat
             install_with("https = true")
 
 
-def test_bundle_uses_one_instance_folder_and_suggests_start_sh(bundle):
+def test_bundle_keeps_one_instance_folder_and_its_error_mentions_the_start_script(bundle):
     assert instance_folder() == bundle.with_name("xiqiao-instance")
     with pytest.raises(BadSettings, match=r"请先启动一次（sh start\.sh）"):
         load_settings()

@@ -174,7 +174,7 @@ def test_only_the_newest_thirty_backups_are_kept(app, backup, settings, monkeypa
         assert backup.name in names
 
 
-def test_a_new_backup_survives_a_clock_that_was_set_back(context, backup, settings):
+def test_new_backup_is_kept_even_if_the_clock_was_set_back(context, backup, settings):
     for day in range(1, 31):
         shutil.copytree(backup.folder, settings.backups / f"2099-01-{day:02}-020000", copy_function=os.link)
     assert create_backup().name in [listed_backup.name for listed_backup in list_backups()]

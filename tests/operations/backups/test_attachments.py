@@ -97,7 +97,7 @@ def test_a_record_says_which_of_its_attachments_are_lost(in_db, visitor, setting
     assert (picture.status_code, picture.data) == (410, LOST_PICTURE.read_bytes())
 
 
-def test_a_removed_file_is_put_back_only_if_an_earlier_final_version_lists_it(
+def test_removed_attachment_is_repaired_only_if_a_final_version_still_lists_it(
     app, in_db, settings, tmp_path, monkeypatch
 ):
     with in_db:

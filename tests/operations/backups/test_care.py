@@ -161,7 +161,7 @@ def test_a_backup_disk_that_is_missing_is_not_replaced_by_a_folder(app, tmp_path
             create_backup()
 
 
-def test_two_installations_do_not_share_a_backup_folder(app, tmp_path):
+def test_backup_folder_of_another_installation_is_refused(app, tmp_path):
     own_settings = replace(app.config["SETTINGS"], backup_folder=str(tmp_path))
     (tmp_path / "trial").mkdir()
     town, trial = (
@@ -236,7 +236,7 @@ def test_systemd_unit_listens_on_localhost_only_behind_https(house):
     assert f"ReadWritePaths={house} '-/mnt/My Passport'\n" in behind
 
 
-def test_a_second_installation_does_not_take_over_the_first(tmp_path, monkeypatch):
+def test_install_refuses_to_replace_another_installations_service(tmp_path, monkeypatch):
     monkeypatch.setattr(systemd, "WRAPPER_PATH", tmp_path / "command")
     former_program = tmp_path / "former town/.venv/bin/xiqiao"
     command = systemd.WRAPPER.format(user="xiqiao", data=SERVICE_INSTANCE, program=shlex.quote(str(former_program)))

@@ -62,7 +62,9 @@ def test_disk_filling_up_mid_copy_gives_a_message_and_no_leftovers(app, run, bac
 
 @pytest.mark.parametrize("ended_by", [signal.SIGTERM, signal.SIGHUP, signal.SIGINT, signal.SIGKILL])
 @pytest.mark.usefixtures("file_clock")
-def test_interrupted_backup_is_cleaned_up_at_once_or_by_the_next(context, settings, tmp_path, monkeypatch, ended_by):
+def test_interrupted_backup_leaves_no_files_once_the_next_backup_has_run(
+    context, settings, tmp_path, monkeypatch, ended_by
+):
     sign = tmp_path / "copying"
 
     def copies() -> None:

@@ -382,7 +382,7 @@ def test_upgrade_derives_outcome_flags_from_stored_sentences(context):
         assert db.session.scalars(select(ActEvent.event_id).where(flag)).all() == [number]
 
 
-def test_upgrade_derives_recusal_ties_from_reasons_given_by_the_register(context):
+def test_upgrade_fills_recusal_ties_only_from_generated_reasons(context):
     round_, (first, *_) = scoring()
     reasons = {
         "judge-a": "任东一副书记",

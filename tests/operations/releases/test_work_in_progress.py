@@ -94,7 +94,7 @@ def test_queued_import_is_read_from_its_upload(app, lin, in_db):
         assert registered("麦阿铜") == (unit("东二").id, "男", "1975年8月", "2000年7月1日", "13900000004")
 
 
-def test_proposals_keep_their_answers(context):
+def test_answers_to_minutes_proposals_survive_the_upgrade(context):
     """Facts, attendance and the vote were taken, one task was refused, and the other had no answer yet."""
     proposals = Proposals(load_meeting(1))
     assert [proposal.passage for proposal in proposals.refused] == [REFUSED_TASK]

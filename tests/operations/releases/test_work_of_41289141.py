@@ -111,14 +111,14 @@ def test_answers_to_joint_party_days_keep_their_meaning(visitor, in_db):
     assert [month for month in CALLED_TO if is_asked(feng, in_db, month)] == [6, 11]
 
 
-def test_a_stored_refusal_holds_when_the_guest_moves_or_cancels_its_own_day(visitor, in_db):
+def test_declined_joint_day_stays_declined_if_the_guest_moves_or_cancels_its_event(visitor, in_db):
     feng = visitor("feng")
     feng.fill_in("/calendar/events/120/move", day="2027-02-18", reason="场地另有安排")
     feng.fill_in("/calendar/events/127/cancellation", reason="场地维修")
     assert in_db(lambda: (called_to(2), called_to(9))) == (["own"], [])
 
 
-def test_undo_of_an_answer_to_a_joint_party_day_opens_the_question_again(visitor, in_db):
+def test_undoing_an_old_joint_day_answer_reopens_the_invitation(visitor, in_db):
     """The acts 3 to 6 are the answers for January to April."""
     feng = visitor("feng")
     for month, act_id in {1: 3, 2: 4, 3: 5, 4: 6}.items():
@@ -130,7 +130,7 @@ def test_undo_of_an_answer_to_a_joint_party_day_opens_the_question_again(visitor
     assert in_db(lambda: called_to(2)) == ["joint"]
 
 
-def test_a_transfer_and_a_leave_are_undone(lin, visitor, in_db):
+def test_transfer_and_leave_from_the_old_release_can_be_undone(lin, visitor, in_db):
     """The office had moved 苏雪梅 from 东二 to 西一, and the recorder had entered a leave for 李丽华."""
 
     def branch_and_reply():
@@ -142,7 +142,7 @@ def test_a_transfer_and_a_leave_are_undone(lin, visitor, in_db):
     assert in_db(branch_and_reply) == ("东二", None)
 
 
-def test_a_merger_is_undone(lin, in_db):
+def test_merger_from_the_old_release_can_be_undone(lin, in_db):
     """机关一支部 had been merged into 东二."""
 
     def end_and_branch():

@@ -39,7 +39,7 @@ def app(engine, monkeypatch):
         yield app
 
 
-def test_a_series_for_all_branches_reaches_a_later_branch(lin, in_db):
+def test_old_series_for_all_branches_also_covers_a_newly_created_branch(lin, in_db):
     """The town had planned three party days for its four branches."""
     bring(lin, roster("龙启明 柳塘新村党支部"))
     with in_db:
@@ -60,7 +60,7 @@ def test_running_round_gets_the_same_results_as_in_the_release(lin, visitor, in_
     assert stars == {1: (Decimal("94.33"), 5), 2: (95, 5), 3: (95, 5)}
 
 
-def test_a_draft_keeps_its_number_and_takes_its_vote_from_the_released_form(visitor, in_db):
+def test_old_draft_accepts_a_vote_from_the_released_form_and_keeps_its_number(visitor, in_db):
     """The branch had one final record. In the draft of the next meeting, a vote waited to be entered."""
     recorder = visitor("feng")
     recorder.post(OPEN_VOTE_ADDRESS, act="take", form_edition="2", subject="修缮党群服务站", status=303)
@@ -73,5 +73,5 @@ def test_a_draft_keeps_its_number_and_takes_its_vote_from_the_released_form(visi
         assert [(vote["in_favour"], vote["outcome"]) for vote in content_in(versions[1])["votes"]] == [(8, "通过")]
 
 
-def test_the_office_gains_no_right_to_accounts(context):
+def test_upgrade_does_not_let_the_office_manage_accounts(context):
     assert in_force(OFFICE_KEEPS_ACCOUNTS) is False

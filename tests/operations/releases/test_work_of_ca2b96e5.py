@@ -115,7 +115,7 @@ def test_round_with_a_bonus_is_signed_and_its_reason_stays_hidden(lin, visitor, 
     assert ("97.00" in feedback, "两次获区级表彰" in feedback) == (True, False)
 
 
-def test_a_bonus_of_the_release_is_corrected_in_the_grid(lin, in_db):
+def test_bonus_from_the_old_release_can_be_corrected_in_the_grid(lin, in_db):
     grid = "/rounds/1/figures"
     assert lin.open(grid).form(grid)["fields"]["f1-4"] == "2"
     lin.fill_in(grid, reason="区里补发了名单", **{"f1-4": "3"})
@@ -142,7 +142,7 @@ def test_uploaded_rubric_with_a_free_bonus_starts_a_round(lin, in_db):
     assert in_db(lambda: scores(3)) == {7: Decimal("96.5"), 8: 95, 9: 95}
 
 
-def test_existing_series_asks_for_replies_only_once_its_planner_enables_them(visitor, in_db):
+def test_old_series_asks_for_replies_only_after_the_planner_enables_replies(visitor, in_db):
     """Its three party days were published, and asked nobody."""
 
     def reply_flags():
